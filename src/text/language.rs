@@ -15,6 +15,11 @@ use std::fmt::Debug;
 
 /// A language. Its own methods are those for which each protocol has a section.
 pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Traces + Sync + Debug {
+    /// The language's folder in `locales/`.
+    fn code(&self) -> &'static str {
+        "en"
+    }
+
     fn words(&self, family: Family) -> &'static Words;
 
     /// The short name of a message, for lists and labels.

@@ -3,6 +3,8 @@
 //! Every sentence and name that the page, the tests and exports show for something in a run comes from here.
 
 mod en;
+#[doc(hidden)]
+pub mod fluent;
 mod language;
 mod marks;
 mod notice;

@@ -24,6 +24,10 @@ use std::borrow::Cow;
 pub struct Chinese;
 
 impl Language for Chinese {
+    fn code(&self) -> &'static str {
+        "zh"
+    }
+
     fn words(&self, family: Family) -> &'static Words {
         match family {
             Family::KRaft => &kraft::WORDS,

@@ -1,0 +1,1 @@
+### Explanations of the cluster's state.

@@ -1,0 +1,1 @@
+### Saved runs, files and exports.

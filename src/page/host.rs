@@ -87,7 +87,7 @@ impl Page {
             ("state", Value::Null) => Ok(()),
             ("play" | "pause", Value::Null) => {
                 if self.time.is_playing() != (word == "play") {
-                    self.move_time(TimeMsg::PlayPause, outside);
+                    self.update(super::Msg::Time(TimeMsg::PlayPause), 0, outside);
                 }
                 Ok(())
             }

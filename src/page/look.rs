@@ -77,6 +77,8 @@ pub enum LookMsg {
     Explain(Art),
     /// What is asked of whoever opens the link.
     Ask(Asks),
+    /// Explain why no leader can be elected.
+    AskWhy,
 }
 
 /// What a shared link asks whoever opens it, as it was typed.
@@ -110,6 +112,8 @@ pub struct Look {
     pub explained: Option<Art>,
     /// What a shared link asks.
     pub asks: Asks,
+    /// Whether the open panel explains why no leader can be elected.
+    pub asks_why: bool,
     /// Whether time stands since a panel was opened.
     holds: bool,
 }
@@ -119,7 +123,9 @@ impl Look {
     pub fn update(&mut self, msg: LookMsg) {
         match msg {
             LookMsg::Choose(chosen) => self.chosen = chosen.filter(|_| self.chosen != chosen),
+            LookMsg::AskWhy => self.asks_why = true,
             LookMsg::Show(panel) => {
+                self.asks_why = false;
                 self.chosen = None;
                 self.panel = if self.panel == panel { Panel::Narration } else { panel };
                 self.holds = self.panel != Panel::Narration;

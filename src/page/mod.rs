@@ -4,6 +4,8 @@
 //! | --- | --- |
 //! | `runs`, `replay`, `kept` | which run is on the page, how it is opened, and the visitor's own runs |
 //! | `time`, `speed` | play, step, go back, go on until something is so; how fast time passes |
+//! | `dispatch`, `projection` | where a message goes, and what is shown, for a run or an imported log |
+//! | `keys`, `chapters`, `export` | keyboard commands; a scenario's chapters; export ranges and video recording |
 //! | `look` | what the column shows, what is chosen |
 //! | `acts` | what can be done to a thing, as commands |
 //! | `details` | everything known of a thing |
@@ -22,14 +24,21 @@
 
 pub mod acts;
 pub mod beside;
+mod chapters;
 pub mod choices;
 pub mod details;
+mod dispatch;
+#[doc(hidden)]
+pub mod export;
 pub mod fields;
 pub mod host;
 pub mod hunting;
 mod kept;
+#[doc(hidden)]
+pub mod keys;
 pub mod look;
 pub mod outside;
+mod projection;
 mod replay;
 pub mod runs;
 pub mod school;
@@ -40,12 +49,12 @@ mod speed;
 pub mod time;
 pub mod traced;
 
-use crate::lesson::{Course, Lesson, LessonStart, Words};
+use crate::lesson::{Lesson, LessonStart, Words};
 use crate::scenario::Record;
 use crate::session::{Edit, Session};
 use crate::sim::{Command, Plan};
 use crate::text::Notice;
-use crate::view::scene::{Scene, scene};
+use crate::view::scene::Scene;
 use acts::{Act, commands};
 use beside::{Beside, Which};
 use choices::{Choices, ChoicesMsg};
@@ -90,6 +99,10 @@ pub enum Msg {
     Hunt(HuntMsg),
     /// Something with the trace of a real cluster.
     Trace(TraceMsg),
+    /// A video of these events, first and last, is being recorded.
+    Record(u64, u64),
+    /// The video is complete.
+    Recorded,
     /// The tab is hidden, or seen again.
     Hidden(bool),
     /// The page is left.
@@ -154,6 +167,7 @@ pub struct Page {
     /// The cluster that is being chosen.
     preview: Option<Box<Session>>,
     is_hidden: bool,
+    recording: export::Recording,
 }
 
 impl Page {
@@ -189,6 +203,7 @@ impl Page {
             later_us: None,
             preview: None,
             is_hidden: false,
+            recording: export::Recording::default(),
         };
         page.look.is_close = page.choices.is_close;
         page
@@ -227,110 +242,6 @@ impl Page {
         self.session()?.to_undo()
     }
 
-    fn project(&mut self) {
-        if let Some(traced) = &self.traced {
-            self.scene = traced.read.as_ref().ok().map(|replay| crate::view::traced::scene(replay));
-            return;
-        }
-        if self.runs.session().is_some_and(|session| self.school.watch(session)) {
-            self.time.stop();
-        }
-        if let Some(preview) = self.preview.as_ref().filter(|_| self.look.panel.is_new()) {
-            self.scene = Some(scene(preview).at_rest());
-            return;
-        }
-        self.scene = self.runs.session().map(scene).map(|scene| scene.without(self.look.hidden));
-        if self.school.course().is_some_and(Course::has_question) {
-            self.scene = self.scene.take().map(Scene::without_strikes);
-        }
-        // Until a lesson speaks of clients, there are none.
-        if let (Some(scene), true, Some(session)) =
-            (&mut self.scene, self.school.course().is_some(), self.runs.session())
-        {
-            scene.client = scene.client.take().filter(|_| !session.sim().clients().is_empty());
-        }
-        if let (Some(session), Some(beside)) = (self.runs.session(), &mut self.beside) {
-            beside.follow(session.playhead_us());
-        }
-    }
-
-    /// Does what a message says. `words` is how many words the narration has now.
-    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
-        // Behind the log of a real cluster the run stands still: nothing is done to it unseen.
-        let is_about_run = matches!(
-            msg,
-            Msg::Look(_)
-                | Msg::Act(_)
-                | Msg::Do(_)
-                | Msg::Unplan(_)
-                | Msg::Futures(_)
-                | Msg::Title(_)
-                | Msg::School(_)
-                | Msg::Hunt(_)
-        );
-        if self.traced.is_some() && is_about_run {
-            return Draws::Nothing;
-        }
-        match msg {
-            Msg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
-            Msg::Time(msg) => self.move_time(msg, outside),
-            Msg::Runs(msg) => self.open(msg, outside),
-            Msg::Look(msg) => {
-                let is_closer = matches!(msg, LookMsg::Closer);
-                self.look.update(msg);
-                if is_closer {
-                    self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
-                }
-            }
-            Msg::Act(act) => {
-                let all = self.session().map(|session| commands(session, act)).unwrap_or_default();
-                self.act(&all, outside);
-            }
-            Msg::Do(all) => self.act(&all, outside),
-            Msg::Unplan(plan) => {
-                if let Some(session) = self.runs.session_mut() {
-                    session.unplan(plan);
-                }
-                self.keep(outside);
-            }
-            Msg::Later(at_us) => self.later_us = at_us,
-            Msg::Futures(msg) => self.go_elsewhere(msg, outside),
-            Msg::Title(title) => {
-                if let Some(session) = self.runs.session_mut() {
-                    session.set_title(title);
-                }
-                self.keep(outside);
-            }
-            Msg::School(msg) => {
-                self.look.explained = None;
-                self.learn(msg);
-            }
-            Msg::Hunt(msg) => self.hunt(msg, outside),
-            Msg::Trace(msg) => self.trace(msg, outside),
-            Msg::Choices(msg) => self.choices.update(msg, outside),
-            Msg::Preview(record) => {
-                self.preview = record.and_then(|record| Session::open(*record).ok()).map(Box::new);
-            }
-            Msg::Hidden(is_hidden) => {
-                let stood = std::mem::replace(&mut self.is_hidden, is_hidden) && self.time.is_going();
-                self.notice = if stood && !is_hidden { Some(Notice::WasHidden) } else { self.notice.take() };
-                self.keep(outside);
-            }
-            Msg::Leave => {
-                self.keep(outside);
-                return Draws::Nothing;
-            }
-            Msg::Tell(notice) => self.notice = Some(notice),
-        }
-        // Nobody hunts unseen.
-        if (self.is_hidden || self.look.panel != Panel::Hunt) && self.hunting.stop() {
-            outside.hunt("");
-        }
-        self.project();
-        self.note_finished(outside);
-        Draws::All
-    }
-
     fn hunt(&mut self, msg: HuntMsg, outside: &mut dyn Outside) {
         if matches!(msg, HuntMsg::Small) && self.look.panel != Panel::Hunt {
             self.look.update(LookMsg::Show(Panel::Hunt));
@@ -341,30 +252,7 @@ impl Page {
         }
     }
 
-    fn trace(&mut self, msg: TraceMsg, outside: &mut dyn Outside) {
-        let Some(traced) = &mut self.traced else { return };
-        match msg {
-            TraceMsg::Go(position) => traced.move_time(TimeMsg::GoToStep(position as u64)),
-            TraceMsg::Patterns(patterns) => traced.explain(patterns),
-            TraceMsg::Find(text) => traced.wanted = text,
-            TraceMsg::TakeOver => match traced.take_over() {
-                Ok(Some(session)) => {
-                    self.traced = None;
-                    self.runs.begin(session, outside);
-                    self.notice = Some(Notice::Replaced);
-                }
-                Ok(None) => {}
-                Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),
-            },
-            TraceMsg::Close => self.traced = None,
-        }
-    }
-
     fn move_time(&mut self, msg: TimeMsg, outside: &mut dyn Outside) {
-        if let Some(traced) = &mut self.traced {
-            traced.move_time(msg);
-            return;
-        }
         // Whoever lets time go on in a lesson wants to go on with the lesson, be it to the answer of an open question. Only a task
         // needs time that passes freely.
         let waits = self.school.course().is_some_and(|course| !course.has_task());
@@ -388,13 +276,6 @@ impl Page {
     }
 
     fn tick(&mut self, elapsed_ms: f64, words: usize, outside: &mut dyn Outside) -> Draws {
-        if let Some(traced) = &mut self.traced {
-            if !traced.tick(elapsed_ms) {
-                return Draws::Nothing;
-            }
-            self.project();
-            return Draws::All;
-        }
         if self.runs.is_replaying() {
             let notice = self.runs.tick(elapsed_ms, outside);
             self.notice = notice.or_else(|| self.notice.take());

@@ -141,6 +141,10 @@ impl Time {
         self.pace
     }
 
+    pub(super) const fn set_pace(&mut self, pace: Pace) {
+        self.pace = pace;
+    }
+
     /// Whether the narration should tell of the last event, be it routine.
     #[must_use]
     pub const fn is_single(&self) -> bool {

@@ -21,7 +21,7 @@ use raftwerk::page::situation::lines;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::EXAMPLE;
 use raftwerk::page::{FuturesMsg, Msg as PageMsg, Page, share};
-use raftwerk::scenario::{Chapter, plain};
+use raftwerk::scenario::plain;
 use raftwerk::session::{Edit, Session};
 use raftwerk::sim::{EventName, Property, client_id};
 use raftwerk::text::{Notice, Sentence, TONGUES, Tongue};
@@ -53,50 +53,10 @@ fn why_nobody(session: &Session) -> String {
     say::plain(session, &say::answer(session, Question::WhyNobodyElected))
 }
 
-/// The current chapter, from 0, if the run has several. A single one is a question that came with a link.
-pub fn chapter(page: &Page) -> Option<usize> {
-    let session = page.session()?;
-    let chapters = &session.settings().chapters;
-    let begun = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
-    (chapters.len() > 1).then(|| begun.saturating_sub(1))
-}
-
-/// The question that came with a link, while it waits for an answer.
-pub fn question(page: &Page) -> Option<&Chapter> {
-    let session = page.session()?;
-    let [asked] = session.settings().chapters.as_slice() else { return None };
-    let is_open = page.school.answer().is_none() && session.begun() == asked.position && !page.time.is_going();
-    Some(asked).filter(|_| is_open)
-}
-
-/// What leads to the next chapter, or to the one before.
-pub fn turn(page: &Page, is_next: bool) -> Option<TimeMsg> {
-    let here = chapter(page)?;
-    let there = if is_next { here + 1 } else { here.checked_sub(1)? };
-    let position = page.session()?.settings().chapters.get(there)?.position;
-    Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
-}
-
-/// Whether the column has a button that is the next thing to press, so that *Play* is not.
-pub fn has_solid(page: &Page) -> bool {
-    // Where a lesson asks, the thing to press is on the stage.
-    if page.school.course().is_some() {
-        return true;
-    }
-    turn(page, true).is_some() || is_start(page)
-}
-
-/// Whether a run without chapters stands at its start.
-fn is_start(page: &Page) -> bool {
-    page.session().is_some_and(|session| session.begun() == 0) && chapter(page).is_none() && !page.time.is_going()
-}
-
 /// The column, with all that it shows.
 pub struct Column<'a> {
     pub page: &'a Page,
     pub narration: &'a Rc<Data>,
-    /// Whether somebody asked why nobody can be elected.
-    pub asks_why: bool,
     pub on: Callback<Msg>,
 }
 
@@ -213,9 +173,9 @@ impl Column<'_> {
                     links: session.settings().links,
                     clients,
                     plans,
-                    answer: self.asks_why.then(|| why_nobody(session)),
+                    answer: page.look.asks_why.then(|| why_nobody(session)),
                     on_deed,
-                    on_ask: self.on.reform(|()| Msg::WhyNobody),
+                    on_ask: look.reform(|()| LookMsg::AskWhy),
                     on_unplan: tell.reform(PageMsg::Unplan),
                     on_later: tell.reform(|us: u32| PageMsg::Later(Some(us.into()))),
                     on,
@@ -256,7 +216,7 @@ impl Column<'_> {
         if let [asked] = chapters.as_slice() {
             let text = plain(&asked.text, 2_000);
             let choices: Vec<String> = asked.choices.iter().map(|choice| plain(choice, 80)).collect();
-            if question(page).is_some() {
+            if page.question().is_some() {
                 let on_answer = self.on.reform(|answer| Msg::Page(PageMsg::School(SchoolMsg::Answer(answer))));
                 return words::question(&text, &choices, &on_answer);
             }
@@ -269,7 +229,7 @@ impl Column<'_> {
                 (None, None) => text,
             };
         }
-        if let Some(at) = chapter(page) {
+        if let Some(at) = page.chapter() {
             let text = plain(&chapters[at].text, 2_000);
             let headline = self.narration.headline.plain(session.names());
             return words::chapter(&title, &headline, (at, chapters.len()), &text, &on);
@@ -284,7 +244,7 @@ impl Column<'_> {
         let has_lesson = page.school.has_left() && page.notice != Some(Notice::LessonOver);
         html! {
             <Narration {title} narration={self.narration.clone()} names={names(Some(session))} is_going={page.time.is_going()}
-                {explained} is_start={is_start(page)} {undo} {has_lesson} {on} />
+                {explained} is_start={page.is_at_start()} {undo} {has_lesson} {on} />
         }
     }
 

@@ -1,6 +1,7 @@
 //! Which key does what. Keys belong to what has the focus: a field takes all, a button `Space` and `Enter`, an open menu the letters
 //! printed in it. What is left is here.
 
+use raftwerk::page::keys::Shortcut;
 use raftwerk::page::look::{LookMsg, Panel};
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::{FuturesMsg, Msg};
@@ -16,12 +17,8 @@ pub enum Key {
     Next,
     /// A thing on the stage is pressed: browsers do that for buttons of a page, but not for those of a drawing.
     Press(web_sys::Element),
-    /// The focus goes to a node, from 0.
-    Node(usize),
-    /// To the next chapter, or the one before; without chapters to the next moment, or the one before.
-    Chapter(bool),
-    /// What opened last is closed.
-    Escape,
+    /// A key that the model interprets.
+    Shortcut(Shortcut),
 }
 
 /// Whether the element in focus wants a key for itself.
@@ -69,12 +66,12 @@ pub fn key(event: &KeyboardEvent) -> Option<Key> {
     match key.as_str() {
         " " => time(TimeMsg::PlayPause),
         "ArrowRight" => time(TimeMsg::Step { is_event: is_shifted }),
-        "PageDown" => Some(Key::Chapter(true)),
-        "PageUp" => Some(Key::Chapter(false)),
+        "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
+        "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowLeft" => time(TimeMsg::Back { is_event: is_shifted }),
         "?" => Some(Key::Page(Msg::Look(LookMsg::Show(Panel::Marks)))),
         "Enter" => Some(Key::Next),
-        "Escape" => Some(Key::Escape),
-        _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Key::Node),
+        "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
+        _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Shortcut::Digit).map(Key::Shortcut),
     }
 }

@@ -36,8 +36,6 @@ pub enum Msg {
     FirstEntry(u64),
     /// A message in the lanes is looked into.
     Thread(MessageId),
-    /// Somebody asks why nobody can be elected.
-    WhyNobody,
     /// The list of all lessons has come.
     Lessons(All),
     /// The browser's back or forward button was pressed.

@@ -2,15 +2,11 @@
 
 use super::browser::tell;
 use super::words::Take;
-use raftwerk::page::fields::read;
+use raftwerk::page::export::range;
 use raftwerk::scenario::{InputError, plain, to_json};
 use raftwerk::session::Session;
 use raftwerk::view::export;
 use raftwerk::view::narration::narration;
-use raftwerk::view::say::labels;
-
-/// The most events that are written out.
-const EVENTS_MAX: u64 = 20_000;
 
 /// A file's name made of a title: letters, digits and hyphens.
 fn file_name(title: &str) -> String {
@@ -18,26 +14,6 @@ fn file_name(title: &str) -> String {
     let mut name = words.collect::<Vec<_>>().join("-").to_ascii_lowercase();
     name.truncate(60);
     if name.is_empty() { "raftwerk".into() } else { name }
-}
-
-/// Which events happen between two times that were typed in seconds: the first one and the last one.
-fn range(session: &Session, from: &str, to: &str) -> Result<(u64, u64), InputError> {
-    let [first, last] = labels().panels.span;
-    let events_until = |ms: u32| {
-        let (mut then, at_us) = (session.clone(), u64::from(ms) * 1_000);
-        then.seek_time(at_us);
-        // What has not been played yet can be filmed as well.
-        for _ in 0..EVENTS_MAX {
-            if then.next_due_us() > at_us || !then.step() {
-                break;
-            }
-        }
-        then.position()
-    };
-    let from_ms = read(first, from, 1_000)?;
-    let from = from_ms.checked_sub(1).map_or(0, events_until) + 1;
-    let to = events_until(read(last, to, 1_000)?);
-    Ok((from, to.min(from.saturating_add(EVENTS_MAX - 1))))
 }
 
 /// Gives the visitor a file or a picture. For a video it gives the events from which and to which the page has to play.

@@ -26,7 +26,7 @@ use yew::prelude::*;
 impl Root {
     pub(super) fn column(&self, ctx: &Context<Self>) -> Column<'_> {
         let (page, narration) = (&self.page, &self.narration);
-        Column { page, narration, asks_why: self.asks_why, on: ctx.link().callback(|msg: Msg| msg) }
+        Column { page, narration, on: ctx.link().callback(|msg: Msg| msg) }
     }
 
     pub(super) fn nav(&self, ctx: &Context<Self>) -> Html {
@@ -90,7 +90,7 @@ impl Root {
         let on = page.reform(PageMsg::Time);
         let (is_free, is_playing) =
             (!self.page.look.holds_time(), self.page.time.is_going() && !self.page.look.holds_time());
-        let has_solid = column::has_solid(&self.page);
+        let has_solid = self.page.has_primary_action();
         let closer = page.reform(|_: MouseEvent| PageMsg::Look(LookMsg::Closer));
         html! {
             <>

@@ -2,21 +2,19 @@
 
 use super::Root;
 use crate::ui::browser;
-use crate::ui::column;
 use crate::ui::keys::Key;
 use crate::ui::lessons;
 use crate::ui::msg::Msg;
 use crate::ui::stage::Press;
 use crate::ui::words::Tells;
 use gloo_utils::document;
-use raftwerk::lesson::{Course, Guess, LessonStart};
+use raftwerk::lesson::{Guess, LessonStart};
 use raftwerk::page::acts::Chosen;
-use raftwerk::page::choices::ChoicesMsg;
+use raftwerk::page::keys::Shortcut;
 use raftwerk::page::look::{LookMsg, Panel};
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::school::SchoolMsg;
 use raftwerk::page::time::TimeMsg;
-use raftwerk::page::traced::TraceMsg;
 use raftwerk::page::{Draws, FuturesMsg, Msg as PageMsg};
 use raftwerk::text::Notice;
 use wasm_bindgen::JsCast;
@@ -43,10 +41,6 @@ impl Root {
     pub(super) fn press(&mut self, key: Key) -> Draws {
         match key {
             Key::Page(msg) => self.tell(msg),
-            Key::Chapter(is_next) if column::chapter(&self.page).is_some() => self.hear(Tells::Chapter(is_next)),
-            Key::Chapter(is_next) if self.page.school.course().is_some() => self.hear(Tells::Lesson(is_next)),
-            Key::Chapter(true) => self.tell(PageMsg::Time(TimeMsg::Step { is_event: false })),
-            Key::Chapter(false) => self.tell(PageMsg::Time(TimeMsg::Back { is_event: false })),
             Key::Next => {
                 if let Ok(Some(button)) = document().query_selector(".solid, .play.next") {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
@@ -57,33 +51,21 @@ impl Root {
                 browser::press(&element);
                 Draws::Nothing
             }
-            Key::Node(place) if self.page.school.course().is_some_and(Course::has_question) => {
-                let course = self.page.school.course();
-                let guess = if course.is_some_and(|it| it.is_about_nodes()) {
-                    self.page.scene.as_ref().and_then(|scene| scene.nodes.get(place)).map(|node| Guess::Node(node.id))
-                } else {
-                    Some(Guess::Choice(place)).filter(|_| course.is_some_and(|it| place < it.words().choices.len()))
-                };
-                guess.map_or(Draws::Nothing, |guess| self.hear(Tells::Guess(guess)))
-            }
-            Key::Node(place) if column::question(&self.page).is_some_and(|asked| place < asked.choices.len()) => {
-                self.tell(PageMsg::School(SchoolMsg::Answer(Some(place))))
-            }
-            Key::Node(place) => {
-                if let Some(node) = self.main.motion.node(place).node.cast::<web_sys::Element>() {
-                    browser::focus(&node);
+            Key::Shortcut(key) => match (self.page.shortcut(key), key) {
+                (Some(msg), _) => {
+                    if let PageMsg::Look(LookMsg::Show(panel)) = msg {
+                        self.closed = Some(panel).filter(|panel| *panel != Panel::Narration);
+                    }
+                    self.tell(msg)
                 }
-                Draws::Nothing
-            }
-            Key::Escape if self.page.traced.is_some() => self.tell(PageMsg::Trace(TraceMsg::Close)),
-            Key::Escape if self.page.look.chosen.is_some() => self.tell(PageMsg::Look(LookMsg::Choose(None))),
-            Key::Escape if self.page.look.panel == Panel::Narration && self.page.choices.is_projector => {
-                self.tell(PageMsg::Choices(ChoicesMsg::Projector(false)))
-            }
-            Key::Escape => {
-                self.closed = Some(self.page.look.panel).filter(|panel| *panel != Panel::Narration);
-                self.hear(Tells::Close)
-            }
+                (None, Shortcut::Digit(index)) => {
+                    if let Some(node) = self.main.motion.node(index).node.cast::<web_sys::Element>() {
+                        browser::focus(&node);
+                    }
+                    Draws::Nothing
+                }
+                (None, _) => Draws::Nothing,
+            },
         }
     }
 
@@ -132,7 +114,7 @@ impl Root {
                 _ => PageMsg::Runs(RunsMsg::Back),
             },
             Tells::GoTo(step) => PageMsg::Time(TimeMsg::GoToStep(step)),
-            Tells::Chapter(is_next) => match column::turn(&self.page, is_next) {
+            Tells::Chapter(is_next) => match self.page.turn_chapter(is_next) {
                 Some(msg) => PageMsg::Time(msg),
                 None => return Draws::Nothing,
             },
@@ -141,11 +123,7 @@ impl Root {
             Tells::Lesson(false) => PageMsg::School(SchoolMsg::Back),
             Tells::Leave => PageMsg::School(SchoolMsg::Leave),
             Tells::Resume => PageMsg::School(SchoolMsg::Resume),
-            Tells::Close => {
-                self.asks_why = false;
-                let panel = self.page.look.panel;
-                PageMsg::Look(LookMsg::Show(panel))
-            }
+            Tells::Close => PageMsg::Look(LookMsg::Show(self.page.look.panel)),
         };
         self.tell(msg)
     }

@@ -28,14 +28,13 @@ use raftwerk::page::look::{LookMsg, Panel};
 use raftwerk::page::outside::{Outside, Slot};
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::school::{SchoolMsg, finished};
-use raftwerk::page::time::TimeMsg;
 use raftwerk::page::{Draws, Msg as PageMsg, Page};
 use raftwerk::raft::ReplicaSet;
 use raftwerk::scenario::plain;
 use raftwerk::text::Notice;
 use raftwerk::view::lanes::{Lanes, lanes};
-use raftwerk::view::narration::{Narration, narration};
-use raftwerk::view::reigns::{Reigns, reigns};
+use raftwerk::view::narration::Narration;
+use raftwerk::view::reigns::Reigns;
 use raftwerk::view::say::{labels, language};
 use raftwerk::view::{LogTable, MessageId, log_table};
 use std::cell::Cell;
@@ -76,8 +75,6 @@ pub struct Root {
     narration: Rc<Narration>,
     /// What is pressed on the stage. It is made once: a component is drawn again when it gets another callback.
     on_press: Callback<Press>,
-    /// Whether somebody asked why nobody can be elected.
-    asks_why: bool,
     reigns: Rc<Reigns>,
     lanes: Rc<Lanes>,
     table: Option<Rc<LogTable>>,
@@ -88,10 +85,6 @@ pub struct Root {
     first_entry: Option<u64>,
     thread: Option<MessageId>,
     pointed: ReplicaSet,
-    /// Whether `www/outside.js` makes a video of what is played.
-    is_filmed: bool,
-    /// Where the run stood before it was filmed.
-    before_film: u64,
     /// Whether the page is being printed.
     prints: bool,
     frame: Option<AnimationFrame>,
@@ -128,7 +121,6 @@ impl Component for Root {
             beside: Picture::default(),
             narration: Rc::default(),
             on_press: ctx.link().callback(Msg::Press),
-            asks_why: false,
             reigns: Rc::default(),
             lanes: Rc::default(),
             table: None,
@@ -139,8 +131,6 @@ impl Component for Root {
             thread: None,
             pointed: ReplicaSet::default(),
             prints: false,
-            is_filmed: false,
-            before_film: 0,
             frame: None,
             frame_ms: None,
             is_tick: false,
@@ -182,22 +172,12 @@ impl Component for Root {
             Msg::Take(what, from, to) => {
                 let taken = self.page.session().map(|session| take(session, what, &from, &to));
                 match taken {
-                    Some(Ok(Some((from, to)))) => {
-                        self.is_filmed = true;
-                        self.before_film = self.page.session().map_or(0, |session| session.position());
-                        self.tell(PageMsg::Time(TimeMsg::GoToStep(from.saturating_sub(1))));
-                        self.tell(PageMsg::Time(TimeMsg::PlayTo(to)));
-                        self.tell(PageMsg::Tell(Notice::Filming))
-                    }
+                    Some(Ok(Some((from, to)))) => self.tell(PageMsg::Record(from, to)),
                     Some(Err(error)) => self.tell(PageMsg::Tell(Notice::CannotRead(error.to_string()))),
                     _ => Draws::Nothing,
                 }
             }
-            // Whoever has done something since then stays there.
-            Msg::Filmed if self.page.notice == Some(Notice::Filming) => {
-                self.tell(PageMsg::Time(TimeMsg::GoToStep(self.before_film)))
-            }
-            Msg::Filmed => Draws::Nothing,
+            Msg::Filmed => self.tell(PageMsg::Recorded),
             Msg::Host(request) => {
                 if let Some(answer) = self.page.serve(&request, &mut Browser) {
                     browser::tell("raftwerk:answer", &answer);
@@ -222,10 +202,6 @@ impl Component for Root {
                 } else {
                     self.tell(PageMsg::Look(LookMsg::Show(details)))
                 }
-            }
-            Msg::WhyNobody => {
-                self.asks_why = true;
-                Draws::All
             }
             Msg::Lessons(all) => {
                 self.lessons = all;
@@ -272,8 +248,8 @@ impl Component for Root {
         }
         let has_cut = self.page.scene.as_ref().is_some_and(|scene| !scene.groups.is_empty());
         let is_close = self.page.look.is_close && self.has_logs();
-        let is_asked = column::question(&self.page).is_some()
-            || self.page.school.course().is_some() && !self.page.school.has_task();
+        let is_asked =
+            self.page.question().is_some() || self.page.school.course().is_some() && !self.page.school.has_task();
         let class = classes!(
             "page",
             self.page.look.chosen.is_some().then_some("acting"),
@@ -367,23 +343,14 @@ impl Root {
         if let Some(beside) = &self.page.beside {
             self.beside.show(beside.scene());
         }
-        if let Some(Ok(replay)) = self.page.traced.as_ref().map(|traced| &traced.read) {
-            self.narration = Rc::new(raftwerk::view::traced::narration(replay));
-            self.reigns = self.page.traced.as_ref().map(|traced| traced.reigns.clone()).unwrap_or_default();
-            return;
-        }
-        let Some(session) = self.page.session() else { return };
-        let is_single = self.page.time.is_single() && !self.page.time.is_going();
-        let narration = narration(session, is_single);
+        let narration = self.page.narration().unwrap_or_default();
         if *self.narration != narration {
             // The names under the pointer are others now.
             self.pointed = ReplicaSet::default();
             self.narration = Rc::new(narration);
         }
-        let reigns = reigns(session);
-        let is_lesson = self.page.school.course().is_some();
-        self.reigns =
-            Rc::new(if is_lesson { reigns.until_now(session.playhead_us(), session.next_due_us()) } else { reigns });
+        self.reigns = self.page.timeline().unwrap_or_default();
+        let Some(session) = self.page.session() else { return };
         if self.page.look.is_close {
             self.lanes = Rc::new(lanes(session, SPANS_US[self.span], self.page.look.hidden, self.thread));
             self.table = Some(Rc::new(log_table(session.sim(), self.first_entry, LOG_WIDTH)));
@@ -448,7 +415,7 @@ impl Root {
         }
         if !goes_on {
             self.frame_ms = None;
-            if std::mem::take(&mut self.is_filmed) {
+            if self.page.stop_recording() {
                 browser::tell("raftwerk:film", "");
             }
         } else if self.frame.is_none() {

@@ -6,7 +6,7 @@ use crate::ui::stage::Stage;
 use crate::ui::time::{TimeLine, Transport};
 use crate::ui::words;
 use raftwerk::page::Msg as PageMsg;
-use raftwerk::page::time::{Pace, TimeMsg};
+use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::Traced;
 use raftwerk::view::say::labels;
 use std::rc::Rc;
@@ -30,7 +30,7 @@ impl Root {
                 { words::traced(traced, &self.narration, notice.unwrap_or_default(), &page.reform(PageMsg::Trace)) }
                 { stage }
                 if let Ok(replay) = &traced.read {
-                    <Transport is_playing={traced.is_going()} is_next=false pace={Pace::Flowing} clock={self.main.motion.clock()} on={on.clone()} />
+                    <Transport is_playing={traced.is_going()} is_next=false can_search=false pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on.clone()} />
                     <TimeLine reigns={self.reigns.clone()} now_us={replay.now_us()} width={self.line.0} rem={self.line.1}
                         now={self.main.motion.now()} past={self.main.motion.past()} on_go={on.reform(TimeMsg::GoTo)} />
                 }

@@ -19,7 +19,7 @@ pub fn sign(d: &'static str) -> Html {
 }
 
 /// What the menu offers: how fast time passes, and where it can go.
-fn items(pace: Pace, on: &Callback<TimeMsg>) -> Html {
+fn items(pace: Pace, can_search: bool, on: &Callback<TimeMsg>) -> Html {
     let press = |msg: TimeMsg| on.reform(move |_: MouseEvent| msg);
     let item = |says: &'static str, name: Option<String>, msg: TimeMsg| {
         html! { <button type="button" role="menuitem" aria-label={name} onclick={press(msg)}>{ says }</button> }
@@ -41,9 +41,11 @@ fn items(pace: Pace, on: &Callback<TimeMsg>) -> Html {
             { for paces.map(|(its, label)| html! {
                 <button type="button" role="menuitemradio" aria-checked={(its == pace).to_string()} onclick={press(TimeMsg::Pace(its))}>{ label }</button>
             }) }
-            <hr />
-            { for JUMPS.into_iter().zip(kinds).map(jump) }
-            { for UNTILS.into_iter().zip(words.untils).map(|(until, says)| item(says, None, TimeMsg::Until(until))) }
+            if can_search {
+                <hr />
+                { for JUMPS.into_iter().zip(kinds).map(jump) }
+                { for UNTILS.into_iter().zip(words.untils).map(|(until, says)| item(says, None, TimeMsg::Until(until))) }
+            }
             <hr />
             { item(labels().one_event, None, TimeMsg::Step { is_event: true }) }
             { item(labels().to_start, None, TimeMsg::GoToStep(0)) }
@@ -54,6 +56,7 @@ fn items(pace: Pace, on: &Callback<TimeMsg>) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClockProps {
     pub pace: Pace,
+    pub can_search: bool,
     /// Where the frame loop writes the time.
     pub clock: NodeRef,
     pub on: Callback<TimeMsg>,
@@ -61,7 +64,7 @@ pub struct ClockProps {
 
 #[component]
 pub fn Clock(props: &ClockProps) -> Html {
-    let ClockProps { pace, clock, on } = props;
+    let ClockProps { pace, can_search, clock, on } = props;
     let is_open = use_state_eq(|| false);
     let (button, menu) = (use_node_ref(), use_node_ref());
     let toggle = {
@@ -122,7 +125,7 @@ pub fn Clock(props: &ClockProps) -> Html {
                 { sign("M3 6L8 11L13 6") }
             </button>
             if *is_open {
-                <div class="menu clock-menu" role="menu" aria-label={labels().clock} ref={menu} onkeydown={press_key}>{ items(*pace, &choose) }</div>
+                <div class="menu clock-menu" role="menu" aria-label={labels().clock} ref={menu} onkeydown={press_key}>{ items(*pace, *can_search, &choose) }</div>
             }
         </>
     }

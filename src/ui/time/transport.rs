@@ -11,6 +11,9 @@ pub struct TransportProps {
     /// Whether *Play* is the next thing to press.
     pub is_next: bool,
     pub pace: Pace,
+    /// Whether the menu offers to run until a condition holds. An imported log cannot.
+    #[prop_or(true)]
+    pub can_search: bool,
     /// Where the frame loop writes the time.
     pub clock: NodeRef,
     pub on: Callback<TimeMsg>,
@@ -18,7 +21,7 @@ pub struct TransportProps {
 
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let TransportProps { is_playing, is_next, pace, clock, on } = props;
+    let TransportProps { is_playing, is_next, pace, can_search, clock, on } = props;
     let press = |msg: TimeMsg| on.reform(move |_: MouseEvent| msg);
     let (name, shape) = if *is_playing {
         (labels().pause, "M3.5 2H6.5V14H3.5ZM9.5 2H12.5V14H9.5Z")
@@ -30,7 +33,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <button type="button" aria-label={labels().step_back} onclick={press(TimeMsg::Back { is_event: false })}>{ sign("M12 2V14L5 8ZM3 2H5V14H3Z") }</button>
             <button class={classes!("play", is_next.then_some("next"))} type="button" aria-label={name} onclick={press(TimeMsg::PlayPause)}>{ sign(shape) }</button>
             <button type="button" aria-label={labels().step} onclick={press(TimeMsg::Step { is_event: false })}>{ sign("M4 2V14L11 8ZM11 2H13V14H11Z") }</button>
-            <Clock pace={*pace} clock={clock.clone()} on={on.clone()} />
+            <Clock can_search={*can_search} pace={*pace} clock={clock.clone()} on={on.clone()} />
         </div>
     }
 }

@@ -1,0 +1,148 @@
+//! Routes each message to the run or to the imported log. Both matches are exhaustive, so a new message cannot change
+//! the run by accident while a log hides it.
+
+use super::acts::commands;
+use super::choices::ChoicesMsg;
+use super::look::{LookMsg, Panel};
+use super::outside::Outside;
+use super::time::{Pace, TimeMsg};
+use super::traced::TraceMsg;
+use super::{Draws, Msg, Page};
+use crate::session::Session;
+use crate::text::Notice;
+
+impl Page {
+    /// Handles a message. `words` is the length of the current narration.
+    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
+        if self.traced.is_some() { self.update_trace(msg, outside) } else { self.update_run(msg, words, outside) }
+    }
+
+    fn update_run(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
+        match msg {
+            Msg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
+            Msg::Time(msg) => self.move_time(msg, outside),
+            Msg::Runs(msg) => self.open(msg, outside),
+            Msg::Look(msg) => {
+                let is_closer = matches!(msg, LookMsg::Closer);
+                self.look.update(msg);
+                if is_closer {
+                    self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
+                }
+            }
+            Msg::Act(act) => {
+                let all = self.session().map(|session| commands(session, act)).unwrap_or_default();
+                self.act(&all, outside);
+            }
+            Msg::Do(all) => self.act(&all, outside),
+            Msg::Unplan(plan) => {
+                if let Some(session) = self.runs.session_mut() {
+                    session.unplan(plan);
+                }
+                self.keep(outside);
+            }
+            Msg::Later(at_us) => self.later_us = at_us,
+            Msg::Futures(msg) => self.go_elsewhere(msg, outside),
+            Msg::Title(title) => {
+                if let Some(session) = self.runs.session_mut() {
+                    session.set_title(title);
+                }
+                self.keep(outside);
+            }
+            Msg::School(msg) => {
+                self.look.explained = None;
+                self.learn(msg);
+            }
+            Msg::Hunt(msg) => self.hunt(msg, outside),
+            Msg::Trace(_) => {}
+            Msg::Record(first, last) => self.start_recording(first, last, outside),
+            Msg::Recorded => self.return_from_recording(outside),
+            Msg::Choices(msg) => self.choices.update(msg, outside),
+            Msg::Preview(record) => {
+                self.preview = record.and_then(|record| Session::open(*record).ok()).map(Box::new);
+            }
+            Msg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
+            Msg::Leave => return self.leave(outside),
+            Msg::Tell(notice) => self.notice = Some(notice),
+        }
+        self.finish_update(outside)
+    }
+
+    fn update_trace(&mut self, msg: Msg, outside: &mut dyn Outside) -> Draws {
+        let Some(traced) = &mut self.traced else { return Draws::Nothing };
+        match msg {
+            Msg::Tick(elapsed_ms) => {
+                let speed = match self.time.pace() {
+                    Pace::Reading => 0.25,
+                    Pace::Flowing => 1.0,
+                    Pace::Fast => 30.0,
+                };
+                if !traced.tick(elapsed_ms * speed) {
+                    return Draws::Nothing;
+                }
+            }
+            Msg::Time(TimeMsg::Pace(pace)) => self.time.set_pace(pace),
+            Msg::Time(msg) => traced.move_time(msg),
+            Msg::Trace(msg) => self.trace(msg, outside),
+            Msg::Runs(msg) => self.open(msg, outside),
+            Msg::Choices(msg) => self.choices.update(msg, outside),
+            Msg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
+            Msg::Leave => return self.leave(outside),
+            Msg::Tell(notice) => self.notice = Some(notice),
+            Msg::Look(_)
+            | Msg::Act(_)
+            | Msg::Do(_)
+            | Msg::Unplan(_)
+            | Msg::Later(_)
+            | Msg::Futures(_)
+            | Msg::Title(_)
+            | Msg::Preview(_)
+            | Msg::School(_)
+            | Msg::Record(..)
+            | Msg::Recorded
+            | Msg::Hunt(_) => return Draws::Nothing,
+        }
+        self.finish_update(outside)
+    }
+
+    fn trace(&mut self, msg: TraceMsg, outside: &mut dyn Outside) {
+        let Some(traced) = &mut self.traced else { return };
+        match msg {
+            TraceMsg::Go(position) => traced.move_time(TimeMsg::GoToStep(position as u64)),
+            TraceMsg::Patterns(patterns) => traced.explain(patterns),
+            TraceMsg::Find(text) => traced.wanted = text,
+            TraceMsg::TakeOver => match traced.take_over() {
+                Ok(Some(session)) => {
+                    self.traced = None;
+                    self.runs.begin(session, outside);
+                    self.notice = Some(Notice::Replaced);
+                }
+                Ok(None) => {}
+                Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),
+            },
+            TraceMsg::Close => self.traced = None,
+        }
+    }
+
+    fn set_hidden(&mut self, is_hidden: bool, outside: &mut dyn Outside) {
+        let was_paused = std::mem::replace(&mut self.is_hidden, is_hidden) && self.time.is_going();
+        if was_paused && !is_hidden {
+            self.notice = Some(Notice::WasHidden);
+        }
+        self.keep(outside);
+    }
+
+    fn leave(&mut self, outside: &mut dyn Outside) -> Draws {
+        self.keep(outside);
+        Draws::Nothing
+    }
+
+    fn finish_update(&mut self, outside: &mut dyn Outside) -> Draws {
+        // A search runs only while its panel is visible.
+        if (self.is_hidden || self.look.panel != Panel::Hunt) && self.hunting.stop() {
+            outside.hunt("");
+        }
+        self.project();
+        self.note_finished(outside);
+        Draws::All
+    }
+}

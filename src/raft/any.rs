@@ -36,6 +36,16 @@ impl Family {
     /// All of them.
     pub const ALL: [Self; 2] = [Self::Classic, Self::KRaft];
 
+    /// The protocol's rules.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rulebook(self) -> super::checks::Rulebook {
+        match self {
+            Self::KRaft => kraft::rulebook::RULEBOOK,
+            Self::Classic => classic::rulebook::RULEBOOK,
+        }
+    }
+
     /// The other one.
     #[must_use]
     pub const fn other(self) -> Self {

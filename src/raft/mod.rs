@@ -4,6 +4,8 @@
 //! [client](RaftClient) that runs a replica on an executor and its [driver](RaftClientDriver). This room does not know of networks, clusters or pages.
 
 mod any;
+#[doc(hidden)]
+pub mod checks;
 pub mod classic;
 mod client;
 mod context;

@@ -9,9 +9,11 @@ use super::message::{AppendOutcome, ClassicMessage};
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
+use super::rulebook;
 use super::settings::Backtracking;
 use super::snapshot::Place;
 use super::state::Role;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
@@ -40,6 +42,9 @@ impl ClassicReplica {
             return;
         }
         let records = self.log.read_at_most(prev_index, cx.settings.batch);
+        if records.is_some() {
+            applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);
+        }
         if it.is_streaming {
             it.next += records.as_ref().map_or(0, |records| records.entries().len() as u64);
         } else {
@@ -62,11 +67,16 @@ impl ClassicReplica {
             let mut ends: Vec<u64> = self.servers.all().iter().chain([self.id]).map(reached).collect();
             reached_by(self.servers.majority(), &mut ends)
         };
-        if index <= self.commit {
+        if last <= self.commit
+            || !check!(rulebook::MAJORITY_MATCH, index > self.commit, ["N" = index, "commitIndex" = self.commit])
+        {
             return;
         }
         match self.term_at(index) {
-            Some(term) if term == self.term || !cx.settings.has(Rule::CountOwnTerm) => {
+            Some(term)
+                if check!(rulebook::OWN_TERM, term == self.term, ["log[N].term" = term, "currentTerm" = self.term])
+                    || !cx.settings.has(Rule::CountOwnTerm) =>
+            {
                 self.commit = index;
                 cx.note(Note::Committed { to: index, by_counting: true });
                 cx.notify();
@@ -88,6 +98,7 @@ impl ClassicReplica {
     /// A leader says that everything up to `to` is committed, and this server has it.
     pub(super) fn learn_commit(&mut self, to: u64, cx: &mut Cx<'_>) {
         if to > self.commit {
+            applied!(rulebook::FOLLOWER_COMMIT, ["new" = to, "commitIndex" = self.commit]);
             self.commit = to;
             cx.note(Note::Committed { to, by_counting: false });
             cx.notify();
@@ -99,10 +110,11 @@ impl ClassicReplica {
     pub(super) fn hear_leader(&mut self, from: ReplicaId, term: u32, count: u8, round: u32, cx: &mut Cx<'_>) -> bool {
         let leads = matches!(self.role, Role::Leader { .. });
         let is_rival = term == self.term && leads;
-        if term < self.term && !leads && !cx.settings.has(Rule::RefuseOldTerm) {
+        let is_stale = !check!(rulebook::LEADER_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]);
+        if is_stale && !leads && !cx.settings.has(Rule::RefuseOldTerm) {
             return true;
         }
-        if term < self.term || is_rival {
+        if is_stale || is_rival {
             cx.note(if is_rival { Note::Rival { from, term } } else { Note::Stale { from, term } });
             let outcome = AppendOutcome::Stale;
             cx.send(from, ClassicMessage::Appended { term: self.term, count, outcome, round });
@@ -113,6 +125,7 @@ impl ClassicReplica {
         } else if self.leader() != Some(from) {
             self.become_follower(term, Some(from), Cause::LeaderSpoke, cx);
         }
+        applied!(rulebook::FOLLOW_LEADER, ["leaderId" = from]);
         self.heard_us = Some(cx.now_us);
         self.arm_election(cx);
         true
@@ -143,7 +156,12 @@ impl ClassicReplica {
             }
             self.learn_commit(commit.min(index), cx);
             AppendOutcome::Matches { index: index.max(base) }
-        } else if (self.term_at(prev_index) == Some(prev_term) || !cx.settings.has(Rule::CheckPrev))
+        } else if (check!(
+            rulebook::CONSISTENCY,
+            self.term_at(prev_index) == Some(prev_term),
+            ["prevLogIndex" = prev_index],
+            ["prevLogTerm" = prev_term, "own" = self.term_at(prev_index)]
+        ) || !cx.settings.has(Rule::CheckPrev))
             && self.may_follow(prev_index.min(self.last_index()), entries)
         {
             if !self.append(prev_index.min(self.last_index()), entries, cx) {
@@ -186,11 +204,13 @@ impl ClassicReplica {
         }
         let cut = self.log.end_offset().saturating_sub(at);
         if cut > 0 {
+            applied!(rulebook::CONFLICT, ["index" = at + 1], ["term" = new[0].epoch, "own" = self.term_at(at + 1)]);
             self.cut_log(at, cx);
         }
         if !cx.settings.has(Rule::EntriesOnDisk) {
             self.unsaved_from = Some(at);
         }
+        applied!(rulebook::APPEND, ["index" = at + 1], ["entries" = new.len() as u64]);
         let members = self.members.latest();
         for entry in new {
             self.log.append_batch(entry.epoch, &[entry.payload]);
@@ -199,6 +219,7 @@ impl ClassicReplica {
             }
         }
         if self.members.latest() != members {
+            applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.members.latest().1.voters]);
             self.go_by_members(cx);
         }
         cx.persist();
@@ -262,7 +283,7 @@ impl ClassicReplica {
             cx.note(Note::Late { from });
             return false;
         };
-        if term < self.term {
+        if !check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]) {
             cx.note(Note::Late { from });
             return false;
         }
@@ -293,6 +314,7 @@ impl ClassicReplica {
                     it.sending = None;
                     (it.is_streaming, it.is_waiting) = (true, false);
                 }
+                applied!(rulebook::MATCH_INDEX, ["follower" = from], ["matchIndex" = index], ["nextIndex" = it.next]);
                 cx.note(Note::Matched { by: from, index });
                 self.advance_commit(cx);
                 self.joiner_got_on(from, cx);
@@ -318,6 +340,7 @@ impl ClassicReplica {
             }
             AppendOutcome::Refused { prev, .. } => {
                 let to = if it.is_streaming { it.matched } else { tried.min(prev - 1).max(it.matched) };
+                applied!(rulebook::NEXT_INDEX, ["follower" = from], ["new" = to + 1, "nextIndex" = it.next]);
                 it.next = to + 1;
                 (it.is_streaming, it.is_waiting) = (false, false);
                 cx.note(Note::Back { by: from, next: to + 1 });

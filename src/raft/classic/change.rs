@@ -6,8 +6,10 @@ use super::members::Configuration;
 use super::note::{Cause, ChangeEnd, Note};
 use super::replica::{CATCH_UP, ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
+use super::rulebook;
 use super::state::{Progress, Role};
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::request::{ChangeError, MemberChange, RequestError};
 use crate::raft::voters::Voters;
@@ -70,12 +72,21 @@ impl ClassicReplica {
         if let Some(to) = target.filter(|&to| next.with_a_vote().contains(to)) {
             return Err(RequestError::Transferring { to });
         }
-        let is_open = index > self.commit || now.is_joint();
+        let is_open = !check!(
+            rulebook::ONE_CHANGE,
+            index <= self.commit && !now.is_joint(),
+            ["index" = index, "commitIndex" = self.commit]
+        );
         if matches!(self.duties.change, Some(Change::CatchingUp { .. })) || is_open && cx.settings.has(Rule::OneChange)
         {
             return Err(ChangeError::Busy.into());
         }
-        if self.commit < first && cx.settings.has(Rule::ChangeAfterOwnEntry) {
+        if !check!(
+            rulebook::CHANGE_AFTER_COMMIT,
+            self.commit >= first,
+            ["commitIndex" = self.commit, "firstIndexOfTerm" = first]
+        ) && cx.settings.has(Rule::ChangeAfterOwnEntry)
+        {
             return Err(ChangeError::NothingCommitted.into());
         }
         let changes = next.voters.without(now.voters).union(now.voters.without(next.voters));
@@ -99,6 +110,7 @@ impl ClassicReplica {
             is_ready: false,
         };
         self.duties.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new, &joiner) });
+        applied!(rulebook::CATCH_UP, ["new" = new], ["index" = joiner.goal]);
         cx.note(Note::CatchingUp { whom: new, goal: joiner.goal });
         self.go_by_members(cx);
         cx.arm(&mut self.timers, HEARTBEAT, 0);
@@ -122,6 +134,7 @@ impl ClassicReplica {
         let index = self.last_index();
         self.members.push(index, configuration);
         cx.persist();
+        applied!(rulebook::LATEST_CONFIGURATION, ["voters" = configuration.voters]);
         cx.note(Note::Members { index, configuration });
         self.go_by_members(cx);
         cx.arm(&mut self.timers, HEARTBEAT, 0);
@@ -185,6 +198,7 @@ impl ClassicReplica {
         }
         if latest.is_joint() {
             if self.duties.transfer.is_none() {
+                applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit]);
                 self.append_members(Configuration { old: ReplicaSet::default(), ..latest }, cx);
             }
             return;
@@ -194,6 +208,7 @@ impl ClassicReplica {
             cx.note(Note::ChangeEnded { how: ChangeEnd::Committed { index } });
         }
         if !latest.voters.contains(self.id) {
+            applied!(rulebook::REMOVED_LEADER, ["voters" = latest.voters]);
             self.become_follower(self.term, None, Cause::Removed, cx);
         }
     }

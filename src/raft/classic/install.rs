@@ -8,8 +8,10 @@ use super::message::{AppendOutcome, ClassicMessage};
 use super::note::Note;
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
+use super::rulebook;
 use super::snapshot::{Partial, Place, Sending, Snapshot};
 use super::state::Role;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
 use crate::raft::request::RequestError;
@@ -41,6 +43,7 @@ impl ClassicReplica {
             self.members.drop_before(base);
         }
         cx.persist();
+        applied!(rulebook::TAKE_SNAPSHOT, ["lastIncludedIndex" = index], ["lastIncludedTerm" = term]);
         cx.note(Note::SnapshotTaken { last: index, base: self.log.start().end_offset });
         Ok(Some(index - 1))
     }
@@ -53,6 +56,11 @@ impl ClassicReplica {
         let Sending { snapshot, chunk } =
             it.sending.get_or_insert_with(|| Sending { snapshot: Arc::clone(latest), chunk: 0 }).clone();
         (it.is_streaming, it.is_waiting) = (false, true);
+        applied!(
+            rulebook::SEND_SNAPSHOT,
+            ["follower" = peer],
+            ["nextIndex" = it.next, "lastIncludedIndex" = snapshot.last.1]
+        );
         cx.note(Note::ChunkSent { to: peer, last: snapshot.last.1, chunk, chunks });
         cx.send(peer, ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks });
     }
@@ -86,7 +94,13 @@ impl ClassicReplica {
         }
         let last = snapshot.last;
         let brings_nothing = last.1 <= self.commit || self.term_at(last.1) == Some(last.0);
-        if brings_nothing && cx.settings.has(Rule::KeepKnown) {
+        let is_new = check!(
+            rulebook::NEW_SNAPSHOT,
+            !brings_nothing,
+            ["lastIncludedIndex" = last.1, "commitIndex" = self.commit],
+            ["lastIncludedTerm" = last.0, "own" = self.term_at(last.1)]
+        );
+        if !is_new && cx.settings.has(Rule::KeepKnown) {
             self.partial = None;
             cx.note(Note::SnapshotKnown { last: last.1 });
             self.learn_commit(last.1, cx);

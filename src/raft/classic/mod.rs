@@ -33,6 +33,7 @@ pub(super) mod note;
 mod reads;
 mod replica;
 mod rule;
+pub(super) mod rulebook;
 mod settings;
 mod snapshot;
 mod state;

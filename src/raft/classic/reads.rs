@@ -9,10 +9,12 @@ use super::message::ClassicMessage;
 use super::note::Note;
 use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
+use super::rulebook;
 use super::settings::Reads;
 use super::state::Role;
 use super::waiting::{Read, Reader, Until, Waiting};
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
@@ -42,6 +44,7 @@ impl ClassicReplica {
         let index = self.last_index();
         self.waiting.push(Waiting { ticket, until: Until::Entry { index } });
         cx.persist();
+        applied!(rulebook::CLIENT_COMMAND, ["index" = index], ["term" = self.term]);
         cx.note(Note::Took { index, count: 1 });
         self.advance_commit(cx);
     }
@@ -102,7 +105,13 @@ impl ClassicReplica {
     /// Answers the reads that can be answered, and begins what the others need.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_>) {
         let Role::Leader { first, .. } = self.role else { return };
-        if self.duties.reads.is_empty() || self.commit < first && cx.settings.has(Rule::OwnEntryForReads) {
+        if self.duties.reads.is_empty()
+            || !check!(
+                rulebook::READ_AFTER_COMMIT,
+                self.commit >= first,
+                ["commitIndex" = self.commit, "firstIndexOfTerm" = first]
+            ) && cx.settings.has(Rule::OwnEntryForReads)
+        {
             return;
         }
         let needs_no_round = !cx.settings.has(Rule::RoundForReads) || self.has_lease(cx);
@@ -110,7 +119,8 @@ impl ClassicReplica {
         reads.retain_mut(|read| {
             let is_new = read.begun.is_none();
             let (index, round) = *read.begun.get_or_insert((self.commit, self.duties.round + 1));
-            let is_ready = needs_no_round && is_new || self.is_answered(round);
+            let is_ready = needs_no_round && is_new
+                || check!(rulebook::READ_QUORUM, self.is_answered(round), ["readIndex" = index], ["round" = round]);
             if !is_ready {
                 if is_new {
                     cx.arm(&mut self.timers, HEARTBEAT, 0);

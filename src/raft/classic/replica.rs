@@ -9,11 +9,13 @@ use super::members::Members;
 use super::message::ClassicMessage;
 use super::note::{Cause, ChangeEnd, Note};
 use super::rule::Rule;
+use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
 use super::snapshot::{Partial, Place, Snapshot};
 use super::state::{Disk, Progress, Role, Tally};
 use super::waiting::Waiting;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
+use crate::raft::checks::{applied, check};
 use crate::raft::context::{Context, Purpose};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -212,6 +214,7 @@ impl ClassicReplica {
         assert!(term >= self.term, "term {term} after {}", self.term);
         let (from, followed) = (self.role.kind(), self.leader());
         if term > self.term {
+            applied!(rulebook::HIGHER_TERM, ["term" = term, "currentTerm" = self.term]);
             self.enter(term, None, cx);
         }
         self.role = Role::Follower { leader };
@@ -238,6 +241,7 @@ impl ClassicReplica {
             self.stand(Cause::ElectionTimeout, cx);
             return;
         }
+        applied!(rulebook::PRE_VOTE, ["term" = self.term + 1]);
         self.role = Role::PreCandidate(self.own_tally());
         self.arm_election(cx);
         self.note_role(Some(from), Cause::ElectionTimeout, cx);
@@ -253,6 +257,7 @@ impl ClassicReplica {
         let from = self.role.kind();
         assert_ne!(from, RoleKind::Leader, "a leader does not campaign");
         self.enter(self.term + 1, Some(self.id), cx);
+        applied!(rulebook::START_ELECTION, ["currentTerm" = self.term], ["votedFor" = self.voted]);
         self.role = Role::Candidate(self.own_tally());
         self.arm_election(cx);
         self.note_role(Some(from), cause, cx);
@@ -275,6 +280,7 @@ impl ClassicReplica {
         let from = self.role.kind();
         assert_eq!(from, RoleKind::Candidate, "Leader from {from:?}");
         let first = self.last_index() + 1;
+        applied!(rulebook::BECOME_LEADER, ["nextIndex" = first]);
         let everybody = self.receivers.union(ReplicaSet::only(self.id));
         let progress = ById::of_each(everybody, &Progress::unknown(first));
         self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first };
@@ -286,6 +292,7 @@ impl ClassicReplica {
         if cx.settings.rules.no_op {
             self.log.append_batch(self.term, &[Payload::NoOp]);
             cx.persist();
+            applied!(rulebook::NO_OP, ["index" = self.last_index()]);
             cx.note(Note::NoOp { index: self.last_index() });
         }
         self.advance_commit(cx);
@@ -297,7 +304,12 @@ impl ClassicReplica {
         let (servers, need) = (self.servers, small(self.servers.majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
         let have = small(heard.len());
-        if !servers.is_majority(*heard) {
+        if !check!(
+            rulebook::CHECK_QUORUM,
+            servers.is_majority(*heard),
+            ["heardFrom" = *heard],
+            ["voters" = servers.all()]
+        ) {
             self.become_follower(self.term, None, Cause::QuorumLost, cx);
             return true;
         }
@@ -315,6 +327,7 @@ impl ClassicReplica {
         let lacking: ReplicaSet = progress.iter().filter(|(_, it)| it.next <= last).map(|(id, _)| id).collect();
         let is_beat = self.timers.is_expired(HEARTBEAT, cx.now_us);
         if is_beat {
+            applied!(rulebook::HEARTBEAT, ["term" = self.term], ["leaderCommit" = self.commit]);
             self.begin_round(cx);
         }
         let mut told = 0;
@@ -454,6 +467,7 @@ impl Replica for ClassicReplica {
             }
         }
         if self.listener.next_offset() > before {
+            applied!(rulebook::APPLY, ["commitIndex" = self.commit, "lastApplied" = before]);
             cx.note(Note::Applied { to: self.listener.next_offset() });
         }
     }
@@ -493,6 +507,7 @@ impl Replica for ClassicReplica {
                     self.log.append_batch(self.term, &[Payload::Set { key, value }]);
                 }
                 cx.persist();
+                applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.term]);
                 cx.note(Note::Took { index: self.last_index(), count });
                 self.advance_commit(cx);
                 Ok(Some(self.last_index() - 1))

@@ -5,8 +5,10 @@ use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx, HEARTBEAT, TRANSFER};
 use super::rule::Rule;
+use super::rulebook;
 use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::check;
 use crate::raft::ids::ReplicaId;
 use crate::raft::request::RequestError;
 
@@ -54,7 +56,9 @@ impl ClassicReplica {
         let last = self.last_index();
         let Role::Leader { progress, .. } = &self.role else { return };
         let Some(transfer) = self.duties.transfer.as_mut().filter(|transfer| !transfer.is_told) else { return };
-        let has_all = progress.get(transfer.to).is_some_and(|it| it.matched == last);
+        let has_all = progress.get(transfer.to).is_some_and(|it| {
+            check!(rulebook::TRANSFER, it.matched == last, ["matchIndex" = it.matched, "lastLogIndex" = last])
+        });
         if has_all || !cx.settings.has(Rule::TransferWhenCaughtUp) {
             (transfer.is_told, self.duties.has_told) = (true, true);
             cx.note(Note::ToldToStand { to: transfer.to });

@@ -4,9 +4,11 @@ use super::message::ClassicMessage;
 use super::note::{Cause, Note, Refusal};
 use super::replica::{ClassicReplica, Cx, small};
 use super::rule::Rule;
+use super::rulebook;
 use super::settings::WhenRefused;
 use super::snapshot::Place;
 use super::state::{Role, Tally};
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::projection::LogEnd;
 
@@ -25,7 +27,11 @@ impl ClassicReplica {
         // A leader that hands over wants another to stand (dissertation §4.2.3).
         let hears_leader = minds_leader && !transfer && self.hears_another_leader(from, cx.settings, cx.now_us);
         // With CheckQuorum a working leader is not disturbed by a server that cannot hear it (dissertation §6.2).
-        if !pre_vote && rules.check_quorum && term > self.term && hears_leader {
+        if !pre_vote
+            && rules.check_quorum
+            && term > self.term
+            && !check!(rulebook::LEADER_CONTACT, !hears_leader, ["leader" = self.leader()])
+        {
             cx.note(Note::Ignored { from, term });
             return;
         }
@@ -33,19 +39,7 @@ impl ClassicReplica {
             self.become_follower(term, None, Cause::HigherTerm, cx);
         }
         let ours = self.last();
-        let votes_once = cx.settings.has(Rule::OneVote);
-        let why = if term < self.term {
-            Some(Refusal::OldTerm)
-        } else if pre_vote && hears_leader {
-            Some(Refusal::LeaderLives)
-        // A pre-vote for a later term is not bound by the vote in this one.
-        } else if let Some(other) = self.voted.filter(|&other| votes_once && term == self.term && other != from) {
-            Some(Refusal::VotedFor(other))
-        } else if theirs < ours && cx.settings.has(Rule::CompareLogs) {
-            Some(Refusal::LogBehind)
-        } else {
-            None
-        };
+        let why = self.vote_refusal(from, term, theirs, pre_vote.then_some(hears_leader), cx);
         let granted = why.is_none();
         // A last index, counted from 1, is an end offset, counted from 0.
         let [their_end, our_end] = [theirs, ours].map(|(epoch, end)| LogEnd { epoch, end });
@@ -58,6 +52,7 @@ impl ClassicReplica {
             }
             None => {
                 if self.voted.is_none() {
+                    applied!(rulebook::GRANT_VOTE, ["votedFor" = from]);
                     self.voted = Some(from);
                     self.is_vote_unsaved = !cx.settings.has(Rule::VoteOnDisk);
                     cx.persist();
@@ -75,6 +70,39 @@ impl ClassicReplica {
             }
         }
         cx.send(from, ClassicMessage::Vote { term: answer_term, asked: term, granted, pre_vote });
+    }
+
+    /// Why a vote is rejected, if it is. `hears_leader` is given for a pre-vote only.
+    fn vote_refusal(
+        &self,
+        from: ReplicaId,
+        term: u32,
+        theirs: Place,
+        hears_leader: Option<bool>,
+        cx: &Cx<'_>,
+    ) -> Option<Refusal> {
+        if !check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]) {
+            return Some(Refusal::OldTerm);
+        }
+        if hears_leader.is_some_and(|hears| !check!(rulebook::PRE_VOTE_CONTACT, !hears, ["leader" = self.leader()])) {
+            return Some(Refusal::LeaderLives);
+        }
+        // A pre-vote for a later term is not bound by the vote in this one.
+        let rival = self.voted.filter(|&other| other != from);
+        if term == self.term
+            && !check!(rulebook::ONE_VOTE, rival.is_none(), ["votedFor" = self.voted], ["candidateId" = from])
+            && cx.settings.has(Rule::OneVote)
+        {
+            return rival.map(Refusal::VotedFor);
+        }
+        let ours = self.last();
+        let is_up_to_date = check!(
+            rulebook::UP_TO_DATE,
+            theirs >= ours,
+            ["lastLogTerm" = theirs.0, "own" = ours.0],
+            ["lastLogIndex" = theirs.1, "own" = ours.1]
+        );
+        (!is_up_to_date && cx.settings.has(Rule::CompareLogs)).then_some(Refusal::LogBehind)
     }
 
     /// Counts an answer to a campaign, which may decide it.
@@ -98,6 +126,12 @@ impl ClassicReplica {
             Role::PreCandidate(tally) if pre_vote && is_asked && (is_next || !granted) => tally,
             Role::Candidate(tally) if !pre_vote && is_asked && term == self.term => tally,
             Role::Follower { .. } | Role::PreCandidate(_) | Role::Candidate(_) | Role::Leader { .. } => {
+                check!(
+                    rulebook::CURRENT_ELECTION,
+                    false,
+                    ["term" = asked, "currentTerm" = self.term],
+                    ["leader" = self.leader()]
+                );
                 cx.note(Note::Late { from });
                 return;
             }
@@ -114,6 +148,22 @@ impl ClassicReplica {
         let (have, need) = (small(tally.granted.len()), small(servers.majority()));
         let (is_won, is_over) = (servers.is_majority(tally.granted), is_lost(tally) && !was_lost);
         cx.note(Note::Counted { from, granted, pre_vote, have, need });
+        let is_won = match servers.both() {
+            None => check!(
+                rulebook::MAJORITY_VOTES,
+                is_won,
+                ["votes" = have, "majority" = need],
+                ["grantedBy" = tally.granted],
+                ["rejectedBy" = tally.refused]
+            ),
+            Some([old, new]) => check!(
+                rulebook::MAJORITY_VOTES,
+                is_won,
+                ["grantedBy" = tally.granted],
+                ["C_old" = old],
+                ["C_new" = new]
+            ),
+        };
         if is_won {
             if pre_vote {
                 self.stand(Cause::MajorityWould, cx);

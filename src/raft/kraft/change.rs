@@ -7,9 +7,11 @@ use super::message::{Address, Answer, Body, Change, ChangeKind, ErrorCode, KRaft
 use super::note::Note;
 use super::pending::{Pending, Stage};
 use super::replica::{Cx, FETCH, KRaftReplica, UPDATE_VOTER, VOTER_CHANGE};
+use super::rulebook;
 use super::state::Role;
 use super::voter_set::VoterInfo;
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::{ChangeError, RequestError};
@@ -80,6 +82,7 @@ impl KRaftReplica {
         if voters != self.voters.all() {
             let (added, removed) = (voters.without(self.voters.all()), self.voters.all().without(voters));
             self.voters = Voters::new(voters);
+            applied!(rulebook::LATEST_VOTERS, ["voters" = voters]);
             cx.note(Note::VotersChanged { added, removed });
         }
     }
@@ -113,14 +116,20 @@ impl KRaftReplica {
 
     /// Whether only a leader may answer a request, and this one may not (spec 4.0).
     pub(super) fn check_leader_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<(), ErrorCode> {
-        if epoch < self.signed_epoch() {
+        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
             cx.note(Note::Fenced { from, epoch: u32::try_from(epoch).unwrap_or(0) });
             return Err(ErrorCode::FencedLeaderEpoch);
         }
-        if epoch > self.signed_epoch() {
-            return Err(ErrorCode::UnknownLeaderEpoch);
-        }
-        if !matches!(self.role, Role::Leader { .. }) {
+        let is_leader = epoch == self.signed_epoch() && matches!(self.role, Role::Leader { .. });
+        if !check!(
+            rulebook::ONLY_LEADER,
+            is_leader,
+            ["leaderId" = self.leader()],
+            ["epoch" = epoch, "own" = self.epoch]
+        ) {
+            if epoch > self.signed_epoch() {
+                return Err(ErrorCode::UnknownLeaderEpoch);
+            }
             cx.note(Note::NotLeader { from, leader: self.leader() });
             return Err(ErrorCode::NotLeaderOrFollower);
         }
@@ -191,6 +200,7 @@ impl KRaftReplica {
         }
         let one_change = cx.settings.rules.one_change;
         if self.change.is_some() && one_change {
+            check!(rulebook::ONE_CHANGE, false);
             return Err(ChangeError::Busy);
         }
         let high_watermark = self.high_watermark.ok_or(ChangeError::NothingCommitted)?;
@@ -200,7 +210,10 @@ impl KRaftReplica {
             *membership.configured_info(voter).ok_or(ChangeError::NoSuchVoter)? = VoterInfo { directory, listeners };
             return Ok(true);
         }
-        if one_change && membership.last_change().is_some_and(|offset| offset >= high_watermark) {
+        let is_committed = |offset: u64| {
+            check!(rulebook::ONE_CHANGE, offset < high_watermark, ["offset" = offset, "highWatermark" = high_watermark])
+        };
+        if !membership.last_change().is_none_or(is_committed) && one_change {
             return Err(ChangeError::LastNotCommitted);
         }
         let (members, known) = (membership.latest().ids(), membership.latest().get(voter));

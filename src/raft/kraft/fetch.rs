@@ -7,8 +7,10 @@ use super::message::{Address, Body, ErrorCode, FetchOutcome, KRaftMessage};
 use super::note::Note;
 use super::parked::ParkedFetch;
 use super::replica::{CHECK_QUORUM, Cx, FETCH, KRaftReplica, LONG_POLL};
+use super::rulebook;
 use super::state::{Follower, Role};
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
@@ -53,6 +55,11 @@ impl KRaftReplica {
             let wait_us = u64::from(max_wait_ms.unsigned_abs()) * MICROS_PER_MILLI;
             fetch.until_us = cx.now_us.saturating_add(wait_us);
             fetch.arrival_high_watermark = ours;
+            applied!(
+                rulebook::LONG_POLL,
+                ["fetchOffset" = fetch.offset, "logEndOffset" = self.log.end_offset()],
+                ["maxWaitMs" = max_wait_ms]
+            );
             cx.note(Note::Parked { from: fetch.from, offset: fetch.offset.unsigned_abs() });
         }
         if self.high_watermark != before {
@@ -78,6 +85,7 @@ impl KRaftReplica {
         let offset = fetch.offset.unsigned_abs();
         let last_epoch = fetch.last_epoch.unsigned_abs();
         if let Some(id) = self.needed_snapshot(offset, last_epoch) {
+            applied!(rulebook::SEND_SNAPSHOT, ["fetchOffset" = offset, "logStartOffset" = self.log.start().end_offset]);
             cx.note(Note::ToldSnapshot { to: fetch.from, end_offset: id.end_offset });
             return Body::FetchResponse {
                 answer: self.answer(ErrorCode::None),
@@ -85,7 +93,15 @@ impl KRaftReplica {
                 outcome: FetchOutcome::Snapshot(id),
             };
         }
-        if let Some(known) = self.log.diverges(offset, last_epoch) {
+        let diverging = self.log.diverges(offset, last_epoch);
+        check!(
+            rulebook::CONSISTENCY,
+            diverging.is_none(),
+            ["replicaId" = fetch.from],
+            ["lastFetchedEpoch" = last_epoch, "own" = self.log.end_offset_for_epoch(last_epoch).epoch],
+            ["fetchOffset" = offset, "epochEndOffset" = self.log.end_offset_for_epoch(last_epoch).end_offset]
+        );
+        if let Some(known) = diverging {
             cx.note(Note::ToldDiverging { to: fetch.from, epoch: known.epoch, end_offset: known.end_offset });
             return Body::FetchResponse {
                 answer: self.answer(ErrorCode::None),
@@ -135,7 +151,9 @@ impl KRaftReplica {
         }
         follower.last_fetch_us = Some(cx.now_us);
         follower.leader_end = leader_end;
-        if self.is_voter_key(from, directory) || !cx.settings.rules.only_voters {
+        if check!(rulebook::ONLY_VOTERS, self.is_voter_key(from, directory), ["replicaId" = from])
+            || !cx.settings.rules.only_voters
+        {
             self.note_contact(from, directory, cx);
             self.update_high_watermark(cx);
         }
@@ -174,7 +192,12 @@ impl KRaftReplica {
             let mut ends: Vec<u64> = followers.iter().map(|(_, follower)| follower.end_offset.unwrap_or(0)).collect();
             reached_by(self.voters.majority(), &mut ends)
         };
-        if majority <= *epoch_start && cx.settings.rules.own_epoch {
+        if !check!(
+            rulebook::OWN_EPOCH,
+            majority > *epoch_start,
+            ["majorityOffset" = majority, "epochStartOffset" = *epoch_start]
+        ) && cx.settings.rules.own_epoch
+        {
             if majority > 0 && self.high_watermark.is_none() {
                 cx.note(Note::HighWatermarkWaits { majority, epoch_start: *epoch_start });
             }
@@ -189,6 +212,7 @@ impl KRaftReplica {
                 }
             }
             _ => {
+                applied!(rulebook::HIGH_WATERMARK, ["highWatermark" = majority]);
                 self.high_watermark = Some(majority);
                 self.committed = self.committed.max(majority);
                 cx.notify();
@@ -278,6 +302,7 @@ impl KRaftReplica {
                     cx.fail(Fault::TruncationBelowHighWatermark { offset: to, high_watermark: committed });
                     return true;
                 }
+                applied!(rulebook::TRUNCATE, ["offset" = to, "logEndOffset" = self.log.end_offset()]);
                 self.log.truncate(to);
                 self.flushed = self.flushed.min(to);
                 self.forget_voters_from(self.log.end_offset(), cx);
@@ -302,6 +327,7 @@ impl KRaftReplica {
                 }
                 self.read_voters(before, cx);
                 let end_offset = self.log.end_offset();
+                applied!(rulebook::APPEND, ["records" = count], ["logEndOffset" = end_offset]);
                 cx.note(if count == 0 { Note::UpToDate { end_offset } } else { Note::Appended { count, end_offset } });
                 if let Ok(theirs) = u64::try_from(high_watermark) {
                     let to = theirs.min(end_offset);
@@ -310,6 +336,7 @@ impl KRaftReplica {
                         return true;
                     }
                     if self.high_watermark.is_none_or(|known| to > known) {
+                        applied!(rulebook::FOLLOWER_WATERMARK, ["highWatermark" = theirs, "logEndOffset" = end_offset]);
                         self.high_watermark = Some(to);
                         self.committed = self.committed.max(to);
                         cx.notify();

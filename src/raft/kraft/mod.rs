@@ -33,6 +33,7 @@ mod parked;
 mod pending;
 mod quorum;
 mod replica;
+pub(super) mod rulebook;
 mod settings;
 pub(super) mod snapshot;
 mod state;

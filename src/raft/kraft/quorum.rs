@@ -3,15 +3,17 @@
 use super::message::{Address, Answer, Body, ChangeKind, ErrorCode, Successors};
 use super::note::{Cause, Note};
 use super::replica::{BEGIN_QUORUM, Cx, FETCH, KRaftReplica};
+use super::rulebook;
 use super::state::{Follower, Role};
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::request::Fault;
 
 impl KRaftReplica {
     /// Checks a request that comes from a leader; an error is answered as it stands.
     fn check_leadership_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<u32, ErrorCode> {
-        if epoch < self.signed_epoch() {
+        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
             let epoch = u32::try_from(epoch).unwrap_or(0);
             cx.note(Note::Fenced { from, epoch });
             return Err(ErrorCode::FencedLeaderEpoch);
@@ -83,6 +85,7 @@ impl KRaftReplica {
                     if let Role::Follower { leader_resigned, .. } = &mut self.role {
                         *leader_resigned = true;
                     }
+                    applied!(rulebook::SUCCESSOR, ["backoffMs" = wait_ms]);
                     cx.note(Note::SuccessorWait { leader, wait_ms });
                 }
                 ErrorCode::None
@@ -113,6 +116,7 @@ impl KRaftReplica {
         for peer in silent.iter() {
             self.send_request(peer, Body::BeginQuorumEpochRequest { leader: self.id, epoch: self.signed_epoch() }, cx);
         }
+        applied!(rulebook::BEGIN_QUORUM, ["voters" = silent]);
         cx.note(Note::BeginQuorumRound { told: u8::try_from(silent.len()).unwrap_or(u8::MAX) });
         // A period of 0 would be due again at this very instant.
         cx.arm(&mut self.timers, BEGIN_QUORUM, period_us.max(MICROS_PER_MILLI));
@@ -134,7 +138,11 @@ impl KRaftReplica {
 
     /// Takes an answer if its request is in flight (spec 4.0; first match wins).
     pub(super) fn on_answer(&mut self, from: ReplicaId, correlation: u32, body: Body, cx: &mut Cx<'_>) {
-        if !self.connections.expects(from, correlation) {
+        if !check!(
+            rulebook::EXPECTED_RESPONSE,
+            self.connections.expects(from, correlation),
+            ["correlationId" = correlation]
+        ) {
             cx.note(Note::LateAnswer { from });
             return;
         }
@@ -217,7 +225,9 @@ impl KRaftReplica {
         if matches!(answer.error, ErrorCode::InconsistentClusterId | ErrorCode::UnsupportedVersion) {
             return Some(false);
         }
-        if epoch < self.epoch || answer.error == ErrorCode::UnknownLeaderEpoch {
+        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.epoch, ["epoch" = epoch, "own" = self.epoch])
+            || answer.error == ErrorCode::UnknownLeaderEpoch
+        {
             cx.note(Note::OldAnswer { from, epoch });
             return Some(true);
         }

@@ -9,11 +9,13 @@ use super::message::{Address, Answer, Body, ClusterId, ErrorCode, KRaftMessage, 
 use super::note::{Cause, Note};
 use super::parked::ParkedFetch;
 use super::pending::Pending;
+use super::rulebook;
 use super::settings::{Bootstrap, KRaftSettings, VoterSource};
 use super::snapshot::Snapshot;
 use super::state::{Disk, Follower, QuorumRecord, Role, Tally};
 use super::voter_set::Membership;
 use crate::executor::{MICROS_PER_MILLI, NEVER, in_order};
+use crate::raft::checks::applied;
 use crate::raft::context::{Context, Purpose};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -274,6 +276,7 @@ impl KRaftReplica {
         assert!(!matches!(from, RoleKind::Leader | RoleKind::Prospective), "Prospective from {from:?}");
         let leader = self.leader();
         self.disarm_following(cx);
+        applied!(rulebook::PRE_VOTE, ["epoch" = self.epoch]);
         self.role = Role::Prospective {
             leader,
             tally: Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet::default() },
@@ -293,6 +296,7 @@ impl KRaftReplica {
         assert_eq!(from, RoleKind::Prospective, "Candidate from {from:?}");
         self.epoch += 1;
         (self.voted, self.voted_directory) = (Some(self.id), self.sender());
+        applied!(rulebook::START_ELECTION, ["epoch" = self.epoch], ["votedId" = self.voted]);
         self.role = Role::Candidate {
             tally: Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet::default() },
             is_lost: false,
@@ -370,6 +374,7 @@ impl KRaftReplica {
             self.leave_leadership(cx);
         }
         self.epoch = epoch;
+        applied!(rulebook::FOLLOW_LEADER, ["leaderId" = leader], ["epoch" = epoch]);
         self.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
         cx.disarm(&mut self.timers, ELECTION);
         self.arm_following(cx);
@@ -401,6 +406,9 @@ impl KRaftReplica {
         if contradicts {
             cx.fail(Fault::ContradictoryLeader { epoch });
             return;
+        }
+        if epoch > self.epoch {
+            applied!(rulebook::HIGHER_EPOCH, ["epoch" = epoch, "own" = self.epoch]);
         }
         // A leader that is nowhere to be reached cannot be followed.
         match leader.filter(|leader| leader.0 < self.connections.len()) {
@@ -502,6 +510,7 @@ impl KRaftReplica {
             return true;
         }
         if self.timers.is_expired(CHECK_QUORUM, cx.now_us) {
+            applied!(rulebook::CHECK_QUORUM, ["timeoutMs" = cx.settings.check_quorum_us() / MICROS_PER_MILLI]);
             self.become_resigned(Cause::QuorumLost, cx);
             return true;
         }
@@ -530,11 +539,13 @@ impl KRaftReplica {
         let before = self.log.end_offset();
         if is_first {
             self.log.append_batch(self.epoch, &self.first_records(granting));
+            applied!(rulebook::LEADER_CHANGE, ["offset" = before]);
             cx.note(Note::LeaderChangeAppended { offset: before });
         }
         if drains {
             self.log.append_entries(self.accumulator.entries());
             let count = u16::try_from(self.accumulator.len()).unwrap_or(u16::MAX);
+            applied!(rulebook::APPEND_BATCH, ["records" = count], ["logEndOffset" = self.log.end_offset()]);
             cx.note(Note::Drained { count, end_offset: self.log.end_offset() });
             self.accumulator.clear();
             cx.disarm(&mut self.timers, LINGER);
@@ -692,6 +703,7 @@ impl KRaftReplica {
         let start = cx.random.below(Purpose::Bootstrap, servers.len());
         let from_start = servers.iter().skip(start as usize).chain(servers.iter().take(start as usize));
         if let Some(peer) = from_start.into_iter().find(|&peer| self.connections.is_ready(peer)) {
+            applied!(rulebook::DISCOVER, ["server" = peer]);
             self.send_fetch(peer, cx);
         }
     }

@@ -3,7 +3,9 @@
 use super::message::{Address, Body, ErrorCode};
 use super::note::{Cause, Note, Refusal};
 use super::replica::{Cx, KRaftReplica};
+use super::rulebook;
 use super::state::{Role, Tally};
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::LogEnd;
 
@@ -30,22 +32,22 @@ impl KRaftReplica {
         if !legal_last || from == self.id {
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
-        if asked_epoch < self.epoch {
+        if !check!(rulebook::CURRENT_EPOCH, asked_epoch >= self.epoch, ["epoch" = asked_epoch, "own" = self.epoch]) {
             return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if asked_epoch > self.epoch {
             // Vote and PreVote requests always count as naming no leader (spec 3.3).
             self.adopt(asked_epoch, None, cx);
         }
-        if !self.is_meant(address) {
+        if !check!(rulebook::VOTER_KEY, self.is_meant(address), ["voterId" = address.voter]) {
             return self.refuse_vote(from, pre_vote, Refusal::NotMeant, theirs, ErrorCode::InvalidVoterKey, cx);
         }
-        let up_to_date = (last_epoch, last_offset) >= self.log_position();
-        if let Some(why) = self.refusal(from, address.sender, up_to_date, pre_vote, cx) {
+        if let Some(why) = self.refusal(from, address.sender, theirs, pre_vote, cx) {
             return self.refuse_vote(from, pre_vote, why, theirs, ErrorCode::None, cx);
         }
         let may_vote = matches!(self.role, Role::Unattached { .. } | Role::Prospective { .. });
         if !pre_vote && self.voted.is_none() && may_vote {
+            applied!(rulebook::GRANT_VOTE, ["votedId" = from]);
             self.add_vote(from, address.sender, cx);
         }
         let (epoch, end) = self.log_position();
@@ -57,56 +59,50 @@ impl KRaftReplica {
     }
 
     /// Why a vote in our own epoch is refused, if it is (spec 3.6).
-    fn refusal(
-        &self,
-        from: ReplicaId,
-        directory: u16,
-        up_to_date: bool,
-        pre_vote: bool,
-        cx: &Cx<'_>,
-    ) -> Option<Refusal> {
+    fn refusal(&self, from: ReplicaId, directory: u16, theirs: LogEnd, pre_vote: bool, cx: &Cx<'_>) -> Option<Refusal> {
         let is_same_disk = self.voted_directory == 0 || self.voted_directory == directory;
         let rules = &cx.settings.rules;
-        let behind = (!up_to_date && rules.compare_logs).then_some(Refusal::LogBehind);
-        match &self.role {
-            Role::Leader { .. } => Some(Refusal::Leads),
+        let compare_logs = || {
+            let (epoch, end) = self.log_position();
+            let is_up_to_date = check!(
+                rulebook::UP_TO_DATE,
+                !theirs.is_behind(LogEnd { epoch, end }),
+                ["lastOffsetEpoch" = theirs.epoch, "own" = epoch],
+                ["lastOffset" = theirs.end, "own" = end]
+            );
+            (!is_up_to_date && rules.compare_logs).then_some(Refusal::LogBehind)
+        };
+        let one_vote =
+            |is_free: bool| check!(rulebook::ONE_VOTE, is_free, ["votedId" = self.voted], ["replicaId" = from]);
+        if pre_vote {
+            let contact = match self.role {
+                Role::Leader { .. } => Some(Refusal::Leads),
+                Role::Follower { .. } if !rules.fetched_refuses_pre_vote => return compare_logs(),
+                Role::Follower { leader, has_fetched: true, .. } => Some(Refusal::Fetched(leader)),
+                _ => None,
+            };
+            check!(rulebook::LEADER_CONTACT, contact.is_none(), ["leaderId" = self.leader()]);
+            return contact.or_else(compare_logs);
+        }
+        let known_leader = match self.role {
             Role::Unattached { leader } | Role::Prospective { leader, .. } => {
-                if pre_vote {
-                    return behind;
+                let is_free = one_vote(self.voted.is_none_or(|voted| voted == from && is_same_disk));
+                // The same vote again is given without looking at the log again.
+                if let Some(voted) = self.voted.filter(|_| rules.one_vote) {
+                    return (!is_free).then_some(Refusal::VotedFor(voted));
                 }
-                match (self.voted, leader) {
-                    // The same vote again is given without looking at the log again.
-                    (Some(voted), _) if rules.one_vote => {
-                        (voted != from || !is_same_disk).then_some(Refusal::VotedFor(voted))
-                    }
-                    (_, Some(leader)) => Some(Refusal::KnowsLeader(*leader)),
-                    (_, None) => behind,
-                }
+                leader.map(Refusal::KnowsLeader)
             }
             Role::Candidate { .. } => {
-                if pre_vote {
-                    behind
-                } else {
-                    Some(Refusal::OwnCandidate)
-                }
+                one_vote(false);
+                return Some(Refusal::OwnCandidate);
             }
-            Role::Follower { leader, has_fetched, .. } => {
-                if !pre_vote {
-                    Some(Refusal::KnowsLeader(*leader))
-                } else if *has_fetched && cx.settings.rules.fetched_refuses_pre_vote {
-                    Some(Refusal::Fetched(*leader))
-                } else {
-                    behind
-                }
-            }
-            Role::Resigned { .. } => {
-                if pre_vote {
-                    behind
-                } else {
-                    Some(Refusal::HasResigned)
-                }
-            }
-        }
+            Role::Leader { .. } => Some(Refusal::Leads),
+            Role::Follower { leader, .. } => Some(Refusal::KnowsLeader(leader)),
+            Role::Resigned { .. } => Some(Refusal::HasResigned),
+        };
+        check!(rulebook::NO_LEADER, known_leader.is_none(), ["leaderId" = self.leader()]);
+        known_leader.or_else(compare_logs)
     }
 
     fn refuse_vote(
@@ -136,7 +132,14 @@ impl KRaftReplica {
         };
         record(tally, from, granted);
         let have = tally.granted.len();
-        let is_won = voters.is_majority(tally.granted);
+        let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
+        let is_won = check!(
+            *rule,
+            voters.is_majority(tally.granted),
+            ["votes" = have, "majority" = voters.majority()],
+            ["grantedBy" = tally.granted],
+            ["rejectedBy" = tally.refused]
+        );
         let can_still_win = voters.is_majority(voters.all().without(tally.refused));
         cx.note(Note::Counted {
             from,

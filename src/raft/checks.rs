@@ -1,0 +1,126 @@
+//! The checks that replicas make, recorded at the place where they decide.
+//!
+//! Recording is off except inside [`record`], so a normal run pays one branch per check. Checks are not part of a run:
+//! they reach no trace and no digest, and are recovered by replaying an event.
+
+use super::ids::{ReplicaId, ReplicaSet};
+use super::projection::Value;
+use std::cell::{Cell, RefCell};
+
+/// A rule of a protocol.
+#[derive(Debug, PartialEq, Eq)]
+pub struct ProtocolRule {
+    /// Unique across protocols. The rule's wording is the message `rule-<id>`.
+    pub id: &'static str,
+    /// A section of the paper (§) or of the dissertation (D §), or a KIP.
+    pub source: &'static str,
+    /// The setting that disables the rule, if there is one.
+    pub switch: Option<&'static str>,
+}
+
+/// The rules of a protocol, grouped by topic.
+pub type Rulebook = &'static [(&'static str, &'static [&'static ProtocolRule])];
+
+/// One evaluation of a rule.
+#[derive(Clone, Debug)]
+pub struct Check {
+    pub rule: &'static ProtocolRule,
+    /// Whether the rule's condition held; `None` for a rule that prescribes an action.
+    pub passed: Option<bool>,
+    /// The named values involved. A group of two is a comparison.
+    pub values: Vec<Vec<(&'static str, Value)>>,
+}
+
+thread_local! {
+    static IS_RECORDING: Cell<bool> = const { Cell::new(false) };
+    static CHECKS: RefCell<Vec<Check>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Calls `run`, and returns the checks that replicas made meanwhile, in order. Calls must not be nested.
+pub fn record<T>(run: impl FnOnce() -> T) -> (T, Vec<Check>) {
+    IS_RECORDING.set(true);
+    let result = run();
+    IS_RECORDING.set(false);
+    (result, CHECKS.take())
+}
+
+#[inline]
+pub(super) fn is_recording() -> bool {
+    IS_RECORDING.get()
+}
+
+#[cold]
+#[inline(never)]
+pub(super) fn push(rule: &'static ProtocolRule, passed: Option<bool>, values: &[&[(&'static str, Operand)]]) {
+    let value = |&(name, operand): &(&'static str, Operand)| match operand {
+        Operand::Number(number) => (name, Value::Number(number)),
+        Operand::Signed(number) => (name, Value::Signed(number)),
+        Operand::Node(id) => (name, Value::Node(id)),
+        Operand::Nodes(ids) => (name, Value::Nodes(ids)),
+    };
+    let values = values.iter().map(|group| group.iter().map(value).collect()).collect();
+    CHECKS.with_borrow_mut(|checks| checks.push(Check { rule, passed, values }));
+}
+
+/// A [`Value`] without a destructor, which keeps the call sites small.
+#[derive(Clone, Copy)]
+pub(super) enum Operand {
+    Number(u64),
+    Signed(i64),
+    Node(Option<ReplicaId>),
+    Nodes(ReplicaSet),
+}
+
+macro_rules! operands {
+    ($($variant:ident: $($type:ty),*;)*) => {
+        $($(impl From<$type> for Operand {
+            fn from(value: $type) -> Self {
+                Self::$variant(value.into())
+            }
+        })*)*
+    };
+}
+operands! {
+    Number: u8, u16, u32, u64;
+    Signed: i32, i64;
+    Node: ReplicaId, Option<ReplicaId>;
+    Nodes: ReplicaSet;
+}
+
+impl From<Option<u32>> for Operand {
+    fn from(value: Option<u32>) -> Self {
+        value.map_or(Self::Node(None), Self::from)
+    }
+}
+
+/// Records that a rule's action is taken: `applied!(RULE, ["term" = term, "currentTerm" = own], ["leaderId" = id])`.
+macro_rules! applied {
+    (@ $passed:expr, $rule:expr $(, [$($name:literal = $value:expr),+])*) => {
+        if $crate::raft::checks::is_recording() {
+            $crate::raft::checks::push(&$rule, $passed, &[$(&[$(($name, $value.into())),+]),*]);
+        }
+    };
+    ($rule:expr $(, [$($name:literal = $value:expr),+])*) => {
+        $crate::raft::checks::applied!(@ None, $rule $(, [$($name = $value),+])*)
+    };
+}
+
+/// Evaluates a rule's condition, records it with its values, and returns it.
+macro_rules! check {
+    ($rule:expr, $condition:expr $(, [$($name:literal = $value:expr),+])*) => {{
+        let passed: bool = $condition;
+        $crate::raft::checks::applied!(@ Some(passed), $rule $(, [$($name = $value),+])*);
+        passed
+    }};
+}
+
+/// Declares each rule as a static, and `RULEBOOK` with all of them.
+macro_rules! rulebook {
+    ($($topic:literal { $($name:ident = $id:literal, $source:literal, $switch:expr;)* })*) => {
+        use $crate::raft::checks::{ProtocolRule, Rulebook};
+        $($(pub(super) static $name: ProtocolRule = ProtocolRule { id: $id, source: $source, switch: $switch };)*)*
+        pub(crate) static RULEBOOK: Rulebook = &[$(($topic, &[$(&$name),*])),*];
+    };
+}
+
+pub(super) use {applied, check, rulebook};

@@ -10,6 +10,7 @@ const SAYS = {
     link: "The run, as a link",
     broken: ["Raftwerk stopped: a mistake in this page", "Your run is kept, up to what you did last."],
     missing: ["Raftwerk did not load", "A part of the page did not come, or came damaged. Perhaps the connection was lost."],
+    policy: ["This site blocks Raftwerk", "Its Content Security Policy forbids WebAssembly. The site’s administrator must add 'wasm-unsafe-eval' to script-src."],
     old: ["This browser cannot run Raftwerk", "The page needs WebAssembly, which is missing or switched off here."],
   },
   zh: {
@@ -17,6 +18,7 @@ const SAYS = {
     link: "这次模拟的链接",
     broken: ["Raftwerk 停了：这个页面出了错", "你的模拟还在，一直到你最后做的那一步。"],
     missing: ["Raftwerk 没有加载成功", "页面的一部分没有传到，或者已损坏。也许网络断了。"],
+    policy: ["本站禁止运行 Raftwerk", "本站的内容安全策略（CSP）禁止了 WebAssembly。网站管理员需要在 script-src 中加入 'wasm-unsafe-eval'。"],
     old: ["这个浏览器无法运行 Raftwerk", "页面需要 WebAssembly，而这里没有它，或者它被关闭了。"],
   },
 };
@@ -83,13 +85,26 @@ const pause = () => new Promise((done) => {
   port2.postMessage("");
 });
 
+/** Streaming compilation needs the exact media type, which not every server sends. */
+async function compile(url) {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+  const canStream = WebAssembly.compileStreaming && response.headers.get("content-type") === "application/wasm";
+  return canStream ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+}
+
+/** Whether a policy forbids WebAssembly: then even the empty module does not compile. */
+function isForbidden() {
+  try {
+    return !new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0)));
+  } catch { return true; }
+}
+
 async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
   // Loading the page competes with painting for a small machine: the first picture came 40 to 250 ms later because of it.
   await painted;
-  const compiled = WebAssembly.compileStreaming(fetch(here("wasm")));
-  const glue = await import(here("js"));
-  const program = await compiled;
+  const [program, glue, bridge] = await Promise.all([compile(here("wasm")), import(here("js")), import("./bridge/index.js")]);
   await pause();
   await glue.default({ module_or_path: program });
   await pause();
@@ -100,9 +115,8 @@ async function start() {
   await null;
   // The page looks like the first picture that it replaces, so nothing on it fades in.
   for (const animation of document.getAnimations()) animation.finish();
+  bridge.connect({ js: here("js"), wasm: here("wasm") });
   catchUp();
-  // What comes from outside is of use once the page is there.
-  import("./outside.js").catch(() => {});
 }
 
 function make(name, text) {
@@ -144,7 +158,7 @@ addEventListener("unhandledrejection", (event) => { if (isTrap(event.reason)) { 
 if (typeof WebAssembly === "object") {
   start().catch((error) => {
     if (isTrap(error)) broken(error);
-    else show(...says.missing, String(error));
+    else show(...(isForbidden() ? says.policy : says.missing), String(error));
   });
 } else {
   show(...says.old, "");

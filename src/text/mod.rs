@@ -3,6 +3,7 @@
 //! Every sentence and name that the page, the tests and exports show for something in a run comes from here.
 
 mod en;
+mod failure;
 #[doc(hidden)]
 pub mod fluent;
 mod language;
@@ -18,6 +19,7 @@ pub use self::page::{
     SchoolLabels, TraceLabels,
 };
 pub use en::English;
+pub use failure::Failure;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};
 pub use marks::{Marks, Sign, Signs};
 pub use notice::Notice;

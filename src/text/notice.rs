@@ -1,5 +1,6 @@
 //! Notices that the page shows beside the narration. A notice is a code; the catalogue has its sentence.
 
+use super::failure::Failure;
 use crate::scenario::link::LinkError;
 use crate::session::{ActError, Difference};
 
@@ -10,6 +11,8 @@ pub enum Notice {
     CannotOpen(LinkError),
     /// A file could not be read. The text says why.
     CannotRead(String),
+    /// A browser operation failed or was incomplete.
+    Failed(Failure),
     /// The run of the last visit cannot be opened by this version of the page.
     LostRun,
     /// The replay of a run differs from the run that was shared. The fields say where it first differs, and how many

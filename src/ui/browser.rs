@@ -1,5 +1,6 @@
 //! What the page needs of the browser beyond its own elements.
 
+use super::bridge::Bridge;
 use gloo_utils::{document, window};
 use raftwerk::page::outside::{Outside, Slot};
 use raftwerk::page::settings::broken_runs;
@@ -46,11 +47,11 @@ impl Outside for Browser {
     }
 
     fn hunt(&mut self, task: &str) {
-        tell("raftwerk:hunt", task);
+        Bridge::Hunt.send(task);
     }
 
     fn hand_over(&mut self, fragment: &str) {
-        tell("raftwerk:record", fragment);
+        Bridge::Record.send(fragment);
     }
 }
 
@@ -127,21 +128,13 @@ pub fn now_ms() -> f64 {
 
 /// Sends an event to whoever listens on the document.
 pub fn tell(name: &str, detail: &str) {
-    let init = web_sys::CustomEventInit::new();
-    init.set_detail(&JsValue::from_str(detail));
-    if let Ok(event) = web_sys::CustomEvent::new_with_event_init_dict(name, &init) {
-        let _ = document().dispatch_event(&event);
-    }
-}
-
-/// What an event of `www/outside.js` carries.
-pub fn detail(event: &web_sys::Event) -> String {
-    event.dyn_ref::<web_sys::CustomEvent>().and_then(|event| event.detail().as_string()).unwrap_or_default()
+    let event = [Bridge::Choose, Bridge::Renew, Bridge::Answer].into_iter().find(|event| event.name() == name);
+    event.unwrap_or(Bridge::FilmEnd).send(detail);
 }
 
 /// Lets `boot.js` know what a panic said. It holds no borrow and reads no state of the page.
 pub fn report_panics() {
-    yew::set_custom_panic_hook(Box::new(|info| tell("raftwerk:panic", &info.to_string())));
+    yew::set_custom_panic_hook(Box::new(|info| Bridge::Panic.send(&info.to_string())));
 }
 
 /// Whether a media query holds.

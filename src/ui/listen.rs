@@ -1,5 +1,6 @@
 //! What the page listens to beyond its own elements: keys, the tab, the address, the system's wishes, files, and a host page.
 
+use super::bridge::{Bridge, payload};
 use super::browser;
 use super::keys;
 use super::msg::Msg;
@@ -30,20 +31,18 @@ pub fn listen(tell: &Callback<Msg>) -> Vec<EventListener> {
             Some(Msg::Key(key))
         }),
         on(&document(), "visibilitychange", |_| Some(Msg::Page(PageMsg::Hidden(document().hidden())))),
-        on(&document(), "raftwerk:open", |event| {
-            Some(Msg::Page(PageMsg::Runs(RunsMsg::Given(browser::detail(event)))))
+        on(&document(), Bridge::Open.name(), |event| Some(Msg::Page(PageMsg::Runs(RunsMsg::Given(payload(event)))))),
+        on(&document(), Bridge::Failed.name(), |event| {
+            Some(Msg::Page(PageMsg::Tell(Notice::Failed(serde_json::from_str(&payload(event)).ok()?))))
         }),
-        on(&document(), "raftwerk:open-failed", |event| {
-            Some(Msg::Page(PageMsg::Tell(Notice::CannotRead(browser::detail(event)))))
+        on(&document(), Bridge::Hunted.name(), |event| {
+            Some(Msg::Page(PageMsg::Hunt(HuntMsg::News(payload(event), browser::now_ms()))))
         }),
-        on(&document(), "raftwerk:hunted", |event| {
-            Some(Msg::Page(PageMsg::Hunt(HuntMsg::News(browser::detail(event), browser::now_ms()))))
-        }),
-        on(&document(), "raftwerk:filmed", |_| Some(Msg::Filmed)),
-        on(&document(), "raftwerk:newer", |_| Some(Msg::Page(PageMsg::Tell(Notice::Newer)))),
-        on(&document(), "raftwerk:host", |event| Some(Msg::Host(browser::detail(event)))),
+        on(&document(), Bridge::Filmed.name(), |_| Some(Msg::Filmed)),
+        on(&document(), Bridge::Newer.name(), |_| Some(Msg::Page(PageMsg::Tell(Notice::Newer)))),
+        on(&document(), Bridge::Host.name(), |event| Some(Msg::Host(payload(event)))),
         // For the test of what is shown when the page breaks down.
-        on(&document(), "raftwerk:test-panic", |_| Some(Msg::Panic)),
+        on(&document(), Bridge::TestPanic.name(), |_| Some(Msg::Panic)),
         on(&window(), "hashchange", |_| Some(Msg::Page(PageMsg::Runs(RunsMsg::Address(browser::fragment()))))),
         on(&window(), "popstate", |_| Some(Msg::Back)),
         on(&window(), "pagehide", |_| Some(Msg::Page(PageMsg::Leave))),

@@ -13,6 +13,7 @@
 //! | everything outside | `browser`, `listen`, `keys`, `take`; in a worker `hunter` |
 
 mod beside;
+mod bridge;
 mod browser;
 mod closer;
 mod column;

@@ -48,6 +48,9 @@ impl Picture {
             let style = stage.style();
             let _ = style.set_property("--r", &format!("{}px", floor.radius));
             let _ = style.set_property("--low-r", &format!("{}px", floor.low_radius));
+            // Exports need the size even while the stage is hidden.
+            let _ = style.set_property("--layout-width", &floor.ground().width.to_string());
+            let _ = style.set_property("--layout-height", &floor.ground().height.to_string());
         }
         let has_changed = self.ground != Some(ground) && ground.width > 0.0;
         self.ground = Some(ground).filter(|_| ground.width > 0.0).or(self.ground);

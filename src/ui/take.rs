@@ -1,6 +1,6 @@
-//! What can be taken away: files and pictures. `www/outside.js` gives them to the visitor.
+//! What can be taken away: files and pictures. `www/bridge` gives them to the visitor.
 
-use super::browser::tell;
+use super::bridge::{Bridge, download};
 use super::words::Take;
 use raftwerk::page::export::range;
 use raftwerk::scenario::{InputError, plain, to_json};
@@ -24,17 +24,19 @@ pub fn take(session: &Session, take: Take, from: &str, to: &str) -> Result<Optio
     let title = plain(&session.settings().title, 80);
     let name = file_name(&title);
     let save = |ending: &str, kind: &str, text: String| {
-        tell("raftwerk:save", &serde_json::json!([format!("{name}.{ending}"), kind, text]).to_string());
+        download(&format!("{name}.{ending}"), kind, &text);
     };
     match take {
         Take::Svg | Take::Png => {
             let kind = if matches!(take, Take::Svg) { "svg" } else { "png" };
             let says = narration(session, true).headline.plain(session.names());
-            tell("raftwerk:picture", &serde_json::json!([name, kind, title, says]).to_string());
+            Bridge::Picture.send(
+                &serde_json::json!({ "name": name, "format": kind, "title": title, "caption": says }).to_string(),
+            );
         }
         Take::Film => {
             let range = range(session, from, to)?;
-            tell("raftwerk:film", &serde_json::json!([name, title]).to_string());
+            Bridge::Film.send(&serde_json::json!({ "name": name, "title": title }).to_string());
             return Ok(Some(range));
         }
         Take::Scenario => save("json", "application/json", to_json(&session.record()) + "\n"),

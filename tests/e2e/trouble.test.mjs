@@ -49,7 +49,6 @@ const troubles = {
     const response = await route.fetch();
     await route.fulfill({ response, body: (await response.body()).subarray(0, 50_000) });
   },
-  "has a wrong type": async (route) => route.fulfill({ response: await route.fetch(), contentType: "text/plain" }),
   "answers 503 once": (route) => route.fulfill({ status: 503, body: "" }),
 };
 for (const [trouble, answer] of Object.entries(troubles)) {

@@ -653,6 +653,7 @@ impl PageTexts for English {
             }
             Notice::CannotOpen(error) => (format!("That cannot be opened: {error}. Nothing has changed."), None),
             Notice::CannotRead(why) => (format!("That cannot be opened: {why}. Nothing has changed."), None),
+            Notice::Failed(failure) => (failure.text("en"), None),
             Notice::LostRun => plain(
                 "The run of your last visit was made by another version of this page, which this one cannot open. This is a new one.",
             ),

@@ -594,6 +594,7 @@ impl PageTexts for Chinese {
             }
             Notice::CannotOpen(error) => unopened(self.bad_link(error).0),
             Notice::CannotRead(why) => unopened(why),
+            Notice::Failed(failure) => (failure.text("zh"), None),
             Notice::LostRun => plain("你上次的模拟由本页面的另一个版本生成，这里打不开。这是一次新的模拟。"),
             Notice::Differs(first, commands) => {
                 let before =

@@ -1,0 +1,38 @@
+//! Browser operations that failed or were incomplete.
+
+use super::fluent;
+use crate::scenario::plain;
+use serde::Deserialize;
+
+/// What went wrong. The scripts in `www/bridge` send it as JSON.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(tag = "reason", content = "detail", rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Failure {
+    /// The named files exceed the size limit.
+    FileTooLarge(String),
+    /// The named files could not be read.
+    FileUnreadable(String),
+    /// An image export failed with this browser error.
+    Picture(String),
+    /// A video export failed with this browser error.
+    Video(String),
+    VideoUnsupported,
+    /// This policy directive or browser error prevents the search worker from starting.
+    WorkerBlocked(String),
+}
+
+impl Failure {
+    /// The message in the language `code`.
+    pub(super) fn text(&self, code: &str) -> String {
+        let (id, detail): (_, &str) = match self {
+            Self::FileTooLarge(names) => ("failure-file-too-large", names),
+            Self::FileUnreadable(names) => ("failure-file-unreadable", names),
+            Self::Picture(error) => ("failure-picture", error),
+            Self::Video(error) => ("failure-video", error),
+            Self::VideoUnsupported => ("failure-video-unsupported", ""),
+            Self::WorkerBlocked(cause) => ("failure-worker-blocked", cause),
+        };
+        fluent::format(code, id, &[("detail", plain(detail, 300).into())]).plain(&[])
+    }
+}

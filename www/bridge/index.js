@@ -1,0 +1,21 @@
+// Connects the running page to the browser features that are driven from JavaScript.
+
+import { connectDownloads } from "./download.js";
+import { connectHost } from "./embed.js";
+import { connectFiles } from "./files.js";
+import { connectPictures } from "./pictures.js";
+import { connectUpdates } from "./updates.js";
+import { connectWorker } from "./worker.js";
+
+/** @param {{ js: string, wasm: string }} program The URLs of the page's program. */
+export function connect(program) {
+  connectDownloads();
+  connectPictures();
+  connectWorker(program);
+  if (new URLSearchParams(location.search).has("embed")) {
+    connectHost();
+  } else {
+    connectFiles();
+    connectUpdates();
+  }
+}

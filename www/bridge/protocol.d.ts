@@ -1,0 +1,47 @@
+// The events that the scripts and the Rust code exchange on `document`, each prefixed with "raftwerk:".
+// `src/ui/bridge.rs` has the same list. A string payload is sent as it is; any other payload is sent as JSON.
+
+/** An operation that failed. See `src/text/failure.rs`. */
+export interface Failure {
+  reason: "file-too-large" | "file-unreadable" | "picture" | "video" | "video-unsupported" | "worker-blocked";
+  /** The file names, the policy directive, or the browser's error text. */
+  detail?: string;
+}
+
+/** Events that the scripts send. */
+export interface ToPage {
+  /** A link, scenario or log to open. */
+  "open": string;
+  "failed": Failure;
+  /** Progress of the search worker; empty if it crashed. */
+  "hunted": string;
+  "filmed": "";
+  /** A new version is ready. */
+  "newer": "";
+  /** The argument of `Page::serve`. */
+  "host": [serial: number, request: string];
+  "test-panic": "";
+}
+
+/** Events with a string payload that the Rust code sends. */
+export interface TextFromPage {
+  /** Show the file picker. */
+  "choose": "";
+  "film-end": "";
+  /** A task for the search worker; empty to stop it. */
+  "hunt": string;
+  /** Load the new version. */
+  "renew": "";
+  /** The link fragment of the current run, for the crash screen. */
+  "record": string;
+  "panic": string;
+}
+
+/** Events with a JSON payload that the Rust code sends. */
+export interface DataFromPage {
+  "save": { name: string; type: string; text: string };
+  "picture": { name: string; format: "svg" | "png"; title: string; caption: string };
+  "film": { name: string; title: string };
+  /** The result of `Page::serve`. */
+  "answer": [serial: number, response: object];
+}

@@ -1,0 +1,41 @@
+// Registers the service worker and offers new versions. A tab reloads only when its own user asks for it.
+
+import { onText, send } from "./events.js";
+
+export async function connectUpdates() {
+  /** @type {ServiceWorkerRegistration} */
+  let registration;
+  try {
+    registration = await navigator.serviceWorker.register("offline.js");
+  } catch {
+    // Plain HTTP, private windows and some policies allow no service worker. The page then works online only.
+    return;
+  }
+  if (!registration) return;
+  // A tab from the first visit has no controller, so it watches the registration instead.
+  const ownVersion = navigator.serviceWorker.controller ?? registration.active ?? registration.waiting ?? registration.installing;
+  /** @param {ServiceWorker | null} worker */
+  const watch = (worker) => {
+    if (!worker || worker === ownVersion) return;
+    const offer = () => {
+      if (worker.state === "installed" || worker.state === "activated") send("newer", "");
+    };
+    worker.addEventListener("statechange", offer);
+    offer();
+  };
+  watch(registration.waiting);
+  watch(registration.installing);
+  registration.addEventListener("updatefound", () => watch(registration.installing));
+  onText("renew", () => {
+    const { waiting } = registration;
+    if (!waiting) {
+      // Another tab has already activated the new version.
+      location.reload();
+      return;
+    }
+    waiting.addEventListener("statechange", () => {
+      if (waiting.state === "activated") location.reload();
+    });
+    waiting.postMessage("now");
+  });
+}

@@ -1,0 +1,29 @@
+// Runs the search for violations in a worker. Stopping the search terminates the worker.
+
+import { onText, send } from "./events.js";
+
+/** @param {{ js: string, wasm: string }} program The URLs of the page's own program, which the worker loads again. */
+export function connectWorker(program) {
+  const url = new URL("hunter.js", document.baseURI).href;
+  /** @type {Worker | undefined} */
+  let worker;
+  /** @param {string} detail */
+  const reportBlocked = (detail) => send("failed", { reason: "worker-blocked", detail });
+  // The worker's own error event does not name the cause.
+  document.addEventListener("securitypolicyviolation", ({ blockedURI, disposition, effectiveDirective }) => {
+    if (blockedURI === url && disposition === "enforce") reportBlocked(effectiveDirective);
+  });
+  onText("hunt", (task) => {
+    worker?.terminate();
+    if (!task) return;
+    try {
+      worker = new Worker(url, { type: "module" });
+    } catch (error) {
+      reportBlocked(String(error).includes("Trusted") ? "require-trusted-types-for" : String(error));
+      return;
+    }
+    worker.addEventListener("message", ({ data }) => send("hunted", data));
+    worker.addEventListener("error", () => send("hunted", ""));
+    worker.postMessage({ ...program, task });
+  });
+}

@@ -5,8 +5,7 @@ import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { button, launch, menu, open, position, ready, serve } from "./browser.mjs";
+import { button, launch, menu, open, position, ready, serve, site as built } from "./browser.mjs";
 
 let server;
 let browser;
@@ -79,7 +78,7 @@ test("D50 without JavaScript the page says what it is, with its picture", async 
 test("D53 after the first visit the page works without a network, lessons and hunts too, and offers a newer version", async () => {
   // A site of its own, which changes later.
   const site = mkdtempSync(join(tmpdir(), "raftwerk-site-"));
-  cpSync(fileURLToPath(new URL("../../dist/", import.meta.url)), site, { recursive: true });
+  cpSync(built, site, { recursive: true });
   const own = await serve(site);
   const it = await open(browser, own.address, { serviceWorkers: "allow", real: true });
   const { page, context } = it;

@@ -1,58 +1,128 @@
-//! Everything around the code: setting up tools, building, serving, testing, checking.
+//! Development tasks: set-up, building, serving, testing and releasing. See `docs/development.md`.
 //!
-//! `cargo xtask` without arguments lists the commands. Tools go into a per-user cache keyed by name and version, so a
-//! second clone uses them; nothing is installed system-wide except, where rustup cannot add the wasm target, Debian's
-//! packages for it.
+//! Tools go into a per-user cache. Browsers for the tests, and a wasm compiler where rustup cannot add the target, are
+//! installed system-wide with `apt-get`: without asking as root or in CI, otherwise after confirmation.
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "xtask runs in real time")]
 
-mod commands;
+mod bench;
+mod browsers;
+mod build;
+mod check;
+mod process;
+mod release;
+mod serve;
+mod test;
+mod toolchain;
 mod tools;
 
-use std::process::ExitCode;
+use anyhow::Result;
+use clap::{Args, Parser, ValueEnum};
+use std::ffi::OsString;
+use std::process::{Command, ExitCode};
 
-const HELP: &str = "\
-cargo xtask serve [--port N] [--no-open]   build the page, serve it, print its address
-cargo xtask test [native|web|e2e]          run all tests, or one part of them
-cargo xtask check                          format, lints for both targets, docs, architecture; changes nothing
-cargo xtask fix                            format, and write generated files anew
-cargo xtask fix pictures                   take the pictures anew with which screenshots are compared
-cargo xtask dist                           the static release site in dist/
-cargo xtask package                        the npm package in pkg/
-cargo xtask release                        everything that is published, in release/, and what to do with it
-cargo xtask bench [events|page|hunt]       the benchmarks, or one part of them
-cargo xtask hunt [--all] [--off RULE] [--seconds N] [--seed N]
-                                           look for a run that breaks a safety property
-cargo xtask trace FILE [--patterns FILE]   say where a real Raft went wrong, by what it printed
-";
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask", about = "Development tasks for Raftwerk")]
+enum Task {
+    /// Build and serve the page; rebuild it when a file changes
+    Serve {
+        /// The port to listen on
+        #[arg(long, value_name = "N", default_value_t = 8080)]
+        port: u16,
+        /// Do not open a browser
+        #[arg(long)]
+        no_open: bool,
+    },
+    /// Run the tests, or one part of them
+    Test(test::Options),
+    /// Check formatting, lints, types, docs and architecture; changes nothing
+    Check {
+        /// Check one language only
+        part: Option<check::Part>,
+    },
+    /// Format the code and regenerate generated files
+    Fix {
+        /// Regenerate something else instead
+        part: Option<Fix>,
+        /// Take the pictures from the quick build
+        #[arg(long, requires = "part")]
+        quick: bool,
+    },
+    /// Build the optimised static site in dist/
+    Dist {
+        /// Build with Cargo alone, into target/site/
+        #[arg(long)]
+        quick: bool,
+        /// The site's public URL, for link previews
+        #[arg(long, value_name = "URL", value_parser = raftwerk_site::base_url, conflicts_with = "quick")]
+        base_url: Option<String>,
+    },
+    /// Build the npm package in pkg/
+    Package {
+        /// Build with Cargo alone, without link-time optimisation
+        #[arg(long)]
+        quick: bool,
+    },
+    /// Build everything that is published, in release/, and test that it installs
+    Release,
+    /// Run the benchmarks, or one part of them
+    Bench(bench::Options),
+    /// Search for a run that violates a safety property (`raftwerk hunt`)
+    Hunt(Forwarded),
+    /// Check the logs of a Raft implementation (`raftwerk trace`)
+    Trace(Forwarded),
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Fix {
+    /// The first picture and the reference screenshots
+    Pictures,
+}
+
+#[derive(Args)]
+#[command(disable_help_flag = true)]
+struct Forwarded {
+    #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+    args: Vec<OsString>,
+}
+
+impl Forwarded {
+    /// Runs a `raftwerk` subcommand in the caller's directory and passes on its exit status.
+    fn run(&self, subcommand: &str) -> Result<ExitCode> {
+        let mut cargo = Command::new("cargo");
+        cargo.args(["run", "--quiet", "--example", subcommand]);
+        cargo.arg("--manifest-path").arg(process::root().join("Cargo.toml"));
+        let status = cargo.args(["--"]).args(&self.args).status()?;
+        Ok(status.code().and_then(|code| u8::try_from(code).ok()).map_or(ExitCode::FAILURE, ExitCode::from))
+    }
+}
+
+fn execute(task: Task) -> Result<ExitCode> {
+    match task {
+        Task::Serve { port, no_open } => serve::serve(port, !no_open)?,
+        Task::Test(options) => test::test(&options)?,
+        Task::Check { part } => check::check(part)?,
+        Task::Fix { part: None, .. } => test::regenerate()?,
+        Task::Fix { part: Some(Fix::Pictures), quick } => test::regenerate_pictures(quick)?,
+        Task::Dist { quick, base_url } => {
+            let directory = if quick { build::quick_site()? } else { build::release_site(base_url.as_deref())? };
+            eprintln!("The static site is in {}. See docs/hosting.md.", directory.display());
+        }
+        Task::Package { quick } => {
+            build::package(quick)?;
+            eprintln!("The npm package is in pkg/. Install it with `npm install ./pkg`.");
+        }
+        Task::Release => release::release()?,
+        Task::Bench(options) => bench::bench(&options)?,
+        Task::Hunt(forwarded) => return forwarded.run("hunt"),
+        Task::Trace(forwarded) => return forwarded.run("trace"),
+    }
+    Ok(ExitCode::SUCCESS)
+}
 
 fn main() -> ExitCode {
-    let args: Vec<String> = std::env::args().skip(1).collect();
-    let words: Vec<&str> = args.iter().map(String::as_str).collect();
-    let result = match words.as_slice() {
-        ["serve", rest @ ..] => commands::serve(rest),
-        ["test"] => commands::test(None),
-        ["test", part @ ("native" | "web" | "e2e")] => commands::test(Some(part)),
-        ["check"] => commands::check(),
-        ["fix"] => commands::fix(),
-        ["fix", "pictures"] => commands::fix_pictures(),
-        ["dist"] => commands::dist(),
-        ["package"] => commands::package(),
-        ["release"] => commands::release(),
-        ["hunt", rest @ ..] => commands::hunt(rest),
-        ["trace", rest @ ..] => commands::trace(rest),
-        ["bench"] => commands::bench(None),
-        ["bench", part @ ("events" | "page" | "hunt")] => commands::bench(Some(part)),
-        _ => {
-            eprint!("{HELP}");
-            return ExitCode::from(2);
-        }
-    };
-    match result {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("xtask: {why}");
-            ExitCode::FAILURE
-        }
-    }
+    execute(Task::parse()).unwrap_or_else(|error| {
+        eprintln!("xtask: {error:#}");
+        ExitCode::FAILURE
+    })
 }

@@ -1,0 +1,99 @@
+//! Finds or installs the browsers for tests and benchmarks, and passes their paths to Node.js.
+
+use crate::process::{command, is_ci};
+use crate::tools::{apt_install, node_modules};
+use anyhow::{Context, Result};
+use std::env;
+use std::path::PathBuf;
+use std::process::Command;
+use which::which;
+
+/// A program that an environment variable names, or else the first candidate that exists.
+pub(crate) struct Program {
+    name: &'static str,
+    variable: &'static str,
+    candidates: &'static [&'static str],
+    packages: &'static [&'static str],
+}
+
+pub(crate) const CHROME: Program = Program {
+    name: "Chrome or Chromium",
+    variable: "CHROME_PATH",
+    candidates: &[
+        "chromium",
+        "chromium-browser",
+        "google-chrome",
+        "chrome",
+        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        "/Applications/Chromium.app/Contents/MacOS/Chromium",
+        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
+        r"C:\Program Files (x86)\Google\Chrome\Application\chrome.exe",
+    ],
+    // These fonts have the metrics of Arial and Times New Roman.
+    packages: &["chromium", "fonts-liberation"],
+};
+
+pub(crate) const CHROMEDRIVER: Program = Program {
+    name: "ChromeDriver",
+    variable: "CHROMEDRIVER",
+    candidates: &["chromedriver"],
+    packages: &["chromium-driver"],
+};
+
+const FIREFOX: Program = Program {
+    name: "Firefox",
+    variable: "FIREFOX_PATH",
+    candidates: &[
+        "firefox-esr",
+        "firefox",
+        "/Applications/Firefox.app/Contents/MacOS/firefox",
+        r"C:\Program Files\Mozilla Firefox\firefox.exe",
+    ],
+    packages: &["firefox-esr"],
+};
+
+const WEBKIT: Program = Program {
+    name: "WebKitGTK's WebDriver",
+    variable: "WEBKIT_DRIVER",
+    candidates: &["WebKitWebDriver"],
+    packages: &["webkit2gtk-driver"],
+};
+
+const XVFB: Program =
+    Program { name: "Xvfb, which WebKit needs,", variable: "XVFB_PATH", candidates: &["Xvfb"], packages: &["xvfb"] };
+
+impl Program {
+    fn find(&self) -> Option<PathBuf> {
+        let chosen = env::var_os(self.variable).map(PathBuf::from);
+        chosen.or_else(|| self.candidates.iter().find_map(|candidate| which(candidate).ok()))
+    }
+
+    /// The program's path, after installing it if necessary.
+    pub(crate) fn require(&self) -> Result<PathBuf> {
+        let missing = || format!("{} was not found; install it or set {}", self.name, self.variable);
+        if self.find().is_none() {
+            apt_install(self.packages).with_context(missing)?;
+        }
+        self.find().with_context(missing)
+    }
+}
+
+/// Sets up Firefox and WebKit. They are required in CI; elsewhere their tests are skipped if they are missing.
+pub(crate) fn set_up_other_engines() -> Result<()> {
+    for program in [FIREFOX, WEBKIT, XVFB] {
+        match program.require() {
+            Err(error) if is_ci() => return Err(error),
+            Err(error) => eprintln!("  some tests will be skipped: {error:#}"),
+            Ok(_) => {}
+        }
+    }
+    Ok(())
+}
+
+/// Node.js, with the locations of the npm tools and the browsers in its environment.
+pub(crate) fn node() -> Result<Command> {
+    let mut node = command("node");
+    node.env("RAFTWERK_NPM", node_modules()?).env(CHROME.variable, CHROME.require()?);
+    node.envs([FIREFOX, WEBKIT, XVFB].iter().filter_map(|program| Some((program.variable, program.find()?))));
+    Ok(node)
+}

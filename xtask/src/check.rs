@@ -1,0 +1,62 @@
+//! Static checks. All of them run, fastest first, and all failures are reported.
+
+use crate::process::{all, cargo, run, step, target_dir};
+use crate::test::cargo_test;
+use crate::toolchain::Toolchain;
+use crate::tools::npm_tool;
+use anyhow::Result;
+use clap::ValueEnum;
+use raftwerk_site::TARGET;
+
+const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
+
+#[derive(Clone, Copy, ValueEnum)]
+pub(crate) enum Part {
+    /// ESLint and the TypeScript compiler
+    Js,
+    /// rustfmt, Clippy, rustdoc and the architecture test
+    Rust,
+}
+
+pub(crate) fn check(part: Option<Part>) -> Result<()> {
+    match part {
+        Some(Part::Js) => javascript(),
+        Some(Part::Rust) => rust(),
+        None => all([javascript(), rust()]),
+    }
+}
+
+fn javascript() -> Result<()> {
+    all([
+        step("ESLint", || run(npm_tool("eslint")?.args(["--config", "tools/eslint.config.mjs", "--max-warnings=0"]))),
+        step("JavaScript types", || run(npm_tool("tsc")?.args(["--project", "tsconfig.json"]))),
+    ])
+}
+
+fn rust() -> Result<()> {
+    all([
+        step("format", || run(cargo().args(["fmt", "--all", "--check"]))),
+        step("Clippy, native", || {
+            let targets = ["--workspace", "--no-default-features", "--all-targets"];
+            run(cargo().args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
+        }),
+        step("Clippy, wasm", || {
+            let targets = ["--target", TARGET, "--features", "api,page", "--lib", "--bins", "--test", "web"];
+            let mut cargo = Toolchain::new(&[])?.command("cargo", true);
+            run(cargo.args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
+        }),
+        step("docs", || run(cargo().args(["doc", "--quiet", "--no-deps", "--lib"]).env("RUSTDOCFLAGS", "-D warnings"))),
+        separate_workspace("fuzz"),
+        separate_workspace("tests/openraft"),
+        step("architecture", || run(cargo_test().args(["--test", "architecture"]))),
+    ])
+}
+
+fn separate_workspace(directory: &str) -> Result<()> {
+    step(&format!("{directory} compiles"), || {
+        run(cargo()
+            .args(["check", "--quiet", "--locked", "--manifest-path", &format!("{directory}/Cargo.toml")])
+            .env("CARGO_TARGET_DIR", target_dir())
+            .env("CARGO_PROFILE_DEV_DEBUG", "false"))
+    })
+}

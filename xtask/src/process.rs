@@ -1,0 +1,78 @@
+//! Runs programs in the repository and reports progress.
+
+use anyhow::{Context, Result, ensure};
+use std::env;
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+/// The repository root. It is read at run time, so that a checkout copied with its `target` directory works on itself.
+pub(crate) fn root() -> PathBuf {
+    let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+    package.as_deref().and_then(Path::parent).map_or_else(|| env::current_dir().unwrap_or_default(), Path::to_path_buf)
+}
+
+/// Cargo's target directory.
+pub(crate) fn target_dir() -> PathBuf {
+    root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+}
+
+/// Creates an empty output directory, deleting any earlier content.
+pub(crate) fn empty_directory(path: PathBuf) -> Result<PathBuf> {
+    if path.exists() {
+        fs_err::remove_dir_all(&path)?;
+    }
+    fs_err::create_dir_all(&path)?;
+    Ok(path)
+}
+
+/// Whether this is an unattended CI run.
+pub(crate) fn is_ci() -> bool {
+    env::var("CI").is_ok_and(|value| !matches!(value.as_str(), "" | "0" | "false"))
+}
+
+/// A command that runs in the repository root. On Windows the lookup also finds `.cmd` scripts such as npm.
+pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
+    let mut command = Command::new(which::which(&program).unwrap_or_else(|_| program.as_ref().into()));
+    command.current_dir(root());
+    command
+}
+
+/// Cargo, in the repository root.
+pub(crate) fn cargo() -> Command {
+    command("cargo")
+}
+
+/// Announces a step, and its duration if that is noticeable.
+pub(crate) fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    eprintln!("» {what}");
+    let start = Instant::now();
+    let result = work();
+    let seconds = start.elapsed().as_secs();
+    if seconds >= 5 {
+        eprintln!("  {seconds} s: {what}");
+    }
+    result.with_context(|| what.to_owned())
+}
+
+/// Runs a command with its output visible.
+pub(crate) fn run(command: &mut Command) -> Result<()> {
+    let program = command.get_program().display().to_string();
+    let status = command.status().with_context(|| format!("cannot start {program}"))?;
+    ensure!(status.success(), "{program} failed ({status})");
+    Ok(())
+}
+
+/// The trimmed standard output of a command, if it succeeds.
+pub(crate) fn output(command: &mut Command) -> Option<String> {
+    let output = command.stderr(Stdio::null()).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+}
+
+/// Combines the results of independent steps, so that one failure does not hide the others.
+pub(crate) fn all(results: impl IntoIterator<Item = Result<()>>) -> Result<()> {
+    let failures: Vec<_> = results.into_iter().filter_map(Result::err).map(|error| format!("{error:#}")).collect();
+    ensure!(failures.is_empty(), "{}", failures.join("\n       "));
+    Ok(())
+}

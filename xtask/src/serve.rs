@@ -1,0 +1,64 @@
+//! The development server. A request for the page waits for any pending rebuild, so a reload never shows stale code.
+
+use crate::process::{root, step};
+use crate::toolchain::compiler;
+use anyhow::{Result, anyhow};
+use raftwerk_site::{Compiler, SOURCES, Server, Site, assemble};
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
+use std::thread;
+use std::time::{Duration, SystemTime};
+use walkdir::WalkDir;
+
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
+
+/// The latest build, and the modification times of the sources when it started.
+struct Build {
+    compiler: Compiler,
+    sources: Vec<(PathBuf, SystemTime)>,
+    site: Result<Site>,
+}
+
+impl Build {
+    fn refresh(&mut self) {
+        let entries = SOURCES.iter().flat_map(|path| WalkDir::new(root().join(path)).sort_by_file_name()).flatten();
+        let sources: Vec<_> = entries
+            .filter_map(|entry| Some((entry.path().to_owned(), entry.metadata().ok()?.modified().ok()?)))
+            .collect();
+        if sources != self.sources {
+            self.sources = sources;
+            self.site = step("building the page", || assemble(&root(), |binary| self.compiler.binary(binary)));
+            if let Err(error) = &self.site {
+                eprintln!("{error:#}");
+            }
+        }
+    }
+}
+
+/// Builds and serves the page until interrupted.
+pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
+    // Report a port in use before the long build, but accept no connection until the page exists.
+    drop(Server::bind("127.0.0.1", port)?);
+    let mut build = Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(Site::default()) };
+    build.refresh();
+    let server = Server::bind("127.0.0.1", port)?;
+    println!("ready: {}", server.url());
+    if opens_browser {
+        server.open_browser();
+    }
+    let build = Arc::new(Mutex::new(build));
+    let watched = Arc::clone(&build);
+    thread::spawn(move || {
+        loop {
+            thread::sleep(POLL_INTERVAL);
+            watched.lock().expect("no build panics").refresh();
+        }
+    });
+    server.run(move |name| {
+        let mut build = build.lock().expect("no build panics");
+        if name == "index.html" {
+            build.refresh();
+        }
+        Ok(build.site.as_ref().map_err(|error| anyhow!("{error:#}"))?.files.get(name).cloned())
+    })
+}

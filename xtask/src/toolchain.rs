@@ -1,0 +1,75 @@
+//! Finds a Rust toolchain that compiles to WebAssembly.
+//!
+//! In order of preference: the target is installed; rustup adds it; Debian's compiler builds the standard library from
+//! source.
+
+use crate::process::{command, output, target_dir};
+use crate::tools::apt_install;
+use anyhow::{Context, Result, ensure};
+use raftwerk_site::{Compiler, TARGET, has_target};
+use std::env;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// The environment for wasm builds.
+pub(crate) struct Toolchain {
+    /// The linker to use with Debian's compiler; `None` for the default toolchain.
+    debian_linker: Option<PathBuf>,
+    path: OsString,
+}
+
+impl Toolchain {
+    /// Sets up the wasm target. `tools` are directories to put first on PATH.
+    pub(crate) fn new(tools: &[PathBuf]) -> Result<Self> {
+        let forces_debian = env::var_os("RAFTWERK_WASM").is_some_and(|way| way == "debian");
+        let add_target = || output(command("rustup").args(["target", "add", TARGET])).is_some();
+        let mut directories = tools.to_vec();
+        let mut debian_linker = None;
+        if forces_debian || !(has_target("rustc") || add_target()) {
+            let advice = format!("the wasm target is missing; run `rustup target add {TARGET}`. The fallback failed");
+            debian_linker = Some(set_up_debian().context(advice)?);
+            directories.push("/usr/bin".into());
+        }
+        directories.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
+        Ok(Self { debian_linker, path: env::join_paths(directories)? })
+    }
+
+    /// A program with the environment of a wasm build. Tests need `unwinds`.
+    pub(crate) fn command(&self, program: &str, unwinds: bool) -> Command {
+        let mut command = command(which::which_in(program, Some(&self.path), ".").unwrap_or_else(|_| program.into()));
+        // Trunk rejects the conventional NO_COLOR=1.
+        command.env("PATH", &self.path).env_remove("NO_COLOR");
+        if let Some(linker) = &self.debian_linker {
+            for name in ["CARGO", "RUSTUP_TOOLCHAIN", "RUSTDOC"] {
+                command.env_remove(name);
+            }
+            let parts = if unwinds { "std,panic_unwind,panic_abort" } else { "std,panic_abort" };
+            command
+                .env("RUSTC", "/usr/bin/rustc")
+                .env("RUSTC_BOOTSTRAP", "1")
+                .env("CARGO_UNSTABLE_BUILD_STD", parts)
+                .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER", linker);
+        }
+        command
+    }
+}
+
+/// The compiler for a Cargo profile.
+pub(crate) fn compiler(profile: &'static str) -> Result<Compiler> {
+    let toolchain = Toolchain::new(&[])?;
+    Ok(Compiler { cargo: Box::new(move || toolchain.command("cargo", false)), target_dir: target_dir(), profile })
+}
+
+/// Installs Debian's compiler and returns the default toolchain's wasm linker.
+fn set_up_debian() -> Result<PathBuf> {
+    let needed =
+        ["/usr/bin/rustc", "/usr/bin/cargo", "/usr/bin/clippy-driver", "/usr/lib/rustlib/src/rust/library/std"];
+    if !needed.iter().all(|path| Path::new(path).exists()) {
+        apt_install(&["rustc-web", "cargo-web", "rust-web-src", "rust-web-clippy"])?;
+    }
+    let libraries = output(command("rustc").args(["--print", "target-libdir"])).context("cannot run rustc")?;
+    let linker = Path::new(&libraries).with_file_name("bin").join("rust-lld");
+    ensure!(linker.is_file(), "the Rust toolchain has no wasm linker at {}", linker.display());
+    Ok(linker)
+}

@@ -55,7 +55,7 @@ use crate::session::{Edit, Session};
 use crate::sim::{Command, Plan};
 use crate::text::Notice;
 use crate::view::scene::Scene;
-use acts::{Act, commands};
+use acts::Act;
 use beside::{Beside, Which};
 use choices::{Choices, ChoicesMsg};
 use hunting::{HuntMsg, Hunting};

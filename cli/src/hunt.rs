@@ -1,0 +1,157 @@
+//! `hunt`: searches for a run that violates a safety property.
+//!
+//! With all rules enabled, a violation is a bug in the simulator. With a rule disabled, it shows what the rule is for.
+
+#![allow(clippy::disallowed_types, reason = "a search has a real time limit")]
+
+use crate::output::{Output, Verdict, progress};
+use crate::scenario::violations;
+use anyhow::{Context, Result};
+use clap::builder::PossibleValuesParser;
+use raftwerk::hunt::{All, Bounds, Hunt, Wanted, shrink, small};
+use raftwerk::raft::{Family, ProtocolSettings};
+use raftwerk::scenario::{Record, link};
+use raftwerk::session::Session;
+use raftwerk::view::needs;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::time::Instant;
+
+/// The number of events that a thread runs between checks of the time limit.
+const SLICE: u64 = 20_000;
+/// The distance between the first seeds of two threads.
+const SEED_STRIDE: u64 = 1 << 32;
+
+#[derive(clap::Args)]
+#[command(
+    args_override_self = true,
+    after_help = "\
+A violation gives exit status 1, except with --off, where it is expected.
+
+Examples:
+  raftwerk hunt --seconds 60 --seed 7
+  raftwerk hunt --off one_vote
+  raftwerk hunt --all --json"
+)]
+pub(crate) struct Args {
+    /// Explore every order of events on three nodes, breadth first, instead of random runs
+    #[arg(long)]
+    all: bool,
+    /// Disable a protocol rule
+    #[arg(long, value_name = "RULE", value_parser = rules())]
+    off: Option<String>,
+    /// The time limit; with --all it applies per protocol and is checked after each depth
+    #[arg(long, value_name = "N", default_value_t = 10)]
+    seconds: u64,
+    /// The seed of the first random run
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    seed: u64,
+}
+
+fn rules() -> PossibleValuesParser {
+    Family::ALL.into_iter().flat_map(ProtocolSettings::rules).collect::<BTreeSet<_>>().into()
+}
+
+/// The result of one search.
+struct Report {
+    summary: String,
+    statistics: Value,
+    found: Option<Record>,
+}
+
+pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+    let reports = if args.all {
+        Family::ALL.into_iter().filter_map(|family| exhaustive(args, family)).collect()
+    } else {
+        vec![random(args)]
+    };
+    let is_found = reports.iter().any(|report| report.found.is_some());
+    let (mut lines, mut searches) = (Vec::new(), Vec::new());
+    for Report { summary, mut statistics, found } in reports {
+        let (text, json) = match found {
+            Some(record) => describe(record)?,
+            None => ("No safety property was violated.".into(), Value::Null),
+        };
+        lines.extend([summary, text]);
+        statistics["found"] = json;
+        searches.push(statistics);
+    }
+    out.result(lines.join("\n"), &json!({ "searches": searches }))?;
+    Ok(Verdict::violation_if(is_found && args.off.is_none()))
+}
+
+/// Runs random scenarios on all cores and shrinks the first that violates a property.
+fn random(args: &Args) -> Report {
+    let (start, bar) = (Instant::now(), progress(args.seconds));
+    let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
+    let search = |seed: u64| {
+        let mut hunt = Hunt::new(Wanted { off: args.off.clone(), ..Wanted::default() }, seed);
+        while found.get().is_none() && start.elapsed().as_secs() < args.seconds {
+            let before = hunt.events();
+            if let Some(violation) = hunt.go(SLICE) {
+                found.get_or_init(|| violation);
+            }
+            events.fetch_add(hunt.events() - before, Relaxed);
+            bar.set_position(start.elapsed().as_secs());
+            bar.set_message(format!("{} events checked", events.load(Relaxed)));
+        }
+        runs.fetch_add(hunt.runs(), Relaxed);
+    };
+    std::thread::scope(|scope| {
+        for thread in (0..).take(std::thread::available_parallelism().map_or(1, usize::from)) {
+            let (search, seed) = (&search, args.seed.wrapping_add(thread * SEED_STRIDE));
+            scope.spawn(move || search(seed));
+        }
+    });
+    let (runs, events, seconds) = (runs.into_inner(), events.into_inner(), start.elapsed().as_secs_f64());
+    Report {
+        summary: format!("{events} events in {runs} runs were checked in {seconds:.1} s."),
+        statistics: json!({ "events": events.to_string(), "runs": runs.to_string(), "seconds": seconds }),
+        found: found.into_inner().map(|found| {
+            bar.set_message(format!("shrinking a run of {} actions", found.record.commands.len()));
+            shrink(found).record
+        }),
+    }
+}
+
+/// Explores the states of three nodes. Returns `None` if the protocol does not have the disabled rule.
+fn exhaustive(args: &Args, family: Family) -> Option<Report> {
+    let mut all = All::new(small(family, args.off.as_deref())?, Bounds { epochs: 2, writes: 1, restarts: 1 });
+    let (start, bar) = (Instant::now(), progress(args.seconds));
+    let status = |all: &All| format!("{family:?}: {} states up to depth {}", all.states(), all.depth());
+    let mut found = None;
+    while found.is_none() && !all.is_over() && start.elapsed().as_secs() < args.seconds {
+        found = all.deepen();
+        bar.set_position(start.elapsed().as_secs());
+        bar.set_message(status(&all));
+    }
+    let is_complete = found.is_none() && all.is_over();
+    Some(Report {
+        summary: format!("{}; {}.", status(&all), if is_complete { "all were explored" } else { "more remain" }),
+        statistics: json!({
+            "protocol": format!("{family:?}").to_lowercase(),
+            "states": all.states().to_string(),
+            "depth": all.depth(),
+            "complete": is_complete,
+        }),
+        found: found.map(|found| found.record),
+    })
+}
+
+/// A run's violation, actions and link, as text and as JSON.
+fn describe(record: Record) -> Result<(String, Value)> {
+    let (fragment, events) = (link::encode(&record), record.position);
+    let session = Session::open(record)?;
+    let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
+    let timed = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
+    let (mut text, mut actions) = (format!("{} is violated:\n", violation.property), Vec::new());
+    for need in needs(&session) {
+        text += &timed(need.at_us, &format!("{}  Without it: {}", need.act, need.without));
+        actions.push(json!({ "at_us": need.at_us.to_string(), "text": need.act, "without": need.without }));
+    }
+    text += &timed(session.playhead_us(), &violation.text);
+    text += &format!("It takes {events} events. Open it in the page:\n#{fragment}");
+    Ok((text, json!({ "violation": violation.json(), "actions": actions, "fragment": fragment })))
+}

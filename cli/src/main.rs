@@ -1,0 +1,72 @@
+//! The `raftwerk` command. `docs/cli.md` is its manual.
+
+mod hunt;
+mod input;
+mod output;
+mod page;
+mod scenario;
+mod trace;
+
+use clap::{Parser, Subcommand};
+use output::{Output, Verdict};
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  raftwerk serve                        Open the simulator in a browser
+  raftwerk run scenario.json            Replay a scenario
+  raftwerk trace node1.log node2.log    Check a cluster's logs
+  raftwerk hunt --seconds 60            Search for a safety violation
+
+Exit status:
+  0  Success
+  1  A violation was found
+  2  Invalid usage or input, or an I/O error";
+
+/// Simulates Raft and KRaft, and checks the logs of real clusters
+#[derive(Parser)]
+#[command(name = "raftwerk", version, after_help = EXAMPLES)]
+struct Cli {
+    #[command(subcommand)]
+    command: Command,
+    /// Print the result as JSON
+    #[arg(long, global = true, display_order = 100)]
+    json: bool,
+}
+
+#[derive(Subcommand)]
+enum Command {
+    /// Serve the simulator page
+    Serve(page::ServeArgs),
+    /// Write the simulator page as a static site
+    Site(page::SiteArgs),
+    /// Replay a scenario and print its events and outcome
+    Run(scenario::RunArgs),
+    /// Print the link to a scenario
+    Link(scenario::LinkArgs),
+    /// Check the logs of a Raft implementation
+    Trace(trace::Args),
+    /// Search for a run that violates a safety property
+    Hunt(hunt::Args),
+}
+
+fn main() -> ExitCode {
+    let cli = Cli::parse();
+    let mut out = Output::new(cli.json);
+    let result = match &cli.command {
+        Command::Serve(args) => page::serve(args, &mut out),
+        Command::Site(args) => page::site(args, &mut out),
+        Command::Run(args) => scenario::run(args, &mut out),
+        Command::Link(args) => scenario::link(args, &mut out),
+        Command::Trace(args) => trace::run(args, &mut out),
+        Command::Hunt(args) => hunt::run(args, &mut out),
+    };
+    match result {
+        Ok(Verdict::Pass) => ExitCode::SUCCESS,
+        Ok(Verdict::Violation) => ExitCode::from(1),
+        Err(error) => {
+            out.error(&error);
+            ExitCode::from(2)
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! Results go to standard output; diagnostics and progress go to standard error. Unlike `println!`, nothing here panics.
+
+use anyhow::{Context, Result};
+use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
+use serde_json::json;
+use std::fmt::Display;
+use std::io::{ErrorKind, Write, stderr, stdout};
+use std::time::Duration;
+
+/// The outcome of a command that ran to completion.
+pub(crate) enum Verdict {
+    Pass,
+    Violation,
+}
+
+impl Verdict {
+    pub(crate) const fn violation_if(is_violated: bool) -> Self {
+        if is_violated { Self::Violation } else { Self::Pass }
+    }
+}
+
+/// Standard output.
+pub(crate) struct Output {
+    /// Whether `--json` was given.
+    pub(crate) json: bool,
+    /// Whether the reader has closed the pipe. This is not an error: the exit status still reports the verdict.
+    pub(crate) is_closed: bool,
+}
+
+impl Output {
+    pub(crate) const fn new(json: bool) -> Self {
+        Self { json, is_closed: false }
+    }
+
+    /// Prints text and a line break.
+    pub(crate) fn line(&mut self, text: impl Display) -> Result<()> {
+        match stdout().write_all(printable(text).as_bytes()) {
+            Err(error) if error.kind() == ErrorKind::BrokenPipe => self.is_closed = true,
+            result => result.context("cannot write to standard output")?,
+        }
+        Ok(())
+    }
+
+    /// Prints one of two forms of a result, depending on `--json`.
+    pub(crate) fn result(&mut self, text: impl Display, json: &serde_json::Value) -> Result<()> {
+        if self.json { self.line(json) } else { self.line(text) }
+    }
+
+    /// Reports the error that ends the command.
+    pub(crate) fn error(&mut self, error: &anyhow::Error) {
+        note(format_args!("error: {error:#}"));
+        if self.json {
+            let _ = self.line(json!({ "error": { "message": format!("{error:#}") } }));
+        }
+    }
+}
+
+/// Prints a diagnostic line.
+pub(crate) fn note(text: impl Display) {
+    let _ = stderr().write_all(printable(text).as_bytes());
+}
+
+/// Messages quote their input, which must not be able to send control sequences to the terminal.
+fn printable(text: impl Display) -> String {
+    format!("{text}\n").replace(|letter: char| letter.is_control() && !matches!(letter, '\n' | '\t'), "\u{fffd}")
+}
+
+/// A progress bar that appears only on a terminal and is erased when dropped.
+pub(crate) fn progress(length: u64) -> ProgressBar {
+    let style = ProgressStyle::with_template("{bar:30} {elapsed} {wide_msg}").expect("the template is valid");
+    let bar = ProgressBar::new(length).with_style(style).with_finish(ProgressFinish::AndClear);
+    bar.enable_steady_tick(Duration::from_millis(200));
+    bar
+}

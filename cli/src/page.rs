@@ -1,0 +1,79 @@
+//! `serve` and `site`: the page that `build.rs` embeds.
+
+use crate::output::{Output, Verdict};
+use anyhow::{Result, ensure};
+use raftwerk_site::{Server, Site, base_url};
+use serde_json::json;
+use std::path::PathBuf;
+
+/// The page's service worker keeps answering on its origin after the server stops, so a common port such as 8080 would
+/// hide other applications.
+const DEFAULT_PORT: u16 = 7238;
+
+static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+/// The page's URL under `raftwerk serve` without options.
+pub(crate) fn default_url() -> String {
+    format!("http://127.0.0.1:{DEFAULT_PORT}/")
+}
+
+#[derive(clap::Args)]
+#[command(after_help = "Examples:\n  raftwerk serve\n  raftwerk serve --host 0.0.0.0 --port 9000 --no-open")]
+pub(crate) struct ServeArgs {
+    /// The port to listen on; 0 selects a free one
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_PORT)]
+    port: u16,
+    /// The address to listen on; 0.0.0.0 admits other machines
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1")]
+    host: String,
+    /// Do not open a browser
+    #[arg(long)]
+    no_open: bool,
+}
+
+#[derive(clap::Args)]
+#[command(after_help = "Example:\n  raftwerk site public --base-url https://example.org/raft/")]
+pub(crate) struct SiteArgs {
+    /// The output directory; it is created if necessary
+    dir: PathBuf,
+    /// The site's public URL, for link previews
+    #[arg(long, value_name = "URL", value_parser = base_url)]
+    base_url: Option<String>,
+    /// Overwrite existing files of the same names
+    #[arg(long)]
+    force: bool,
+}
+
+fn embedded() -> Result<Site> {
+    ensure!(!FILES.is_empty(), "this build does not contain the page; install it without --no-default-features");
+    Ok(Site { files: FILES.iter().map(|&(name, content)| (name.into(), content.into())).collect() })
+}
+
+pub(crate) fn serve(args: &ServeArgs, out: &mut Output) -> Result<Verdict> {
+    let server = Server::bind(&args.host, args.port)?;
+    let site = embedded()?;
+    out.result(format_args!("ready: {}", server.url()), &json!({ "url": server.url() }))?;
+    if !args.no_open {
+        server.open_browser();
+    }
+    server.run(move |name| Ok(site.files.get(name).cloned()))?;
+    Ok(Verdict::Pass)
+}
+
+pub(crate) fn site(args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
+    let mut site = embedded()?;
+    if let Some(base) = &args.base_url {
+        site.set_base_url(base)?;
+    }
+    site.compress()?;
+    for (name, content) in &site.files {
+        let path = args.dir.join(name);
+        let differs = std::fs::read(&path).is_ok_and(|existing| existing != *content);
+        ensure!(args.force || !differs, "{} already exists; pass --force to overwrite it", path.display());
+    }
+    site.write(&args.dir)?;
+    let (directory, files) = (args.dir.display().to_string(), Vec::from_iter(site.files.keys()));
+    let text = format!("Wrote {} files to {directory}.", files.len());
+    out.result(text, &json!({ "directory": directory, "files": files }))?;
+    Ok(Verdict::Pass)
+}

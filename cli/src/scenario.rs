@@ -1,0 +1,211 @@
+//! `run` and `link`: commands that take a scenario file or a link.
+
+use crate::input;
+use crate::output::{Output, Verdict, note};
+use crate::page::default_url;
+use anyhow::{Context, Result, ensure};
+use clap::{ValueEnum, value_parser};
+use raftwerk::scenario::{POSITION_MAX, Record, from_json, link};
+use raftwerk::session::Session;
+use raftwerk::view::{export, say};
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+/// Twice the JSON reader's limit, to allow for UTF-16.
+const INPUT_MAX_MB: u64 = 16;
+/// How long a scenario without recorded events runs.
+const DEFAULT_DURATION_US: u64 = 10_000_000;
+/// The number of events that are formatted at once; it is also the limit for a diagram.
+const BATCH: u64 = 10_000;
+
+#[derive(clap::Args)]
+#[command(after_help = "\
+By default the run covers everything recorded or scheduled, or 10 simulated seconds if there is nothing.
+
+Examples:
+  raftwerk run scenario.json --until-ms 5000
+  raftwerk run scenario.json --events 40 --format mermaid
+  raftwerk link scenario.json | raftwerk run - --json")]
+pub(crate) struct RunArgs {
+    /// A scenario file, a link, a file that contains a link, or - for standard input
+    #[arg(value_name = "FILE|LINK")]
+    source: PathBuf,
+    /// The output format
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+    /// Stop after this many events
+    #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(..=POSITION_MAX))]
+    events: Option<u64>,
+    /// Stop at this simulated time, in milliseconds
+    #[arg(long, value_name = "MS")]
+    until_ms: Option<u32>,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Format {
+    Text,
+    Json,
+    Mermaid,
+}
+
+#[derive(clap::Args)]
+#[command(after_help = "Example:\n  raftwerk link scenario.json --base-url https://example.org/raft/")]
+pub(crate) struct LinkArgs {
+    /// A scenario file, or - for standard input
+    file: PathBuf,
+    /// The URL of the page
+    #[arg(long, value_name = "URL", default_value_t = default_url())]
+    base_url: String,
+}
+
+/// Whether an argument is a URL or a bare fragment (a format number, a dot and a payload) rather than a file name.
+fn is_link(text: &str) -> bool {
+    let is_fragment = text.split_once('.').is_some_and(|(format, rest)| format.parse::<u8>().is_ok() && rest != "json");
+    is_fragment || text.contains('#') || text.contains("://")
+}
+
+fn decode(text: &str) -> Result<Record> {
+    link::decode(link::fragment_of(text))?.context("the URL has no fragment, so it contains no run")
+}
+
+/// Reads and replays a scenario, which also validates its commands.
+fn open(source: &Path) -> Result<Session> {
+    let (name, record) = match source.to_str() {
+        Some(text) if is_link(text) && !source.exists() => ("link".into(), decode(text.trim())),
+        _ => {
+            let text = input::read_text(source, INPUT_MAX_MB)?;
+            let holds_link = !text.trim().starts_with(['{', '[']) && is_link(text.trim());
+            (input::name(source), if holds_link { decode(text.trim()) } else { from_json(&text).map_err(Into::into) })
+        }
+    };
+    let session = record.and_then(|record| Ok(Session::open(record)?)).context(name)?;
+    if session.difference().is_some() {
+        note("warning: the replay differs from the run that was recorded");
+    }
+    Ok(session)
+}
+
+pub(crate) fn link(args: &LinkArgs, out: &mut Output) -> Result<Verdict> {
+    let fragment = link::encode(&open(&args.file)?.record());
+    let url = format!("{}#{fragment}", args.base_url.split('#').next().unwrap_or_default());
+    out.result(&url, &json!({ "url": url, "fragment": fragment }))?;
+    Ok(Verdict::Pass)
+}
+
+pub(crate) fn run(args: &RunArgs, out: &mut Output) -> Result<Verdict> {
+    ensure!(!(out.json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
+    out.json |= args.format == Format::Json;
+    let mut session = open(&args.source)?;
+    advance(&mut session, args);
+    if args.format == Format::Mermaid {
+        let events = session.position();
+        ensure!(events <= BATCH, "a diagram holds {BATCH} events, but the run has {events}; limit it with --events");
+        out.line(export::mermaid(&session, 1, events).trim_end())?;
+        for line in outcome_text(&session) {
+            out.line(format_args!("  %% {line}"))?;
+        }
+    } else if out.json {
+        print_json(&session, out)?;
+    } else {
+        for_each_batch(&session, out, |lines, out| out.line(export::as_text(lines).trim_end()))?;
+        out.line(format_args!("\n{}", outcome_text(&session).join("\n")))?;
+    }
+    Ok(Verdict::violation_if(!session.sim().violations().is_empty()))
+}
+
+/// Moves the session to the end of the requested run.
+fn advance(session: &mut Session, args: &RunArgs) {
+    let until_us = if args.events.is_some() || args.until_ms.is_some() {
+        session.seek(0);
+        args.until_ms.map_or(u64::MAX, |ms| u64::from(ms) * 1_000)
+    } else {
+        session.seek(session.length());
+        match session.plans().last() {
+            Some(plan) => plan.at_us,
+            None if session.length() == 0 => DEFAULT_DURATION_US,
+            None => return,
+        }
+    };
+    let events = args.events.unwrap_or(POSITION_MAX);
+    while session.position() < events && session.next_due_us() <= until_us && session.step_unseen() {}
+    if session.is_full() {
+        note("warning: the run stopped at the simulator's size limit");
+    }
+}
+
+/// Formats the events in batches, so that a long run's text is never in memory at once.
+fn for_each_batch(
+    session: &Session,
+    out: &mut Output,
+    mut print: impl FnMut(&[export::Line], &mut Output) -> Result<()>,
+) -> Result<()> {
+    let mut first = 1;
+    while first <= session.position() && !out.is_closed {
+        let mut lines = export::lines(session, first, session.position().min(first + BATCH - 1));
+        // Step 0 is a notice about disabled rules, which belongs to the outcome.
+        lines.retain(|line| line.step > 0);
+        print(&lines, out)?;
+        first += BATCH;
+    }
+    Ok(())
+}
+
+fn print_json(session: &Session, out: &mut Output) -> Result<()> {
+    out.line(r#"{"events":["#)?;
+    for_each_batch(session, out, |lines, out| {
+        let is_last = lines.last().is_none_or(|line| line.step == session.position());
+        out.line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
+    })?;
+    let outcome = json!({
+        "events": session.position().to_string(),
+        "now_us": session.playhead_us().to_string(),
+        "leader": session.leader().map(|(id, term)| json!({ "node": id.0 + 1, "term": term })),
+        "violations": violations(session).iter().map(Violation::json).collect::<Value>(),
+        "notice": say::altered(session).1,
+        "differs": session.difference().is_some(),
+        "fragment": link::encode(&session.record()),
+    });
+    out.line(format_args!(r#"],"outcome":{outcome}}}"#))
+}
+
+fn outcome_text(session: &Session) -> Vec<String> {
+    let leader = session.leader().map(|(id, term)| format!("{} (term {term})", say::node(session, id)));
+    let mut lines = vec![
+        format!("Events: {}", session.position()),
+        format!("Time: {}", say::language().time(session.playhead_us())),
+        format!("Leader: {}", leader.as_deref().unwrap_or("none")),
+    ];
+    lines.extend(Some(say::altered(session).1).filter(|notice| !notice.is_empty()));
+    let violations = violations(session);
+    if violations.is_empty() {
+        lines.push("No safety property was violated.".into());
+    }
+    lines.extend(violations.iter().map(|it| format!("{} was violated at event {}: {}", it.property, it.step, it.text)));
+    lines
+}
+
+/// A safety violation, with the same fields as in the npm package.
+pub(crate) struct Violation {
+    pub(crate) property: String,
+    step: u64,
+    node: u8,
+    pub(crate) text: String,
+}
+
+impl Violation {
+    pub(crate) fn json(&self) -> Value {
+        json!({ "property": self.property, "step": self.step.to_string(), "node": self.node, "text": self.text })
+    }
+}
+
+/// The violations up to the session's position.
+pub(crate) fn violations(session: &Session) -> Vec<Violation> {
+    let (language, words) = (say::language(), say::words(session));
+    let all = session.sim().violations().iter().map(|violation| Violation {
+        property: language.property(words, violation.property).0.to_string(),
+        step: violation.step,
+        node: violation.replica.0 + 1,
+        text: say::plain(session, &language.violation(words, violation)),
+    });
+    all.collect()
+}

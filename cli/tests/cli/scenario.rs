@@ -1,0 +1,54 @@
+use crate::{finish, raftwerk, spawn, utf16};
+
+const SCENARIO: &str = r#"{"format":1,"protocol":{"classic":{}},"replicas":3,"title":"Exercise #1"}"#;
+
+#[test]
+fn a_scenario_gives_the_same_run_in_every_form() {
+    let expected = raftwerk(&["run", "-"], SCENARIO).stdout;
+    assert!(expected.contains("\nLeader: Node "), "{expected}");
+    let link = raftwerk(&["link", "-", "--base-url", "https://example.org/raft/"], SCENARIO).stdout;
+    let fragment = link.trim().strip_prefix("https://example.org/raft/#").unwrap();
+    assert_eq!(raftwerk(&["run", link.trim()], "").stdout, expected);
+    assert_eq!(raftwerk(&["run", fragment], "").stdout, expected);
+    assert_eq!(raftwerk(&["run", "-"], &link).stdout, expected);
+    assert_eq!(raftwerk(&["run", "-"], utf16(SCENARIO)).stdout, expected);
+}
+
+#[test]
+fn recorded_commands_are_replayed_to_the_end() {
+    let run = raftwerk(&["run", "scenarios/figure-8d.json", "--json"], "");
+    assert_eq!(run.status, 0);
+    assert_eq!(run.json()["outcome"]["leader"], serde_json::json!({ "node": 5, "term": 5 }));
+}
+
+#[test]
+fn json_lists_each_event_once_across_batches() {
+    for count in [0, 1, 10_000, 10_001] {
+        let run = raftwerk(&["run", "-", "--format", "json", "--events", &count.to_string()], SCENARIO).json();
+        let steps = run["events"].as_array().unwrap().iter().map(|event| event["step"].as_str().unwrap());
+        assert!(steps.eq((1..=count).map(|step| step.to_string())), "{count}");
+    }
+}
+
+#[test]
+fn a_time_limit_ends_the_run_at_the_last_event_before_it() {
+    let events = |ms| raftwerk(&["run", "-", "--json", "--until-ms", ms], SCENARIO).json()["events"].take();
+    let mut expected = events("9000").as_array().unwrap().clone();
+    expected.retain(|event| event["at_us"].as_str().unwrap().parse::<u64>().unwrap() <= 5_000_000);
+    assert!(!expected.is_empty());
+    assert_eq!(events("5000").as_array(), Some(&expected));
+}
+
+#[test]
+fn mermaid_output_is_a_sequence_diagram() {
+    let diagram = raftwerk(&["run", "-", "--format", "mermaid", "--events", "20"], SCENARIO).stdout;
+    assert!(diagram.starts_with("sequenceDiagram\n") && diagram.contains("%% Events: 20"), "{diagram}");
+}
+
+#[test]
+fn a_closed_pipe_is_not_an_error() {
+    let mut child = spawn(&["run", "-"]);
+    drop(child.stdout.take());
+    let result = finish(child, SCENARIO);
+    assert_eq!((result.status, result.stderr.as_str()), (0, ""));
+}

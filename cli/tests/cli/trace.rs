@@ -1,0 +1,27 @@
+use crate::{finish, raftwerk, spawn, utf16};
+
+const FIRST_LEADER: &str = r#"{"node":1,"time":1,"role":"leader","term":1}"#;
+const SECOND_LEADER: &str = r#"{"node":2,"time":2,"role":"leader","term":1}"#;
+
+#[test]
+fn a_correct_log_passes() {
+    let result = raftwerk(&["trace", "tests/trace/tikv.ndjson"], "");
+    assert_eq!((result.status, result.stdout.as_str()), (0, ""));
+}
+
+#[test]
+fn a_fault_is_located_in_its_own_file() {
+    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/second-leader.log");
+    std::fs::write(file, utf16(&format!("starting\r\n{SECOND_LEADER}"))).unwrap();
+    let result = raftwerk(&["trace", "-", file], FIRST_LEADER);
+    assert_eq!(result.status, 1);
+    assert!(result.stdout.starts_with(&format!("{file}:2: ")), "{}", result.stdout);
+    assert_eq!(raftwerk(&["trace", "-", file, "--json"], FIRST_LEADER).json()["faults"][0]["line"], 2);
+}
+
+#[test]
+fn closed_pipes_do_not_change_the_verdict() {
+    let mut child = spawn(&["trace", "-"]);
+    drop((child.stdout.take(), child.stderr.take()));
+    assert_eq!(finish(child, format!("{FIRST_LEADER}\n{SECOND_LEADER}")).status, 1);
+}

@@ -1,15 +1,10 @@
 //! Sorting by numbers.
-//!
-//! One sort for all that is put in order: each other type of key or value would be another copy of the algorithm in what
-//! a page loads.
 
 /// The items, rising by key; those of one key in the order in which they came.
 #[must_use]
-pub fn in_order<T>(items: Vec<T>, key: impl Fn(&T) -> [u64; 3]) -> Vec<T> {
-    let mut keys: Vec<([u64; 3], usize)> = items.iter().enumerate().map(|(place, item)| (key(item), place)).collect();
-    keys.sort_unstable();
-    let mut items: Vec<Option<T>> = items.into_iter().map(Some).collect();
-    keys.into_iter().filter_map(|(_, place)| items[place].take()).collect()
+pub fn in_order<T>(mut items: Vec<T>, key: impl Fn(&T) -> [u64; 3]) -> Vec<T> {
+    items.sort_by_key(key);
+    items
 }
 
 #[cfg(test)]

@@ -17,4 +17,5 @@ mod validate;
 pub use json::{command_from_json, command_to_wire, from_json, into_command, into_record, read_json, to_json, to_wire};
 pub use plain::{plain, plain_names};
 pub use record::{Chapter, Record, Start};
+pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};
 pub use validate::{Code, InputError, POSITION_MAX, validate, validate_command};

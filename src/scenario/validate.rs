@@ -13,11 +13,11 @@ const EPOCH_MAX: u32 = 1_000_000_000;
 /// The longest flight: ten minutes.
 const LATENCY_US_MAX: u32 = 600_000_000;
 /// The latest time, in microseconds: three hundred years.
-const AT_US_MAX: u64 = 10_000_000_000_000_000;
+pub(crate) const AT_US_MAX: u64 = 10_000_000_000_000_000;
 /// The shortest longest flight: a tenth of a millisecond.
 const LATENCY_MAX_US_MIN: u32 = 100;
 /// The most commands of one run.
-const COMMANDS_MAX: usize = 100_000;
+pub(crate) const COMMANDS_MAX: usize = 100_000;
 /// The most records of a replica's log at the start.
 pub(super) const START_RECORDS_MAX: u64 = 10_000;
 /// The longest title, name or text of a chapter, in bytes. What is longer than its place is cut where it is shown.

@@ -8,7 +8,7 @@
 
 use super::Session;
 use super::branch::{ActError, BRANCHES_MAX, Branch, BranchView, Edit, Fork, Head, Kept, NAME_MAX, UNDO_MAX};
-use crate::scenario::{Code, InputError, validate_command};
+use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_command};
 use crate::sim::{Command, History, Placed, Plan};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -65,19 +65,47 @@ impl Session {
         if forks && self.others.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let (step, tasks, at_us) = (self.position(), self.sim().tasks_into(), self.playhead_us);
+        let (step, at_us) = (self.position(), self.playhead_us);
         let line = Rc::new(self.line());
         let before = Arc::new(self.sim().clone());
-        self.history.act(Placed { tasks, ..Placed::by_hand(step, at_us, command) })?;
+        self.act_without_undo(command)?;
         self.keep(Edit::Act(command), Rc::clone(&line));
         if forks {
             self.fork(line, step, at_us, command);
         }
         self.before = Some(before);
+        Ok(())
+    }
+
+    /// Runs a validated command at the playhead and discards the known future. It does not copy the history, so its cost does
+    /// not grow with the number of commands.
+    pub(crate) fn act_without_undo(&mut self, command: Command) -> Result<(), ActError> {
+        self.check_capacity("command")?;
+        let (step, tasks) = (self.position(), self.sim().tasks_into());
+        self.history.act(Placed { tasks, ..Placed::by_hand(step, self.playhead_us, command) })?;
+        self.before = None;
         self.playhead_us = self.sim().now_us();
         self.recent.cut(step + u64::from(tasks > 0));
         self.take_in();
         Ok(())
+    }
+
+    /// Rejects a further command if the run's record would become too large to open.
+    fn check_capacity(&self, path: &str) -> Result<(), InputError> {
+        let past = self.commands().partition_point(|placed| placed.step < self.position());
+        if self.is_full() || past + self.plans().len() >= COMMANDS_MAX {
+            let says = format!("a run is limited to {POSITION_MAX} events and {COMMANDS_MAX} commands");
+            return Err(InputError::new(Code::TooMuch, path, says));
+        }
+        Ok(())
+    }
+
+    /// Applies `change` to a copy of the session, and keeps the copy only if it succeeds.
+    pub(crate) fn transaction<T, E>(&mut self, change: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
+        let mut copy = self.clone();
+        let result = change(&mut copy)?;
+        *self = copy;
+        Ok(result)
     }
 
     /// Keeps this moment, so that undo leads back to it.
@@ -91,22 +119,20 @@ impl Session {
     /// # Errors
     /// [`ActError`] if one of them cannot be carried out; then nothing has changed.
     pub fn act_all(&mut self, commands: &[Command]) -> Result<(), ActError> {
-        for (done, &command) in commands.iter().enumerate() {
-            if let Err(error) = self.act(command) {
-                for _ in 0..done {
-                    self.undo();
-                }
-                self.redo.clear();
-                return Err(error);
+        let Some((&first, rest)) = commands.split_first() else { return Ok(()) };
+        self.transaction(|session| {
+            session.act(first)?;
+            for &command in rest {
+                validate_command("command", &command, session.sim().replicas())?;
+                let before = Arc::new(session.sim().clone());
+                session.act_without_undo(command)?;
+                session.before = Some(before);
             }
-        }
-        for _ in 1..commands.len() {
-            self.undo.pop();
-        }
-        if let (Some(kept), Some(&last)) = (self.undo.last_mut(), commands.last()) {
-            kept.edit = Edit::Act(last);
-        }
-        Ok(())
+            if let (Some(kept), Some(&last)) = (session.undo.last_mut(), rest.last()) {
+                kept.edit = Edit::Act(last);
+            }
+            Ok(())
+        })
     }
 
     /// Plans a command for a time that is not over. If the run is already known after this moment, the known future
@@ -117,6 +143,10 @@ impl Session {
     /// changed.
     pub fn plan(&mut self, plan: Plan) -> Result<(), ActError> {
         validate_command("plan", &plan.command, self.sim().replicas())?;
+        self.check_capacity("plan")?;
+        if plan.at_us > AT_US_MAX {
+            return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
+        }
         // Refuse a plan for this very instant: on replay it would run before events that have happened already.
         let is_over = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
         if is_over || self.is_open() {

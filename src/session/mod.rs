@@ -26,7 +26,7 @@ pub use until::{Jump, Search};
 
 use crate::executor::NEVER;
 use crate::raft::{AnyDisk, DiskContents, Log, Payload, ProtocolSettings, Replica, ReplicaId, RoleKind};
-use crate::scenario::{InputError, POSITION_MAX, Record, Start, plain_names};
+use crate::scenario::{AT_US_MAX, InputError, POSITION_MAX, Record, Start, plain_names};
 use crate::sim::{
     Command, CommandError, Digests, Fate, History, Mark, Placed, Plan, Sim, SimSettings, TraceEvent, What,
 };
@@ -338,6 +338,8 @@ impl Session {
         if self.playhead_us == NEVER {
             self.playhead_us = self.sim().now_us();
         }
+        // A record cannot hold a later time.
+        self.playhead_us = self.playhead_us.min(AT_US_MAX).max(self.sim().now_us());
     }
 
     /// Whether the run is as long as a record may be, so that it can take no more steps.

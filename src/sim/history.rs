@@ -6,6 +6,9 @@
 //!
 //! Commands stand at their positions; *plans* wait for their time, and take their place among the commands when it comes.
 //!
+//! A plan that the cluster refuses is skipped and takes no step. A record lists skipped and waiting plans together, so a replay
+//! tests each plan at its own time and skips it again.
+//!
 //! Holds always: a plan that waits comes after every command on record.
 
 use super::cluster::Sim;
@@ -46,6 +49,11 @@ pub struct History {
     marked: u64,
     /// Up to where entries are committed there.
     committed: u64,
+}
+
+/// Why the cluster would refuse a plan that is due, if it would.
+fn refusal(sim: &Sim, plan: &Plan) -> Option<CommandError> {
+    sim.check(plan.at_us.max(sim.now_us()), &plan.command).err()
 }
 
 impl History {
@@ -97,11 +105,24 @@ impl History {
         self.missed.iter().filter(move |&&(step, ..)| step <= here).map(|&(_, plan, why)| (plan, why))
     }
 
-    /// What waits for its time or could not be done when it came, rising by it: a replay needs both.
+    /// The skipped and the waiting plans, ordered by time, for a record.
+    ///
+    /// A replay runs plans of the last command's instant after that command. A plan that was skipped just before the command
+    /// and would succeed after it is therefore omitted.
     #[must_use]
     pub fn all_plans(&self) -> Vec<Plan> {
-        let missed = self.missed.iter().map(|&(_, plan, _)| plan);
-        in_order(missed.chain(self.plans.iter().copied()).collect(), |plan| [plan.at_us, 0, 0])
+        let mut missed = self.missed.clone();
+        if let Some(last) = self.commands.last() {
+            let is_tied = |&(step, plan, _): &(u64, Plan, CommandError)| step <= last.step && plan.at_us >= last.at_us;
+            if missed.iter().any(is_tied) {
+                self.visit(last.step + 1, last.step + 1, |after, _| {
+                    missed.retain(|it| !is_tied(it) || refusal(after, &it.1).is_some());
+                });
+            }
+        }
+        let mut plans: Vec<Plan> = missed.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
+        plans.sort_by_key(|plan| plan.at_us);
+        plans
     }
 
     /// The run one step before the position that was last [sought](Self::seek).
@@ -135,12 +156,15 @@ impl History {
         self.commands.get(self.done).is_some_and(|placed| placed.step == here.0 && placed.tasks > here.1)
     }
 
-    /// The plan that comes next, if nothing comes before it.
+    /// The plan that is the next step, if any. Plans that will be skipped do not count.
     #[must_use]
     pub fn next_plan(&self) -> Option<Plan> {
-        let first = self.plans.front().copied()?;
-        let is_free = self.done == self.commands.len() && self.now.tasks_into() == 0;
-        (is_free && first.at_us <= self.now.next_due_us()).then_some(first)
+        if self.plans.is_empty() || self.done < self.commands.len() || self.now.tasks_into() > 0 {
+            return None;
+        }
+        let event_us = self.now.next_due_us();
+        let mut due = self.plans.iter().take_while(|plan| plan.at_us <= event_us);
+        due.find(|plan| refusal(&self.now, plan).is_none()).copied()
     }
 
     /// When the next step is, in global microseconds.
@@ -153,28 +177,38 @@ impl History {
         }
     }
 
-    /// Carries out the plan that comes next, if one does; those that cannot be are put aside.
-    fn carry_out_plan(&mut self) -> bool {
-        while let Some(plan) = self.next_plan() {
-            self.plans.pop_front();
-            let placed = Placed {
-                step: self.now.steps(),
-                tasks: 0,
-                at_us: plan.at_us.max(self.now.now_us()),
-                command: plan.command,
-                is_planned: true,
-                check: None,
-            };
-            match self.now.apply(placed) {
-                Ok(()) => {
-                    self.commands.push(Placed { check: Some(self.now.check_byte()), ..placed });
-                    self.done += 1;
-                    return true;
-                }
-                Err(why) => self.missed.push((self.now.steps(), plan, why)),
-            }
+    /// Skips the refused plans that are due before the next step.
+    fn skip_refused_plans(&mut self) {
+        if self.plans.is_empty() || self.now.tasks_into() > 0 {
+            return;
         }
-        false
+        let end_us = self.next_due_us().saturating_add(1);
+        match self.commands[self.done..].last() {
+            None => self.skip_refused(0, end_us),
+            // Recorded commands are still to come. An overdue plan that was not refused waits for the last of them.
+            Some(last) => self.skip_refused(self.now.now_us(), end_us.min(last.at_us)),
+        }
+    }
+
+    /// Skips the plans in `start_us..end_us`, up to the first one that the cluster would accept.
+    fn skip_refused(&mut self, start_us: u64, end_us: u64) {
+        let first = self.plans.partition_point(|plan| plan.at_us < start_us);
+        let (sim, known) = (&self.now, self.missed.len());
+        let due = self.plans.range(first..).take_while(|plan| plan.at_us < end_us);
+        self.missed.extend(due.map_while(|plan| {
+            Some((sim.steps(), Plan { at_us: plan.at_us.max(sim.now_us()), ..*plan }, refusal(sim, plan)?))
+        }));
+        self.plans.drain(first..first + self.missed.len() - known);
+    }
+
+    /// Moves the plan that is the next step, if any, to the recorded commands.
+    fn record_due_plan(&mut self) {
+        self.skip_refused_plans();
+        if let Some(plan) = self.next_plan() {
+            self.plans.pop_front();
+            let placed = Placed::by_hand(self.now.steps(), plan.at_us.max(self.now.now_us()), plan.command);
+            self.commands.push(Placed { is_planned: true, ..placed });
+        }
     }
 
     /// Takes one step, be it a command on record or the next event. Stops within a step where a command comes there.
@@ -196,6 +230,9 @@ impl History {
                 return Ok(true);
             }
         }
+        if !self.plans.is_empty() {
+            self.record_due_plan();
+        }
         match self.next_command() {
             Some(placed) => {
                 let so_far = self.open_marks();
@@ -207,7 +244,7 @@ impl History {
                 }
             }
             None => {
-                if !self.carry_out_plan() && !self.now.step() {
+                if !self.now.step() {
                     return Ok(false);
                 }
             }
@@ -224,6 +261,7 @@ impl History {
         if self.next_command().is_some() || self.next_plan().is_some() {
             return self.step();
         }
+        self.skip_refused_plans();
         if !self.now.step_task() {
             return Ok(false);
         }
@@ -256,24 +294,23 @@ impl History {
 
     /// Forgets what was to come by hand; what was planned waits for its time again.
     fn forget_future(&mut self) {
+        // A plan that was skipped later may succeed in the new future.
+        let begun = self.now.steps() + u64::from(self.now.tasks_into() > 0);
+        let skipped = self.missed.extract_if(.., |&mut (step, ..)| step >= begun).map(|(step, plan, _)| (step, plan));
         let planned = self.commands.drain(self.done..).filter(|placed| placed.is_planned);
-        let again = planned.map(|placed| Plan { at_us: placed.at_us, command: placed.command });
-        self.plans.extend(again);
-        // What could not be done later may be possible now.
-        let here = self.now.steps();
-        let later: Vec<Plan> =
-            self.missed.iter().filter(|&&(step, ..)| step > here).map(|&(_, plan, _)| plan).collect();
-        self.missed.retain(|&(step, ..)| step <= here);
-        self.plans.extend(later);
-        self.plans = in_order(std::mem::take(&mut self.plans).into(), |plan| [plan.at_us, 0, 0]).into();
+        let executed = planned.map(|placed| (placed.step, Plan { at_us: placed.at_us, command: placed.command }));
+        let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
+        let mut all: Vec<(u64, Plan)> = skipped.chain(executed).chain(waiting).collect();
+        // Plans of one instant keep their order.
+        all.sort_by_key(|&(step, plan)| (plan.at_us, step));
+        self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
     /// Lets a command come at a time, not before the present, and forgets the commands that were to come by hand.
     pub fn plan(&mut self, plan: Plan) {
-        self.forget_future();
+        self.forget_ahead();
         self.plans.push_back(plan);
-        self.plans = in_order(std::mem::take(&mut self.plans).into(), |plan| [plan.at_us, 0, 0]).into();
-        self.cut(self.now.steps());
+        self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
     }
 
     /// Takes back what waits for its time.
@@ -310,8 +347,10 @@ impl History {
     pub fn act(&mut self, placed: Placed) -> Result<(), CommandError> {
         let placed = Placed { step: self.now.steps(), tasks: self.now.tasks_into(), ..placed };
         let so_far = self.open_marks();
-        self.now.apply(placed)?;
+        self.now.check(placed.at_us, &placed.command)?;
         self.forget_future();
+        self.skip_refused(0, placed.at_us);
+        self.now.apply(placed)?;
         self.commands.push(Placed { check: Some(self.now.check_byte()), ..placed });
         self.done += 1;
         self.cut(placed.step);
@@ -353,7 +392,8 @@ impl History {
             self.before = Some(Arc::new(self.now.clone()));
         }
         while self.now.steps() == step && self.now.tasks_into() < tasks {
-            if self.next_command().is_some() || !self.now.step_task() {
+            self.skip_refused_plans();
+            if self.next_command().is_some() || self.next_plan().is_some() || !self.now.step_task() {
                 break;
             }
         }

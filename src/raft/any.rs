@@ -415,6 +415,18 @@ impl Replica for AnyReplica {
         of_each!(self, it => it.peers())
     }
 
+    fn may_campaign(&self) -> bool {
+        of_each!(self, it => it.may_campaign())
+    }
+
+    fn directory(&self) -> u16 {
+        of_each!(self, it => it.directory())
+    }
+
+    fn counts_as_voter(&self, id: ReplicaId, directory: u16) -> bool {
+        of_each!(self, it => it.counts_as_voter(id, directory))
+    }
+
     fn commits_from(&self) -> Option<u64> {
         of_each!(self, it => it.commits_from())
     }

@@ -90,6 +90,21 @@ pub trait Replica: Clone + Debug {
     /// What a leader knows of each replica, itself included, by index; `None` for whoever does not lead.
     fn peers(&self) -> Option<Vec<PeerView>>;
 
+    /// Whether its own configuration allows it to start an election.
+    fn may_campaign(&self) -> bool {
+        true
+    }
+
+    /// The directory id of its disk; 0 if the protocol has no such ids.
+    fn directory(&self) -> u16 {
+        0
+    }
+
+    /// Whether its configuration lists the node `id`, with the disk that has this directory id, as a voter.
+    fn counts_as_voter(&self, id: ReplicaId, _directory: u16) -> bool {
+        self.votes().voters.contains(id)
+    }
+
     /// The offset from which on a leader commits by counting; what is before it is committed together with that.
     fn commits_from(&self) -> Option<u64>;
 

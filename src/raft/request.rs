@@ -295,6 +295,9 @@ pub enum ChangeError {
     /// It took too long to commit.
     #[error("it was not committed in time")]
     TimedOut,
+    /// The observer does not flush the records that it fetches.
+    #[error("an observer that does not flush cannot become a voter")]
+    DoesNotFlush,
 }
 
 /// How a graceful shutdown ended.

@@ -2,6 +2,7 @@
 
 use crate::executor::in_order;
 use crate::raft::classic::ClassicSettings;
+use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId};
 use crate::sim::{LinkConditions, Placed, Plan};
 
@@ -82,6 +83,15 @@ impl Record {
             digest: None,
             ..self.clone()
         }
+    }
+
+    /// The same record under the latest revision of the rules, as the basis of a new run.
+    #[must_use]
+    pub fn with_latest_behaviour(mut self) -> Self {
+        if let ProtocolSettings::KRaft(settings) = &mut self.protocol {
+            settings.behaviour = Behaviour::default();
+        }
+        self
     }
 
     /// What somebody sees who brings no link: a first election of the paper's Raft, slow enough to be watched.

@@ -192,7 +192,8 @@ impl Anything {
 
     fn number(&mut self, field: &str) -> u64 {
         let most = match field {
-            "format" | "behaviour" => return 1,
+            "format" => return 1,
+            "behaviour" => return u64::from(1 + self.draw(2)),
             "replicas" => return self.replicas.into(),
             "replica" | "who" | "newcomers" | "voted" | "leader" | "observers" | "moved" | "peer" | "from" | "to"
             | "link" | "node" | "groups" => {

@@ -626,6 +626,10 @@ impl Replica for ClassicReplica {
         Some(progress.iter().map(line).collect())
     }
 
+    fn may_campaign(&self) -> bool {
+        self.members.may_campaign(self.id, self.commit)
+    }
+
     fn commits_from(&self) -> Option<u64> {
         match &self.role {
             Role::Leader { first, .. } => Some(first - 1),

@@ -8,6 +8,7 @@ use super::note::Note;
 use super::pending::{Pending, Stage};
 use super::replica::{Cx, FETCH, KRaftReplica, UPDATE_VOTER, VOTER_CHANGE};
 use super::rulebook;
+use super::settings::Behaviour;
 use super::state::Role;
 use super::voter_set::VoterInfo;
 use crate::executor::MICROS_PER_MILLI;
@@ -19,7 +20,7 @@ use crate::raft::voters::Voters;
 
 /// The highest kraft.version of these replicas.
 const SUPPORTED: u8 = 1;
-/// How long ago a new voter may have held the whole log, at most.
+/// How long ago a new voter may have last fetched, at most.
 const CAUGHT_UP_US: u64 = 3_600_000 * MICROS_PER_MILLI;
 
 /// The code with which an answer says why the voters were not changed.
@@ -27,7 +28,7 @@ const fn code(why: ChangeError) -> ErrorCode {
     match why {
         ChangeError::NotLeader => ErrorCode::NotLeaderOrFollower,
         ChangeError::ShuttingDown => ErrorCode::BrokerNotAvailable,
-        ChangeError::Invalid | ChangeError::NotSupported => ErrorCode::InvalidRequest,
+        ChangeError::Invalid | ChangeError::NotSupported | ChangeError::DoesNotFlush => ErrorCode::InvalidRequest,
         ChangeError::Busy
         | ChangeError::NothingCommitted
         | ChangeError::LastNotCommitted
@@ -84,6 +85,7 @@ impl KRaftReplica {
             self.voters = Voters::new(voters);
             applied!(rulebook::LATEST_VOTERS, ["voters" = voters]);
             cx.note(Note::VotersChanged { added, removed });
+            self.update_check_quorum(cx);
         }
     }
 
@@ -221,6 +223,10 @@ impl KRaftReplica {
         without.remove(voter);
         match change {
             Change::Add { .. } if known.is_some() => return Err(ChangeError::IsVoter),
+            // The leader would count records that the new voter has fetched but not flushed.
+            Change::Add { .. } if !cx.settings.observers_flush && self.behaviour >= Behaviour::V2 => {
+                return Err(ChangeError::DoesNotFlush);
+            }
             Change::Add { acks_when_committed, .. } => {
                 if !self.connections.is_ready(voter) || voter == self.id {
                     return Err(ChangeError::Unreachable);
@@ -263,8 +269,12 @@ impl KRaftReplica {
         let Stage::Asked { directory, acks_when_committed } = pending.stage else { return true };
         let Role::Leader { followers, .. } = &self.role else { return true };
         let is_caught_up = followers.get(from).is_some_and(|follower| {
+            let seen_us = match self.behaviour {
+                Behaviour::V1 => follower.caught_up_us,
+                Behaviour::V2 => follower.caught_up_us.and(follower.last_fetch_us),
+            };
             follower.directory == directory
-                && follower.caught_up_us.is_some_and(|at_us| cx.now_us.saturating_sub(at_us) <= CAUGHT_UP_US)
+                && seen_us.is_some_and(|at_us| cx.now_us.saturating_sub(at_us) <= CAUGHT_UP_US)
         });
         if error != ErrorCode::None {
             self.end_change(Err(ChangeError::Unreachable), cx);
@@ -299,8 +309,10 @@ impl KRaftReplica {
         let Some(pending) = self.change.take() else { return };
         cx.disarm(&mut self.timers, VOTER_CHANGE);
         self.answer_change(&pending, result.map_or_else(code, |()| ErrorCode::None), cx);
+        let is_in_log = matches!(pending.stage, Stage::Written { offset } if offset < self.log.end_offset());
         cx.note(match result {
             Ok(()) => Note::ChangeCommitted { voter: pending.voter },
+            Err(why) if is_in_log => Note::ChangeUncommitted { why },
             Err(why) => Note::ChangeRefused { why },
         });
     }
@@ -384,13 +396,19 @@ impl KRaftReplica {
         }
     }
 
+    fn restart_update_period(&mut self, cx: &mut Cx<'_>) {
+        if let Some(membership) = &mut self.membership {
+            membership.is_update_due = false;
+            cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us().max(MICROS_PER_MILLI));
+        }
+    }
+
     /// Tells the leader once in a while what the set of voters should say. True: that was sent, and no fetch goes with it.
     pub(super) fn update_voter(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
-        match &mut self.membership {
-            Some(membership) if membership.is_update_due => membership.is_update_due = false,
-            _ => return false,
+        if !self.membership.as_ref().is_some_and(|membership| membership.is_update_due) {
+            return false;
         }
-        cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us().max(MICROS_PER_MILLI));
+        self.restart_update_period(cx);
         let change = self.own_change(cx);
         if let Some(change) = change {
             self.send_request(leader, Body::ChangeRequest(change), cx);
@@ -404,7 +422,11 @@ impl KRaftReplica {
         if kind != ChangeKind::Update {
             let is_usual =
                 [ErrorCode::None, ErrorCode::RequestTimedOut, ErrorCode::DuplicateVoter, ErrorCode::VoterNotFound];
-            return is_usual.contains(&answer.error);
+            let is_handled = is_usual.contains(&answer.error);
+            if is_handled && self.behaviour >= Behaviour::V2 && matches!(self.role, Role::Follower { .. }) {
+                self.restart_update_period(cx);
+            }
+            return is_handled;
         }
         if matches!(answer.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
             let epoch = self.epoch;

@@ -8,6 +8,7 @@ use super::note::Note;
 use super::parked::ParkedFetch;
 use super::replica::{CHECK_QUORUM, Cx, FETCH, KRaftReplica, LONG_POLL};
 use super::rulebook;
+use super::settings::Behaviour;
 use super::state::{Follower, Role};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
@@ -169,7 +170,7 @@ impl KRaftReplica {
         fetched.insert(from);
         if voters.is_majority(fetched.union(ReplicaSet::only(me))) {
             *fetched = ReplicaSet::default();
-            if cx.settings.rules.check_quorum {
+            if cx.settings.rules.check_quorum && (voters.all().len() > 1 || self.behaviour == Behaviour::V1) {
                 cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
             }
         }

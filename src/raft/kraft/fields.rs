@@ -8,7 +8,7 @@ use crate::raft::projection::{Fields, PeerView, Value};
 
 impl KRaftReplica {
     pub(super) fn own_fields(&self, put: &mut Fields<'_>) {
-        let is_voter = self.voters.contains(self.id);
+        let is_voter = self.is_voter();
         put("membership", Value::Word(if is_voter { "voter" } else { "observer" }));
         if self.membership.is_some() {
             put("voters by its log", Value::Nodes(self.voters.all()));
@@ -45,7 +45,12 @@ impl KRaftReplica {
         let Role::Leader { followers, fetched, .. } = &self.role else { return None };
         let seen = followers.iter().map(|(id, follower)| PeerView {
             id,
-            is_voter: self.voters.contains(id),
+            // Until a node has fetched, the leader does not know which disk it has.
+            is_voter: if follower.directory == 0 {
+                self.voters.contains(id)
+            } else {
+                self.is_voter_key(id, follower.directory)
+            },
             matched: follower.end_offset,
             next: None,
             heard_us: follower.last_fetch_us,

@@ -49,7 +49,7 @@ pub use message::{
 pub use note::{Cause, Note, Refusal};
 pub use quorum::{QuorumDescription, ReplicaDescription};
 pub use replica::KRaftReplica;
-pub use settings::{Bootstrap, KRaftSettings, Rules, VoterSource};
+pub use settings::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 pub use snapshot::{Download, PIECE, Snapshot};
 pub use state::{Disk, Follower, QuorumRecord, Role};
 pub use voter_set::{VoterInfo, VoterSet};

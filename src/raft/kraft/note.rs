@@ -241,8 +241,12 @@ pub enum Note {
     },
     /// By its log, other nodes vote from here on.
     VotersChanged { added: ReplicaSet, removed: ReplicaSet },
-    /// A leader did not change the voters, or cannot say whether it did.
+    /// A leader did not change the voters.
     ChangeRefused { why: ChangeError },
+    /// A voter change failed after its record was appended: it is in force but not committed. The requester gets the same error
+    /// as for a refusal, and programs get the same code.
+    #[serde(rename = "change_refused")]
+    ChangeUncommitted { why: ChangeError },
     /// A change of the voters is committed.
     ChangeCommitted { voter: ReplicaId },
     /// The leader has answered what this replica said of itself.
@@ -316,9 +320,10 @@ impl Note {
             Self::SuccessorWait { .. } => (Theme::Other, 7),
             Self::Truncated { .. } => (Theme::Cut, 7),
             Self::FellBack { .. } => (Theme::Other, 7),
-            Self::VotersChanged { .. } | Self::ChangeRefused { .. } | Self::ChangeCommitted { .. } => {
-                (Theme::Voters, 8)
-            }
+            Self::VotersChanged { .. }
+            | Self::ChangeRefused { .. }
+            | Self::ChangeUncommitted { .. }
+            | Self::ChangeCommitted { .. } => (Theme::Voters, 8),
             Self::SnapshotTaken { .. } | Self::SnapshotNeeded { .. } | Self::SnapshotLoaded { .. } => {
                 (Theme::Snapshot, 7)
             }

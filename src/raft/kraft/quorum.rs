@@ -4,6 +4,7 @@ use super::message::{Address, Answer, Body, ChangeKind, ErrorCode, Successors};
 use super::note::{Cause, Note};
 use super::replica::{BEGIN_QUORUM, Cx, FETCH, KRaftReplica};
 use super::rulebook;
+use super::settings::Behaviour;
 use super::state::{Follower, Role};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
@@ -103,7 +104,9 @@ impl KRaftReplica {
         let period_us = cx.settings.begin_quorum_us();
         let mut silent = ReplicaSet::default();
         for peer in self.voters.others(self.id).iter() {
-            let last_fetch_us = followers.get(peer).and_then(|follower| follower.last_fetch_us);
+            // Fetches from a new disk do not count for the voter's old key.
+            let counts = |it: &&Follower| self.behaviour == Behaviour::V1 || self.is_voter_key(peer, it.directory);
+            let last_fetch_us = followers.get(peer).filter(counts).and_then(|follower| follower.last_fetch_us);
             let is_silent = last_fetch_us.is_none_or(|at| cx.now_us.saturating_sub(at) >= period_us);
             if is_silent {
                 silent.insert(peer);
@@ -238,7 +241,8 @@ impl KRaftReplica {
             self.adopt(epoch, answer.leader, cx);
             return Some(true);
         }
-        if answer.leader.is_some() && self.leader().is_none() {
+        let seeks_leader = self.lacks_leader_endpoints() && matches!(self.role, Role::Unattached { .. });
+        if answer.leader.is_some() && (self.leader().is_none() || seeks_leader) {
             self.adopt(epoch, answer.leader, cx);
             if answer.error != ErrorCode::None {
                 return Some(true);

@@ -10,7 +10,7 @@ use super::note::{Cause, Note};
 use super::parked::ParkedFetch;
 use super::pending::Pending;
 use super::rulebook;
-use super::settings::{Bootstrap, KRaftSettings, VoterSource};
+use super::settings::{Behaviour, Bootstrap, KRaftSettings, VoterSource};
 use super::snapshot::Snapshot;
 use super::state::{Disk, Follower, QuorumRecord, Role, Tally};
 use super::voter_set::Membership;
@@ -75,6 +75,9 @@ pub struct KRaftReplica {
     pub(super) timers: TimerTable,
     pub(super) parked: Vec<ParkedFetch>,
     pub(super) shutdown: Option<Shutdown>,
+    pub(super) behaviour: Behaviour,
+    /// Whether it became Prospective from Unattached, a state that keeps the leader's id but not its endpoints.
+    was_unattached: bool,
 }
 
 /// How far a graceful shutdown is.
@@ -130,6 +133,16 @@ impl KRaftReplica {
 
     pub(super) fn is_voter(&self) -> bool {
         self.is_voter_key(self.id, self.directory)
+    }
+
+    /// Whether it knows who leads but not how to reach that node (spec 3.3).
+    pub(super) fn lacks_leader_endpoints(&self) -> bool {
+        self.behaviour >= Behaviour::V2
+            && match self.role {
+                Role::Unattached { leader: Some(_) } => true,
+                Role::Prospective { leader: Some(_), .. } => self.was_unattached,
+                _ => false,
+            }
     }
 
     pub(super) fn answer(&self, error: ErrorCode) -> Answer {
@@ -205,6 +218,18 @@ impl KRaftReplica {
         cx.disarm(&mut self.timers, BEGIN_QUORUM);
     }
 
+    /// Starts or stops a leader's check-quorum timer after the voters changed. It never expires with one voter (KAFKA-16144).
+    pub(super) fn update_check_quorum(&mut self, cx: &mut Cx<'_>) {
+        if self.behaviour == Behaviour::V1 || !matches!(self.role, Role::Leader { .. }) {
+            return;
+        }
+        if self.voters.all().len() == 1 {
+            cx.disarm(&mut self.timers, CHECK_QUORUM);
+        } else if cx.settings.rules.check_quorum && self.timers.deadline_us(CHECK_QUORUM) == NEVER {
+            cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
+        }
+    }
+
     /// Begins to follow: the timers of a follower.
     fn arm_following(&mut self, cx: &mut Cx<'_>) {
         cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
@@ -275,6 +300,7 @@ impl KRaftReplica {
         assert!(self.is_voter(), "an observer never campaigns");
         assert!(!matches!(from, RoleKind::Leader | RoleKind::Prospective), "Prospective from {from:?}");
         let leader = self.leader();
+        self.was_unattached = from == RoleKind::Unattached;
         self.disarm_following(cx);
         applied!(rulebook::PRE_VOTE, ["epoch" = self.epoch]);
         self.role = Role::Prospective {
@@ -386,8 +412,12 @@ impl KRaftReplica {
 
     /// A Prospective that cannot win goes back to what it knows (spec 3.3).
     pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        let is_reachable = |leader| match self.behaviour {
+            Behaviour::V1 => self.voters.contains(leader),
+            Behaviour::V2 => !self.lacks_leader_endpoints(),
+        };
         match self.leader() {
-            Some(leader) if leader != self.id && self.voters.contains(leader) => {
+            Some(leader) if leader != self.id && is_reachable(leader) => {
                 self.become_follower(self.epoch, leader, cause, cx);
             }
             _ => self.become_unattached(self.epoch, cause, cx),
@@ -414,7 +444,7 @@ impl KRaftReplica {
         match leader.filter(|leader| leader.0 < self.connections.len()) {
             Some(leader) if epoch > self.epoch => self.become_follower(epoch, leader, Cause::HigherEpoch, cx),
             None if epoch > self.epoch => self.become_unattached(epoch, Cause::HigherEpoch, cx),
-            Some(leader) if epoch == self.epoch && self.leader().is_none() => {
+            Some(leader) if epoch == self.epoch && (self.leader().is_none() || self.lacks_leader_endpoints()) => {
                 self.become_follower(epoch, leader, Cause::LeaderNamed, cx);
             }
             _ => {}
@@ -749,6 +779,8 @@ impl Replica for KRaftReplica {
             timers: TimerTable::new(replicas),
             parked: Vec::new(),
             shutdown: None,
+            behaviour: cx.settings.behaviour,
+            was_unattached: false,
         };
         if let Some(membership) = &mut me.membership {
             if let Some(snapshot) = me.snapshots.last().filter(|_| me.log.start().end_offset > 0) {
@@ -998,7 +1030,13 @@ impl Replica for KRaftReplica {
     }
 
     fn stop(mut self, keep_unflushed: bool) -> Disk {
-        self.log.truncate(if keep_unflushed { self.log.end_offset() } else { self.flushed });
+        let durable = if keep_unflushed { self.log.end_offset() } else { self.flushed };
+        let may_reset = self.behaviour >= Behaviour::V2 || durable < self.log.start().end_offset;
+        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end (spec 5.5).
+        match self.snapshots.pop_if(|newest| may_reset && durable < newest.id.end_offset) {
+            Some(newest) => (self.log, self.snapshots) = (Log::after(newest.id), vec![newest]),
+            None => self.log.truncate(durable),
+        }
         Disk {
             quorum: self.stored,
             log: self.log,
@@ -1041,6 +1079,18 @@ impl Replica for KRaftReplica {
 
     fn peers(&self) -> Option<Vec<PeerView>> {
         self.followers_seen()
+    }
+
+    fn may_campaign(&self) -> bool {
+        self.is_voter()
+    }
+
+    fn directory(&self) -> u16 {
+        self.directory
+    }
+
+    fn counts_as_voter(&self, id: ReplicaId, directory: u16) -> bool {
+        self.is_voter_key(id, directory)
     }
 
     fn commits_from(&self) -> Option<u64> {
@@ -1101,6 +1151,7 @@ impl Replica for KRaftReplica {
         if let Some(change) = &self.change {
             change.encode(out);
         }
+        out.later(1, self.lacks_leader_endpoints().into(), 0);
     }
 
     fn encode_persisted(&self, out: &mut Encoder) {

@@ -25,6 +25,17 @@ pub enum VoterSource {
     Log,
 }
 
+/// The revision of the simulated rules. A stored run keeps the revision that it was recorded with.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Behaviour {
+    /// The rules of release 1.0. `docs/kraft.md` lists where they differ from Kafka.
+    V1 = 1,
+    /// The current rules.
+    #[default]
+    V2 = 2,
+}
+
 /// Rules that can be switched, to see what each is for. All on is Kafka 4.2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
@@ -119,6 +130,8 @@ pub struct KRaftSettings {
     pub moved: ReplicaSet,
     /// After how many committed records a replica writes a snapshot; 0: only when asked.
     pub snapshot_every: u32,
+    /// The revision of the rules.
+    pub behaviour: Behaviour,
 }
 
 impl Default for KRaftSettings {
@@ -139,6 +152,7 @@ impl Default for KRaftSettings {
             auto_join: false,
             moved: ReplicaSet::default(),
             snapshot_every: 0,
+            behaviour: Behaviour::default(),
         }
     }
 }

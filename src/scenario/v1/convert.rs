@@ -3,7 +3,7 @@
 
 use super::wire::{self, Big};
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
-use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
+use crate::raft::kraft::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
     Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, Timer,
     TimerKind,
@@ -17,8 +17,6 @@ use crate::sim::{
 
 /// The format of this module.
 pub(in crate::scenario) const FORMAT: u16 = 1;
-/// The behaviour of the simulation.
-pub(in crate::scenario) const BEHAVIOUR: u16 = 1;
 
 /// Each rule of Raft beside its name in files.
 const RULES: [(Rule, wire::ClassicSwitch); 27] = [
@@ -531,9 +529,10 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
     }
 }
 
-fn protocol_in(protocol: wire::Protocol) -> Result<ProtocolSettings, InputError> {
+fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSettings, InputError> {
     Ok(match protocol {
         wire::Protocol::Kraft(k) => ProtocolSettings::KRaft(KRaftSettings {
+            behaviour: if behaviour == 1 { Behaviour::V1 } else { Behaviour::V2 },
             election_timeout_ms: k.election_timeout_ms,
             fetch_timeout_ms: k.fetch_timeout_ms,
             election_backoff_max_ms: k.election_backoff_max_ms,
@@ -637,7 +636,11 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
     };
     wire::Scenario {
         format: FORMAT,
-        behaviour: BEHAVIOUR,
+        behaviour: match protocol {
+            ProtocolSettings::KRaft(settings) => settings.behaviour as u16,
+            // Raft's rules are the same in both revisions, and every release reads the first.
+            ProtocolSettings::Classic(_) => 1,
+        },
         title: title.clone(),
         protocol: protocol_out(protocol),
         replicas: *replicas,
@@ -661,7 +664,7 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
 
 /// Whether this module knows what these numbers mean.
 pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
-    format == FORMAT && behaviour == BEHAVIOUR
+    format == FORMAT && matches!(behaviour, 1 | 2)
 }
 
 pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, InputError> {
@@ -698,7 +701,7 @@ pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, I
             },
             poll_state_max_age_ms: wire.raft_client.poll_state_max_age_ms,
         },
-        protocol: protocol_in(wire.protocol)?,
+        protocol: protocol_in(wire.protocol, wire.behaviour)?,
         starts: wire.starts.iter().enumerate().map(start).collect::<Result<_, _>>()?,
         commands: wire.commands.iter().enumerate().map(placed).collect::<Result<_, _>>()?,
         plans: wire.plans.iter().enumerate().map(plan).collect::<Result<_, _>>()?,

@@ -853,7 +853,7 @@ pub struct View {
 pub struct Scenario {
     /// 1: this format.
     pub format: u16,
-    /// How the simulation behaves: 1.
+    /// The revision of the simulated rules: 1 or 2. They differ only for KRaft.
     #[serde(default = "behaviour")]
     pub behaviour: u16,
     /// What the run is called. Text and nothing else.
@@ -910,7 +910,7 @@ const fn writes() -> Writes {
 
 /// The behaviour of a file that names none.
 const fn behaviour() -> u16 {
-    1
+    2
 }
 
 /// How many nodes a file has that names no number.

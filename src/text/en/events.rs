@@ -229,6 +229,7 @@ pub(super) fn change(why: ChangeError) -> Sentence {
         ChangeError::IsVoter => says!("that node votes already"),
         ChangeError::NoSuchVoter => says!("that node does not vote, or it is the only one that does"),
         ChangeError::Unreachable => says!("the new voter did not answer"),
+        ChangeError::DoesNotFlush => crate::tr!(in &English, "change-observer-does-not-flush"),
         ChangeError::Behind => says!("the new voter has not caught up with the {} yet", LOG),
         ChangeError::NotSupported => says!("not every voter has said that it supports kraft.version 1"),
         ChangeError::TimedOut => {

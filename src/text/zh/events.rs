@@ -204,6 +204,7 @@ pub(super) fn change(why: ChangeError) -> Sentence {
         ChangeError::IsVoter => says!("那个节点已经是投票者"),
         ChangeError::NoSuchVoter => says!("那个节点不是投票者，或者是唯一的投票者"),
         ChangeError::Unreachable => says!("新投票者没有答复"),
+        ChangeError::DoesNotFlush => crate::tr!(in &Chinese, "change-observer-does-not-flush"),
         ChangeError::Behind => says!("新投票者还没有追上{}", LOG),
         ChangeError::NotSupported => says!("不是每个投票者都说过支持 kraft.version 1"),
         ChangeError::TimedOut => says!("更改没有及时提交；它的记录还在，所以仍可能提交"),

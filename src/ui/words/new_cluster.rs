@@ -86,7 +86,7 @@ fn first_choices(record: &Record, on: &Callback<Record>) -> Html {
 #[component]
 pub fn NewCluster(props: &NewClusterProps) -> Html {
     let NewClusterProps { base, on_preview, on_start, on_broken, on } = props;
-    let chosen = use_state_eq(|| Record { seed: browser::fresh_seed(), ..base.clone() });
+    let chosen = use_state_eq(|| Record { seed: browser::fresh_seed(), ..base.clone() }.with_latest_behaviour());
     let has_all = use_state_eq(|| false);
     // Shown on the stage from the beginning.
     use_effect_with((*chosen).clone(), {

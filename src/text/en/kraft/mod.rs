@@ -288,11 +288,12 @@ pub(super) fn note(id: ReplicaId, note: &Note) -> Sentence {
         Note::Fenced { from, epoch: number } => {
             says!("{} refuses {}’s request: its {} is over.", me, node(from), epoch(number)).by("KIP-595 · Raft §5.1")
         }
+        Note::NotLeader { from, .. } if from == id => crate::tr!(in &super::English, "note-fetch-to-self", node = me).by("KIP-595"),
         Note::NotLeader { from, leader: Some(leader) } => {
             says!("{} learns from {}, or tells it, that the {} is {}.", me, node(from), LEADER, node(leader))
         }
         Note::NotLeader { from, leader: None } => {
-            says!("Between {} and {}: neither knows a {}.", me, node(from), LEADER)
+            says!("The request between {} and {} fails with NOT_LEADER_OR_FOLLOWER: its receiver knows no {}.", me, node(from), LEADER)
         }
         Note::Served { to, offset: from, records: count } => says!(
             "{} sends {} to {}, from {} on; the fetch tells it that {} has all before.",
@@ -428,6 +429,7 @@ pub(super) fn note(id: ReplicaId, note: &Note) -> Sentence {
         Note::ChangeRefused { why } => {
             says!("{} leaves the voters as they are: {}.", me, super::events::change(why)).by("KIP-853")
         }
+        Note::ChangeUncommitted { .. } => crate::tr!(in &super::English, "note-change-uncommitted", node = me).by("KIP-853"),
         Note::ChangeCommitted { voter } => says!(
             "A {} of the new voters has the record: what {} asked for about {} is done.",
             MAJORITY,

@@ -68,6 +68,7 @@ pub(in crate::text::en) const fn rule(note: &Note) -> &'static str {
         }
         Note::VotersChanged { .. }
         | Note::ChangeRefused { .. }
+        | Note::ChangeUncommitted { .. }
         | Note::ChangeCommitted { .. }
         | Note::ChangeAnswered { .. } => {
             "Who votes stands in the log. A node goes by the newest such record that it has, committed or not, and a leader makes one change of one voter at a time: so two majorities, of before and after, always share a node."

@@ -253,10 +253,15 @@ pub(super) fn note(id: ReplicaId, note: &Note) -> Sentence {
         Note::Fenced { from, epoch: number } => {
             says!("{} 拒绝{} 的请求：它的 {} 已经结束。", me, node(from), epoch(number)).by("KIP-595 · Raft §5.1")
         }
+        Note::NotLeader { from, .. } if from == id => {
+            crate::tr!(in &super::Chinese, "note-fetch-to-self", node = me).by("KIP-595")
+        }
         Note::NotLeader { from, leader: Some(leader) } => {
             says!("{} 从{} 得知（或告诉它）：{}是{}。", me, node(from), LEADER, node(leader))
         }
-        Note::NotLeader { from, leader: None } => says!("{} 和{} 都不知道谁是{}。", me, node(from), LEADER),
+        Note::NotLeader { from, leader: None } => {
+            says!("{} 和{} 之间的请求以 NOT_LEADER_OR_FOLLOWER 失败：接收方不知道谁是{}。", me, node(from), LEADER)
+        }
         Note::Served { to, offset: from, records: count } => says!(
             "{} 把 {} 起的 {}发给{}；这次拉取说明对方已有之前的全部记录。",
             me,
@@ -346,6 +351,9 @@ pub(super) fn note(id: ReplicaId, note: &Note) -> Sentence {
             says!("{} 的{}写明：{} {}。无论是否已提交，立刻生效。", me, LOG, nodes(who), does).by("KIP-853")
         }
         Note::ChangeRefused { why } => says!("{} 不变更投票者：{}。", me, super::events::change(why)).by("KIP-853"),
+        Note::ChangeUncommitted { .. } => {
+            crate::tr!(in &super::Chinese, "note-change-uncommitted", node = me).by("KIP-853")
+        }
         Note::ChangeCommitted { voter } => {
             says!("新投票者的{}已有这条记录：{} 要求对{} 做的变更已完成。", MAJORITY, me, node(voter)).by("KIP-853")
         }

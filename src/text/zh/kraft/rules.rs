@@ -62,6 +62,7 @@ pub(in crate::text::zh) const fn rule(note: &Note) -> &'static str {
         }
         Note::VotersChanged { .. }
         | Note::ChangeRefused { .. }
+        | Note::ChangeUncommitted { .. }
         | Note::ChangeCommitted { .. }
         | Note::ChangeAnswered { .. } => {
             "谁能投票写在日志里。节点以自己最新的这种记录为准，无论是否已提交；领导者一次只变更一个投票者：所以变更前后的两个多数派总有共同的节点。"

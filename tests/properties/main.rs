@@ -1,0 +1,8 @@
+//! Seeded property tests of whole runs, and regression tests for the same properties.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod kraft_behaviour;
+mod random;
+mod recovery;
+mod script;
+mod sharing;

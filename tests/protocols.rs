@@ -17,6 +17,7 @@ fn done(record: Record, until_us: u64) -> Vec<(u64, Command)> {
             _ => None,
         }));
     }
+    session.set_playhead(until_us);
     // What could not be done there was not forgotten either: it was tried when its time came.
     done.extend(session.missed().map(|(plan, _)| (plan.at_us, plan.command)));
     done.sort_by_key(|&(at_us, command)| (at_us, format!("{command:?}")));

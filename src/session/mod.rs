@@ -289,12 +289,12 @@ impl Session {
     /// The plans that wait, in the order of their times.
     #[must_use]
     pub fn plans(&self) -> &[Plan] {
-        self.history.plans()
+        &self.history.plans()[self.history.about_to_miss(self.playhead_us).count()..]
     }
 
     /// The plans that could not be carried out when their time came, and why.
     pub fn missed(&self) -> impl Iterator<Item = (Plan, CommandError)> {
-        self.history.missed()
+        self.history.missed().chain(self.history.about_to_miss(self.playhead_us))
     }
 
     /// The marks of the whole run, in order: new roles, commits, faults, and broken safety properties.

@@ -105,6 +105,13 @@ impl History {
         self.missed.iter().filter(move |&&(step, ..)| step <= here).map(|&(_, plan, why)| (plan, why))
     }
 
+    /// The first waiting plans that are due by `at_us` and that the next step will skip, and why.
+    pub fn about_to_miss(&self, at_us: u64) -> impl Iterator<Item = (Plan, CommandError)> {
+        let is_free = self.done == self.commands.len();
+        let due = self.plans.iter().take_while(move |plan| is_free && plan.at_us <= at_us);
+        due.map_while(|plan| Some((*plan, refusal(&self.now, plan)?)))
+    }
+
     /// The skipped and the waiting plans, ordered by time, for a record.
     ///
     /// A replay runs plans of the last command's instant after that command. A plan that was skipped just before the command

@@ -173,6 +173,10 @@ impl KRaftReplica {
         if self.is_shutting_down() {
             return Err(ChangeError::ShuttingDown.into());
         }
+        // The leader would count records that the new voter has fetched but not flushed. Auto-join never asks for this.
+        if is_added && !cx.settings.observers_flush && !self.voters.contains(voter) && self.behaviour >= Behaviour::V2 {
+            return Err(ChangeError::DoesNotFlush.into());
+        }
         let change = if is_added {
             // A node that never fetched has no directory id here, and is told that it has not caught up.
             let known = followers.get(voter).map_or(0, |follower| follower.directory);
@@ -223,10 +227,6 @@ impl KRaftReplica {
         without.remove(voter);
         match change {
             Change::Add { .. } if known.is_some() => return Err(ChangeError::IsVoter),
-            // The leader would count records that the new voter has fetched but not flushed.
-            Change::Add { .. } if !cx.settings.observers_flush && self.behaviour >= Behaviour::V2 => {
-                return Err(ChangeError::DoesNotFlush);
-            }
             Change::Add { acks_when_committed, .. } => {
                 if !self.connections.is_ready(voter) || voter == self.id {
                     return Err(ChangeError::Unreachable);

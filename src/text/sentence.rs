@@ -150,12 +150,11 @@ impl Sentence {
     }
 }
 
-/// Makes the first letter a capital, if it is one from a to z. No sentence of the page's languages begins with another one, and Rust's
-/// table of all capitals would be 6 kB of what a first visit loads.
+/// Capitalises the first letter.
 #[must_use]
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
 impl Part {
@@ -225,6 +224,11 @@ mod tests {
         let both = Part::Thing(Thing::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
         let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), both);
         assert_eq!(sentence.plain(&names), "S1, node 2, S1, node 1 and “node 1”");
+    }
+
+    #[test]
+    fn capitalisation_is_not_limited_to_ascii() {
+        assert_eq!(["élan", "узел", "节点", ""].map(super::capital), ["Élan", "Узел", "节点", ""]);
     }
 
     #[test]

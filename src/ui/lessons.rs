@@ -5,7 +5,6 @@ use super::browser;
 use super::motion::Motion;
 use super::stage::Stage;
 use super::words::Tells;
-use js_sys::JsString;
 use raftwerk::lesson::{self, Lesson, Words};
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
@@ -76,15 +75,10 @@ pub struct LessonsProps {
     pub on: Callback<Tells>,
 }
 
-/// A text in small letters. The browser knows them; Rust's table of them would be 6 kB of what a first visit loads.
-fn small(text: &str) -> String {
-    JsString::from(text).to_lower_case().into()
-}
-
 /// Whether a lesson is found by all the words that somebody typed.
 fn has(words: &Words, search: &str) -> bool {
-    let all = small(&format!("{} {}", words.title, words.found_by));
-    small(search).split_whitespace().all(|word| all.contains(word))
+    let all = format!("{} {}", words.title, words.found_by).to_lowercase();
+    search.to_lowercase().split_whitespace().all(|word| all.contains(word))
 }
 
 #[component]

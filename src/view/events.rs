@@ -61,7 +61,7 @@ impl Sieve {
 #[must_use]
 pub fn events(session: &Session, sieve: &Sieve, most: usize, ahead: usize) -> Vec<EventLine> {
     let here = session.begun();
-    let search = sieve.search.trim().to_ascii_lowercase();
+    let search = sieve.search.trim().to_lowercase();
     let line = |(step, trace): (u64, &[TraceEvent])| {
         let explanation = explain(trace, session.is_open() && step == here);
         let at_us = trace.first()?.at_us;
@@ -69,7 +69,7 @@ pub fn events(session: &Session, sieve: &Sieve, most: usize, ahead: usize) -> Ve
             return None;
         }
         let text = super::say::plain(session, &super::say::sentence(session, &explanation));
-        let is_found = search.is_empty() || text.to_ascii_lowercase().contains(&search);
+        let is_found = search.is_empty() || text.to_lowercase().contains(&search);
         is_found.then_some(EventLine { step, at_us, text, is_here: step == here, is_ahead: step > here })
     };
     let mut lines: Vec<EventLine> =

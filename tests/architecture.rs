@@ -2,7 +2,7 @@
 //!
 //! Within a room no file may look at another that looks back, be it by way of more files: such files can only be read together.
 //!
-//! Paths are read with `syn`: `use` trees and every path in code that starts with `crate`, `super`, `self` or
+//! Paths are read with `syn`: `use` trees and every path in code or in a macro that starts with `crate`, `super`, `self` or
 //! `raftwerk`. A re-export (`pub use`) of another room is an error too.
 
 use proc_macro2::{TokenStream, TokenTree};
@@ -145,6 +145,37 @@ impl Paths {
         }
     }
 
+    fn path(&mut self, segments: &[String]) {
+        let Some(first) = segments.first().map(String::as_str) else { return };
+        if segments.len() > 1 && (matches!(first, "crate" | "super" | "self" | "raftwerk") || WEB.contains(&first)) {
+            self.note(segments, false);
+        }
+        if matches!(first, "f32" | "f64") {
+            self.floats += 1;
+        }
+    }
+
+    /// Finds the paths in a macro's unparsed tokens. `prefix` precedes a group such as `crate::{a, b}`.
+    fn tokens(&mut self, tokens: TokenStream, prefix: &[String]) {
+        let (mut segments, mut colons) = (Vec::new(), 0);
+        for token in tokens {
+            if matches!(&token, TokenTree::Punct(punct) if punct.as_char() == ':') {
+                colons += 1;
+                continue;
+            }
+            if std::mem::take(&mut colons) != 2 {
+                self.path(&segments);
+                segments = prefix.to_vec();
+            }
+            match token {
+                TokenTree::Ident(ident) => segments.push(ident.to_string()),
+                TokenTree::Group(group) => self.tokens(group.stream(), &std::mem::take(&mut segments)),
+                TokenTree::Punct(_) | TokenTree::Literal(_) => {}
+            }
+        }
+        self.path(&segments);
+    }
+
     fn tree(&mut self, tree: &syn::UseTree, before: &mut Vec<String>, is_public: bool) {
         match tree {
             syn::UseTree::Path(path) => {
@@ -180,14 +211,20 @@ impl<'ast> Visit<'ast> for Paths {
 
     fn visit_path(&mut self, path: &'ast syn::Path) {
         let segments: Vec<String> = path.segments.iter().map(|segment| segment.ident.to_string()).collect();
-        let starts = matches!(segments[0].as_str(), "crate" | "super" | "self" | "raftwerk");
-        if segments.len() > 1 && (starts || WEB.contains(&segments[0].as_str())) {
-            self.note(&segments, false);
-        }
-        if matches!(segments[0].as_str(), "f32" | "f64") {
-            self.floats += 1;
-        }
+        self.path(&segments);
         syn::visit::visit_path(self, path);
+    }
+
+    /// The body of an exported macro becomes part of its callers, not of the file that defines it.
+    fn visit_item_macro(&mut self, item: &'ast syn::ItemMacro) {
+        if !item.attrs.iter().any(|attribute| attribute.path().is_ident("macro_export")) {
+            syn::visit::visit_item_macro(self, item);
+        }
+    }
+
+    fn visit_macro(&mut self, item: &'ast syn::Macro) {
+        self.tokens(item.tokens.clone(), &[]);
+        syn::visit::visit_macro(self, item);
     }
 }
 
@@ -336,4 +373,19 @@ fn a_planted_violation_is_seen() {
     assert!(!seen("sim", &["sim", "trace"], "#[cfg(test)] mod tests { use crate::raft::kraft::KRaft; }"));
     assert!(!seen("scenario", &["scenario", "v1"], "use crate::raft::kraft::KRaftSettings;"));
     assert!(!seen("sim", &["sim", "random"], "use super::network::Network; use crate::raft::Random;"));
+}
+
+#[test]
+fn paths_inside_macros_are_checked() {
+    let seen = |body: &str| !faults("sim", &["sim", "trace"], &format!("fn f() {{ {body} }}")).is_empty();
+    assert!(seen(r#"says!("{}", crate::view::name(1))"#));
+    assert!(seen("html! { <p class={super::super::view::class()} /> }"));
+    assert!(seen("vec![Line { text: crate::view::TEXT }]"));
+    assert!(seen("wrap! { use crate::{raft::Log, view::Scene}; }"));
+    assert!(seen("vec![web_sys::window()]"));
+    assert!(seen("vec![1 as f64]"));
+    assert!(!seen(r#"says!("crate::view", self.view, crate::raft::id(view))"#));
+
+    let file = |name: &str, other: &str| (vec!["sim".into(), name.into()], format!("m!(super::{other}::f());"));
+    assert_eq!(circles(&[file("one", "two"), file("two", "one")].into()).len(), 2);
 }

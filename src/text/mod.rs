@@ -6,6 +6,7 @@ mod en;
 mod failure;
 #[doc(hidden)]
 pub mod fluent;
+mod keys;
 mod language;
 mod marks;
 mod notice;

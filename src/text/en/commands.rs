@@ -4,6 +4,7 @@ use super::{English, client, node, who};
 use crate::raft::{Ask, MemberChange};
 use crate::says;
 use crate::sim::{Command, EventName, Writes};
+use crate::text::keys::key_name;
 use crate::text::{Labels, Part, Sentence, Thing};
 
 /// The name of an event, such as `link 2>3 #17`.
@@ -52,17 +53,17 @@ pub(super) fn command(command: &Command) -> Sentence {
         }
         Command::Transfer { replica, to: None } => says!("{} is asked to hand leadership over.", node(replica)),
         Command::Ask { replica, ask } => match ask {
-            Ask::Read { key } => says!("A client asks {} for the value of {}.", node(replica), super::page::key(key)),
+            Ask::Read { key } => says!("A client asks {} for the value of {}.", node(replica), key_name(key)),
             Ask::Register => says!("A client asks {} for a session.", node(replica)),
             Ask::Add { session: 0, key, by, .. } => {
-                says!("A client has {} add {} to {}.", node(replica), by, super::page::key(key))
+                says!("A client has {} add {} to {}.", node(replica), by, key_name(key))
             }
             Ask::Add { session, number, key, by } => says!(
                 "The client of session {} has {} add {} to {}: that is its command {}.",
                 session,
                 node(replica),
                 by,
-                super::page::key(key),
+                key_name(key),
                 number
             ),
         },
@@ -136,10 +137,10 @@ pub(super) fn command(command: &Command) -> Sentence {
             if options.attempts == 1 { "time" } else { "times" }
         ),
         Command::ClientRequest { client: which, key, value } => {
-            says!("{} wants to set {} = {}.", client(which), super::page::key(key), value)
+            says!("{} wants to set {} = {}.", client(which), key_name(key), value)
         }
         Command::ClientRead { client: which, key } => {
-            says!("{} wants to know the value of {}.", client(which), super::page::key(key))
+            says!("{} wants to know the value of {}.", client(which), key_name(key))
         }
         Command::SetRate { client: which, every_us: 0 } => {
             says!("{} has nothing more to set by itself.", client(which))

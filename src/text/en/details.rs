@@ -4,6 +4,7 @@ use super::{English, epoch, mark, node, place};
 use crate::raft::{Payload, ReplicaId, Value};
 use crate::says;
 use crate::sim::Says;
+use crate::text::keys::key_name;
 use crate::text::{Details, Field, Labels, PageTexts, Sentence, Words};
 
 /// The short names of nodes, with commas between them.
@@ -69,8 +70,8 @@ impl Details for English {
             Payload::Set { key, value } => self.write(key, value).replace(' ', ""),
             Payload::Members { .. } => "V".to_owned(),
             Payload::Register => "new".to_owned(),
-            Payload::Read { key } => format!("{}?", super::page::key(key)),
-            Payload::Add { key, by, .. } => format!("{}+{by}", super::page::key(key)),
+            Payload::Read { key } => format!("{}?", key_name(key)),
+            Payload::Add { key, by, .. } => format!("{}+{by}", key_name(key)),
         }
     }
 

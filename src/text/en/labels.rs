@@ -5,6 +5,7 @@ use super::{English, client, epoch, mark, node, who};
 use crate::raft::{AnyKind, Ended, MessageSummary, Payload, Ran, ReplicaId, RoleKind, TaskKind, Timer, TimerKind};
 use crate::says;
 use crate::sim::{Alarm, EventName};
+use crate::text::keys::key_name;
 use crate::text::{Labels, Language, PageTexts, Sentence, Words};
 
 /// The states of an entry, in the order of `view::CellState`.
@@ -151,8 +152,8 @@ impl Labels for English {
                 says!("voters {}{}{}", marks(voters.iter()), old, learners)
             }
             Payload::Register => "new session".into(),
-            Payload::Read { key } => says!("read {}", super::page::key(key)),
-            Payload::Add { key, by, .. } => says!("{} + {}", super::page::key(key), by),
+            Payload::Read { key } => says!("read {}", key_name(key)),
+            Payload::Add { key, by, .. } => says!("{} + {}", key_name(key), by),
         }
     }
 

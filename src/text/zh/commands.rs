@@ -4,6 +4,7 @@ use super::{Chinese, client, node, who};
 use crate::raft::{Ask, MemberChange};
 use crate::says;
 use crate::sim::{Command, EventName, Writes};
+use crate::text::keys::key_name;
 use crate::text::{Labels, PageTexts, Part, Sentence, Thing};
 
 /// The name of an event, such as `link 2>3 #17`.
@@ -50,16 +51,16 @@ pub(super) fn command(command: &Command) -> Sentence {
         }
         Command::Transfer { replica, to: None } => says!("{} 被要求移交领导权。", node(replica)),
         Command::Ask { replica, ask } => match ask {
-            Ask::Read { key } => says!("客户端问{}：{} 的值是多少。", node(replica), super::page::key(key)),
+            Ask::Read { key } => says!("客户端问{}：{} 的值是多少。", node(replica), key_name(key)),
             Ask::Register => says!("客户端向{} 申请会话。", node(replica)),
             Ask::Add { session: 0, key, by, .. } => {
-                says!("客户端让{} 给 {} 加 {}。", node(replica), super::page::key(key), by)
+                says!("客户端让{} 给 {} 加 {}。", node(replica), key_name(key), by)
             }
             Ask::Add { session, number, key, by } => says!(
                 "会话 {} 的客户端让{} 给 {} 加 {}：这是它的第 {} 条命令。",
                 session,
                 node(replica),
-                super::page::key(key),
+                key_name(key),
                 by,
                 number
             ),
@@ -125,7 +126,7 @@ pub(super) fn command(command: &Command) -> Sentence {
             says!("{} 想设置 {}。", client(which), Chinese.write(key, value))
         }
         Command::ClientRead { client: which, key } => {
-            says!("{} 想知道 {} 的值。", client(which), super::page::key(key))
+            says!("{} 想知道 {} 的值。", client(which), key_name(key))
         }
         Command::SetRate { client: which, every_us: 0 } => says!("{} 不再自己写入。", client(which)),
         Command::SetRate { client: which, every_us } => {

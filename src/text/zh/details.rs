@@ -4,6 +4,7 @@ use super::{Chinese, epoch, mark, node, place};
 use crate::raft::{Payload, ReplicaId, Value};
 use crate::says;
 use crate::sim::Says;
+use crate::text::keys::key_name;
 use crate::text::{Details, Field, Labels, PageTexts, Sentence, Words};
 
 /// The short names of nodes: `1、2`.
@@ -98,8 +99,8 @@ impl Details for Chinese {
             Payload::Voters { .. } | Payload::Members { .. } => "V".to_owned(),
             Payload::Set { key, value } => self.write(key, value).replace(' ', ""),
             Payload::Register => "会话".to_owned(),
-            Payload::Read { key } => format!("{}?", super::page::key(key)),
-            Payload::Add { key, by, .. } => format!("{}+{by}", super::page::key(key)),
+            Payload::Read { key } => format!("{}?", key_name(key)),
+            Payload::Add { key, by, .. } => format!("{}+{by}", key_name(key)),
         }
     }
 

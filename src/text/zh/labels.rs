@@ -5,6 +5,7 @@ use super::{client, epoch, mark, node, who};
 use crate::raft::{AnyKind, Ended, MessageSummary, Payload, Ran, ReplicaId, RoleKind, TaskKind, Timer, TimerKind};
 use crate::says;
 use crate::sim::{Alarm, EventName};
+use crate::text::keys::key_name;
 use crate::text::{Chinese, English, Labels, Language, PageTexts, Sentence, Words};
 
 /// The states of an entry, in the order of `view::CellState`.
@@ -143,8 +144,8 @@ impl Labels for Chinese {
                 says!("投票者 {}{}{}", marks(voters.iter()), old, learners)
             }
             Payload::Register => "新会话".into(),
-            Payload::Read { key } => says!("读取 {}", super::page::key(key)),
-            Payload::Add { key, by, .. } => says!("{} + {}", super::page::key(key), by),
+            Payload::Read { key } => says!("读取 {}", key_name(key)),
+            Payload::Add { key, by, .. } => says!("{} + {}", key_name(key), by),
         }
     }
 

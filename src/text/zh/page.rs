@@ -9,6 +9,7 @@ use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError, Record};
 use crate::session::{ActError, BRANCHES_MAX, Difference, Fork};
 use crate::sim::{CallFate, ClientState, Command, CommandError, EventName, Outcome, Plan, Property};
+use crate::text::keys::key_name;
 use crate::text::{
     ActLabels, Around, Art, Chinese, CostLabels, DetailLabels, HuntLabels, Notice, PageLabels, PageTexts, PanelLabels,
     Part, SchoolLabels, Sentence, Thing, TraceLabels, Words,
@@ -26,16 +27,9 @@ fn many(count: f64) -> String {
     }
 }
 
-/// The name of a key that clients write: x, y, z and so on.
-pub(super) fn key(key: u16) -> String {
-    const NAMES: &[u8] = b"xyzabcdefghijklmnopqrstuvw";
-    let name = NAMES.get(usize::from(key)).map(|&letter| char::from(letter).to_string());
-    name.unwrap_or_else(|| format!("k{key}"))
-}
-
 /// A write: `x = 3`.
 fn write(name: u16, value: u64) -> String {
-    format!("{} = {value}", key(name))
+    format!("{} = {value}", key_name(name))
 }
 
 /// A write that leads to its entry in the log when it is pressed.

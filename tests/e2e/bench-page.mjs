@@ -1,4 +1,4 @@
-// What the page costs: how soon it is there, script time a frame while it plays, and how soon a key is answered late in a long run.
+// What the page costs: script time a frame while it plays, and how soon a key is answered late in a long run.
 // Software rendering, headless.
 
 import { readFile } from "node:fs/promises";
@@ -16,18 +16,6 @@ const spread = (numbers) => {
   const at = (part) => (sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0).toFixed(2);
   return `95th percentile ${at(0.95)} ms, median ${at(0.5)} ms, most ${at(1)} ms`;
 };
-
-{
-  const [pictures, pages] = [[], []];
-  for (let turn = 0; turn < 5; turn += 1) {
-    const it = await open(browser, server.address, real);
-    const [html, paint] = await it.page.evaluate(() => [performance.getEntriesByType("navigation")[0].responseEnd, performance.getEntriesByName("first-contentful-paint")[0].startTime]);
-    pictures.push(paint - html);
-    pages.push(await it.page.evaluate(() => performance.now()) - html);
-    await it.done();
-  }
-  console.log(`the first picture after the HTML: ${spread(pictures)} (aim 300 ms); ready to press: ${spread(pages)} (aim 1500 ms)`);
-}
 
 /** Script time between two frames, for each frame of a trace, in milliseconds. */
 function frames(trace) {

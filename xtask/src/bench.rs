@@ -3,13 +3,17 @@
 use crate::browsers::node;
 use crate::build::{package, release_site};
 use crate::process::{cargo, run, step};
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
+use std::path::PathBuf;
 
 #[derive(Args)]
 pub(crate) struct Options {
     /// Run one part only
     part: Option<Part>,
+    /// speed: compare with another checkout, whose dist/ and pkg/ are built
+    #[arg(long, value_name = "DIR")]
+    against: Option<PathBuf>,
     /// Measure the existing dist/ and pkg/ without rebuilding them
     #[arg(long)]
     no_build: bool,
@@ -19,6 +23,8 @@ pub(crate) struct Options {
 enum Part {
     /// Events, history and executors, natively and in the npm package
     Events,
+    /// Checked events per second in the page and the npm package
+    Speed,
     /// Waiting time and frame cost
     Page,
     /// Time to find a violation for each disabled rule; takes half an hour and runs only by name
@@ -27,6 +33,10 @@ enum Part {
 
 pub(crate) fn bench(options: &Options) -> Result<()> {
     let wants = |part| options.part.is_none_or(|chosen| chosen == part);
+    let against = options.against.as_ref().map(std::path::absolute).transpose()?;
+    for built in against.iter().flat_map(|checkout| [checkout.join("dist"), checkout.join("pkg")]) {
+        ensure!(built.is_dir(), "{} is missing; run `cargo xtask dist` and `package` there", built.display());
+    }
     if !options.no_build {
         package(false)?;
         if options.part != Some(Part::Events) {
@@ -38,7 +48,11 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
         step("native benchmarks", || run(cargo().arg("bench").args(benches)))?;
         step("events in Chromium", || run(node()?.arg("tests/e2e/bench-events.mjs")))?;
     }
+    if wants(Part::Speed) {
+        step("engine speed", || run(node()?.arg("tests/e2e/bench-speed.mjs").args(against)))?;
+    }
     if wants(Part::Page) {
+        step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs")))?;
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs")))?;
     }
     if options.part == Some(Part::Hunt) {

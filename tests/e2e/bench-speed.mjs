@@ -1,0 +1,94 @@
+// Checked events per second of the page and of the npm package, in Chromium.
+//
+// An optional argument names another checkout with dist/ and pkg/. Both builds then take turns, and the ratio is the median
+// over the rounds. Time is the main thread's CPU time, which depends less on other processes than wall time does.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Simulation } from "../../pkg/node.js";
+import { ask, launch, open, serve } from "./browser.mjs";
+
+/** The most events that the page replays in one call. */
+const EVENTS = 200_000;
+const WARM_UP = 3;
+const ROUNDS = 15;
+const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
+const browser = await launch();
+
+/** Each subject loads a build and returns a function that runs a scenario and reports the position reached. */
+const subjects = {
+  async page(checkout) {
+    const server = await serve(join(checkout, "dist"));
+    const { page } = await open(browser, server.address, { real: true });
+    const run = async (scenario) => (await ask(page, { scenario: { ...scenario, view: { position: String(EVENTS) } } })).position;
+    return { server, page, run };
+  },
+  async package(checkout) {
+    const server = await serve(join(checkout, "pkg"));
+    const page = await browser.newPage();
+    await page.goto(`${server.address}package.json`);
+    const run = (scenario) => page.evaluate(async ([module, scenario, events]) => {
+      const simulation = new (await import(module)).Simulation(scenario);
+      simulation.run({ maxEvents: events - Number(simulation.position()) });
+      const position = String(simulation.position());
+      simulation.free();
+      return position;
+    }, [`${server.address}browser.js`, scenario, EVENTS]);
+    return { server, page, run };
+  },
+};
+
+function workload(protocol, writesPerSecond) {
+  const simulation = new Simulation({ format: 1, protocol: { [protocol]: {} } });
+  if (writesPerSecond > 0) {
+    simulation.apply({ add_client: { timeout_ms: 1_000, backoff_ms: 100, attempts: 5 } });
+    simulation.apply({ set_rate: { client: 101, every_us: 1e6 / writesPerSecond } });
+  }
+  return simulation.scenario();
+}
+
+/** Millions of events per CPU second. */
+async function measure({ page, run }, scenario) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable");
+  const seconds = async () => (await devtools.send("Performance.getMetrics")).metrics.find(({ name }) => name === "ThreadTime").value;
+  const start = await seconds();
+  assert.equal(await run(scenario), String(EVENTS));
+  const elapsed = await seconds() - start;
+  await devtools.detach();
+  return EVENTS / elapsed / 1e6;
+}
+
+const quantile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor(values.length * share)].toFixed(2);
+
+async function compare(builds, scenario) {
+  const rates = builds.map(() => []);
+  const order = [...builds.keys()];
+  for (let round = -WARM_UP; round < ROUNDS; round += 1) {
+    for (const index of order.reverse()) {
+      const rate = await measure(builds[index], scenario);
+      if (round >= 0) rates[index].push(rate);
+    }
+  }
+  const [own, other] = rates;
+  if (!other) return quantile(own, 0.5);
+  const ratios = own.map((rate, round) => rate / other[round]);
+  return `${quantile(own, 0.5)} against ${quantile(other, 0.5)}; ratio ${quantile(ratios, 0.5)} (quartiles ${quantile(ratios, 0.25)}, ${quantile(ratios, 0.75)})`;
+}
+
+console.log(`Million checked events per CPU second, 5 nodes, median of ${ROUNDS} runs of ${EVENTS} events:`);
+for (const [name, load] of Object.entries(subjects)) {
+  const builds = [];
+  for (const checkout of checkouts) builds.push(await load(checkout));
+  for (const protocol of ["classic", "kraft"]) {
+    for (const writes of [0, 20]) {
+      console.log(`  ${name}, ${protocol}, ${writes} writes/s: ${await compare(builds, workload(protocol, writes))}`);
+    }
+  }
+  for (const { page, server } of builds) {
+    await page.context().close();
+    await server.close();
+  }
+}
+await browser.close();

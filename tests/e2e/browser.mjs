@@ -6,10 +6,11 @@
 
 import { createHash } from "node:crypto";
 import { createServer } from "node:http";
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { extname, join, normalize } from "node:path";
-import { fileURLToPath } from "node:url";
+import { delimiter, extname, join, normalize } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import assert from "node:assert/strict";
 
 /** The directory of the build under test. */
@@ -18,11 +19,13 @@ export const quickSite = process.env.RAFTWERK_QUICK_SITE ?? fileURLToPath(new UR
 export const isQuick = site === quickSite;
 const npm = process.env.RAFTWERK_NPM;
 export const load = (name) => createRequire(`${npm}/`)(join(npm, name));
+/** Imports a module by path. On Windows, `import` takes only URLs. */
+export const importFile = (...parts) => import(pathToFileURL(join(...parts)).href);
 
 const types = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm", ".json": "application/json", ".svg": "image/svg+xml", ".woff2": "font/woff2", ".webmanifest": "application/manifest+json", ".png": "image/png" };
 
-/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. */
-export async function serve(root = site) {
+/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. */
+export async function serve(root = site, { prelude } = {}) {
   let sent = 0;
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://x");
@@ -33,6 +36,7 @@ export async function serve(root = site) {
     try {
       const file = join(root, normalize(`/${inside || "index.html"}`));
       const type = { "content-type": types[extname(file)] ?? "application/octet-stream" };
+      if (prelude && inside === "early.js") { response.writeHead(200, type).end(`${prelude};\n${await readFile(file)}`); return; }
       const small = await readFile(`${file}.gz`).catch(() => undefined);
       const whole = small ?? await readFile(file);
       // What a browser has already is not sent again, as by any host.
@@ -46,13 +50,16 @@ export async function serve(root = site) {
   return { address: `http://127.0.0.1:${server.address().port}/course/raft/`, sent: () => sent, close: () => new Promise((done) => server.close(done)) };
 }
 
-export async function launch() {
-  const { chromium } = load("playwright-core");
-  return chromium.launch({
-    executablePath: process.env.CHROME_PATH ?? "/usr/bin/chromium",
-    args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
-  });
-}
+/** Browser sandboxes do not work as root. Other environments without them, such as some containers, set RAFTWERK_NO_SANDBOX=1. */
+export const isSandboxed = process.getuid?.() !== 0 && process.env.RAFTWERK_NO_SANDBOX !== "1";
+
+/** The launch options of Chromium, for every driver. `cargo xtask` sets CHROME_PATH. */
+export const chrome = () => ({
+  executablePath: process.env.CHROME_PATH ?? process.env.PATH.split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync),
+  args: [...(isSandboxed ? [] : ["--no-sandbox"]), "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
+});
+
+export const launch = () => load("playwright-core").chromium.launch({ ...chrome(), chromiumSandbox: isSandboxed });
 
 /** A page in a context of its own. `faults` collects what must not happen. With `real` its time is the real one. `before` is done first. */
 export async function open(browser, address, { script, before, real = false, lessons = false, ...options } = {}) {

@@ -2,15 +2,20 @@
 // Everything else the tests work out from these, so that each engine needs only a few lines here.
 
 import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import assert from "node:assert/strict";
-import { load } from "./browser.mjs";
+import { chrome, isSandboxed, load } from "./browser.mjs";
+import { freePort } from "./programs.mjs";
 
-const MINI_BROWSER = process.env.MINI_BROWSER ?? "/usr/lib/x86_64-linux-gnu/webkit2gtk-4.1/MiniBrowser";
+const { FIREFOX_PATH, MINI_BROWSER, WEBKIT_DRIVER, XVFB_PATH } = process.env;
+
+/** A prelude for `serve`. Classic WebDriver reports no page errors, so the page records them in storage that survives navigation. */
+export const recordErrors = `for (const type of ["error", "unhandledrejection"]) addEventListener(type, (event) => {
+  sessionStorage.testErrors = JSON.stringify([...JSON.parse(sessionStorage.testErrors ?? "[]"), String(event.message ?? event.reason)]);
+})`;
 
 /** Chromium and Firefox speak WebDriver BiDi, for which there is a library. */
-async function bidi(browser, executablePath, args) {
+async function bidi(browser, { executablePath, args }) {
   const engine = await load("puppeteer-core").launch({ browser, executablePath, args, headless: true, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
   const page = await engine.newPage();
   const faults = [];
@@ -31,27 +36,28 @@ let launched = 0;
 async function webkit() {
   launched += 1;
   const display = `:${100 * (1 + process.pid % 500) + launched}`;
-  const port = 20_000 + 10 * (process.pid % 2_000) + launched;
-  const screen = spawn("Xvfb", [display, "-screen", "0", "1400x1000x24", "-nolisten", "tcp"], { stdio: "ignore" });
-  const driver = spawn("WebKitWebDriver", [`--port=${port}`], { stdio: "ignore", env: { ...process.env, DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" } });
+  const port = await freePort();
+  const screen = spawn(XVFB_PATH, [display, "-screen", "0", "1400x1000x24", "-nolisten", "tcp"], { stdio: "ignore" });
+  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
   const call = async (method, path, body) => {
     const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(30_000) });
     const { value } = await answer.json();
     assert.ok(!value?.error, `${path}: ${value?.message}`);
     return value;
   };
-  const options = { "webkitgtk:browserOptions": { binary: MINI_BROWSER, args: ["--automation"] } };
+  // By default the driver starts the browser that was installed with it.
+  const options = MINI_BROWSER ? { "webkitgtk:browserOptions": { binary: MINI_BROWSER, args: ["--automation"] } } : {};
   let session;
   for (let tries = 0; !session; tries += 1) {
     try { session = await call("POST", "/session", { capabilities: { alwaysMatch: options } }); }
-    catch (error) { if (tries === 20) throw error; await sleep(250); }
+    catch (error) { if (tries === 20) { driver.kill(); screen.kill(); throw error; } await sleep(250); }
   }
   const path = `/session/${session.sessionId}`;
   await call("POST", `${path}/window/rect`, { width: 1300, height: 900 });
   const keys = { Enter: "\uE007", Escape: "\uE00C", ArrowLeft: "\uE012", ArrowRight: "\uE014" };
   const actions = (id, type, all, more) => call("POST", `${path}/actions`, { actions: [{ type, id, ...more, actions: all }] });
   return {
-    faults: () => [],
+    faults: () => call("POST", `${path}/execute/sync`, { script: "return JSON.parse(sessionStorage.testErrors ?? '[]');", args: [] }),
     go: (url) => call("POST", `${path}/url`, { url }),
     run: (script, ...args) => call("POST", `${path}/execute/async`, { script: `const done = arguments[arguments.length - 1]; Promise.resolve((${script})(...Array.from(arguments).slice(0, -1))).then(done);`, args }),
     press: (x, y) => actions("mouse", "pointer", [{ type: "pointerMove", duration: 0, x: Math.round(x), y: Math.round(y) }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }]),
@@ -61,13 +67,13 @@ async function webkit() {
 }
 
 export const engines = {
-  Chromium: () => bidi("chrome", process.env.CHROME_PATH ?? "/usr/bin/chromium", ["--no-sandbox", "--disable-gpu"]),
-  Firefox: () => bidi("firefox", process.env.FIREFOX_PATH ?? "/usr/bin/firefox-esr", []),
+  Chromium: () => bidi("chrome", chrome()),
+  Firefox: () => bidi("firefox", { executablePath: FIREFOX_PATH }),
   WebKit: webkit,
 };
 
-/** Whether the engines that CI needs are there; `cargo xtask test` gets them. */
-export const has = { Chromium: true, Firefox: existsSync(process.env.FIREFOX_PATH ?? "/usr/bin/firefox-esr"), WebKit: existsSync(MINI_BROWSER) };
+/** The engines that `cargo xtask test` found. In CI it fails unless it finds all of them. */
+export const has = { Chromium: true, Firefox: Boolean(FIREFOX_PATH), WebKit: Boolean(WEBKIT_DRIVER && XVFB_PATH) };
 
 /** Asks until the answer is one that counts. */
 export async function wait(what, ask, seconds = 30) {

@@ -3,8 +3,8 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { serve } from "./browser.mjs";
-import { ask, engines, has, press, text, wait } from "./engines.mjs";
+import { serve, site } from "./browser.mjs";
+import { ask, engines, has, press, recordErrors, text, wait } from "./engines.mjs";
 
 /** What stands on the page, language by language. */
 const languages = {
@@ -25,7 +25,7 @@ const languages = {
 const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").split("\n").filter((line) => line && !line.startsWith("#")).map((line) => line.split(" ")[1]);
 
 let server;
-before(async () => { server = await serve(); });
+before(async () => { server = await serve(site, { prelude: recordErrors }); });
 after(async () => { await server?.close(); });
 
 const headline = (page) => text(page, ".headline");
@@ -81,7 +81,7 @@ for (const [name, launch] of Object.entries(engines)) {
         await page.go(`${server.address}?lang=${language}`);
         await ready(page);
         assert.equal((await leads(page, words)).length, 2, "the run is there again");
-        assert.deepEqual(page.faults(), []);
+        assert.deepEqual(await page.faults(), []);
       } finally { await page.close(); }
     });
 
@@ -103,10 +103,19 @@ for (const [name, launch] of Object.entries(engines)) {
         for (const id of [2, 3]) await crash(page, id, words.crash);
         await seen(page, words.did);
         await press(page, "button", words.free);
-        assert.deepEqual(page.faults(), []);
+        assert.deepEqual(await page.faults(), []);
       } finally { await page.close(); }
     });
   }
+
+  test(`${name}: an uncaught error is reported, even after navigation`, { skip, timeout: 120_000 }, async (context) => {
+    const faulty = await serve(site, { prelude: `${recordErrors}; if (location.search === "?fail") throw new Error("planted")` });
+    const page = await launch();
+    context.after(async () => { await page.close(); await faulty.close(); });
+    await page.go(`${faulty.address}?fail`);
+    await page.go(faulty.address);
+    assert.match((await page.faults()).join(), /planted/);
+  });
 
   test(`${name}: every link that must open for ever opens as the same run`, { skip, timeout: 120_000 }, async () => {
     const page = await launch();

@@ -1,14 +1,13 @@
 // What Lighthouse says of the first page. Its number for performance depends on the machine, so it is printed and not asserted.
 
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { test } from "node:test";
-import { load, serve } from "./browser.mjs";
+import { chrome, importFile, load, serve } from "./browser.mjs";
 
 test("the first page has 100 of 100 for accessibility, best practices and SEO", async (context) => {
-  const { default: lighthouse } = await import(join(process.env.RAFTWERK_NPM, "lighthouse/core/index.js"));
+  const { default: lighthouse } = await importFile(process.env.RAFTWERK_NPM, "lighthouse/core/index.js");
   const server = await serve();
-  const engine = await load("puppeteer-core").launch({ executablePath: process.env.CHROME_PATH ?? "/usr/bin/chromium", args: ["--no-sandbox"], headless: true });
+  const engine = await load("puppeteer-core").launch({ ...chrome(), headless: true });
   context.after(() => Promise.all([engine.close(), server.close()]));
   const flags = { port: new URL(engine.wsEndpoint()).port, logLevel: "error" };
   const { lhr } = await lighthouse(server.address, { ...flags, onlyCategories: ["accessibility", "best-practices", "seo"] });

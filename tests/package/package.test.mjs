@@ -8,7 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { headline, launch, leaders, names, open, position, seal, serve } from "../e2e/browser.mjs";
+import { headline, importFile, launch, leaders, names, open, position, seal, serve } from "../e2e/browser.mjs";
+import { execute } from "../e2e/programs.mjs";
 
 const inside = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const pkg = inside("pkg");
@@ -84,7 +85,7 @@ test("the types compile under strict TypeScript", () => {
 
 test("what npm packs can be installed, and used from Node, from a bundler and by a plain page", async () => {
   const fresh = mkdtempSync(join(tmpdir(), "raftwerk-fresh-"));
-  const inFresh = (program, ...args) => execFileSync(program, args, { cwd: fresh, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+  const inFresh = (program, ...args) => execute(program, args, { cwd: fresh });
   const file = inFresh("npm", "pack", "--silent", pkg).trim();
   assert.match(file, /^raftwerk-\d+\.\d+\.\d+\.tgz$/);
   writeFileSync(join(fresh, "package.json"), '{ "private": true, "type": "module" }');
@@ -119,7 +120,7 @@ async function said() {
   const types = ["index.d.ts", "raftwerk.d.ts"].map((name) => readFileSync(join(pkg, name), "utf8")).join("\n");
   const plain = types.replace(/\/\*[^]*?\*\/|\/\/.*/g, "").replace(/export (interface InitOutput|type (SyncInitInput|InitInput))[^]*/, "");
   const names = new Set(plain.match(/"[\w ]+"|\b[a-zA-Z]\w*(?=\??:|\()|(?<=\b(?:interface|type) )\w+/g));
-  const { Simulation } = await import(join(pkg, "node.js"));
+  const { Simulation } = await importFile(pkg, "node.js");
   for (const line of readFileSync(inside("tests/golden/links.txt"), "utf8").split("\n")) {
     if (!line || line.startsWith("#")) continue;
     const run = Simulation.fromLink(line.split(" ")[1]);
@@ -155,7 +156,7 @@ test("a script of 15 lines builds a partition, runs to two leaders and prints a 
 });
 
 test("what is wrong is refused with its code and its field, and nothing has changed", async () => {
-  const { Simulation } = await import(join(pkg, "node.js"));
+  const { Simulation } = await importFile(pkg, "node.js");
   const run = new Simulation({ format: 1, protocol: { classic: {} }, replicas: 3, seed: "7" });
   run.run({ condition: { role: { role: "leader" } } });
   const before = [run.digest().run, run.length(), run.link()];
@@ -207,7 +208,7 @@ test("what is wrong is refused with its code and its field, and nothing has chan
 });
 
 test("time stands where a run stops, and never goes back by running", async () => {
-  const { Simulation } = await import(join(pkg, "node.js"));
+  const { Simulation } = await importFile(pkg, "node.js");
   const run = new Simulation();
   assert.deepEqual(run.run({ until: 3_000_000 }).reason, "time");
   const seen = [run.now(), run.position(), run.digest().run];
@@ -224,7 +225,7 @@ test("time stands where a run stops, and never goes back by running", async () =
 });
 
 test("acting in the past as often as one likes: there is one future", async () => {
-  const { Simulation } = await import(join(pkg, "node.js"));
+  const { Simulation } = await importFile(pkg, "node.js");
   const run = new Simulation();
   run.run({ maxEvents: 40 });
   for (let turn = 0; turn < 120; turn += 1) {
@@ -236,7 +237,7 @@ test("acting in the past as often as one likes: there is one future", async () =
 });
 
 test("64-bit seeds, hostile names and a run of a million events", async () => {
-  const { Simulation } = await import(join(pkg, "node.js"));
+  const { Simulation } = await importFile(pkg, "node.js");
   const seeds = ["0", "9007199254740991", "9007199254740992", "9007199254740993", "18446744073709551615"];
   const runs = seeds.map((seed) => {
     const run = new Simulation({ format: 1, protocol: { classic: {} }, replicas: 3, seed });

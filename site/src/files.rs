@@ -90,7 +90,8 @@ impl Site {
         Ok(())
     }
 
-    fn replace(&mut self, name: &str, old: &str, new: &str) -> Result<()> {
+    /// Replaces text in one file; it is an error if the text does not occur.
+    pub fn replace(&mut self, name: &str, old: &str, new: &str) -> Result<()> {
         let content = self.files.get_mut(name).with_context(|| format!("the site has no {name}"))?;
         let text = str::from_utf8(content)?;
         ensure!(text.contains(old), "{name} does not contain {old}");

@@ -97,3 +97,10 @@ pub(crate) fn node() -> Result<Command> {
     node.envs([FIREFOX, WEBKIT, XVFB].iter().filter_map(|program| Some((program.variable, program.find()?))));
     Ok(node)
 }
+
+/// The test runner of Node.js, optionally limited to the tests whose name matches.
+pub(crate) fn node_test(name: Option<&str>) -> Result<Command> {
+    let mut node = node()?;
+    node.args(["--test", "--test-reporter=spec"]).args(name.map(|name| format!("--test-name-pattern={name}")));
+    Ok(node)
+}

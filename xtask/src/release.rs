@@ -1,17 +1,107 @@
-//! Builds everything that is published.
+//! Builds everything that is published, and tests that it installs.
 
+use crate::browsers::node_test;
 use crate::build::{VERSION, package, release_site};
-use crate::process::{command, empty_directory, root, run};
-use anyhow::{Result, ensure};
+use crate::process::{cargo, command, empty_directory, output, root, run, step, target_dir};
+use anyhow::{Context, Result, ensure};
+use raftwerk_site::Site;
+use std::env::consts::EXE_SUFFIX;
+use std::path::{Path, PathBuf};
+
+const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
+const CRATES: [&str; 4] = ["raftwerk-engine", "raftwerk", "raftwerk-site", "raftwerk-cli"];
 
 pub(crate) fn release() -> Result<()> {
     let changes = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
     let has_section = changes.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
     ensure!(has_section, "CHANGELOG.md has no section \"## {VERSION} (date)\"");
+    build_packages()?;
+    test_install(None)?;
+    println!(
+        "Version {VERSION} is in release/:
+  raftwerk-page-{VERSION}.tar.gz    the static site; see docs/hosting.md
+  raftwerk-{VERSION}-TARGET.tar.gz  the command, for this system
+  raftwerk-{VERSION}.tgz            the npm package: `npm publish ./release/raftwerk-{VERSION}.tgz`
+  *.crate                       the crates: `cargo publish --workspace --allow-dirty` in release/source/
+
+If `cargo xtask check` and `cargo xtask test` pass on this commit, run `git tag v{VERSION}` and push the tag."
+    );
+    Ok(())
+}
+
+/// The target directory for all copies of the workspace. In the checkout's own, Cargo would confuse a copy's crates
+/// with the checkout's.
+fn install_target_dir() -> PathBuf {
+    target_dir().join("install")
+}
+
+/// Installs the contents of `release/` and the current commit outside the checkout, and uses each installation.
+pub(crate) fn test_install(name: Option<&str>) -> Result<()> {
+    let mut node = node_test(name)?;
+    node.arg("tests/install/install.test.mjs");
+    step("install tests", || run(node.env("RAFTWERK_VERSION", VERSION).env("CARGO_TARGET_DIR", install_target_dir())))
+}
+
+/// Fills `release/`.
+pub(crate) fn build_packages() -> Result<()> {
+    let dist = release_site(None)?;
     package(false)?;
-    release_site(None)?;
     let release = empty_directory(root().join("release"))?;
-    let page = format!("raftwerk-page-{VERSION}.tar.gz");
+    let tar = |name: &str, directory: &Path, member: &str| {
+        run(command("tar")
+            .current_dir(&release)
+            .args(["-czf", &format!("{name}.tar.gz"), "-C"])
+            .arg(directory)
+            .arg(member))
+    };
+    tar(&format!("raftwerk-page-{VERSION}"), &dist, ".")?;
     run(command("npm").current_dir(&release).args(["pack", "--silent", "../pkg"]))?;
-    run(command("tar").current_dir(&release).args(["-czf", &page, "-C", "../dist", "."]))
+
+    let (source, target) = (release.join("source"), install_target_dir());
+    publishable_workspace(&dist)?.write(&source)?;
+    let cargo = |args: &[&str]| run(cargo().current_dir(&source).args(args).env("CARGO_TARGET_DIR", &target));
+    step("packaging the crates", || {
+        // The install tests compile these archives, which is all that verification would do.
+        cargo(&["package", "--quiet", "--workspace", "--exclude", "xtask", "--allow-dirty", "--no-verify"])?;
+        for name in CRATES.map(|name| format!("{name}-{VERSION}.crate")) {
+            fs_err::copy(target.join("package").join(&name), release.join(&name))?;
+        }
+        Ok(())
+    })?;
+    step("building the binary archive", || {
+        cargo(&["build", "--quiet", "--locked", "--release", "--package", "raftwerk-cli"])?;
+        let host = output(command("rustc").args(["--print", "host-tuple"])).context("cannot run rustc")?;
+        let name = format!("raftwerk-{VERSION}-{host}");
+        let directory = empty_directory(target.join(&name))?;
+        let binary = format!("raftwerk{EXE_SUFFIX}");
+        fs_err::copy(target.join("release").join(&binary), directory.join(binary))?;
+        for text in LICENSES.iter().chain(&["docs/cli.md"]) {
+            fs_err::copy(root().join(text), directory.join(text.trim_start_matches("docs/")))?;
+        }
+        tar(&name, &target, &name)
+    })
+}
+
+/// The tracked files, rearranged so that each crate's directory is self-contained, as `cargo package` requires.
+fn publishable_workspace(dist: &Path) -> Result<Site> {
+    let tracked = output(command("git").args(["ls-files", "-z"])).context("a release needs a Git checkout")?;
+    let mut workspace = Site::default();
+    for name in tracked.split_terminator('\0') {
+        let is_engine =
+            ["src/engine.rs", "src/executor/", "src/raft/", "src/sim/"].iter().any(|it| name.starts_with(it));
+        let destination = if is_engine { name.replacen("src/", "src/engine/src/", 1) } else { name.into() };
+        workspace.files.insert(destination, fs_err::read(root().join(name))?);
+    }
+    workspace.replace("src/engine/Cargo.toml", "\"../engine.rs\"", "\"src/engine.rs\"")?;
+
+    let page = Site::read(dist)?.files.into_iter().filter(|(name, _)| !name.ends_with(".gz"));
+    workspace.files.extend(page.map(|(name, content)| (format!("cli/page/{name}"), content)));
+    workspace.replace("cli/Cargo.toml", "default = [\"build-page\"]", "default = []")?;
+
+    for directory in ["cli", "site", "src/engine"] {
+        for license in LICENSES {
+            workspace.files.insert(format!("{directory}/{license}"), workspace.files[license].clone());
+        }
+    }
+    Ok(workspace)
 }

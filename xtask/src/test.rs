@@ -1,8 +1,9 @@
 //! Runs the test suites, either to check the generated files and screenshots or to rewrite them.
 
-use crate::browsers::{CHROME, CHROMEDRIVER, node, set_up_other_engines};
+use crate::browsers::{CHROME, CHROMEDRIVER, node_test, set_up_other_engines};
 use crate::build::{package, quick_site, release_site, site_dir};
 use crate::process::{all, cargo, root, run, step};
+use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
 use anyhow::{Result, ensure};
@@ -17,7 +18,7 @@ pub(crate) struct Options {
     part: Option<Part>,
     /// e2e: the test files to run, by name: `page` is page.test.mjs
     files: Vec<String>,
-    /// e2e: run only the tests whose name matches
+    /// e2e, install, hosting: run only the tests whose name matches
     #[arg(long, value_name = "REGEX")]
     name: Option<String>,
     /// e2e: use the quick builds of the page and the npm package
@@ -36,11 +37,17 @@ enum Part {
     Web,
     /// The built page and the npm package
     E2e,
+    /// Installation from Git and from the release packages; runs only by name
+    Install,
+    /// The blocks of docs/hosting.md on nginx, Caddy and Apache; runs only by name
+    Hosting,
 }
 
 pub(crate) fn test(options: &Options) -> Result<()> {
-    let selects_tests = !options.files.is_empty() || options.name.is_some();
-    ensure!(!selects_tests || options.part == Some(Part::E2e), "test files and --name apply to `test e2e` only");
+    let name = options.name.as_deref();
+    ensure!(options.files.is_empty() || options.part == Some(Part::E2e), "test files apply to `test e2e` only");
+    let uses_node = matches!(options.part, Some(Part::E2e | Part::Install | Part::Hosting));
+    ensure!(name.is_none() || uses_node, "--name applies to the parts e2e, install and hosting only");
     match options.part {
         Some(Part::Native) => native(),
         Some(Part::Web) => web(),
@@ -48,6 +55,18 @@ pub(crate) fn test(options: &Options) -> Result<()> {
             let mut node = e2e_command(options)?;
             build(options)?;
             step("end-to-end tests", || run(&mut node))
+        }
+        Some(Part::Install) => {
+            if !options.no_build {
+                build_packages()?;
+            }
+            test_install(name)
+        }
+        Some(Part::Hosting) => {
+            if !options.no_build {
+                release_site(None)?;
+            }
+            step("hosting tests", || run(node_test(name)?.arg("tests/install/hosting.test.mjs")))
         }
         None => everything(options),
     }
@@ -139,23 +158,16 @@ fn build(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// The test runner of Node.js.
-pub(crate) fn node_test() -> Result<Command> {
-    let mut node = node()?;
-    node.args(["--test", "--test-reporter=spec"]);
-    Ok(node)
-}
-
 fn e2e_command(options: &Options) -> Result<Command> {
     let paths = options.paths()?;
     if options.includes("engines") {
         set_up_other_engines()?;
     }
-    let mut node = node_test()?;
+    let mut node = node_test(options.name.as_deref())?;
     // The default leaves one core free, which on two cores means one file at a time.
     let cores = thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={}", cores.min(6)));
-    node.args(options.name.iter().map(|name| format!("--test-name-pattern={name}"))).args(paths);
+    node.args(paths);
     node.env("RAFTWERK_SITE", site_dir(options.quick)).env("RAFTWERK_QUICK_SITE", site_dir(true));
     Ok(node)
 }
@@ -173,6 +185,6 @@ pub(crate) fn regenerate() -> Result<()> {
 pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
     let site = if quick { quick_site()? } else { release_site(None)? };
     step("taking the pictures", || {
-        run(node_test()?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", site).env("RAFTWERK_WRITE", "1"))
+        run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", site).env("RAFTWERK_WRITE", "1"))
     })
 }

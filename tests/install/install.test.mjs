@@ -1,0 +1,141 @@
+// Installs Raftwerk in each supported way, deletes the sources, and uses the result. Run by `cargo xtask test install`.
+// The Git installs use the current commit; the others use release/.
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { createInterface } from "node:readline";
+import { after, test } from "node:test";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { gunzipSync } from "node:zlib";
+import { launch, serve } from "../e2e/browser.mjs";
+import { execute, stop } from "../e2e/programs.mjs";
+import { assertElectsLeader } from "../e2e/smoke.mjs";
+
+const root = fileURLToPath(new URL("../../", import.meta.url));
+const version = process.env.RAFTWERK_VERSION;
+const released = (name) => join(root, "release", name);
+// A nested Cargo cannot use the directory that the outer one has locked.
+const wasmTargetDir = join(process.env.CARGO_TARGET_DIR, "nested");
+
+const scratch = mkdtempSync(join(tmpdir(), "raftwerk-install-"));
+const newDirectory = () => mkdtempSync(join(scratch, "raftwerk-test-"));
+const remove = (path) => rmSync(path, { recursive: true, force: true });
+after(() => remove(scratch));
+
+/** Unpacks an archive. The files get the current time, so that Cargo does not reuse an earlier build of them. */
+function unpack(name, directory = newDirectory()) {
+  execute("tar", ["-xzmf", released(name)], { cwd: directory });
+  return directory;
+}
+
+/** Calls `install` with the URL of a clone, then deletes the clone and Cargo's copies of it. */
+function withClone(install) {
+  const clone = newDirectory();
+  execute("git", ["clone", "--quiet", root, clone]);
+  try {
+    return install(pathToFileURL(clone).href);
+  } finally {
+    remove(clone);
+    const cargoHome = process.env.CARGO_HOME ?? join(homedir(), ".cargo");
+    for (const cache of ["db", "checkouts"].map((name) => join(cargoHome, "git", name)).filter(existsSync)) {
+      for (const name of readdirSync(cache)) if (name.startsWith(`${basename(clone)}-`)) remove(join(cache, name));
+    }
+  }
+}
+
+function cargoInstall(args, env = {}) {
+  const prefix = newDirectory();
+  execute("cargo", ["install", "--locked", "--root", prefix, ...args], { cwd: scratch, env: { ...process.env, ...env } });
+  return join(prefix, "bin/raftwerk");
+}
+
+async function assertPageWorks(address) {
+  const browser = await launch();
+  await assertElectsLeader(browser, address).finally(() => browser.close());
+}
+
+async function assertSiteWorks(directory) {
+  const server = await serve(directory);
+  await assertPageWorks(server.address).finally(server.close);
+}
+
+async function assertCommandWorks(binary) {
+  const cwd = newDirectory();
+  const raftwerk = (...args) => execute(binary, args, { cwd });
+  assert.equal(raftwerk("--version"), `raftwerk ${version}\n`);
+
+  const server = spawn(binary, ["serve", "--port", "0", "--no-open", "--json"], { cwd, stdio: ["ignore", "pipe", "inherit"] });
+  try {
+    const { value } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
+    const { url } = JSON.parse(value);
+    assert.equal(new URL(url).hostname, "127.0.0.1");
+    assert.equal((await fetch(`${url}missing`)).status, 404);
+    assert.equal((await fetch(url, { method: "POST" })).status, 405);
+    await assertPageWorks(url);
+  } finally {
+    await stop(server);
+  }
+
+  writeFileSync(join(cwd, "index.html"), "a course page");
+  assert.throws(() => raftwerk("site", "."), /--force/);
+  assert.deepEqual(readdirSync(cwd), ["index.html"]);
+  raftwerk("site", ".", "--force", "--base-url", "https://example.org/raft");
+  assert.ok(gunzipSync(readFileSync(join(cwd, "index.html.gz"))).includes('"https://example.org/raft/picture.png"'));
+  await assertSiteWorks(cwd);
+}
+
+function npmInstall(specifier) {
+  const cwd = newDirectory();
+  writeFileSync(join(cwd, "package.json"), '{ "private": true }');
+  execute("npm", ["install", "--no-audit", "--no-fund", specifier], { cwd, env: { ...process.env, CARGO_TARGET_DIR: wasmTargetDir } });
+  return cwd;
+}
+
+function assertPackageWorks(cwd) {
+  const manifest = JSON.parse(readFileSync(join(cwd, "node_modules/raftwerk/package.json"), "utf8"));
+  assert.equal(manifest.version, version);
+  assert.ok(existsSync(join(cwd, "node_modules/raftwerk", manifest.types)));
+  writeFileSync(join(cwd, "elect.mjs"), `import { Simulation } from "raftwerk";
+    const run = new Simulation();
+    run.elect(2);
+    process.stdout.write(String(run.state().leader));`);
+  assert.equal(execute(process.execPath, ["elect.mjs"], { cwd }), "2");
+}
+
+test("the page archive", () => assertSiteWorks(unpack(`raftwerk-page-${version}.tar.gz`)));
+
+test("the binary archive", () => {
+  const name = `raftwerk-${version}-${execute("rustc", ["--print", "host-tuple"]).trim()}`;
+  return assertCommandWorks(join(unpack(`${name}.tar.gz`), name, "raftwerk"));
+});
+
+test("npm install from the tarball", () => assertPackageWorks(npmInstall(released(`raftwerk-${version}.tgz`))));
+
+test("cargo install from the crates", () => {
+  const sources = newDirectory();
+  const crate = (name) => join(unpack(`${name}-${version}.crate`, sources), `${name}-${version}`);
+  // Patches stand in for the registry, which does not have this version yet.
+  const patches = ["raftwerk", "raftwerk-engine", "raftwerk-site"]
+    .flatMap((name) => ["--config", `patch.crates-io.${name}.path=${JSON.stringify(crate(name))}`]);
+  const cli = crate("raftwerk-cli");
+  execute("cargo", ["fetch", ...patches], { cwd: cli });
+  const binary = cargoInstall(["--path", cli, "--debug", ...patches], { CARGO_PROFILE_DEV_DEBUG: "false" });
+  remove(sources);
+  return assertCommandWorks(binary);
+});
+
+test("cargo install from Git, which names a missing wasm target", () => assertCommandWorks(withClone((url) => {
+  const args = ["--git", url, "raftwerk-cli"];
+  if (process.platform !== "win32") {
+    // A compiler that finds no standard library for wasm.
+    const rustc = join(newDirectory(), "rustc");
+    writeFileSync(rustc, '#!/bin/sh\ncase "$*" in *"--target wasm32"*) set -- --sysroot "${0%/*}" "$@";; esac\nexec rustc "$@"\n', { mode: 0o755 });
+    assert.throws(() => cargoInstall(args, { RUSTC: rustc }), /run `rustup target add wasm32-unknown-unknown`/);
+  }
+  return cargoInstall(args, { RAFTWERK_WASM_TARGET_DIR: wasmTargetDir });
+})));
+
+test("npm install from Git", () => assertPackageWorks(withClone((url) => npmInstall(`git+${url}`))));

@@ -5,3 +5,69 @@
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
 note-change-uncommitted = { $node } stops waiting for the voter change and reports an error. The record stays in its log: the change is in force, but not committed.
 note-fetch-to-self = { $node } sent this Fetch to itself: to find the leader it asks a random bootstrap server, and it is one of them. The response is NOT_LEADER_OR_FOLLOWER.
+
+## Fragments
+
+answer-list = { $list }, { $next }
+answer-nodes = { $count ->
+        [0] no node
+        [one] node { $list }
+       *[other] nodes { $list }
+    }
+answer-join = { $first } { $second }
+answer-about = { $nodes }: { $answer }
+answer-unknown = No cause is known.
+
+## Headlines and narration
+
+headline-split-vote = Split vote: no candidate can win { $term }.
+headline-pre-vote = { $count ->
+        [one] { $nodes } asks for pre-votes. It has { $votes }, and needs { $need }.
+       *[other] { $nodes } ask for pre-votes.
+    }
+brief-pre-vote-starts = { $node } timed out. It asks for pre-votes and stays in { $term }.
+brief-pre-vote-won = { $node } won the pre-vote. It now asks for votes in { $term }.
+brief-pre-vote-granted = { $voter } grants { $node } a pre-vote, which is not binding.
+brief-pre-vote-rejected = { $voter } rejects the pre-vote request of { $node }.
+brief-pre-vote-counted = { $node } receives a pre-vote from { $voter }.
+brief-pre-vote-denied = { $node } learns that { $voter } rejected its pre-vote request.
+brief-elected-jointly = Majorities of the old and of the new voters elected { $nodes }.
+brief-paused = { $nodes } is paused.
+brief-wiped = { $nodes } restarted with an empty disk.
+
+## Elections
+
+reason-pre-votes = It asks for pre-votes before it starts an election: { $votes } of { $need }.
+reason-new-disk = It is an observer: its new disk has a directory ID that the voter set does not list.
+reason-lacks-majority = It leads, but cannot reach a majority of { $nodes }.
+answer-can-win = It can win with the { $count ->
+        [one] vote
+       *[other] votes
+    } of { $nodes }.
+answer-can-win-if = { $nodes } can win by timing out first, if the votes arrive in time. No other obstacle is known.
+answer-no-winner = No node can be elected now.
+answer-needs-votes = It needs { $need } { $need ->
+        [one] vote
+       *[other] votes
+    }.
+answer-only-votes = It would get { $count } of the { $need } votes that it needs.
+answer-last-term-lower = It cannot win: its last log { $word }, { $term }, is lower than that of { $nodes }.
+answer-log-shorter = It cannot win: its log (last { $word } { $term }, length { $length }) is less up-to-date than that of { $nodes }.
+answer-new-disks = { $count ->
+        [one] { $nodes } has a new directory ID after losing its disk, and no longer counts as a voter.
+       *[other] { $nodes } have new directory IDs after losing their disks, and no longer count as voters.
+    }
+answer-lease-active = { $nodes } would reject it, because a leader may still be active.
+answer-too-slow = A round trip to a majority takes at least { $trip } ms, but its timeout is at most { $timeout } ms. It gives up before the votes arrive.
+answer-joint-old = Joint consensus needs two majorities, and that of the old voters ({ $nodes }) is missing. The following counts only those voters.
+answer-joint-new = Joint consensus needs two majorities, and that of the new voters ({ $nodes }) is missing. The following counts only those voters.
+
+## Log entries
+
+answer-entry-on = { $entry } of { $term } is on { $nodes }.
+answer-entry-committed = It is committed.
+answer-entry-superseded = It can never be committed, because it conflicts with the committed log.
+answer-entry-differs = The leader, { $nodes }, does not have it and may overwrite it. Nothing that conflicts with it is committed yet.
+answer-entry-no-leader = There is no leader to commit it.
+answer-entry-at-risk = It is not safe: { $nodes } can win an election without it and overwrite it.
+answer-entry-on-winners = Every node that can win an election now has it.

@@ -5,3 +5,59 @@
 change-observer-does-not-flush = 不把日志刷盘的观察者不能成为投票者
 note-change-uncommitted = { $node } 不再等待这次投票者变更，并返回错误。记录仍在它的日志里：变更已经生效，但尚未提交。
 note-fetch-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。响应是 NOT_LEADER_OR_FOLLOWER。
+
+## Fragments
+
+answer-list = { $list }、{ $next }
+answer-nodes = { $count ->
+        [0] 没有节点
+       *[other] 节点 { $list }
+    }
+answer-join = { $first }{ $second }
+answer-about = { $nodes }：{ $answer }
+answer-unknown = 原因不明。
+
+## Headlines and narration
+
+headline-split-vote = 选票瓜分：没有候选人能赢得 { $term }。
+headline-pre-vote = { $count ->
+        [1] { $nodes } 在请求预投票：有 { $votes } 票，需要 { $need } 票。
+       *[other] { $nodes } 在请求预投票。
+    }
+brief-pre-vote-starts = { $node } 超时了。它请求预投票，仍留在 { $term }。
+brief-pre-vote-won = { $node } 赢得了预投票，现在请求 { $term } 的正式投票。
+brief-pre-vote-granted = { $voter } 同意{ $node } 的预投票；预投票没有约束力。
+brief-pre-vote-rejected = { $voter } 拒绝{ $node } 的预投票请求。
+brief-pre-vote-counted = { $node } 收到{ $voter } 的预投票。
+brief-pre-vote-denied = { $node } 得知{ $voter } 拒绝了它的预投票请求。
+brief-elected-jointly = 新旧两组投票者的多数派都选了{ $nodes }。
+brief-paused = { $nodes } 已暂停。
+brief-wiped = { $nodes } 以空磁盘重启。
+
+## Elections
+
+reason-pre-votes = 它在发起选举前先请求预投票：有 { $votes } 票，需要 { $need } 票。
+reason-new-disk = 它是观察者：它的新磁盘的目录 ID 不在投票者集合中。
+reason-lacks-majority = 它在领导，但联系不到{ $nodes } 中的多数派。
+answer-can-win = 它可以凭{ $nodes } 的选票当选。
+answer-can-win-if = { $nodes } 只要最先超时，且选票及时到达，就能当选。没有发现其他障碍。
+answer-no-winner = 现在没有节点能当选。
+answer-needs-votes = 它需要 { $need } 票。
+answer-only-votes = 它需要 { $need } 票，只能得到 { $count } 票。
+answer-last-term-lower = 它无法当选：它日志最后的 { $word } 是 { $term }，低于{ $nodes }。
+answer-log-shorter = 它无法当选：它的日志（最后的 { $word } 为 { $term }，长度 { $length }）不如{ $nodes } 的新。
+answer-new-disks = { $nodes } 丢失磁盘后有了新的目录 ID，不再算作投票者。
+answer-lease-active = { $nodes } 会拒绝它，因为可能仍有领导者在工作。
+answer-too-slow = 与多数派往返一次至少需要 { $trip } 毫秒，而它的超时最长只有 { $timeout } 毫秒。选票到达之前它就放弃了。
+answer-joint-old = 联合共识需要两个多数派，现在缺少旧投票者（{ $nodes }）的多数派。下面只统计这些投票者。
+answer-joint-new = 联合共识需要两个多数派，现在缺少新投票者（{ $nodes }）的多数派。下面只统计这些投票者。
+
+## Log entries
+
+answer-entry-on = { $entry }（{ $term }）在{ $nodes } 上。
+answer-entry-committed = 它已提交。
+answer-entry-superseded = 它与已提交的日志冲突，永远无法提交。
+answer-entry-differs = 领导者（{ $nodes }）没有它，可能将它覆盖。目前还没有与它冲突的内容被提交。
+answer-entry-no-leader = 现在没有领导者来提交它。
+answer-entry-at-risk = 它并不安全：{ $nodes } 没有它也能当选，并将它覆盖。
+answer-entry-on-winners = 现在能当选的节点都有它。

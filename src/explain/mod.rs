@@ -6,11 +6,20 @@
 //! Holds always: each step has exactly one explanation.
 
 mod ask;
+mod because;
+mod election;
+mod entry;
 mod moment;
 mod reason;
+mod trial;
 
-pub use ask::{Because, Question, ask, reach};
-pub use moment::{Change, Headline, Write, change, copies, headline};
+pub use ask::{Question, ask};
+pub use because::Because;
+pub use election::{Prospect, prospect, reach};
+pub(crate) use election::{has_quorum, wiped_voters};
+pub(crate) use entry::{acknowledged, is_same, stored_log};
+pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
+pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
 
 use crate::raft::{

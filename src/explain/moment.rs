@@ -4,6 +4,8 @@
 //! a [`Change`] if it changes a role, a vote, a term, a log, or which nodes can reach each other. The headline depends
 //! only on the state and on the last change, so that going back to a moment shows the same headline.
 
+use super::election::{has_quorum, votes_cast};
+use super::entry::{entry_on, is_same, voting_holders};
 use crate::raft::{
     AnyNote, Entry, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Theme, Verdict, Votes,
 };
@@ -161,11 +163,21 @@ pub enum Headline {
         /// How many votes each needs.
         need: u32,
     },
+    /// Nodes ask whether they would be elected. No node is a candidate in the latest epoch.
+    PreVote {
+        candidates: ReplicaSet,
+        /// The most pre-votes that one of them has.
+        votes: u32,
+        /// How many that node needs.
+        need: u32,
+    },
+    /// The votes of the running nodes are divided so that no candidate can reach a majority in this epoch.
+    SplitVote { candidates: ReplicaSet, epoch: u32 },
     /// Nobody leads, and nobody asks for votes.
     Nobody,
     /// A node leads, and a write is not committed yet.
     Waits {
-        /// The first write that is not committed.
+        /// The write that is being replicated.
         write: Write,
         /// How many voters have it in their logs.
         on: u32,
@@ -190,10 +202,15 @@ impl Headline {
         match self {
             Self::Leaders(_) => Some("two-leaders"),
             Self::TooFew { .. } => Some("how-many-may-fail"),
-            Self::Rivals { .. } => Some("two-ask-at-once"),
+            Self::Rivals { .. } | Self::SplitVote { .. } => Some("two-ask-at-once"),
             Self::Waits { is_old: true, .. } => Some("old-entry"),
             Self::Waits { .. } => Some("write-done"),
-            Self::Broken { .. } | Self::Done(_) | Self::Asks { .. } | Self::Nobody | Self::Leads { .. } => None,
+            Self::Broken { .. }
+            | Self::Done(_)
+            | Self::Asks { .. }
+            | Self::PreVote { .. }
+            | Self::Nobody
+            | Self::Leads { .. } => None,
         }
     }
 }
@@ -210,44 +227,84 @@ const fn write(offset: u64, entry: Entry) -> Option<Write> {
     }
 }
 
-/// How many voters have an entry in their logs. The disk of a node that is down counts too.
-#[must_use]
-pub fn copies(sim: &Sim, offset: u64, entry: Entry) -> u32 {
-    let has = |id: ReplicaId| {
-        let Some(log) = sim.log(id).or_else(|| sim.disk_log(id)) else { return false };
-        // What a snapshot stands for is committed, and so the same everywhere.
-        offset < log.start().end_offset
-            || log.get(offset).is_some_and(|it| (it.epoch, it.payload) == (entry.epoch, entry.payload))
-    };
-    let voters = sim.voters();
-    voters.all().iter().map(|id| u32::from(has(id))).sum()
+/// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from there on.
+fn divergence(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
+    while start < end {
+        let middle = start.midpoint(end);
+        match (entry_on(sim, leader, middle), entry_on(sim, id, middle)) {
+            (Some(one), Some(other)) if is_same(one, other) => start = middle + 1,
+            _ => end = middle,
+        }
+    }
+    start
 }
 
-/// The first write in the leader's log that is not committed. A new leader does not know yet what earlier leaders
-/// committed, so their commits are looked up too.
-fn waiting(sim: &Sim, leader: ReplicaId, need: u32) -> Option<Headline> {
-    let (committed, log) = (sim.status(leader)?.committed.unwrap_or(0), sim.log(leader)?);
-    let waits = |offset: &u64| sim.ever_committed(*offset).is_none();
-    let write = (committed..log.end_offset()).filter(waits).find_map(|offset| write_at(sim, leader, offset))?;
+/// The uncommitted write to report. That is usually the first one, but entries of earlier terms stay uncommitted while logs are
+/// repaired: then it is the one that was replicated last, or else the next one to be replicated.
+fn waiting(sim: &Sim, leader: ReplicaId, last: Option<Change>) -> Option<Headline> {
+    let (status, log) = (sim.status(leader)?, sim.log(leader)?);
+    // A new leader does not know yet what earlier leaders committed.
+    let (start, end) = (status.committed.unwrap_or(0).max(sim.committed_log().end_offset()), log.end_offset());
+    let first_write = |from| (from..end).find_map(|offset| write_at(sim, leader, offset));
+    let mut write = first_write(start)?;
+    if log.get(write.offset)?.epoch < status.epoch {
+        let matched = |id| divergence(sim, leader, id, (start, end));
+        let offset = match last {
+            Some(Change::Log(id) | Change::Cut(id)) if id != leader => matched(id).saturating_sub(1),
+            _ => sim
+                .ids()
+                .filter(|&id| sim.replica(id).is_some() && sim.is_voter(id))
+                .map(matched)
+                .min()
+                .unwrap_or(start),
+        };
+        let offset = offset.clamp(start, end - 1);
+        write = first_write(offset).or_else(|| (start..offset).rev().find_map(|it| write_at(sim, leader, it)))?;
+    }
     let entry = log.get(write.offset)?;
-    let is_old = entry.epoch < sim.status(leader)?.epoch;
-    Some(Headline::Waits { write, on: copies(sim, write.offset, entry), need, is_old })
+    let holders = voting_holders(sim, write.offset, entry);
+    Some(Headline::Waits {
+        write,
+        on: holders.len(),
+        need: sim.voters().needed_with(holders),
+        is_old: entry.epoch < status.epoch,
+    })
+}
+
+/// Whether each candidate lacks a majority in `epoch` only because of the votes that its rivals got.
+fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
+    let had_leader = sim.ids().filter_map(|id| sim.status(id)).any(|it| it.epoch == epoch && it.leader.is_some());
+    let running: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
+    let is_blocked = |id: ReplicaId| {
+        let Votes { granted, refused, voters } = sim.votes(id).unwrap_or_default();
+        let (own, rivals) = (votes_cast(sim, epoch, |it| it == id), votes_cast(sim, epoch, |it| it != id));
+        let possible = running.without(rivals).without(refused).union(own).union(granted);
+        !voters.is_majority(possible) && voters.is_majority(possible.union(rivals))
+    };
+    candidates.len() > 1
+        && !had_leader
+        && candidates.iter().all(is_blocked)
+        && !sim.settings().protocol.switched_off().contains(&"one_vote")
 }
 
 /// The headline for the nodes that ask for votes in the latest epoch, and that epoch. `None` if no node asks.
-fn asking(running: &[(ReplicaId, Status, Votes)], need: u32) -> Option<(u32, Headline)> {
-    let asks = |it: &&(ReplicaId, Status, Votes)| matches!(it.1.role, RoleKind::Candidate | RoleKind::Prospective);
-    let prospects = |(_, status, votes): &(ReplicaId, Status, Votes)| (status.epoch, votes.granted.len());
-    let best = running.iter().filter(asks).map(prospects).max()?;
-    let (epoch, votes) = best;
-    let mut ahead = running.iter().filter(asks).filter(|it| prospects(it) == best);
-    let said = match (ahead.next(), ahead.next()) {
-        (Some(&(candidate, ..)), None) => Headline::Asks { candidate, votes, need },
-        // Candidates with fewer votes are rivals too.
-        _ => {
-            let rivals = running.iter().filter(asks).filter(|it| it.1.epoch == epoch);
-            Headline::Rivals { candidates: rivals.map(|(id, ..)| *id).collect(), need }
-        }
+fn asking(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
+    let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
+    let askers = running.iter().filter(|it| matches!(it.1.role, RoleKind::Candidate | RoleKind::Prospective));
+    let (epoch, is_vote) = askers.clone().map(|it| phase(&it.1)).max()?;
+    let count = |it: &Votes| (it.granted.intersection(it.voters.all()).len(), it.voters.needed_with(it.granted));
+    let rivals: Vec<_> = askers.filter(|it| phase(&it.1) == (epoch, is_vote)).map(|it| (it.0, count(&it.2))).collect();
+    let &(candidate, (votes, need)) = rivals.iter().max_by_key(|(_, (votes, _))| votes)?;
+    let candidates = rivals.iter().map(|(id, _)| *id).collect();
+    let is_tie = rivals.iter().any(|&(id, (theirs, _))| id != candidate && theirs == votes);
+    let said = if !is_vote {
+        Headline::PreVote { candidates, votes, need }
+    } else if is_split(sim, epoch, candidates) {
+        Headline::SplitVote { candidates, epoch }
+    } else if is_tie && rivals.iter().all(|&(_, (_, theirs))| theirs == need) {
+        Headline::Rivals { candidates, need }
+    } else {
+        Headline::Asks { candidate, votes, need }
     };
     Some((epoch, said))
 }
@@ -270,7 +327,6 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
         return Headline::Done(write);
     }
     let voters = sim.voters();
-    let need = voters.majority();
     let runs = |id: ReplicaId| sim.replica(id).map(|replica| (id, replica.status(), replica.votes()));
     let running: Vec<_> = sim.ids().filter_map(runs).collect();
     let mut leaders: Vec<(ReplicaId, u32)> = running
@@ -279,12 +335,14 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
     leaders.sort_unstable_by_key(|&(id, epoch)| (u32::MAX - epoch, id));
-    let asks = asking(&running, need);
+    let asks = asking(sim, &running);
     match leaders[..] {
         [] => {
-            let left = running.iter().filter(|(id, ..)| voters.contains(*id)).map(|_| 1).sum();
+            let up: ReplicaSet = running.iter().map(|(id, ..)| *id).collect();
+            let left: ReplicaSet = up.iter().filter(|&id| sim.is_voter(id)).collect();
+            let is_short = !voters.is_majority(left) && !up.iter().any(|id| has_quorum(sim, id, |_| up));
             match asks {
-                _ if left < need => Headline::TooFew { left, need },
+                _ if is_short => Headline::TooFew { left: left.len(), need: voters.needed_with(left) },
                 Some((_, said)) => said,
                 None => Headline::Nobody,
             }
@@ -293,8 +351,8 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
             // The others are already electing its successor.
             Some((later, said)) if later > epoch => said,
             _ => {
-                let waits = waiting(sim, leader, need).filter(|_| !is_steady);
-                waits.unwrap_or(Headline::Leads { leader, epoch, is_alone: voters.all().len() == 1 })
+                let waits = waiting(sim, leader, last).filter(|_| !is_steady);
+                waits.unwrap_or(Headline::Leads { leader, epoch, is_alone: voters.all() == ReplicaSet::only(leader) })
             }
         },
         _ => Headline::Leaders(leaders),

@@ -1,7 +1,8 @@
 //! Why a node is in its present state, for example why it leads. The menu of a node begins with the sentence for it.
 
-use super::ask::{Because, Question, ask, reach};
-use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
+use super::because::Because;
+use super::election::{prospect, reach, wiped_voters};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::Sim;
 
 /// Why a node is in its present state.
@@ -17,7 +18,7 @@ pub enum Reason {
     Paused,
     /// The node leads, and it can exchange messages with a majority.
     Leads {
-        /// How many votes made it leader.
+        /// How many voters are a majority.
         need: u32,
         /// How many nodes have a vote.
         of: u32,
@@ -59,6 +60,27 @@ pub enum Reason {
     },
     /// The node led and has resigned.
     Resigned,
+    /// The node asks whether it would be elected.
+    AsksPreVotes { votes: u32, need: u32 },
+    /// The node cannot win because of the election restriction (§5.4.1). Logs are given as (last term, end offset).
+    LogBehind {
+        own: (u32, u64),
+        /// The voters that reject it.
+        ahead: ReplicaSet,
+        /// The least up-to-date of their logs.
+        theirs: (u32, u64),
+    },
+    /// The node is an observer because its disk has a new directory id (KIP-853).
+    NewDisk,
+    /// The node leads during a membership change, and needs a majority of these voters that it cannot reach.
+    LacksMajorityOf(ReplicaSet),
+}
+
+impl Reason {
+    pub(crate) fn log_behind(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> Self {
+        let last = |id| sim.log(id).map_or((0, 0), |log| log.last());
+        Self::LogBehind { own: last(id), ahead, theirs: ahead.iter().map(last).min().unwrap_or_default() }
+    }
 }
 
 #[must_use]
@@ -71,39 +93,43 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
         return Reason::Paused;
     }
     let (status, votes) = (replica.status(), replica.votes());
-    let voters = sim.voters();
-    let need = voters.majority();
-    if !voters.contains(id) {
-        return Reason::Observes { voters: voters.all() };
-    }
-    let reach = reach(sim, id, voters);
+    let voters = votes.voters;
+    let because = || prospect(sim, sim.now_us(), id).because;
     match status.role {
         RoleKind::Leader => {
             let latest = sim.leader().map_or(0, |(_, epoch)| epoch);
-            if latest > status.epoch {
-                Reason::LeftBehind { epoch: latest }
-            } else if !voters.is_majority(reach) {
-                Reason::LeadsInVain { with: reach.without(ReplicaSet::only(id)), of: voters.all().len() }
-            } else {
-                Reason::Leads { need, of: voters.all().len() }
+            let (reach, of) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
+            match voters.lacking(reach) {
+                _ if latest > status.epoch => Reason::LeftBehind { epoch: latest },
+                Some(set) if set != voters || !voters.contains(id) => Reason::LacksMajorityOf(set.all()),
+                Some(_) => Reason::LeadsInVain { with: reach.without(ReplicaSet::only(id)), of },
+                None => Reason::Leads { need: voters.needed_with(ReplicaSet::default()), of },
             }
         }
         RoleKind::Candidate | RoleKind::Prospective => {
-            match ask(sim, sim.now_us(), [], Question::WhyNotElected { replica: id }) {
+            let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
+            match because() {
                 Because::VotesAreGone { .. } => Reason::CannotWin,
-                _ => Reason::Asks { votes: votes.granted.len(), need },
+                Because::LogBehind { ahead, .. } => Reason::log_behind(sim, id, ahead),
+                _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
+                _ => Reason::Asks { votes, need },
             }
         }
+        _ if !sim.voters().contains(id) => Reason::Observes { voters: sim.voters().all() },
+        _ if !sim.is_voter(id) => Reason::NewDisk,
         RoleKind::Resigned => Reason::Resigned,
         RoleKind::Follower | RoleKind::Unattached => {
-            let leads = |leader: &ReplicaId| {
-                reach.contains(*leader) && sim.status(*leader).is_some_and(|it| it.role == RoleKind::Leader)
+            let leads = |&leader: &ReplicaId| {
+                reach(sim, id, Voters::new(ReplicaSet::only(leader))).contains(leader)
+                    && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader)
             };
-            match (status.leader.filter(leads), ask(sim, sim.now_us(), [], Question::WhyNotElected { replica: id })) {
-                (Some(leader), _) => Reason::Follows(leader),
-                (None, Because::TooFewInReach { .. }) => Reason::WouldLose { is_apart: true },
-                (None, Because::LogBehind { .. }) => Reason::WouldLose { is_apart: false },
-                (None, _) => Reason::Waits,
+            if let Some(leader) = status.leader.filter(leads) {
+                return Reason::Follows(leader);
+            }
+            match because() {
+                Because::TooFewInReach { .. } | Because::DisksReplaced { .. } => Reason::WouldLose { is_apart: true },
+                Because::LogBehind { ahead, .. } => Reason::log_behind(sim, id, ahead),
+                _ => Reason::Waits,
             }
         }
     }

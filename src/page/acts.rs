@@ -20,6 +20,8 @@ pub enum Chosen {
     Message(FlightName),
     /// An entry, by its offset.
     Entry(u64),
+    /// The entry that one node holds at an offset.
+    EntryOn(ReplicaId, u64),
     /// A link: its sender and its receiver.
     Link(ReplicaId, ReplicaId),
     /// A client, from 0. The first one is on the stage.
@@ -124,6 +126,9 @@ pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
             let answer = say::answer(session, Question::WhyNotCommitted { offset });
             let name = format!("{} {}", capital(words.entry), words.number(offset));
             Some(Menu { name, reason: answer, rows: vec![details()] })
+        }
+        Chosen::EntryOn(id, offset) => {
+            Some(Menu { reason: say::entry(session, id, offset)?, ..menu(session, Chosen::Entry(offset))? })
         }
         Chosen::Link(from, to) => {
             let is_cut = session.sim().is_blocked(from, to);

@@ -5,7 +5,7 @@
 
 use super::acts::{Chosen, menu};
 use super::time::TimeMsg;
-use crate::explain::{Question, copies};
+use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::raft::{Replica, ReplicaId, RoleKind, SHUTDOWN_TIMEOUT_US, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, EventName, FlightName, LinkConditions, What, client_id, fate};
@@ -136,7 +136,8 @@ pub fn details(session: &Session, chosen: Chosen) -> Option<Details> {
         Chosen::Message(name) => message(session, name),
         Chosen::Link(from, to) => session.sim().has_link(from, to).then(|| link(session, from, to)),
         Chosen::Client(number) => client(session, number),
-        Chosen::Entry(offset) => Some(entry(session, offset)),
+        Chosen::Entry(offset) => Some(entry(session, None, offset)),
+        Chosen::EntryOn(id, offset) => Some(entry(session, Some(id), offset)),
         Chosen::Water => {
             let menu = menu(session, Chosen::Water)?;
             Some(Details { title: menu.name, reason: menu.reason, ..Details::default() })
@@ -367,7 +368,8 @@ fn client(session: &Session, client: u8) -> Option<Details> {
     })
 }
 
-fn entry(session: &Session, offset: u64) -> Details {
+/// Describes the entry of the node `on`. Without one, or once that node has deleted it, the offset alone identifies the entry.
+fn entry(session: &Session, on: Option<ReplicaId>, offset: u64) -> Details {
     let (sim, words) = (session.sim(), say::words(session));
     let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
     let row = |id: ReplicaId| {
@@ -376,12 +378,14 @@ fn entry(session: &Session, offset: u64) -> Details {
         let term = entry.map_or_else(String::new, |entry| entry.epoch.to_string());
         vec![say::short(session, id), term, says.unwrap_or_else(|| labels().details.nothing.to_owned())]
     };
-    let newest = sim.ids().filter_map(|id| log(id)?.get(offset)).max_by_key(|entry| entry.epoch);
     let heads = vec![labels().details.node.to_owned(), words.epoch.to_owned(), labels().details.says.to_owned()];
-    let caption = language().on_nodes(newest.map_or(0, |entry| copies(sim, offset, entry)));
+    let meant = on.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));
+    let caption = language().on_nodes(meant.map_or(0, |entry| holders(sim, offset, entry).len()));
     Details {
         title: format!("{} {}", capital(words.entry), words.number(offset)),
-        reason: say::answer(session, Question::WhyNotCommitted { offset }),
+        reason: on
+            .and_then(|id| say::entry(session, id, offset))
+            .unwrap_or_else(|| say::answer(session, Question::WhyNotCommitted { offset })),
         tables: vec![Table { caption, heads, rows: sim.ids().map(row).collect() }],
         ..Details::default()
     }

@@ -193,6 +193,16 @@ impl ProtocolSettings {
         }
     }
 
+    /// The longest time that a candidate waits for the response to a vote request, in microseconds.
+    #[must_use]
+    pub fn vote_timeout_us(&self) -> u64 {
+        let ms = match self {
+            Self::KRaft(settings) => settings.election_timeout_ms.saturating_mul(2).min(settings.request_timeout_ms),
+            Self::Classic(settings) => settings.election_max_ms,
+        };
+        u64::from(ms) * crate::executor::MICROS_PER_MILLI
+    }
+
     /// A disk in the middle of a run; what is on an empty one is the default.
     #[must_use]
     pub fn disk_of(&self, contents: DiskContents) -> AnyDisk {
@@ -282,6 +292,14 @@ macro_rules! drive {
 }
 
 impl AnyDisk {
+    /// Its directory id; 0 if the protocol has no such ids.
+    pub(crate) const fn directory(&self) -> u16 {
+        match self {
+            Self::KRaft(disk) => disk.directory,
+            Self::Classic(_) => 0,
+        }
+    }
+
     /// A new disk in the place of this one, which was lost.
     #[must_use]
     pub fn replaced(&self) -> Self {

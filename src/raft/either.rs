@@ -105,7 +105,58 @@ impl AnyMessage {
     }
 }
 
+/// A node's response to a vote or pre-vote request, in the terms that both protocols share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Ballot {
+    Granted,
+    /// The candidate's log is less up-to-date.
+    LogBehind,
+    /// The node leads, or has heard from a leader recently.
+    HasLeader,
+    /// The request names a disk that the node no longer has.
+    WrongDisk,
+    /// The term is over or decided, or the node has voted in it. A later term may succeed.
+    TermTaken,
+}
+
 impl AnyNote {
+    /// The response to a vote or pre-vote request that the note records, if any.
+    #[must_use]
+    pub const fn ballot(&self) -> Option<Ballot> {
+        use classic::note::{Note as Raft, Refusal as RaftRefusal};
+        use kraft::note::{Note as Kafka, Refusal as KafkaRefusal};
+        Some(match self {
+            Self::Classic(Raft::Granted { .. } | Raft::VotedAgain { .. })
+            | Self::KRaft(Kafka::Granted { .. } | Kafka::VotedAgain { .. }) => Ballot::Granted,
+            Self::Classic(Raft::Refused { why: RaftRefusal::LogBehind, .. })
+            | Self::KRaft(Kafka::Refused { why: KafkaRefusal::LogBehind, .. }) => Ballot::LogBehind,
+            Self::Classic(Raft::Ignored { .. } | Raft::Refused { why: RaftRefusal::LeaderLives, .. })
+            | Self::KRaft(Kafka::Refused {
+                why: KafkaRefusal::Fetched(_) | KafkaRefusal::Leads, pre_vote: true, ..
+            }) => Ballot::HasLeader,
+            Self::KRaft(Kafka::Refused { why: KafkaRefusal::NotMeant, .. }) => Ballot::WrongDisk,
+            Self::Classic(Raft::Refused { .. }) | Self::KRaft(Kafka::Refused { .. }) => Ballot::TermTaken,
+            _ => return None,
+        })
+    }
+
+    /// Whether the note records that a pre-vote was granted, rejected or counted.
+    #[must_use]
+    pub const fn is_pre_vote(&self) -> bool {
+        use classic::note::Note as Raft;
+        use kraft::note::Note as Kafka;
+        match *self {
+            Self::Classic(
+                Raft::Granted { pre_vote, .. } | Raft::Refused { pre_vote, .. } | Raft::Counted { pre_vote, .. },
+            )
+            | Self::KRaft(
+                Kafka::Granted { pre_vote, .. } | Kafka::Refused { pre_vote, .. } | Kafka::Counted { pre_vote, .. },
+            ) => pre_vote,
+            _ => false,
+        }
+    }
+
     /// What it is about, and how telling it is.
     #[must_use]
     #[inline]

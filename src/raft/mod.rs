@@ -28,7 +28,7 @@ pub use client::{ClientSettings, Environment, Form, LocalClock, RaftClient, Task
 pub use context::{Context, Effects, Purpose, Random};
 pub use digest::Encoder;
 pub use driver::{DriverState, Failure, FaultHandler, RaftClientDriver, Ran, SHUTDOWN_TIMEOUT_US, TASKS_AT_ONCE_MAX};
-pub use either::{AnyKind, AnyMessage, AnyNote, Either};
+pub use either::{AnyKind, AnyMessage, AnyNote, Ballot, Either};
 pub use ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
 pub use listener::Listener;
 pub use log::{BATCH_ENTRIES, Entry, EpochEnd, Log, Payload, Records, SEGMENT_ENTRIES, encode_entry};

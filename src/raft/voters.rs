@@ -73,6 +73,23 @@ impl Voters {
         self.sets().map(|set| set.len() / 2 + 1).max().unwrap_or(0)
     }
 
+    /// The first set in which `some` are not a majority, if there is one.
+    #[must_use]
+    pub fn lacking(self, some: ReplicaSet) -> Option<Self> {
+        self.sets().map(Self::new).find(|set| !set.is_majority(some))
+    }
+
+    /// How many voters it takes to decide if `some` are among them. With one set this is its majority.
+    #[must_use]
+    pub fn needed_with(self, some: ReplicaSet) -> u32 {
+        let Some([old, new]) = self.both().filter(|_| !self.is_majority(some)) else { return self.majority() };
+        let [for_old, for_new] =
+            [old, new].map(|set| Self::new(set).majority().saturating_sub(set.intersection(some).len()));
+        // A voter of both sets counts towards both majorities.
+        let shared = old.intersection(new).without(some).len().min(for_old).min(for_new);
+        self.all().intersection(some).len() + for_old + for_new - shared
+    }
+
     /// The largest number that a majority has reached, when each voter has reached `reached(id)`.
     #[must_use]
     #[inline]

@@ -2,9 +2,9 @@
 //! until one of them holds.
 
 use super::{Jump, Session};
-use crate::explain::{Because, Question, ask, reach};
-use crate::raft::{Replica, ReplicaId, RoleKind};
-use crate::sim::{CallFate, Mark, Marked, fate};
+use crate::explain::{Because, Question, ask, has_quorum, reach};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Theme, Voters};
+use crate::sim::{CallFate, Mark, Marked, TraceEvent, What, fate};
 use serde::{Deserialize, Serialize};
 
 /// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0.
@@ -82,6 +82,8 @@ pub enum Condition {
     NothingLeft,
     /// Such an event has happened since the step that [`Session::holds`] is given.
     Next(Jump),
+    /// At most heartbeats remain: no node will change its role, term, log or commit index by itself.
+    Idle,
 }
 
 /// The names of roles in files and in the package.
@@ -165,14 +167,17 @@ impl Session {
                 )
             }),
             Condition::NoMajority => {
-                let voters = sim.voters();
-                !any(0, &|id| sim.replica(id).is_some() && voters.is_majority(reach(sim, id, voters)))
+                !any(0, &|id| !sim.is_paused(id) && has_quorum(sim, id, |voters| reach(sim, id, voters)))
             }
             Condition::Spare(count) => {
+                let running: ReplicaSet =
+                    sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).collect();
+                let spare =
+                    |set: ReplicaSet| set.intersection(running).len().saturating_sub(Voters::new(set).majority());
                 let voters = sim.voters();
-                let running = sim.ids().filter(|&id| voters.contains(id) && sim.replica(id).is_some()).count();
-                running.saturating_sub(voters.majority() as usize) == count as usize
+                voters.both().map_or(spare(voters.all()), |[old, new]| spare(old).min(spare(new))) == count
             }
+            Condition::Idle => self.is_idle(),
             Condition::Committed { node, offset } => any(node, &|id| {
                 let committed = sim.replica(id).and_then(|it| it.status().committed);
                 committed.is_some_and(|committed| committed > offset)
@@ -210,6 +215,37 @@ impl Session {
                 news().any(|mark| jump.is_mark(mark)) || self.position() > since && jump.is_now(self)
             }
         }
+    }
+
+    /// Runs a copy of the cluster for two of its longest timeouts, and looks for any progress.
+    fn is_idle(&self) -> bool {
+        /// Limits the cost when timeouts are very long compared with the heartbeat interval.
+        const STEPS_MAX: u32 = 5_000;
+        let sim = self.sim();
+        let has_commands =
+            !self.plans().is_empty() || self.commands().last().is_some_and(|it| it.step >= self.position());
+        let has_requests = sim.clients().iter().any(|it| it.every_us() > 0 || it.requests().any(|it| !it.is_settled()));
+        if has_commands || has_requests || sim.leader().is_none() {
+            return self.next_due_us() == crate::executor::NEVER;
+        }
+        let end_us =
+            sim.flights().filter(|(_, it)| it.held.is_none() && it.door_us.is_none()).map(|(key, _)| key.at_us).max();
+        let end_us =
+            end_us.unwrap_or(0).max(sim.now_us()).saturating_add(2 * sim.settings().protocol.longest_timeout_us());
+        let is_progress = |event: &TraceEvent| match event.what {
+            What::Note(note) => note.summary().theme != Theme::Other,
+            _ => false,
+        };
+        let mut future = sim.clone();
+        for _ in 0..STEPS_MAX {
+            if future.next_due_us() > end_us || !future.step() {
+                break;
+            }
+            if future.last_step().iter().any(is_progress) {
+                return false;
+            }
+        }
+        sim.ids().all(|id| sim.status(id) == future.status(id))
     }
 
     /// How long the cluster had no leader before the last election, in milliseconds.

@@ -2,6 +2,7 @@
 //!
 //! Every sentence and name that the page, the tests and exports show for something in a run comes from here.
 
+mod answers;
 mod en;
 mod failure;
 #[doc(hidden)]
@@ -19,6 +20,7 @@ pub use self::page::{
     ActLabel, ActLabels, Around, CostLabels, DetailLabels, HuntLabels, PageLabels, PageTexts, PanelLabels,
     SchoolLabels, TraceLabels,
 };
+pub(crate) use answers::Phrases;
 pub use en::English;
 pub use failure::Failure;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};

@@ -2,11 +2,13 @@
 //!
 //! The table shows only a window of offsets, however long the logs are.
 
+use super::answers::Answerer;
 use super::say::language;
-use crate::explain::{Question, ask};
+use crate::explain::{entry_on, is_same, is_superseded, stored_log};
 use crate::raft::{Entry, Log, PeerView, Replica, ReplicaId};
 use crate::sim::Sim;
 use crate::text::Sentence;
+use std::collections::BTreeMap;
 
 /// The state of an entry on its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,8 +19,10 @@ pub enum CellState {
     Committed,
     /// The node's state machine has applied the entry.
     Applied,
-    /// The leader's log has another entry at this offset, or none. So this entry will be cut.
+    /// The entry conflicts with the committed log, so it can never be committed.
     WillGo,
+    /// The leader's log has another entry at this offset, or none. A later leader may still commit this one.
+    Differs,
 }
 
 /// An entry in the table.
@@ -65,27 +69,27 @@ pub struct LogTable {
     pub rows: Vec<LogRow>,
 }
 
-fn is_same(one: Entry, other: Option<Entry>) -> bool {
-    other.is_some_and(|other| one.epoch == other.epoch && one.payload == other.payload)
-}
-
 /// The table for `width` offsets. They begin at `first`, or are the last ones if `first` is `None`.
 #[must_use]
 pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
-    let logs: Vec<Option<&Log>> = sim.ids().map(|id| sim.log(id).or_else(|| sim.disk_log(id))).collect();
+    let logs: Vec<Option<&Log>> = sim.ids().map(|id| stored_log(sim, id)).collect();
     let end = logs.iter().flatten().map(|log| log.end_offset()).max().unwrap_or(0);
     let last_first = end.saturating_sub(width);
     let first = first.unwrap_or(last_first).min(last_first);
     let leads = sim.leader().map(|(id, _)| id);
-    let known = leads.and_then(|id| sim.log(id));
     let words = language().words_of(sim);
     let peers: Option<Vec<PeerView>> = leads.and_then(|id| sim.replica(id)?.peers());
-    let why: Vec<Sentence> = (first..end.min(first + width))
-        .map(|offset| {
-            let question = Question::WhyNotCommitted { offset };
-            language().because(words, question, &ask(sim, sim.now_us(), [], question))
-        })
-        .collect();
+    let answerer = Answerer::new(language(), sim, sim.now_us());
+    // Most nodes hold the same entry at an offset, so each distinct entry is explained once.
+    let mut explained: BTreeMap<u64, Vec<(Entry, Sentence)>> = BTreeMap::new();
+    let mut explain = |offset: u64, entry: Entry| {
+        let known = explained.entry(offset).or_default();
+        let place = known.iter().position(|(it, _)| is_same(*it, entry)).unwrap_or_else(|| {
+            known.push((entry, answerer.entry(offset, entry)));
+            known.len() - 1
+        });
+        known[place].1.clone()
+    };
     let rows = sim.ids().zip(&logs).map(|(id, log)| {
         let running = sim.replica(id);
         let high_watermark = running.and_then(|replica| replica.status().committed);
@@ -93,17 +97,20 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
         let cell = |offset: u64| {
             let entry = log.and_then(|log| log.get(offset))?;
             let is_committed = high_watermark.is_some_and(|committed| offset < committed);
-            let state = match known {
+            let state = match leads {
                 _ if is_committed && offset < applied => CellState::Applied,
                 _ if is_committed => CellState::Committed,
-                Some(known) if !is_same(entry, known.get(offset)) => CellState::WillGo,
+                _ if is_superseded(sim, offset, entry) => CellState::WillGo,
+                Some(leader) if entry_on(sim, leader, offset).is_none_or(|it| !is_same(it, entry)) => {
+                    CellState::Differs
+                }
                 _ => CellState::Uncommitted,
             };
-            let why = usize::try_from(offset - first).ok().and_then(|place| why.get(place)).cloned();
-            let says = language().record(words, entry.payload, entry.epoch, state as usize, why.unwrap_or_default());
+            let says = language().record(words, entry.payload, entry.epoch, state as usize, explain(offset, entry));
             Some(Cell { epoch: entry.epoch, label: language().short_payload(entry.payload), says, state })
         };
-        let seen = peers.as_ref().and_then(|peers| peers.get(id.index())).filter(|_| leads != Some(id));
+        let seen =
+            peers.as_ref().and_then(|peers| peers.iter().find(|peer| peer.id == id)).filter(|_| leads != Some(id));
         LogRow {
             id,
             is_up: sim.replica(id).is_some(),

@@ -15,6 +15,7 @@
 //! | `traced` | the stage, the words and the line of time for a real cluster's trace |
 //! | `say` | the catalogue's sentences for a run |
 
+mod answers;
 pub mod costs;
 pub mod draw;
 mod events;
@@ -36,6 +37,7 @@ pub mod scene;
 mod thread;
 pub mod traced;
 
+pub use answers::Candidacy;
 pub use events::{EventLine, Sieve, events};
 pub use kinds::Kinds;
 pub use logs::{Cell, CellState, LogRow, LogTable, log_table};

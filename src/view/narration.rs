@@ -5,10 +5,11 @@
 use super::say;
 use super::scene::is_lost;
 use crate::explain::{Change, Headline, Write, change, explain, headline};
-use crate::raft::{Entry, Payload, Replica, ReplicaId};
+use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, Marked, Placed, TraceEvent};
-use crate::text::{Around, Sentence};
+use crate::sim::{Command, Marked, Placed, TraceEvent, What};
+use crate::text::{Around, Phrases, Sentence};
+use crate::tr;
 
 /// How many steps before the present are searched for the last change. The number is fixed, so that the words do not
 /// depend on how many traces are kept.
@@ -85,10 +86,11 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
     };
     let knows = status.and_then(|status| status.leader);
     let runs = |leader: &ReplicaId| sim.replica(*leader).is_some();
+    let left: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some() && sim.is_voter(id)).collect();
     Around {
-        need: voters.majority(),
+        need: voters.needed_with(left),
         of: voters.all().len(),
-        left: voters.all().iter().map(|id| u32::from(sim.replica(id).is_some())).sum(),
+        left: left.len(),
         role: place(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
         epoch: status.map_or(0, |status| status.epoch),
         leader: knows.filter(runs),
@@ -104,6 +106,48 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
         is_by_hand: session.to_undo().is_some()
             && session.commands().iter().rev().find(at_step).is_some_and(is_by_hand),
     }
+}
+
+/// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout started.
+fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Option<Sentence> {
+    let language = say::language();
+    let phrases = Phrases(language, say::words(session));
+    let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
+    let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
+    let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
+    let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
+    let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
+    let about = |message, id| phrases.about(message, ReplicaSet::only(id));
+    let brief = match change {
+        Change::Vote { by, to, is_yes } if is_pre_vote => {
+            between(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
+        }
+        Change::Counted { candidate, from, is_yes } if is_pre_vote => {
+            between(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
+        }
+        Change::Campaigns(id) => {
+            let (note, role) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
+            let message = match role.to {
+                RoleKind::Candidate if is_pre_vote => "brief-pre-vote-won",
+                _ if has(|what| matches!(what, What::Delivered { .. })) => return Some(language.note(id, &note)),
+                RoleKind::Prospective => "brief-pre-vote-starts",
+                _ => return None,
+            };
+            tr!(message, node = language.who(id), term = phrases.term(role.epoch))
+        }
+        Change::Elected { leader, .. } if is_joint(leader) => about("brief-elected-jointly", leader),
+        Change::Committed { leader, .. } if is_joint(leader) => {
+            language.note(leader, &notes.find(|note| note.commit().is_some())?)
+        }
+        Change::Stopped(id) if has(|what| matches!(what, What::Command(Command::Pause { .. }))) => {
+            about("brief-paused", id)
+        }
+        Change::Started(id) if has(|what| matches!(what, What::Command(Command::Restart { is_wiped: true, .. }))) => {
+            about("brief-wiped", id)
+        }
+        _ => return None,
+    };
+    Some(brief.capital())
 }
 
 /// The words for the present moment. `is_single` says that the visitor has just gone on by a single event. The words
@@ -122,7 +166,8 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     let sentence = explanation.as_ref().map(|explanation| say::sentence(session, explanation));
     let brief = match last {
         _ if is_single => Sentence::default(),
-        Some((step, change, _)) => language.brief(words, change, &around(session, step, change)),
+        Some((step, change, trace)) => specific_brief(session, change, trace)
+            .unwrap_or_else(|| language.brief(words, change, &around(session, step, change))),
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),
     };

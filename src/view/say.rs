@@ -1,6 +1,7 @@
 //! The texts about a run, in the words of its protocol and with the names of its nodes.
 
-use crate::explain::{Because, Explanation, Question, ask, explain};
+use super::answers::{Answerer, Candidacy};
+use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain};
 use crate::raft::ReplicaId;
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{Command, TraceEvent};
@@ -97,7 +98,31 @@ pub fn because(session: &Session, question: Question) -> Because {
 /// The answer to a question about this moment.
 #[must_use]
 pub fn answer(session: &Session, question: Question) -> Sentence {
-    language().because(words(session), question, &because(session, question))
+    match question {
+        Question::WhyNotElected { replica } => answerer(session).candidacy(replica).says,
+        Question::WhyNobodyElected => answerer(session).standings(),
+        Question::WhyNotCommitted { offset } if let Some(entry) = entry_at(session.sim(), offset) => {
+            answerer(session).entry(offset, entry)
+        }
+        _ => language().because(words(session), question, &because(session, question)),
+    }
+}
+
+/// Describes the entry that a node holds at an offset: which nodes have it, and why it is or is not committed.
+#[must_use]
+pub fn entry(session: &Session, id: ReplicaId, offset: u64) -> Option<Sentence> {
+    Some(answerer(session).entry(offset, entry_on(session.sim(), id, offset)?))
+}
+
+/// For each node, whether it can win an election now and with whose votes.
+#[must_use]
+pub fn who_can_win(session: &Session) -> Vec<Candidacy> {
+    let answerer = answerer(session);
+    session.sim().ids().map(|id| answerer.candidacy(id)).collect()
+}
+
+fn answerer(session: &Session) -> Answerer<'_> {
+    Answerer::new(language(), session.sim(), session.playhead_us())
 }
 
 /// Says that rules of the protocol are switched off, in a few words and in full; otherwise both are empty.

@@ -241,15 +241,15 @@ fn node(session: &Session, id: ReplicaId, end: u64) -> Node {
     let status = sim.status(id);
     let role = replica.map(|replica| replica.status().role);
     let term = status.map_or(0, |status| status.epoch);
-    let voters = sim.voters();
-    let is_observer = !voters.contains(id);
+    let is_observer = !sim.is_voter(id);
     let word = match role {
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => say::words(session).observer,
         _ => language().condition(words, role, sim.ended(id)),
     };
     let votes = match (role, replica) {
         (Some(RoleKind::Candidate | RoleKind::Prospective), Some(replica)) => {
-            Some((replica.votes().granted.len(), voters.majority()))
+            let tally = replica.votes();
+            Some((tally.granted.intersection(tally.voters.all()).len(), tally.voters.needed_with(tally.granted)))
         }
         _ => None,
     };

@@ -1,6 +1,8 @@
 //! Seeded property tests of whole runs, and regression tests for the same properties.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod answers;
+mod claims;
 mod kraft_behaviour;
 mod random;
 mod recovery;

@@ -127,6 +127,10 @@ impl Watch {
         self.committed.log.get(offset)
     }
 
+    pub(super) const fn committed_log(&self) -> &crate::raft::Log {
+        &self.committed.log
+    }
+
     /// What was broken so far, in order.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {

@@ -5,7 +5,7 @@ use crate::explain::{Because, Question};
 use crate::raft::ReplicaSet;
 use crate::says;
 use crate::sim::{Property, Violation};
-use crate::text::{Answers, Art, Part, Sentence, Thing, Words};
+use crate::text::{Answers, Art, Part, Phrases, Sentence, Thing, Words};
 
 impl Answers for English {
     fn because(&self, words: &Words, question: Question, because: &Because) -> Sentence {
@@ -27,7 +27,7 @@ impl Answers for English {
                 .by(words.source)
         }
         Because::NotInTheLeadersLog { leader } => says!(
-            "The {}, {}, does not have {}; those who do will cut it when they {}.",
+            "The {}, {}, does not have {}; nodes that do may delete it when they {}.",
             LEADER,
             node(leader),
             this,
@@ -44,7 +44,7 @@ impl Answers for English {
         )
         .by(if is_pull { "KAFKA-12619 · Raft §5.4.2" } else { "Raft §5.4.2" }),
         Because::OfAnOlderEpoch { leader, epoch_start } => says!(
-            "A {} has {}, but it is of an older {}: {} leads since {} and commits older {} only together with one of its own {}. A leader of a later {} could still overwrite it.",
+            "A {} has {}, but it is of an older {}: {} leads since {} and commits older {} only together with one of its own {}. Counting copies does not rule out that a leader of a later {} overwrites it.",
             MAJORITY,
             this,
             words.epoch,
@@ -56,8 +56,9 @@ impl Answers for English {
         )
         .by(if is_pull { "KAFKA-12619 · Raft §5.4.2" } else { "Raft §5.4.2 · figure 8" }),
         Because::TooFewHaveIt { told, need } => says!(
-            "It takes {} voters to commit {}. The {} knows of {}: {}.",
+            "It takes {} {} to commit {}. The {} knows of {}: {}.",
             need,
+            if need == 1 { "voter" } else { "voters" },
             this,
             LEADER,
             nodes(told),
@@ -80,16 +81,16 @@ impl Answers for English {
                 .by("Raft §5.2")
         }
         Because::LogBehind { ahead, rest, need } => says!(
-            "It takes {} {}. {} would refuse, because {} after its own; only {} would grant.",
+            "It takes {} {}. {} would refuse, because {} more up-to-date; only {} would grant.",
             need,
             VOTES,
             nodes(ahead).capital(),
-            fits(ahead, "that node’s log ends", "their logs end"),
+            fits(ahead, "that node’s log is", "their logs are"),
             nodes(rest)
         )
         .by("Raft §5.4.1"),
         Because::OthersFollow { refusing, leader } => says!(
-            "{} would refuse to let it campaign: {} {} {} lately, so that leader is alive.",
+            "{} would refuse to let it campaign: {} {} {} recently.",
             nodes(refusing),
             fits(refusing, "that node has", "they have"),
             if is_pull { "fetched from" } else { "heard from" },
@@ -97,7 +98,7 @@ impl Answers for English {
         )
         .by(if is_pull { "KIP-996 · KAFKA-17641" } else { "D §9.6" }),
         Because::VotesAreGone { gone, need } => says!(
-            "Not in this {}: it needs {} votes, and {} {} voted for others. Whoever asks first in the next {} can win.",
+            "Not in this {}: it needs {} votes, and {} {} voted for others. It can win a later {}.",
             words.epoch,
             need,
             nodes(gone),
@@ -106,9 +107,13 @@ impl Answers for English {
         )
         .by("Raft §5.2"),
         Because::Refused { by, note: why } => note(by, &why),
+        Because::DisksReplaced { wiped, need } => Phrases(self, words).disks_replaced(wiped, need),
+        Because::LeaseActive { refusing } => Phrases(self, words).about("answer-lease-active", refusing).by("D §4.2.3"),
+        Because::TooSlow { round_trip_us, timeout_us } => Phrases(self, words).too_slow(round_trip_us, timeout_us),
+        Because::Unknown => crate::tr!(in self, "answer-unknown"),
         Because::NotRefused => says!("It was not refused."),
         Because::Forgotten => says!("That was too long ago: go back to it and ask there."),
-        Because::Nothing => says!("It can be: nothing stands in its way but its timeout and the messages."),
+        Because::Nothing => says!("It can win if it times out first and the votes arrive in time."),
     };
         answer.capital()
     }
@@ -263,7 +268,7 @@ fn standings(because: &Because) -> Sentence {
     };
     let others = [
         (apart, "can hear from, and be heard by, too few"),
-        (behind, "would be refused, because too many in reach have more in their logs"),
+        (behind, "would be refused, because too many in reach have a more up-to-date log"),
         (refused, "would be refused by those who know that their leader is alive"),
         (stopped, fits(stopped, "does not run, or stands still", "do not run, or stand still")),
     ];
@@ -314,14 +319,14 @@ mod tests {
             (two, "Nodes 1, 2 would refuse to let it campaign: they have"),
         ] {
             let leader = ReplicaId(2);
-            let wanted = format!("{who} heard from node 3 lately, so that leader is alive.");
+            let wanted = format!("{who} heard from node 3 recently.");
             assert_eq!(says(Because::OthersFollow { refusing, leader }), wanted);
         }
         for (ahead, why) in [
-            (one, "Node 1 would refuse, because that node’s log ends"),
-            (two, "Nodes 1, 2 would refuse, because their logs end"),
+            (one, "Node 1 would refuse, because that node’s log is"),
+            (two, "Nodes 1, 2 would refuse, because their logs are"),
         ] {
-            let wanted = format!("It takes 2 votes. {why} after its own; only node 1 would grant.");
+            let wanted = format!("It takes 2 votes. {why} more up-to-date; only node 1 would grant.");
             assert_eq!(says(Because::LogBehind { ahead, rest: one, need: 2 }), wanted);
         }
     }

@@ -9,8 +9,13 @@ use crate::text::keys::key_name;
 use crate::text::{Labels, Language, PageTexts, Sentence, Words};
 
 /// The states of an entry, in the order of `view::CellState`.
-const RECORD_STATES: [&str; 4] =
-    ["not known to be committed", "committed", "committed and applied", "not in the leader's log: it will be cut"];
+const RECORD_STATES: [&str; 5] = [
+    "not known to be committed",
+    "committed",
+    "committed and applied",
+    "can never be committed",
+    "differs from the leader’s log",
+];
 
 const fn timer_kind(kind: TimerKind) -> &'static str {
     match kind {

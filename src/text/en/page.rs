@@ -12,7 +12,7 @@ use crate::sim::{CallFate, ClientState, Command, CommandError, EventName, Outcom
 use crate::text::keys::key_name;
 use crate::text::{
     ActLabels, Around, Art, CostLabels, DetailLabels, English, HuntLabels, Notice, PageLabels, PageTexts, PanelLabels,
-    Part, SchoolLabels, Sentence, Thing, TraceLabels, Words,
+    Part, Phrases, SchoolLabels, Sentence, Thing, TraceLabels, Words,
 };
 use crate::text::{Events, Labels, Language};
 
@@ -127,6 +127,8 @@ impl PageTexts for English {
             Headline::Rivals { candidates, need } => {
                 says!("{} ask for votes. Each needs {}.", nodes(candidates).capital(), counted(need))
             }
+            Headline::PreVote { candidates, votes, need } => Phrases(self, words).pre_vote(candidates, votes, need),
+            Headline::SplitVote { epoch, .. } => Phrases(self, words).split_vote(epoch),
             Headline::Nobody => says!("Nobody leads."),
             Headline::Waits { write, on, need, is_old } => {
                 let members = if on == 1 { members.to_owned() } else { format!("{members}s") };
@@ -255,8 +257,10 @@ impl PageTexts for English {
                 says!("It is down. Its disk still has {} and knows {}.", entries, epoch_of(words, epoch))
             }
             Reason::Paused => says!("It stands still. Messages wait at its door."),
-            Reason::Leads { of: 1, .. } => says!("It leads: it is alone."),
-            Reason::Leads { need, of } => says!("It leads: {} of {} voted for it.", counted(need), counted(of)),
+            Reason::Leads { of: 1, .. } => says!("It leads, and there is only one voter."),
+            Reason::Leads { need, of } => {
+                says!("It leads, and can reach a majority: at least {} of {}.", counted(need), counted(of))
+            }
             Reason::LeadsInVain { with, of } if with.is_empty() => {
                 says!("It leads, but nobody hears it. It is one of {}.", counted(of))
             }
@@ -290,7 +294,13 @@ impl PageTexts for English {
                 says!("It hears no leader now. When the fuse around it has burnt down, it asks for votes.")
             }
             Reason::WouldLose { is_apart: true } => says!("It hears no leader, and too few to become one."),
-            Reason::WouldLose { .. } => says!("It hears no leader, and too many logs have more than its own."),
+            Reason::WouldLose { .. } => {
+                says!("It hears no leader, and too many logs are more up-to-date than its own.")
+            }
+            Reason::AsksPreVotes { votes, need } => crate::tr!(in self, "reason-pre-votes", votes = votes, need = need),
+            Reason::LogBehind { own, ahead, theirs } => Phrases(self, words).log_behind(own, ahead, theirs),
+            Reason::NewDisk => crate::tr!(in self, "reason-new-disk").by("KIP-853"),
+            Reason::LacksMajorityOf(voters) => Phrases(self, words).about("reason-lacks-majority", voters),
             Reason::Resigned => says!("It led, and asks the others to elect another."),
         }
     }
@@ -871,7 +881,7 @@ static LABELS: PageLabels = PageLabels {
         on_off: ["on", "off"],
         open_full: "Open in full",
         jumps: (["Last", "Next"], ["election", "role change", "commit", "fault", "message", "timer"]),
-        untils: ["Until two nodes lead at once", "Until nothing is left to do"],
+        untils: ["Until two nodes lead at once", "Until only heartbeats remain"],
     },
     hunt: HuntLabels {
         hunt: "Hunt",

@@ -4,7 +4,7 @@ use super::{COMMITTED, Chinese, LEADER, MAJORITY, VOTE, entry, node, nodes, note
 use crate::explain::{Because, Question};
 use crate::says;
 use crate::sim::{Property, Violation};
-use crate::text::{Answers, Art, Part, Sentence, Thing, Words};
+use crate::text::{Answers, Art, Part, Phrases, Sentence, Thing, Words};
 
 impl Answers for Chinese {
     fn because(&self, words: &Words, question: Question, because: &Because) -> Sentence {
@@ -24,7 +24,7 @@ impl Answers for Chinese {
                 says!("{} 在{} 上，但没有节点领导，而只有{}能提交。", this, nodes(holders), LEADER).by(words.source)
             }
             Because::NotInTheLeadersLog { leader } => says!(
-                "{}（{}）没有{}；有它的节点{}时会把它截掉。",
+                "{}（{}）没有{}；有它的节点{}时可能把它截掉。",
                 LEADER,
                 node(leader),
                 this,
@@ -86,13 +86,13 @@ impl Answers for Chinese {
             )
             .by("Raft §5.4.1"),
             Because::OthersFollow { refusing, leader } => says!(
-                "{} 会拒绝它参选：刚收到过{} 的消息，知道领导者还在。",
+                "{} 会拒绝它参选：刚收到过{} 的消息。",
                 nodes(refusing),
                 node(leader)
             )
             .by(if is_pull { "KIP-996 · KAFKA-17641" } else { "D §9.6" }),
             Because::VotesAreGone { gone, need } => says!(
-                "这个{}里不行：需要 {} 票，而{} 已投给别人。下个{}里谁先拉票，谁就可能赢。",
+                "这个{}里不行：需要 {} 票，而{} 已投给别人。下个{}里它可能获胜。",
                 epoch.clone(),
                 need,
                 nodes(gone),
@@ -100,9 +100,13 @@ impl Answers for Chinese {
             )
             .by("Raft §5.2"),
             Because::Refused { by, note: why } => note(by, &why),
+            Because::DisksReplaced { wiped, need } => Phrases(self, words).disks_replaced(wiped, need),
+            Because::LeaseActive { refusing } => Phrases(self, words).about("answer-lease-active", refusing).by("D §4.2.3"),
+            Because::TooSlow { round_trip_us, timeout_us } => Phrases(self, words).too_slow(round_trip_us, timeout_us),
+            Because::Unknown => crate::tr!(in self, "answer-unknown"),
             Because::NotRefused => says!("它没有被拒绝。"),
             Because::Forgotten => says!("那太久以前了：回到那一刻再问。"),
-            Because::Nothing => says!("它能当选：只等超时和消息。"),
+            Because::Nothing => says!("只要它最先超时，且选票及时到达，它就能当选。"),
         }
     }
 

@@ -9,7 +9,7 @@ use crate::text::keys::key_name;
 use crate::text::{Chinese, English, Labels, Language, PageTexts, Sentence, Words};
 
 /// The states of an entry, in the order of `view::CellState`.
-const RECORD_STATES: [&str; 4] = ["尚不知是否已提交", "已提交", "已提交并应用", "不在领导者的日志里：将被截掉"];
+const RECORD_STATES: [&str; 5] = ["尚不知是否已提交", "已提交", "已提交并应用", "永远无法提交", "与领导者的日志不同"];
 
 const fn timer_kind(kind: TimerKind) -> &'static str {
     match kind {

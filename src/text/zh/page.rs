@@ -12,7 +12,7 @@ use crate::sim::{CallFate, ClientState, Command, CommandError, EventName, Outcom
 use crate::text::keys::key_name;
 use crate::text::{
     ActLabels, Around, Art, Chinese, CostLabels, DetailLabels, HuntLabels, Notice, PageLabels, PageTexts, PanelLabels,
-    Part, SchoolLabels, Sentence, Thing, TraceLabels, Words,
+    Part, Phrases, SchoolLabels, Sentence, Thing, TraceLabels, Words,
 };
 use crate::text::{Events, Labels, Language};
 
@@ -125,6 +125,8 @@ impl PageTexts for Chinese {
                 says!("{} 在拉票：有 {} 票，需要 {} 票。", who(candidate), votes, need)
             }
             Headline::Rivals { candidates, need } => says!("{} 在拉票，各需要 {} 票。", nodes(candidates), need),
+            Headline::PreVote { candidates, votes, need } => Phrases(self, words).pre_vote(candidates, votes, need),
+            Headline::SplitVote { epoch, .. } => Phrases(self, words).split_vote(epoch),
             Headline::Nobody => says!("没有领导者。"),
             Headline::Waits { write, on, need, is_old } => {
                 let is_on = says!("{} 在 {} 个{}上", written(write), on, member(words));
@@ -227,8 +229,8 @@ impl PageTexts for Chinese {
                 says!("它停了。磁盘上还有 {}，也记着{}。", count(words, entries), then_epoch(words, epoch))
             }
             Reason::Paused => says!("它停着不动。消息等在门口。"),
-            Reason::Leads { of: 1, .. } => says!("它在领导：只有它一个。"),
-            Reason::Leads { need, of } => says!("它在领导：{} 票中有 {} 票投给了它。", of, need),
+            Reason::Leads { of: 1, .. } => says!("它在领导，投票者只有一个。"),
+            Reason::Leads { need, of } => says!("它在领导，且能联系到多数派：{} 个中至少 {} 个。", of, need),
             Reason::LeadsInVain { with, of } if with.is_empty() => {
                 says!("它在领导，但没人听得到：{} 个中只有它自己。", of)
             }
@@ -245,7 +247,11 @@ impl PageTexts for Chinese {
             Reason::Observes { voters } => says!("它复制日志，没有投票权。{} 有。", nodes(voters)),
             Reason::Waits => says!("它现在听不到领导者。身边的引线烧完后，它就拉票。"),
             Reason::WouldLose { is_apart: true } => says!("它听不到领导者，能联系到的节点也太少，自己当不了。"),
-            Reason::WouldLose { .. } => says!("它听不到领导者，而太多节点的日志比它的更全。"),
+            Reason::WouldLose { .. } => says!("它听不到领导者，而太多节点的日志比它的更新。"),
+            Reason::AsksPreVotes { votes, need } => crate::tr!(in self, "reason-pre-votes", votes = votes, need = need),
+            Reason::LogBehind { own, ahead, theirs } => Phrases(self, words).log_behind(own, ahead, theirs),
+            Reason::NewDisk => crate::tr!(in self, "reason-new-disk").by("KIP-853"),
+            Reason::LacksMajorityOf(voters) => Phrases(self, words).about("reason-lacks-majority", voters),
             Reason::Resigned => says!("它领导过，现在请其他节点另选一个。"),
         }
     }
@@ -796,7 +802,7 @@ static LABELS: PageLabels = PageLabels {
         on_off: ["开", "关"],
         open_full: "打开完整页面",
         jumps: (["上一个", "下一个"], ["选举", "角色变化", "提交", "故障", "消息", "定时器"]),
-        untils: ["直到两个节点同时领导", "直到不再发生什么"],
+        untils: ["直到两个节点同时领导", "直到只剩心跳"],
     },
     hunt: HuntLabels {
         hunt: "搜寻",

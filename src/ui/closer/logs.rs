@@ -30,7 +30,7 @@ fn cell(cell: &Cell) -> Html {
         match cell.state {
             CellState::Committed | CellState::Applied => "done",
             CellState::WillGo => "cut",
-            CellState::Uncommitted => "",
+            CellState::Uncommitted | CellState::Differs => "",
         }
     );
     html! { <span {class}><b>{ cell.epoch }</b><span>{ cell.label.clone() }</span></span> }

@@ -81,7 +81,9 @@ impl Root {
             }
             Chosen::Client(_) => floor.client,
             Chosen::Water => floor.mend.map(|(_, at)| at),
-            Chosen::Link(..) | Chosen::Entry(_) => Some((floor.ground().width / 2.0, floor.ground().height / 2.0)),
+            Chosen::Link(..) | Chosen::Entry(_) | Chosen::EntryOn(..) => {
+                Some((floor.ground().width / 2.0, floor.ground().height / 2.0))
+            }
         }
     }
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// What time can go to, in the catalogue's order.
 const JUMPS: [Jump; 6] = [Jump::Election, Jump::RoleChange, Jump::Commit, Jump::Fault, Jump::Message, Jump::Timer];
 /// What it can go on until, in the catalogue's order.
-const UNTILS: [Condition; 2] = [Condition::Leaders(2), Condition::NothingLeft];
+const UNTILS: [Condition; 2] = [Condition::Leaders(2), Condition::Idle];
 
 /// A small sign on a button.
 pub fn sign(d: &'static str) -> Html {

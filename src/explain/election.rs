@@ -1,0 +1,177 @@
+//! Which nodes can win an election, with whose votes, and what prevents the others.
+//!
+//! A node *can win* if it is elected when it times out first, again if necessary, and its messages arrive in time. Each
+//! candidate is judged by its own configuration (dissertation §4.1).
+
+use super::because::{Because, small};
+use super::trial::Trial;
+use crate::raft::{AnyReplica, Ballot, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
+use crate::sim::{PPM, Sim};
+
+/// The prospects of one node.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Prospect {
+    /// [`Because::Nothing`] if it can win.
+    pub because: Because,
+    /// The voters that it can count on.
+    pub votes: ReplicaSet,
+}
+
+/// The voters with which a node can exchange messages, itself included.
+#[must_use]
+pub fn reach(sim: &Sim, replica: ReplicaId, voters: Voters) -> ReplicaSet {
+    let delivers = |from, to| !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM;
+    let responds =
+        |id| sim.replica(id).is_some() && !sim.is_paused(id) && delivers(replica, id) && delivers(id, replica);
+    voters.all().iter().filter(|&id| id == replica || responds(id)).collect()
+}
+
+/// The voters of a replica's configuration that no longer have the disk that it lists.
+pub(crate) fn wiped_voters(sim: &Sim, replica: &AnyReplica) -> ReplicaSet {
+    replica.votes().voters.all().iter().filter(|&id| !replica.counts_as_voter(id, sim.directory(id))).collect()
+}
+
+/// Whether a node leads or may campaign, and `available` includes a majority of its own voters.
+pub(crate) fn has_quorum(sim: &Sim, id: ReplicaId, available: impl Fn(Voters) -> ReplicaSet) -> bool {
+    sim.replica(id).filter(|it| it.may_campaign() || it.status().role == RoleKind::Leader).is_some_and(|it| {
+        let voters = it.votes().voters;
+        voters.is_majority(available(voters).without(wiped_voters(sim, it)))
+    })
+}
+
+/// The nodes that have voted in `term` for a node that satisfies `is_for`.
+pub(super) fn votes_cast(sim: &Sim, term: u32, is_for: impl Fn(ReplicaId) -> bool) -> ReplicaSet {
+    sim.ids().filter(|&id| sim.status(id).is_some_and(|it| it.epoch == term && it.voted.is_some_and(&is_for))).collect()
+}
+
+/// Whether a node can be elected at `now_us`, in global microseconds.
+#[must_use]
+pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
+    let because = match sim.replica(id) {
+        None => Because::IsDown,
+        Some(_) if sim.is_paused(id) => Because::IsPaused,
+        Some(it) if it.status().role == RoleKind::Leader => Because::Leads,
+        Some(it) if !it.may_campaign() => Because::IsObserver,
+        Some(it) => return campaign(sim, now_us, id, it),
+    };
+    Prospect { because, votes: ReplicaSet::default() }
+}
+
+fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
+    let (status, tally) = (candidate.status(), candidate.votes());
+    let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));
+    let wins = |votes| Prospect { because: too_slow(sim, now_us, id, votes).unwrap_or(Because::Nothing), votes };
+    let mut trial = Trial::new(sim, now_us, id, candidate, reach);
+    if matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
+        trial.finish_current_round();
+        if trial.is_won() {
+            return wins(trial.supporters());
+        }
+    }
+    if let Some(set) = voters.lacking(reach) {
+        let because = Because::TooFewInReach { reach: reach.intersection(set.all()), need: small(set.majority()) };
+        return Prospect { because, votes: reach };
+    }
+    // A round can end with the candidate learning one later term or its leader, so the number of rounds is bounded.
+    let mut obstacle = None;
+    for _ in 0..2 * sim.replicas() + 2 {
+        if !trial.run_round() || trial.is_won() {
+            break;
+        }
+        obstacle = rejection(sim, &trial, voters, reach);
+        if obstacle.is_some() && trial.with(Ballot::TermTaken).is_empty() {
+            break;
+        }
+    }
+    let votes = trial.supporters();
+    if !trial.is_won() {
+        return obstacle.unwrap_or(Prospect { because: Because::Unknown, votes });
+    }
+    let gone = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
+    let left = votes.without(gone).union(tally.granted);
+    match (wins(votes), voters.lacking(left)) {
+        (Prospect { because: Because::Nothing, .. }, Some(set)) if status.role == RoleKind::Candidate => {
+            Prospect { because: Because::VotesAreGone { gone, need: small(set.majority()) }, votes: left }
+        }
+        (prospect, _) => prospect,
+    }
+}
+
+/// The rejections of the last round that deny the candidate a majority, the most lasting cause first.
+fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
+    let wiped = trial.with(Ballot::WrongDisk);
+    let votes = reach.without(wiped);
+    if let Some(set) = voters.lacking(votes) {
+        return Some(Prospect { because: Because::DisksReplaced { wiped, need: small(set.majority()) }, votes });
+    }
+    let (ahead, refusing) = (trial.with(Ballot::LogBehind), trial.with(Ballot::HasLeader));
+    if let Some(set) = voters.lacking(votes.without(ahead)) {
+        let rest = trial.supporters().intersection(set.all());
+        let because = Because::LogBehind { ahead, rest, need: small(set.majority()) };
+        return Some(Prospect { because, votes: votes.without(ahead) });
+    }
+    let votes = votes.without(ahead).without(refusing);
+    voters.lacking(votes)?;
+    let mut leaders = refusing.iter().map(|id| sim.status(id).and_then(|status| status.leader));
+    let because = match leaders.next()? {
+        Some(leader) if leaders.all(|other| other == Some(leader)) => Because::OthersFollow { refusing, leader },
+        _ => Because::LeaseActive { refusing },
+    };
+    Some(Prospect { because, votes })
+}
+
+/// Compares the shortest round trip to a majority of `votes` with the longest time that the candidate waits (§5.6).
+fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<Because> {
+    let (candidate, clock) = (sim.replica(id)?, sim.clock(id));
+    let (tally, status) = (candidate.votes(), candidate.status());
+    let round_trip = |voter| {
+        if voter == id {
+            0
+        } else {
+            u64::from(sim.link(id, voter).latency_min_us) + u64::from(sim.link(voter, id).latency_min_us)
+        }
+    };
+    let within = |limit_us: u64| votes.iter().filter(|&voter| round_trip(voter) <= limit_us).collect::<ReplicaSet>();
+    let timeout_us = sim.settings().protocol.vote_timeout_us() * u64::from(PPM) / u64::from(clock.rate_ppm.max(1));
+    if tally.voters.is_majority(within(timeout_us)) {
+        return None;
+    }
+    if status.role == RoleKind::Candidate {
+        // The user may have delivered messages early or delayed the timer, so the current election can still succeed.
+        let deadline_us = clock.global_us(candidate.timers().deadline_us(candidate.campaigns_on()?));
+        let arriving = sim.flights().filter(|(key, flight)| {
+            let it = flight.message.summary();
+            key.to == id
+                && key.at_us < deadline_us
+                && (it.traffic(), it.verdict, it.epoch) == (Traffic::Votes, Verdict::Granted, status.epoch)
+        });
+        let in_time = tally.granted.union(arriving.map(|(key, _)| key.from).collect());
+        if tally.voters.is_majority(in_time.union(within(deadline_us.saturating_sub(now_us)))) {
+            return None;
+        }
+    }
+    let round_trip_us = votes.iter().map(round_trip).filter(|&us| tally.voters.is_majority(within(us))).min()?;
+    Some(Because::TooSlow { round_trip_us, timeout_us })
+}
+
+/// Groups the nodes by their prospects. Observers are in no group.
+pub(super) fn standings(sim: &Sim, now_us: u64) -> Because {
+    let [mut leading, mut free, mut stopped, mut apart, mut behind, mut refused] = [ReplicaSet::default(); 6];
+    for id in sim.ids() {
+        let group = match prospect(sim, now_us, id).because {
+            Because::Leads => &mut leading,
+            Because::Nothing | Because::VotesAreGone { .. } => &mut free,
+            Because::IsDown | Because::IsPaused if sim.is_voter(id) => &mut stopped,
+            Because::TooFewInReach { .. } | Because::DisksReplaced { .. } | Because::TooSlow { .. } => &mut apart,
+            Because::LogBehind { .. } => &mut behind,
+            Because::OthersFollow { .. } | Because::LeaseActive { .. } => &mut refused,
+            _ => continue,
+        };
+        group.insert(id);
+    }
+    let candidates = free.union(apart).union(behind).union(refused);
+    let need = candidates.iter().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.majority()).max();
+    let need = small(need.unwrap_or_else(|| sim.voters().majority()));
+    Because::Standings { leading, free, stopped, apart, behind, refused, need }
+}

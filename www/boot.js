@@ -7,6 +7,7 @@
 const SAYS = {
   en: {
     again: "Start again",
+    figure: "This is an interactive Raftwerk figure. Open it at",
     link: "The run, as a link",
     broken: ["Raftwerk stopped: a mistake in this page", "Your run is kept, up to what you did last."],
     missing: ["Raftwerk did not load", "A part of the page did not come, or came damaged. Perhaps the connection was lost."],
@@ -15,6 +16,7 @@ const SAYS = {
   },
   zh: {
     again: "重新开始",
+    figure: "这是 Raftwerk 交互图，可在此打开：",
     link: "这次模拟的链接",
     broken: ["Raftwerk 停了：这个页面出了错", "你的模拟还在，一直到你最后做的那一步。"],
     missing: ["Raftwerk 没有加载成功", "页面的一部分没有传到，或者已损坏。也许网络断了。"],
@@ -23,15 +25,21 @@ const SAYS = {
   },
 };
 
-/** The language that the address asks for, else the one of the last visit, else the first that the browser prefers and the page speaks. */
+/** The supported language for a tag such as `zh-CN`, if there is one. */
+const supported = (tag) => Object.keys(SAYS).find((code) => code === tag?.toLowerCase().split(/[-_]/)[0]);
+const isTraditionalChinese = (tag) => /^zh-(hant|tw|hk|mo)\b/i.test(tag);
+const parameters = new URLSearchParams(location.search);
+
+/** Selects the language by the rule in docs/translating.md. */
 function language() {
-  const asked = new URLSearchParams(location.search).get("lang");
+  const asked = supported(parameters.get("lang"));
   let kept;
   try {
-    if (asked in SAYS && window === top) localStorage.setItem("raftwerk.language", asked);
+    if (asked && window === top && !parameters.has("embed")) localStorage.setItem("raftwerk.language", asked);
     kept = localStorage.getItem("raftwerk.language");
   } catch { /* It keeps nothing. */ }
-  return [asked, kept, ...navigator.languages.map((tag) => tag.split("-")[0])].find((code) => code in SAYS) ?? "en";
+  const preferred = navigator.languages.filter((tag) => !isTraditionalChinese(tag));
+  return [asked, kept, ...preferred, ...navigator.languages].map(supported).find(Boolean) ?? "en";
 }
 
 // Only the drawing for English stands in the page itself; those for other languages wait beside it.
@@ -39,6 +47,11 @@ document.documentElement.lang = language();
 const says = SAYS[document.documentElement.lang];
 const first = document.querySelector(`template[lang=${document.documentElement.lang}]`);
 if (first) document.getElementById("page").replaceChildren(first.content);
+
+// A host page that is printed loads its lazy frames, but does not wait for them to start.
+if (parameters.has("embed")) {
+  document.getElementById("page").prepend(Object.assign(make("p", `${says.figure} ${location.href}`), { className: "print-fallback" }));
+}
 
 const tag = document.querySelector("script[data-wasm]");
 const here = (name) => new URL(tag.dataset[name], document.baseURI).href;

@@ -3,30 +3,53 @@
 
 const version = "VERSION";
 const files = ["FILES"];
-const ours = "raftwerk ";
+// Caches belong to the origin, which may host several copies of the site. Version 1.0 deletes every cache that starts with `legacy`.
+const { scope } = registration;
+const ours = `raftwerk@${scope} `;
+const legacy = "raftwerk ";
+// A name with a hash in it stands for one content only. Leading zeros of the hash may be missing.
+const isHashed = (name) => /-[0-9a-f]{8,16}(_bg)?\.\w+$/.test(name);
 
+/** Fills the cache unless it is complete. Anything on the origin may have deleted it. */
 async function keep() {
   if (files.length < 2) return;
   const cache = await caches.open(ours + version);
-  // A name with a hash in it stands for one content only: what the browser has already need not be loaded again.
-  const request = (name) => new Request(name, { cache: /-[0-9a-f]{16}|woff2$/.test(name) ? "force-cache" : "no-cache" });
+  if ((await cache.keys()).length >= files.length) return;
+  const request = (name) => new Request(name, { cache: isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache" });
   await cache.addAll(files.map(request));
 }
 
+async function isOurs(name) {
+  if (!name.startsWith(legacy)) return name.startsWith(ours);
+  const folders = (await (await caches.open(name)).keys()).filter(({ url }) => url.endsWith("/"));
+  return folders.length === 1 && folders[0].url === scope;
+}
+
+/** Deletes the other versions of this copy, unless another tab may still run one or a newer one is being installed. */
 async function forgetOthers() {
+  const tabs = (await clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => url.startsWith(scope));
   const names = await caches.keys();
-  await Promise.all(names.filter((name) => name.startsWith(ours) && name !== ours + version).map((name) => caches.delete(name)));
+  if (tabs.length > 1 || registration.installing || registration.waiting) return;
+  for (const name of names) {
+    if (name !== ours + version && await isOurs(name)) await caches.delete(name);
+  }
 }
 
 async function answer(request) {
-  const cache = await caches.open(ours + version);
   // The page is kept under its short address.
   const short = request.url.replace(/index\.html(?=[?#]|$)/, "");
-  return (await cache.match(short, { ignoreSearch: true })) ?? fetch(request);
+  // A tab that runs an older version finds its program in that version's cache.
+  const where = isHashed(short) ? {} : { cacheName: ours + version };
+  return (await caches.match(short, { ...where, ignoreSearch: true }).catch(() => undefined)) ?? fetch(request);
 }
 
 addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
-addEventListener("fetch", (event) => { if (event.request.method === "GET") event.respondWith(answer(event.request)); });
+addEventListener("fetch", (event) => {
+  if (event.request.method !== "GET") return;
+  event.respondWith(answer(event.request));
+  // This fails without a network, and is retried on the next visit.
+  if (event.request.mode === "navigate") event.waitUntil(keep().catch(() => {}));
+});
 // The visitor wants the newer version now.
 addEventListener("message", () => skipWaiting());

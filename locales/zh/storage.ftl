@@ -6,3 +6,23 @@ failure-picture = 图片导出失败（{ $detail }）。
 failure-video = 视频导出失败（{ $detail }）。
 failure-video-unsupported = 此浏览器无法录制视频，请改为导出图片。
 failure-worker-blocked = 搜索需要 Web Worker，但本站的安全策略禁止了它（{ $detail }）。请联系网站管理员。
+failure-export-time = 未导出。请在“{ $detail }”中输入秒数，例如 1.5。
+failure-export-empty = 未导出：此时间范围内没有事件。
+failure-export-too-far = 未导出：起点在 100,000 个事件之后。请先继续运行。
+failure-export-too-long = 未导出：每次最多 100,000 个事件。请把终点设为第 { $detail } 秒，其余部分另行导出。
+failure-answers-not-saved = 无法在此浏览器中保存你的答案。
+failure-not-deleted = 浏览器拒绝删除这次模拟。
+failure-log-not-kept = 导入的日志不会保存。如需继续，请重新打开日志。
+
+saved-summary = { $branches ->
+    [1] { $run }
+   *[other] { $run }，{ $branches } 个分支
+}
+saved-unreadable = 此版本无法读取的模拟
+saved-download = 下载
+saved-delete = 删除
+saved-cancel = 取消
+saved-confirm-delete = 永久删除
+
+copy-manually = 剪贴板不可用，请手动复制选中的文字：
+copy-blocked-link = 此框架无法打开新标签页，请复制链接：

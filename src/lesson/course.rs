@@ -179,10 +179,41 @@ impl Course {
         let Some(Question::Task(all)) = self.shape().asks.as_ref().filter(|_| self.is_open()) else { return false };
         let is_done = all.iter().all(|&condition| session.holds(condition, self.begins()));
         if is_done {
-            self.stage = Stage::Shown(Guess::Did);
-            self.given[self.chapter] = Some(Guess::Did);
+            self.solve();
         }
         is_done
+    }
+
+    pub(crate) fn solve(&mut self) {
+        self.stage = Stage::Shown(Guess::Did);
+        self.given[self.chapter] = Some(Guess::Did);
+    }
+
+    /// The start that leads to the current chapter.
+    #[must_use]
+    pub const fn start(&self) -> LessonStart {
+        LessonStart { variant: self.variant, chapter: self.chapter, has_class: self.has_class }
+    }
+
+    /// The latest answer in the current chapter.
+    pub(crate) fn given(&self) -> Option<Guess> {
+        self.given[self.chapter]
+    }
+
+    /// Adopts the stored answer of each chapter, unless it does not fit the question.
+    pub(crate) fn restore_answers(&mut self, stored: impl Fn(usize) -> Option<Guess>) {
+        for (chapter, shape) in self.lesson.chapters.iter().enumerate() {
+            self.given[chapter] = stored(chapter).filter(|guess| match (guess, &shape.asks) {
+                (Guess::Node(id), Some(Question::Node(_))) => {
+                    self.chance().at(shape, 0).is_some_and(|session| id.0 < session.sim().replicas())
+                }
+                (Guess::Choice(place), Some(Question::Choices(_))) => {
+                    *place < self.words.chapters[chapter].choices.len()
+                }
+                (Guess::Did, Some(Question::Task(_))) | (Guess::ShowMe, Some(_)) => true,
+                _ => false,
+            });
+        }
     }
 
     /// The run of the chapter, where it begins.

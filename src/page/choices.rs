@@ -2,6 +2,8 @@
 //! not been kept.
 
 use super::outside::{Outside, Slot};
+use crate::raft::TRAFFIC_PARTS;
+use crate::view::Kinds;
 
 /// A choice that the system makes unless the visitor does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -65,10 +67,30 @@ impl Wish {
     }
 }
 
+/// The preferences and hidden message kinds that the preview release stored, unless newer choices supersede them. Its
+/// fields are theme, motion, hidden panels, two panel sizes (which have no equivalent) and hidden kinds.
+pub(super) fn preview(outside: &dyn Outside) -> Option<(Choices, Kinds)> {
+    const LOGS_AND_TIME_PANELS: u8 = 0b110;
+    let text = outside.item("page.0").filter(|_| outside.read(Slot::Choices).is_none())?;
+    let field = |index| text.split(' ').nth(index).and_then(|field| field.parse::<u8>().ok());
+    let wish = |index| match field(index) {
+        Some(1) => Wish::No,
+        Some(2) => Wish::Yes,
+        _ => Wish::System,
+    };
+    let is_close = field(2).is_some_and(|hidden| hidden & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
+    let hidden = (0..TRAFFIC_PARTS).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
+    let choices = Choices { is_dark: wish(0), is_still: wish(1), is_close, ..Choices::default() };
+    Some((choices, hidden.fold(Kinds::default(), Kinds::toggled)))
+}
+
 impl Choices {
     /// What was kept, or what everybody begins with.
     #[must_use]
     pub fn kept(outside: &dyn Outside) -> Self {
+        if let Some((choices, _)) = preview(outside) {
+            return choices;
+        }
         let kept = outside.read(Slot::Choices).unwrap_or_default();
         let mut words = kept.split(' ').map(|word| Wish::ALL.into_iter().find(|wish| wish.word() == word));
         let mut next = || words.next().flatten().unwrap_or_default();

@@ -5,16 +5,22 @@ use super::acts::commands;
 use super::choices::ChoicesMsg;
 use super::look::{LookMsg, Panel};
 use super::outside::Outside;
+use super::school::SchoolMsg;
 use super::time::{Pace, TimeMsg};
 use super::traced::TraceMsg;
 use super::{Draws, Msg, Page};
 use crate::session::Session;
-use crate::text::Notice;
+use crate::text::{Failure, Notice};
 
 impl Page {
     /// Handles a message. `words` is the length of the current narration.
     pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
-        if self.traced.is_some() { self.update_trace(msg, outside) } else { self.update_run(msg, words, outside) }
+        let draws =
+            if self.traced.is_some() { self.update_trace(msg, outside) } else { self.update_run(msg, words, outside) };
+        if draws == Draws::All {
+            self.update_bookmark(outside);
+        }
+        draws
     }
 
     fn update_run(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
@@ -23,9 +29,10 @@ impl Page {
             Msg::Time(msg) => self.move_time(msg, outside),
             Msg::Runs(msg) => self.open(msg, outside),
             Msg::Look(msg) => {
-                let is_closer = matches!(msg, LookMsg::Closer);
+                // Saving the choices also supersedes the message filter of the preview release.
+                let is_choice = matches!(msg, LookMsg::Closer | LookMsg::Kind(_));
                 self.look.update(msg);
-                if is_closer {
+                if is_choice {
                     self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
                 }
             }
@@ -38,7 +45,7 @@ impl Page {
                 if let Some(session) = self.runs.session_mut() {
                     session.unplan(plan);
                 }
-                self.keep(outside);
+                self.keep_edit(outside);
             }
             Msg::Later(at_us) => self.later_us = at_us,
             Msg::Futures(msg) => self.go_elsewhere(msg, outside),
@@ -46,8 +53,9 @@ impl Page {
                 if let Some(session) = self.runs.session_mut() {
                     session.set_title(title);
                 }
-                self.keep(outside);
+                self.keep_edit(outside);
             }
+            Msg::School(SchoolMsg::Begin(files, start)) => self.start_lesson(files, start, outside),
             Msg::School(msg) => {
                 self.look.explained = None;
                 self.learn(msg);
@@ -62,6 +70,10 @@ impl Page {
             }
             Msg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
             Msg::Leave => return self.leave(outside),
+            Msg::Tell(notice @ Notice::Failed(Failure::WorkerBlocked(_))) => {
+                self.hunting.stop();
+                self.notice = Some(notice);
+            }
             Msg::Tell(notice) => self.notice = Some(notice),
         }
         self.finish_update(outside)
@@ -114,7 +126,7 @@ impl Page {
                 Ok(Some(session)) => {
                     self.traced = None;
                     self.runs.begin(session, outside);
-                    self.notice = Some(Notice::Replaced);
+                    self.notice = self.runs.warning().or(Some(Notice::Replaced));
                 }
                 Ok(None) => {}
                 Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),

@@ -74,7 +74,7 @@ impl Page {
 
     fn do_for_host(&mut self, word: &str, what: &Value, outside: &mut dyn Outside) -> Result<(), Refusal> {
         match (word, what) {
-            ("open", Value::String(text)) => match link::decode(link::fragment_of(text)) {
+            ("open", Value::String(text)) => match super::given::decode_link(text) {
                 Ok(Some(record)) => self.open_for_host(record, outside),
                 Ok(None) => Err(Refusal::Cannot("empty", "there is no run in it".into())),
                 Err(LinkError::Invalid(error)) => Err(error.into()),

@@ -223,7 +223,8 @@ impl Hunting {
             Ok(News::Has(catch)) => (self.progress, self.catch) = (Progress::Shrinks, Some(catch)),
             Ok(News::Done(catch)) => (self.progress, self.catch) = (Progress::Rests, Some(catch)),
             Ok(News::Nothing) => self.progress = Progress::Rests,
-            Err(_) => self.progress = Progress::Broke,
+            Err(_) if self.is_going() => self.progress = Progress::Broke,
+            Err(_) => {}
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! | file | holds |
 //! | --- | --- |
-//! | `runs`, `replay`, `kept` | which run is on the page, how it is opened, and the visitor's own runs |
+//! | `runs`, `given`, `replay`, `store` | which run is on the page, how it is opened, and the visitor's own runs |
 //! | `time`, `speed` | play, step, go back, go on until something is so; how fast time passes |
 //! | `dispatch`, `projection` | where a message goes, and what is shown, for a run or an imported log |
 //! | `keys`, `chapters`, `export` | keyboard commands; a scenario's chapters; export ranges and video recording |
@@ -10,7 +10,7 @@
 //! | `acts` | what can be done to a thing, as commands |
 //! | `details` | everything known of a thing |
 //! | `beside` | another run at the same time |
-//! | `school` | the lesson that is taken |
+//! | `school`, `progress`, `resume` | the current lesson, and how it survives a reload |
 //! | `traced` | what a real cluster has printed, in the place of a run |
 //! | `hunting` | a run is looked for that shows something, or made small |
 //! | `settings`, `situation`, `fields` | what is typed, before it is checked |
@@ -31,21 +31,24 @@ mod dispatch;
 #[doc(hidden)]
 pub mod export;
 pub mod fields;
+mod given;
 pub mod host;
 pub mod hunting;
-mod kept;
 #[doc(hidden)]
 pub mod keys;
 pub mod look;
 pub mod outside;
+mod progress;
 mod projection;
 mod replay;
+mod resume;
 pub mod runs;
 pub mod school;
 pub mod settings;
 pub mod share;
 pub mod situation;
 mod speed;
+pub mod store;
 pub mod time;
 pub mod traced;
 
@@ -167,6 +170,7 @@ pub struct Page {
     /// The cluster that is being chosen.
     preview: Option<Box<Session>>,
     is_hidden: bool,
+    bookmark: resume::Bookmark,
     recording: export::Recording,
 }
 
@@ -176,6 +180,7 @@ impl Page {
     pub fn new(fragment: &str, outside: &mut dyn Outside) -> Self {
         let mut page = Self::empty(outside);
         page.open(RunsMsg::Address(fragment.to_owned()), outside);
+        page.report_closed_log(outside);
         page.project();
         page
     }
@@ -185,6 +190,7 @@ impl Page {
     pub fn with_lesson(files: (Lesson, Words), outside: &mut dyn Outside) -> Self {
         let mut page = Self::empty(outside);
         page.update(Msg::School(SchoolMsg::Begin(Box::new(files), LessonStart::default())), 0, outside);
+        page.report_closed_log(outside);
         page
     }
 
@@ -203,9 +209,11 @@ impl Page {
             later_us: None,
             preview: None,
             is_hidden: false,
+            bookmark: resume::Bookmark::default(),
             recording: export::Recording::default(),
         };
         page.look.is_close = page.choices.is_close;
+        page.look.hidden = choices::preview(outside).unwrap_or_default().1;
         page
     }
 
@@ -307,18 +315,28 @@ impl Page {
     }
 
     fn open(&mut self, msg: RunsMsg, outside: &mut dyn Outside) {
+        // What is neither a run nor a link may be what a real cluster has printed.
+        let traced = match &msg {
+            RunsMsg::Given(text) if !runs::is_run(text) => Traced::new(text).map(Box::new),
+            _ => None,
+        };
+        let (generation, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
+        self.notice = if traced.is_none() { self.runs.update(msg, outside) } else { None };
+        // Rejected input leaves the lesson, the log and the open panel as they are.
+        if traced.is_some() || is_navigation || self.runs.generation() != generation {
+            self.reset_view();
+            self.traced = traced;
+        }
+    }
+
+    /// Forgets everything that belongs to the previous run.
+    fn reset_view(&mut self) {
         self.time = Time::default();
         self.look.close();
         self.beside = None;
         self.later_us = None;
         self.preview = None;
         self.school.go_away();
-        // What is neither a run nor a link may be what a real cluster has printed.
-        self.traced = match &msg {
-            RunsMsg::Given(text) if !runs::is_run(text) => Traced::new(text).map(Box::new),
-            _ => None,
-        };
-        self.notice = if self.traced.is_none() { self.runs.update(msg, outside) } else { None };
     }
 
     /// Does something in the run, as one act, now or at the time that was set. Time goes on if it went on before.
@@ -362,7 +380,9 @@ impl Page {
         match msg {
             FuturesMsg::Undo => {
                 if !session.undo() {
-                    self.open(RunsMsg::Back, outside);
+                    if self.school.course().is_none() && self.runs.has_back(outside) {
+                        self.open(RunsMsg::Back, outside);
+                    }
                     return;
                 }
             }
@@ -373,7 +393,10 @@ impl Page {
                 session.switch(id);
                 self.beside = None;
             }
-            FuturesMsg::Name(id, name) => session.name(id, &name),
+            FuturesMsg::Name(id, name) => {
+                session.name(id, &name);
+                self.keep_edit(outside);
+            }
             FuturesMsg::Remove(id) => {
                 session.remove(id);
                 self.beside = None;
@@ -388,6 +411,15 @@ impl Page {
         }
         self.time.look_first();
         self.keep(outside);
+    }
+
+    /// Saves an edit that is not a command. It makes a shared run the visitor's own, but does not end a lesson.
+    fn keep_edit(&mut self, outside: &mut dyn Outside) {
+        if self.school.course().is_some() {
+            self.keep(outside);
+        } else if !self.runs.acted(outside) {
+            self.notice = Some(Notice::NotKept);
+        }
     }
 
     /// Keeps the run for the next visit.

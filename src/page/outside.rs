@@ -3,6 +3,8 @@
 //! The model knows no web types: whoever runs it brings something that keeps texts between visits. In a browser that is the local
 //! storage, in tests a list.
 
+use crate::lesson::LessonStart;
+
 /// Something that is kept between visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slot {
@@ -32,4 +34,42 @@ pub trait Outside {
 
     /// Hands the run over to whoever shows it if the page breaks down.
     fn hand_over(&mut self, fragment: &str);
+
+    /// All stored items, as key and value. Neither contains a tab or a line break.
+    ///
+    /// By default items are lines of [`Slot::Earlier`]. Storage that several processes share should override this and
+    /// [`set_item`](Self::set_item), and write each item separately.
+    fn items(&self) -> Vec<(String, String)> {
+        let text = self.read(Slot::Earlier).unwrap_or_default();
+        text.lines().filter_map(|line| line.split_once('\t')).map(|(key, value)| (key.into(), value.into())).collect()
+    }
+
+    /// One stored item.
+    fn item(&self, key: &str) -> Option<String> {
+        self.items().into_iter().find_map(|(other, value)| (other == key).then_some(value))
+    }
+
+    /// Stores or removes an item. If this returns false, nothing has changed.
+    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        let (text, prefix) = (self.read(Slot::Earlier).unwrap_or_default(), format!("{key}\t"));
+        let item = value.map(|value| format!("{prefix}{value}"));
+        let lines: Vec<_> = text.lines().filter(|line| !line.starts_with(&prefix)).chain(item.as_deref()).collect();
+        self.write(Slot::Earlier, &lines.join("\n"))
+    }
+
+    /// An item that survives a reload but is private to this tab.
+    fn tab_item(&self, _key: &str) -> Option<String> {
+        None
+    }
+
+    /// Stores an item for this tab, if possible.
+    fn set_tab_item(&mut self, _key: &str, _value: &str) {}
+
+    /// Whether the URL has a query parameter.
+    fn has_parameter(&self, _name: &str) -> bool {
+        false
+    }
+
+    /// Puts a lesson and its chapter into the URL, or removes them.
+    fn set_lesson_address(&mut self, _lesson: Option<(&str, LessonStart)>) {}
 }

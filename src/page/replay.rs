@@ -1,8 +1,8 @@
 //! A run that is being opened: its steps are replayed a piece at a time, so that the page stays quick. A long replay asks whether
 //! to go on.
 
-use crate::scenario::{InputError, Record};
-use crate::session::{Opening, Session};
+use crate::scenario::InputError;
+use crate::session::{Opening, SavedBranch, Session};
 
 /// How many steps are replayed for each tick.
 const STEPS_A_TICK: u64 = 15_000;
@@ -27,7 +27,8 @@ pub struct Progress {
 /// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub(super) struct Replay {
-    opening: Opening,
+    /// The current branch comes first.
+    branches: Vec<(SavedBranch, Opening)>,
     lasted_ms: f64,
     /// Whether the visitor is being asked, and whether that has been done already.
     is_asking: bool,
@@ -35,10 +36,22 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    pub(super) fn new(record: Record) -> Result<Self, InputError> {
-        let opening = Opening::new(record)?;
-        let is_asking = opening.progress().1 > ASK_STEPS;
-        Ok(Self { opening, lasted_ms: 0.0, is_asking, was_asked: false })
+    pub(super) fn new(branches: Vec<SavedBranch>) -> Result<Self, InputError> {
+        let mut replay = Self { branches: Vec::new(), lasted_ms: 0.0, is_asking: false, was_asked: false };
+        for saved in branches {
+            let opening = Opening::new(saved.record.clone())?.through(saved.length);
+            replay.branches.push((saved, opening));
+        }
+        replay.is_asking = replay.steps().1 > ASK_STEPS;
+        Ok(replay)
+    }
+
+    /// The steps replayed so far and in total, over all branches.
+    fn steps(&self) -> (u64, u64) {
+        self.branches
+            .iter()
+            .map(|(_, opening)| opening.progress())
+            .fold((0, 0), |sum, (done, all)| (sum.0 + done, sum.1 + all))
     }
 
     /// Whether it goes on by itself.
@@ -48,7 +61,7 @@ impl Replay {
 
     /// How far it is, once it lasts long enough to be noticed.
     pub(super) fn progress(&self) -> Option<Progress> {
-        let (done, all) = self.opening.progress();
+        let (done, all) = self.steps();
         let is_noticed = self.is_asking || self.lasted_ms > QUIET_MS;
         is_noticed.then_some(Progress { done, all, is_asking: self.is_asking })
     }
@@ -61,12 +74,28 @@ impl Replay {
     /// Replays on for a while; gives whether that was all.
     pub(super) fn go_on(&mut self, elapsed_ms: f64) -> Result<bool, InputError> {
         self.lasted_ms += elapsed_ms;
-        let is_whole = self.opening.go_on(STEPS_A_TICK)?;
+        let (mut budget, mut is_whole) = (STEPS_A_TICK, true);
+        for (_, opening) in &mut self.branches {
+            let (done, all) = opening.progress();
+            is_whole = done == all || opening.go_on(budget)?;
+            if !is_whole {
+                break;
+            }
+            budget = budget.saturating_sub(all - done);
+        }
         self.is_asking = !is_whole && !self.was_asked && self.lasted_ms > ASK_MS;
         Ok(is_whole)
     }
 
     pub(super) fn finish(self) -> Result<Session, InputError> {
-        self.opening.finish()
+        let mut branches = self
+            .branches
+            .into_iter()
+            .map(|(saved, opening)| opening.finish().map(|session| session.into_branch(&saved)));
+        let mut session = branches.next().expect("a run has at least one branch")?;
+        for branch in branches {
+            session.add_branch(branch?);
+        }
+        Ok(session)
     }
 }

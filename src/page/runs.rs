@@ -2,17 +2,17 @@
 //!
 //! Holds always: what cannot be opened never becomes another run, and opening something takes no run of the visitor's own away.
 //! A run that came with a link is a *guest*: it is kept nowhere until something is done in it, and then it is the visitor's own.
-//! What the visitor's run takes the place of joins the earlier runs; of those the oldest goes first, and before it the ones in
-//! which nothing was done.
+//! Each of the visitor's runs has its own entry in the [`store`].
 
-use super::kept::{earlier, read, set_aside};
-use super::outside::{Outside, Slot};
+use super::given;
+use super::outside::Outside;
 pub use super::replay::Progress;
 use super::replay::Replay;
-use crate::scenario::link::{self, LinkError};
-use crate::scenario::{InputError, Record, from_json};
-use crate::session::Session;
-use crate::text::Notice;
+use super::store::{self, Identity, SavedRun, Snapshot};
+use crate::scenario::Record;
+use crate::scenario::link::LinkError;
+use crate::session::{SavedBranch, Session};
+use crate::text::{Failure, Notice};
 
 /// How many runs of this visit can be gone back to.
 const PREVIOUS_MAX: usize = 2;
@@ -43,6 +43,7 @@ pub enum Run {
 struct Previous {
     session: Box<Session>,
     is_guest: bool,
+    identity: Identity,
 }
 
 /// What can happen to runs.
@@ -60,6 +61,10 @@ pub enum RunsMsg {
     Back,
     /// An earlier run, by its place in the list.
     Earlier(usize),
+    /// Opens a saved run, by its id.
+    OpenSaved(String),
+    /// Deletes a saved run, by its id.
+    DeleteSaved(String),
 }
 
 /// The runs.
@@ -68,14 +73,15 @@ pub struct Runs {
     run: Run,
     is_guest: bool,
     /// What is being opened, and where it comes from.
-    pending: Option<(Replay, Source)>,
+    pending: Option<(Replay, Source, Identity)>,
     /// The visitor's own run, while a guest is on the page.
-    own: Option<Box<Session>>,
+    own: Option<Previous>,
     previous: Vec<Previous>,
-    /// What is kept of the run that is worked on.
-    kept: String,
-    /// Whether the browser has refused to keep it.
-    is_refused: bool,
+    /// The entry of the run on the page.
+    identity: Identity,
+    /// Whether the link in the URL is the origin of the run on the page.
+    is_from_address: bool,
+    generation: u64,
 }
 
 impl Default for Runs {
@@ -86,25 +92,17 @@ impl Default for Runs {
             pending: None,
             own: None,
             previous: Vec::new(),
-            kept: String::new(),
-            is_refused: false,
+            identity: Identity::default(),
+            is_from_address: false,
+            generation: 0,
         }
     }
-}
-
-/// The run in a text that somebody gave the page: a scenario, a link, or a bare fragment.
-fn given(text: &str) -> Result<Record, LinkError> {
-    let text = text.trim();
-    if text.starts_with('{') {
-        return from_json(text).map_err(LinkError::Invalid);
-    }
-    link::decode(link::fragment_of(text)).and_then(|record| record.ok_or(LinkError::Damaged))
 }
 
 /// Whether there is a run in a text.
 #[must_use]
 pub fn is_run(text: &str) -> bool {
-    given(text).is_ok()
+    given::branches(text).is_ok()
 }
 
 impl Runs {
@@ -125,6 +123,11 @@ impl Runs {
         if let Run::Shown(session) = &mut self.run { Some(session) } else { None }
     }
 
+    /// Changes whenever another run is shown or starts to open, so callers can tell that input was rejected.
+    pub(super) const fn generation(&self) -> (u64, bool) {
+        (self.generation, self.pending.is_some())
+    }
+
     /// Whether the run came with a link and nothing has been done in it.
     #[must_use]
     pub const fn is_guest(&self) -> bool {
@@ -135,7 +138,7 @@ impl Runs {
     #[must_use]
     pub fn has_back(&self, outside: &dyn Outside) -> bool {
         let is_away = self.is_guest || self.session().is_none();
-        let is_kept = || outside.read(Slot::Run).is_some_and(|kept| read(&kept).is_some());
+        let is_kept = || store::load_latest(outside).is_some_and(|(run, _)| run.branches().is_ok());
         !self.previous.is_empty() || is_away && (self.own.is_some() || is_kept())
     }
 
@@ -148,14 +151,36 @@ impl Runs {
     /// Whether a replay goes on by itself.
     #[must_use]
     pub fn is_replaying(&self) -> bool {
-        self.pending.as_ref().is_some_and(|(replay, _)| replay.is_going())
+        self.pending.as_ref().is_some_and(|(replay, ..)| replay.is_going())
     }
 
     /// The earlier runs, by their places, newest first; the one that is worked on is not among them.
     #[must_use]
     pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, Record)> {
-        let all = earlier(outside).into_iter().enumerate().filter(|(_, fragment)| *fragment != self.kept);
-        all.filter_map(|(place, fragment)| Some((place, read(&fragment)?))).collect()
+        self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
+    }
+
+    /// The saved runs other than the one on the page, including unreadable ones.
+    #[must_use]
+    pub fn saved(&self, outside: &dyn Outside) -> Vec<SavedRun> {
+        store::list(outside).into_iter().filter(|run| Some(run.id.as_str()) != self.id()).collect()
+    }
+
+    /// The id under which the run on the page is saved.
+    #[must_use]
+    pub fn id(&self) -> Option<&str> {
+        self.identity.id()
+    }
+
+    /// The runs of this visit whose last save failed.
+    pub fn unsaved(&self) -> impl Iterator<Item = &Session> {
+        let others = self.own.iter().chain(&self.previous).filter(|run| run.identity.has_failed());
+        self.session().filter(|_| self.identity.has_failed()).into_iter().chain(others.map(|run| &*run.session))
+    }
+
+    /// A warning if a run could not be saved.
+    pub(super) fn warning(&self) -> Option<Notice> {
+        self.unsaved().next().map(|_| Notice::NotKept)
     }
 
     /// Does what is asked; gives what there is to say about it.
@@ -167,23 +192,54 @@ impl Runs {
             RunsMsg::Begin(record) => match Session::open(*record) {
                 Ok(session) => {
                     self.begin(session, outside);
-                    Some(Notice::Replaced)
+                    self.warning().or(Some(Notice::Replaced))
                 }
                 Err(error) => Some(Notice::CannotOpen(error.into())),
             },
             RunsMsg::Back => self.go_back(outside),
             RunsMsg::Earlier(place) => {
-                let fragment = earlier(outside).get(place).cloned()?;
-                self.open_given(&fragment, outside)
+                let run = self.saved(outside).into_iter().nth(place)?;
+                self.update(RunsMsg::OpenSaved(run.id), outside)
+            }
+            RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, outside)?, Source::Given, outside),
+            RunsMsg::DeleteSaved(id) => {
+                if !store::delete(&id, outside) {
+                    return Some(Notice::Failed(Failure::NotDeleted));
+                }
+                self.own.take_if(|run| run.identity.id() == Some(&id));
+                self.previous.retain(|run| run.identity.id() != Some(&id));
+                // There may be room now for a run that did not fit.
+                self.keep(outside);
+                self.warning()
             }
         }
     }
 
+    fn open_saved(
+        &mut self,
+        (run, identity): (Snapshot, Identity),
+        source: Source,
+        outside: &mut dyn Outside,
+    ) -> Option<Notice> {
+        match run.branches() {
+            Ok(branches) => self.open(branches, source, identity, outside),
+            Err(error) => self.fail(source, error),
+        }
+    }
+
+    /// Reopens a saved run without changing the URL. Returns false if it is missing or unreadable.
+    pub(super) fn resume(&mut self, id: &str, outside: &mut dyn Outside) -> bool {
+        let Some(saved) = store::load(id, outside).filter(|(run, _)| run.branches().is_ok()) else { return false };
+        self.own = None;
+        self.open_saved(saved, Source::Kept, outside).is_none()
+    }
+
     fn open_address(&mut self, fragment: &str, outside: &mut dyn Outside) -> Option<Notice> {
+        self.is_from_address = false;
         self.keep(outside);
         self.pending = None;
-        match link::decode(fragment) {
-            Ok(Some(record)) => self.open(record, Source::Address, outside),
+        match given::decode_fragment(fragment) {
+            Ok(Some(record)) => self.open(vec![record.into()], Source::Address, Identity::default(), outside),
             Ok(None) => self.open_own(outside),
             Err(error) => {
                 self.refuse(error);
@@ -193,8 +249,8 @@ impl Runs {
     }
 
     fn open_given(&mut self, text: &str, outside: &mut dyn Outside) -> Option<Notice> {
-        match given(text) {
-            Ok(record) => self.open(record, Source::Given, outside),
+        match given::branches(text) {
+            Ok(branches) => self.open(branches, Source::Given, Identity::default(), outside),
             Err(error) => Some(Notice::CannotOpen(error)),
         }
     }
@@ -202,33 +258,21 @@ impl Runs {
     /// Opens the visitor's own run: of this visit, of the last one, or a new one.
     fn open_own(&mut self, outside: &mut dyn Outside) -> Option<Notice> {
         if let Some(own) = self.own.take() {
-            self.run = Run::Shown(own);
-            self.is_guest = false;
+            self.put(own);
             return None;
         }
         if self.session().is_some() && !self.is_guest {
             return None;
         }
-        let kept = outside.read(Slot::Run).unwrap_or_default();
-        match link::decode(&kept) {
-            Ok(Some(record)) => {
-                self.kept = kept;
-                self.open(record, Source::Kept, outside)
-            }
-            Ok(None) => {
-                self.show_newcomer(false);
-                None
-            }
-            Err(_) => {
-                self.show_newcomer(true);
-                Some(Notice::LostRun)
-            }
-        }
+        let Some(saved) = store::load_latest(outside) else {
+            self.show_newcomer(false);
+            return None;
+        };
+        self.open_saved(saved, Source::Kept, outside)
     }
 
     fn show_newcomer(&mut self, is_guest: bool) {
-        self.run = Run::Shown(Box::new(Session::newcomer()));
-        self.is_guest = is_guest;
+        self.put(Previous { session: Box::new(Session::newcomer()), is_guest, identity: Identity::default() });
     }
 
     /// Shows nothing but what is wrong.
@@ -239,48 +283,64 @@ impl Runs {
 
     /// Sets the visitor's own run aside while another one is looked at.
     fn lay_aside(&mut self) {
-        if let Run::Shown(session) = std::mem::replace(&mut self.run, Run::Opening)
-            && !self.is_guest
-        {
-            self.own = Some(session);
+        if let Some(run) = self.take().filter(|run| !run.is_guest) {
+            self.own = Some(run);
         }
     }
 
-    fn open(&mut self, record: Record, source: Source, outside: &mut dyn Outside) -> Option<Notice> {
-        match Replay::new(record) {
+    /// Takes the run off the page.
+    fn take(&mut self) -> Option<Previous> {
+        let identity = std::mem::take(&mut self.identity);
+        let Run::Shown(session) = std::mem::replace(&mut self.run, Run::Opening) else { return None };
+        Some(Previous { session, is_guest: self.is_guest, identity })
+    }
+
+    fn put(&mut self, Previous { session, is_guest, identity }: Previous) {
+        self.generation += 1;
+        (self.run, self.is_guest, self.identity) = (Run::Shown(session), is_guest, identity);
+    }
+
+    fn open(
+        &mut self,
+        branches: Vec<SavedBranch>,
+        source: Source,
+        identity: Identity,
+        outside: &mut dyn Outside,
+    ) -> Option<Notice> {
+        match Replay::new(branches) {
             Ok(replay) => {
-                self.pending = Some((replay, source));
+                self.pending = Some((replay, source, identity));
                 self.tick(0.0, outside)
             }
-            Err(error) => self.fail(source, error),
+            Err(error) => self.fail(source, error.into()),
         }
     }
 
     /// Replays on for a while.
     pub fn tick(&mut self, elapsed_ms: f64, outside: &mut dyn Outside) -> Option<Notice> {
-        let (replay, _) = self.pending.as_mut().filter(|(replay, _)| replay.is_going())?;
+        let (replay, ..) = self.pending.as_mut().filter(|(replay, ..)| replay.is_going())?;
         let whole = replay.go_on(elapsed_ms);
         if whole == Ok(false) {
             return None;
         }
-        let (replay, source) = self.pending.take()?;
+        let (replay, source, identity) = self.pending.take()?;
         match whole.and_then(|_| replay.finish()) {
             Ok(session) => {
                 let commands = session.commands().len();
                 let differs = session.difference().map(|first| Notice::Differs(first, commands));
-                self.show(session, source, outside);
-                differs
+                self.show(session, source, identity, outside);
+                differs.or_else(|| self.warning())
             }
-            Err(error) => self.fail(source, error),
+            Err(error) => self.fail(source, error.into()),
         }
     }
 
     fn answer(&mut self, goes_on: bool, outside: &mut dyn Outside) -> Option<Notice> {
-        if let Some((replay, _)) = self.pending.as_mut().filter(|_| goes_on) {
+        if let Some((replay, ..)) = self.pending.as_mut().filter(|_| goes_on) {
             replay.allow();
             return None;
         }
-        let (_, source) = self.pending.take()?;
+        let (_, source, _) = self.pending.take()?;
         if source == Source::Address {
             outside.clear_address();
         }
@@ -294,27 +354,28 @@ impl Runs {
         Some(Notice::NotOpened)
     }
 
-    fn fail(&mut self, source: Source, error: InputError) -> Option<Notice> {
+    fn fail(&mut self, source: Source, error: LinkError) -> Option<Notice> {
         match source {
             Source::Address => {
-                self.refuse(LinkError::Invalid(error));
+                self.refuse(error);
                 None
             }
             Source::Kept => {
                 self.show_newcomer(true);
                 Some(Notice::LostRun)
             }
-            Source::Given => Some(Notice::CannotOpen(LinkError::Invalid(error))),
+            Source::Given => Some(Notice::CannotOpen(error)),
         }
     }
 
-    fn show(&mut self, session: Session, source: Source, outside: &mut dyn Outside) {
+    fn show(&mut self, session: Session, source: Source, mut identity: Identity, outside: &mut dyn Outside) {
+        identity.replayed_as(&session);
+        self.is_from_address = source == Source::Address;
         if source == Source::Given {
-            self.begin(session, outside);
+            self.replace(session, identity, outside);
         } else {
             self.lay_aside();
-            self.run = Run::Shown(Box::new(session));
-            self.is_guest = source == Source::Address;
+            self.put(Previous { session: Box::new(session), is_guest: source == Source::Address, identity });
         }
     }
 
@@ -328,24 +389,29 @@ impl Runs {
 
     /// Shows another run, which is the visitor's own from now on; the one before can be gone back to.
     pub fn begin(&mut self, session: Session, outside: &mut dyn Outside) {
+        self.replace(session, Identity::default(), outside);
+    }
+
+    fn replace(&mut self, session: Session, mut identity: Identity, outside: &mut dyn Outside) {
         self.pending = None;
-        let is_guest = std::mem::take(&mut self.is_guest);
-        if let Some(session) = self.own.take() {
-            self.remember(Previous { session, is_guest: false });
+        self.keep(outside);
+        for run in [self.own.take(), self.take()].into_iter().flatten() {
+            self.remember(run);
         }
-        if let Run::Shown(before) = std::mem::replace(&mut self.run, Run::Shown(Box::new(session))) {
-            self.remember(Previous { session: before, is_guest });
-        }
-        self.kept.clear();
+        // Going back must not revive an outdated copy of this run.
+        self.previous
+            .retain(|run| run.identity.has_failed() || identity.id().is_none() || run.identity.id() != identity.id());
+        identity.touch();
+        self.put(Previous { session: Box::new(session), is_guest: false, identity });
         outside.clear_address();
         self.keep(outside);
     }
 
+    /// Keeps a run in memory. One that could not be saved is never dropped.
     fn remember(&mut self, previous: Previous) {
         self.previous.push(previous);
-        if self.previous.len() > PREVIOUS_MAX {
-            self.previous.remove(0);
-        }
+        let excess = self.previous.len().saturating_sub(PREVIOUS_MAX);
+        self.previous.extract_if(..excess, |run| !run.identity.has_failed()).for_each(drop);
     }
 
     fn go_back(&mut self, outside: &mut dyn Outside) -> Option<Notice> {
@@ -355,44 +421,44 @@ impl Runs {
             self.run = Run::Opening;
             return self.open_own(outside);
         }
-        let previous = self.previous.pop()?;
-        let left = std::mem::replace(&mut self.run, Run::Shown(previous.session));
-        self.is_guest = previous.is_guest;
-        self.kept.clear();
-        if let (Run::Shown(left), true) = (left, previous.is_guest) {
-            self.own = Some(left);
+        let mut previous = self.previous.pop()?;
+        self.keep(outside);
+        match self.take() {
+            Some(left) if previous.is_guest => self.own = Some(left),
+            Some(left) if left.identity.has_failed() => self.previous.insert(0, left),
+            _ => {}
+        }
+        previous.identity.touch();
+        self.put(previous);
+        self.keep(outside);
+        self.warning()
+    }
+
+    /// Saves the run after an edit; a guest becomes the visitor's own. Returns false if the edit could not be saved.
+    pub fn acted(&mut self, outside: &mut dyn Outside) -> bool {
+        if std::mem::take(&mut self.is_guest)
+            && let Some(own) = self.own.take()
+        {
+            self.remember(own);
         }
         self.keep(outside);
-        None
+        !self.identity.has_failed()
     }
 
-    /// Something was done in the run: a guest becomes the visitor's own. False as with [`keep`](Self::keep).
-    pub fn acted(&mut self, outside: &mut dyn Outside) -> bool {
-        if std::mem::take(&mut self.is_guest) {
-            self.kept.clear();
-            if let Some(session) = self.own.take() {
-                self.remember(Previous { session, is_guest: false });
-            }
-        }
-        self.keep(outside)
-    }
-
-    /// Keeps the visitor's run for the next visit, and hands the run over to whoever shows it if the page breaks down. False if
-    /// the browser refuses to keep it for the first time.
+    /// Saves the visitor's run, and hands its link to the crash screen. Returns false if this save failed and the
+    /// previous one did not.
     pub fn keep(&mut self, outside: &mut dyn Outside) -> bool {
-        let Some(session) = self.session() else { return true };
-        let fragment = link::encode(&session.record());
-        outside.hand_over(&fragment);
+        let Some(run) = self.session().map(Snapshot::of) else { return true };
+        outside.hand_over(run.link());
         if self.is_guest {
             return true;
         }
-        // Another tab, or the visit before, may have kept another run there.
-        let there = outside.read(Slot::Run).unwrap_or_default();
-        if !there.is_empty() && there != self.kept && there != fragment {
-            set_aside(there, outside);
+        let (had_failed, is_new) = (self.identity.has_failed(), self.id().is_none());
+        self.identity.save(run, outside);
+        // Otherwise a reload would show the sender's run again instead of the edited one.
+        if is_new && self.is_from_address && self.identity.survives_reload(outside) {
+            outside.clear_address();
         }
-        let is_kept = fragment.len() <= link::FRAGMENT_MAX && outside.write(Slot::Run, &fragment);
-        self.kept = fragment;
-        is_kept || std::mem::replace(&mut self.is_refused, true)
+        had_failed || !self.identity.has_failed()
     }
 }

@@ -51,6 +51,10 @@ impl School {
         self.course.as_ref()
     }
 
+    pub(super) const fn course_mut(&mut self) -> Option<&mut Course> {
+        self.course.as_mut()
+    }
+
     /// The lesson that is taken, or the one that was taken last, as long as its run is on the page.
     #[must_use]
     pub fn latest(&self) -> Option<&Course> {
@@ -131,6 +135,8 @@ impl Page {
                     self.show_chapter(true);
                 }
             }
+            // The chapter has not been read yet: skip the animation, not the chapter.
+            SchoolMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
             SchoolMsg::Next => {
                 let Some(course) = &mut self.school.course else { return };
                 if course.is_open() {
@@ -168,11 +174,15 @@ impl Page {
         }
     }
 
+    /// Whether the lesson's run has yet to reach the current chapter or its answer.
+    fn is_before_chapter(&self) -> bool {
+        let both = self.runs.session().zip(self.school.course());
+        !self.school.run.is_empty() && both.is_some_and(|(session, course)| session.position() < course.position())
+    }
+
     /// Time goes on in a lesson: to the chapter that is read, if it was stopped on the way there, and otherwise to the next one.
     pub(super) fn play_lesson(&mut self) {
-        let (session, course) = (self.runs.session(), self.school.course());
-        let is_ahead = session.zip(course).is_some_and(|(session, course)| session.position() < course.position());
-        if is_ahead && !self.school.run.is_empty() {
+        if self.is_before_chapter() {
             self.notice = None;
             self.show_chapter(true);
         } else {
@@ -200,7 +210,7 @@ impl Page {
     }
 
     /// Brings the run to where the chapter stands: by playing on, or at once.
-    fn show_chapter(&mut self, plays: bool) {
+    pub(super) fn show_chapter(&mut self, plays: bool) {
         let Some(course) = &self.school.course else { return };
         let (run, position) = (course.run().to_owned(), course.position());
         if run != self.school.run {

@@ -76,7 +76,8 @@ pub fn lines(session: &Session) -> Vec<Line> {
 /// What a node has on its disk.
 fn start(node: usize, line: &Line) -> Result<Start, InputError> {
     let path = |field: &str| format!("starts[{node}].{field}");
-    let log = line.log.split_whitespace().map(|term| read(&path("log"), term, 1)).collect::<Result<Vec<_>, _>>()?;
+    let terms = line.log.replace([',', '，', '、'], " ");
+    let log = terms.split_whitespace().map(|term| read(&path("log"), term, 1)).collect::<Result<Vec<_>, _>>()?;
     let last = log.last().copied().unwrap_or(0);
     // A node is at least in the term of its last entry.
     let epoch = if line.term.trim().is_empty() { last } else { read(&path("epoch"), &line.term, 1)?.max(last) };

@@ -116,7 +116,7 @@ pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
 }
 
 /// Takes back what a relay escapes that escapes everything but letters and digits.
-fn unescape(text: &str) -> String {
+pub(crate) fn unescape(text: &str) -> String {
     let mut text = text.to_owned();
     for (escaped, letter) in [("%2E", "."), ("%2e", "."), ("%2D", "-"), ("%2d", "-"), ("%5F", "_"), ("%5f", "_")] {
         if text.contains(escaped) {

@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | `opening` | replaying a record, in pieces |
 //! | `branches` | acting in the past, undo and redo, switching |
+//! | `saved` | branches as records, for storage |
 //! | `condition` | what can be true at a moment |
 //! | `until` | going on until a condition holds |
 //! | `recent` | the traces of the steps around the present position |
@@ -17,11 +18,13 @@ mod branches;
 mod condition;
 mod opening;
 mod recent;
+mod saved;
 mod until;
 
 pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
 pub use condition::Condition;
 pub use opening::{Difference, Opening};
+pub(crate) use saved::SavedBranch;
 pub use until::{Jump, Search};
 
 use crate::executor::NEVER;
@@ -183,13 +186,17 @@ impl Session {
     /// The record of the run with all its commands. It opens at the present moment.
     #[must_use]
     pub fn record(&self) -> Record {
+        self.record_of(&self.history, self.playhead_us)
+    }
+
+    fn record_of(&self, history: &History, playhead_us: u64) -> Record {
         Record {
-            commands: self.history.commands().to_vec(),
-            plans: self.history.all_plans(),
-            position: self.sim().steps(),
-            tasks: self.sim().tasks_into(),
-            playhead_us: self.playhead_us,
-            digest: Some(self.sim().short_digest()),
+            commands: history.commands().to_vec(),
+            plans: history.all_plans(),
+            position: history.now().steps(),
+            tasks: history.now().tasks_into(),
+            playhead_us,
+            digest: Some(history.now().short_digest()),
             ..self.record.clone()
         }
     }

@@ -38,6 +38,11 @@ impl Opening {
         Ok(Self { record, history, last })
     }
 
+    /// Also replays the future that was known, up to the position `length`.
+    pub(crate) fn through(self, length: u64) -> Self {
+        Self { last: self.last.max(length), ..self }
+    }
+
     /// How many steps have been replayed, and how many there are to replay in all.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {

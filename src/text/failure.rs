@@ -18,11 +18,28 @@ pub enum Failure {
     /// A video export failed with this browser error.
     Video(String),
     VideoUnsupported,
+    /// The field with this label does not hold a time.
+    ExportTime(String),
+    ExportEmpty,
+    /// The range starts too long after the end of the known run.
+    ExportTooFar,
+    /// The range has too many events. It would fit if it ended at this second.
+    ExportTooLong(String),
+    /// The storage refused the progress in a lesson.
+    AnswersNotSaved,
+    /// The storage refused to delete a run.
+    NotDeleted,
+    /// The tab showed an imported log before it was reloaded.
+    LogNotKept,
     /// This policy directive or browser error prevents the search worker from starting.
     WorkerBlocked(String),
 }
 
 impl Failure {
+    pub(super) const fn offers_download(&self) -> bool {
+        matches!(self, Self::AnswersNotSaved)
+    }
+
     /// The message in the language `code`.
     pub(super) fn text(&self, code: &str) -> String {
         let (id, detail): (_, &str) = match self {
@@ -30,6 +47,13 @@ impl Failure {
             Self::FileUnreadable(names) => ("failure-file-unreadable", names),
             Self::Picture(error) => ("failure-picture", error),
             Self::Video(error) => ("failure-video", error),
+            Self::ExportTime(label) => ("failure-export-time", label),
+            Self::ExportEmpty => ("failure-export-empty", ""),
+            Self::ExportTooFar => ("failure-export-too-far", ""),
+            Self::ExportTooLong(second) => ("failure-export-too-long", second),
+            Self::AnswersNotSaved => ("failure-answers-not-saved", ""),
+            Self::NotDeleted => ("failure-not-deleted", ""),
+            Self::LogNotKept => ("failure-log-not-kept", ""),
             Self::VideoUnsupported => ("failure-video-unsupported", ""),
             Self::WorkerBlocked(cause) => ("failure-worker-blocked", cause),
         };

@@ -1,49 +1,85 @@
 //! What the page needs of the browser beyond its own elements.
 
+use super::address;
 use super::bridge::Bridge;
 use gloo_utils::{document, window};
+use raftwerk::lesson::LessonStart;
 use raftwerk::page::outside::{Outside, Slot};
 use raftwerk::page::settings::broken_runs;
 use raftwerk::raft::Family;
 use std::collections::BTreeMap;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
+use web_sys::{Storage, UrlSearchParams, Window};
 
 /// The local storage, the address bar, and `www/boot.js`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Browser;
 
+const PREFIX: &str = "raftwerk.";
+
 const fn key(slot: Slot) -> &'static str {
     match slot {
-        Slot::Run => "raftwerk.run.1",
-        Slot::Earlier => "raftwerk.earlier.1",
-        Slot::Choices => "raftwerk.choices.1",
-        Slot::Lessons => "raftwerk.lessons.1",
+        Slot::Run => "run.1",
+        Slot::Earlier => "earlier.1",
+        Slot::Choices => "choices.1",
+        Slot::Lessons => "lessons.1",
     }
+}
+
+/// An embed uses no storage: its run would be mixed up with the visitor's own.
+fn storage(area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Storage> {
+    if is_embedded() { None } else { area(&window()).ok()? }
 }
 
 impl Outside for Browser {
     fn read(&self, slot: Slot) -> Option<String> {
-        if is_embedded() {
-            return None;
-        }
-        window().local_storage().ok()??.get_item(key(slot)).ok()?
+        self.item(key(slot))
     }
 
     fn write(&mut self, slot: Slot, text: &str) -> bool {
-        // A figure in another page keeps nothing: it would take the place of the visitor's own run.
-        if is_embedded() {
-            return true;
+        self.set_item(key(slot), Some(text))
+    }
+
+    fn items(&self) -> Vec<(String, String)> {
+        let Some(storage) = storage(Window::local_storage) else { return Vec::new() };
+        let item = |key: JsValue| {
+            let key = key.as_string()?;
+            Some((key.strip_prefix(PREFIX)?.to_owned(), storage.get_item(&key).ok()??))
+        };
+        js_sys::Object::keys(&storage).iter().filter_map(item).collect()
+    }
+
+    fn item(&self, key: &str) -> Option<String> {
+        storage(Window::local_storage)?.get_item(&format!("{PREFIX}{key}")).ok()?
+    }
+
+    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        let Some(storage) = storage(Window::local_storage) else { return is_embedded() };
+        let key = format!("{PREFIX}{key}");
+        value.map_or_else(|| storage.remove_item(&key), |value| storage.set_item(&key, value)).is_ok()
+    }
+
+    fn tab_item(&self, key: &str) -> Option<String> {
+        storage(Window::session_storage)?.get_item(&format!("{PREFIX}{key}")).ok()?
+    }
+
+    fn set_tab_item(&mut self, key: &str, value: &str) {
+        if let Some(storage) = storage(Window::session_storage) {
+            let _ = storage.set_item(&format!("{PREFIX}{key}"), value);
         }
-        let storage = window().local_storage().ok().flatten();
-        storage.is_some_and(|storage| storage.set_item(key(slot), text).is_ok())
+    }
+
+    fn has_parameter(&self, name: &str) -> bool {
+        query(name).is_some()
+    }
+
+    fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
+        address::set_lesson(lesson);
     }
 
     fn clear_address(&mut self) {
-        let address = address();
-        if let Ok(history) = window().history() {
-            let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
-        }
+        address::clear();
     }
 
     fn hunt(&mut self, task: &str) {
@@ -52,13 +88,6 @@ impl Outside for Browser {
 
     fn hand_over(&mut self, fragment: &str) {
         Bridge::Record.send(fragment);
-    }
-}
-
-/// Adds an entry to the browser's history, so that the back button closes what covers the page instead of leaving it.
-pub fn enter() {
-    if let Ok(history) = window().history() {
-        let _ = history.push_state(&JsValue::NULL, "");
     }
 }
 
@@ -94,15 +123,7 @@ pub fn move_in_menu(menu: &yew::NodeRef, is_next: bool) {
 
 /// The value of a parameter in the address, if it is there.
 pub fn query(word: &str) -> Option<String> {
-    let query = window().location().search().unwrap_or_default();
-    let mut parts = query.trim_start_matches('?').split('&').map(|part| part.split_once('=').unwrap_or((part, "")));
-    parts.find(|(name, _)| *name == word).map(|(_, says)| says.to_owned())
-}
-
-/// The address of this page in another language. A lesson begins again there.
-pub fn address_in(language: &str, lesson: Option<&str>) -> String {
-    let lesson = lesson.map_or_else(String::new, |name| format!("&lesson={name}"));
-    format!("?lang={language}{lesson}{}", fragment())
+    UrlSearchParams::new_with_str(&window().location().search().ok()?).ok()?.get(word)
 }
 
 /// The language in which `boot.js` has begun.
@@ -115,21 +136,9 @@ pub fn is_embedded() -> bool {
     query("embed").is_some()
 }
 
-/// The address of the whole page, for a run that is a figure here.
-pub fn whole(fragment: &str) -> String {
-    let address = address();
-    format!("{}#{fragment}", address.split('?').next().unwrap_or_default())
-}
-
 /// Real time, in milliseconds.
 pub fn now_ms() -> f64 {
     window().performance().map_or(0.0, |it| it.now())
-}
-
-/// Sends an event to whoever listens on the document.
-pub fn tell(name: &str, detail: &str) {
-    let event = [Bridge::Choose, Bridge::Renew, Bridge::Answer].into_iter().find(|event| event.name() == name);
-    event.unwrap_or(Bridge::FilmEnd).send(detail);
 }
 
 /// Lets `boot.js` know what a panic said. It holds no borrow and reads no state of the page.

@@ -1,6 +1,8 @@
 //! The column of words: which panel stands in it, with the data that it needs.
 
+use super::address;
 use super::beside::{self, name_of};
+use super::bridge::Bridge;
 use super::browser;
 use super::msg::Msg;
 use super::words::{
@@ -18,6 +20,7 @@ use raftwerk::page::look::{LookMsg, Panel, Tab};
 use raftwerk::page::runs::{Run, RunsMsg};
 use raftwerk::page::school::SchoolMsg;
 use raftwerk::page::situation::lines;
+use raftwerk::page::store::SavedRun;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::EXAMPLE;
 use raftwerk::page::{FuturesMsg, Msg as PageMsg, Page, share};
@@ -60,10 +63,9 @@ pub struct Column<'a> {
     pub on: Callback<Msg>,
 }
 
-/// The visitor's earlier runs: their places, and what is said of them.
-pub fn earlier(page: &Page) -> Rc<[(usize, String)]> {
-    let all = page.runs.earlier(&browser::Browser);
-    all.iter().map(|(place, record)| (*place, language().run(record))).collect()
+/// The saved runs other than the current one.
+pub fn earlier(page: &Page) -> Rc<[SavedRun]> {
+    page.runs.saved(&browser::Browser).into()
 }
 
 /// Says so while a rule is switched off: nobody shall take it for the protocol itself.
@@ -144,7 +146,7 @@ impl Column<'_> {
                         class={page.school.latest().map(|course| share::lesson(course, session, &address))} code={share::figure(session, &address)} title={session.settings().title.clone()}
                         here_us={session.playhead_us()} on_title={tell.reform(PageMsg::Title)} on_ask={look.reform(LookMsg::Ask)}
                         on_take={self.on.reform(|(what, from, to)| Msg::Take(what, from, to))}
-                        on_open={Callback::from(|()| browser::tell("raftwerk:choose", ""))} {on} />
+                        on_open={Callback::from(|()| Bridge::Choose.send(""))} {on} />
                 }
             }
             Panel::Details(chosen) => match details(session, chosen) {
@@ -191,7 +193,7 @@ impl Column<'_> {
             }
             Panel::Trace => {
                 let on_example = tell.reform(|()| PageMsg::Runs(RunsMsg::Given(EXAMPLE.into())));
-                words::before_trace(&Callback::from(|()| browser::tell("raftwerk:choose", "")), &on_example, &on)
+                words::before_trace(&Callback::from(|()| Bridge::Choose.send("")), &on_example, &on)
             }
             Panel::Narration if page.look.is_close => html! {
                 <>
@@ -373,15 +375,15 @@ impl Column<'_> {
             can_redo: session.to_redo().is_some(),
             on: self.on.reform(Msg::Tells),
             on_futures: tell.reform(PageMsg::Futures),
-            on_earlier: tell.reform(|place| PageMsg::Runs(RunsMsg::Earlier(place))),
+            on_earlier: tell.reform(PageMsg::Runs),
         })
     }
 
     /// The other languages, each with the address at which the page speaks it and shows the same.
     fn languages(&self) -> Vec<(&'static Tongue, String)> {
         let others = TONGUES.iter().filter(|tongue| tongue.code != say::tongue().code);
-        let lesson = self.page.school.course().map(Course::name);
-        others.map(|tongue| (tongue, browser::address_in(tongue.code, lesson))).collect()
+        let lesson = self.page.school.course().map(|course| (course.name(), course.start()));
+        others.map(|tongue| (tongue, address::in_language(tongue.code, lesson))).collect()
     }
 
     /// What the run has cost, and what the one beside it has cost.

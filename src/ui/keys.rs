@@ -40,7 +40,9 @@ fn thing(event: &KeyboardEvent) -> Option<web_sys::Element> {
 
 /// What a key asks for, if it asks for anything.
 pub fn key(event: &KeyboardEvent) -> Option<Key> {
-    if event.default_prevented() || event.is_composing() || event.alt_key() {
+    // Safari ends a composition before its last key event, which then has only this code to show for it.
+    const IME_KEY_CODE: u32 = 229;
+    if event.default_prevented() || event.is_composing() || event.key_code() == IME_KEY_CODE || event.alt_key() {
         return None;
     }
     // A page to be read scrolls.

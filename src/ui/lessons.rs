@@ -1,11 +1,13 @@
 //! All lessons: the questions people have, each with a picture of its best moment. A card is a link, so it can be sent and opened
 //! beside the page.
 
-use super::browser;
 use super::motion::Motion;
 use super::stage::Stage;
-use super::words::Tells;
+use super::words::{Tells, saved_runs};
+use super::{address, browser};
 use raftwerk::lesson::{self, Lesson, Words};
+use raftwerk::page::runs::RunsMsg;
+use raftwerk::page::store::SavedRun;
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use raftwerk::view::layout::Floor;
@@ -67,9 +69,9 @@ pub struct LessonsProps {
     pub all: All,
     /// The names of those that were finished.
     pub finished: Rc<[String]>,
-    /// The visitor's earlier runs: their places, and what is said of them.
-    pub earlier: Rc<[(usize, String)]>,
-    pub on_earlier: Callback<usize>,
+    /// The visitor's earlier runs.
+    pub earlier: Rc<[SavedRun]>,
+    pub on_earlier: Callback<RunsMsg>,
     /// Whether a lesson is taken, to which one can go back.
     pub is_learning: bool,
     pub on: Callback<Tells>,
@@ -96,10 +98,11 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         let is_lesson = !lesson.chapters.is_empty();
         let minutes = if is_lesson { language().minutes(lesson.minutes) } else { String::new() };
         let is_finished = finished.contains(&lesson.name);
-        let address = if is_lesson { format!("?lesson={}", lesson.name) } else { format!("#{}", lesson.still) };
+        let href = if is_lesson { address::of_lesson(&lesson.name) } else { format!("#{}", lesson.still) };
+        let target = href.clone();
         html! {
             <li key={lesson.name.clone()}>
-                <a href={address}>
+                <a {href} onclick={move |event| address::follow_from_overlay(&event, &target)}>
                     <Still moment={lesson.still.clone()} />
                     <b>{ said.title.clone() }</b>
                     <small>{ if is_finished { format!("{minutes} · {}", words.finished) } else { minutes } }</small>
@@ -119,10 +122,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             }
         }
     };
-    let run = |(place, says): &(usize, String)| {
-        let place = *place;
-        html! { <li><button type="button" onclick={on_earlier.reform(move |_: MouseEvent| place)}>{ says.clone() }</button></li> }
-    };
+
     html! {
         <main class="marks lessons">
             <p class="name">{ labels().name }</p>
@@ -137,7 +137,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             if !earlier.is_empty() && search.is_empty() {
                 <section>
                     <div><h2>{ labels().panels.earlier }</h2></div>
-                    <ul class="rows">{ for earlier.iter().map(run) }</ul>
+                    { saved_runs(earlier, on_earlier) }
                 </section>
             }
             if !all.is_empty() && !all.iter().any(|(_, said)| has(said, &search)) {

@@ -1,9 +1,9 @@
 //! What the page listens to beyond its own elements: keys, the tab, the address, the system's wishes, files, and a host page.
 
 use super::bridge::{Bridge, payload};
-use super::browser;
 use super::keys;
 use super::msg::Msg;
+use super::{address, browser};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use raftwerk::page::Msg as PageMsg;
@@ -43,8 +43,12 @@ pub fn listen(tell: &Callback<Msg>) -> Vec<EventListener> {
         on(&document(), Bridge::Host.name(), |event| Some(Msg::Host(payload(event)))),
         // For the test of what is shown when the page breaks down.
         on(&document(), Bridge::TestPanic.name(), |_| Some(Msg::Panic)),
-        on(&window(), "hashchange", |_| Some(Msg::Page(PageMsg::Runs(RunsMsg::Address(browser::fragment()))))),
-        on(&window(), "popstate", |_| Some(Msg::Back)),
+        on(&window(), "hashchange", |event| {
+            // Removing an overlay's history entry passes through an outdated URL.
+            let is_current = event.dyn_ref::<web_sys::HashChangeEvent>()?.new_url() == address::current();
+            is_current.then(|| Msg::Page(PageMsg::Runs(RunsMsg::Address(browser::fragment()))))
+        }),
+        on(&window(), "popstate", |_| (!address::finish_back()).then_some(Msg::Back)),
         on(&window(), "pagehide", |_| Some(Msg::Page(PageMsg::Leave))),
         on(&window(), "beforeprint", |_| Some(Msg::Prints(true))),
         on(&window(), "afterprint", |_| Some(Msg::Prints(false))),

@@ -10,8 +10,9 @@
 //! | the picture | `stage/`, `picture` (its size), `motion` (what moves in it) |
 //! | time | `time/`; with messages and logs open `closer/` |
 //! | a page of its own | `marks`, `lessons` |
-//! | everything outside | `browser`, `listen`, `keys`, `take`; in a worker `hunter` |
+//! | everything outside | `browser`, `address`, `bridge`, `listen`, `keys`, `take`; in a worker `hunter` |
 
+mod address;
 mod beside;
 mod bridge;
 mod browser;

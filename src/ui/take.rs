@@ -2,25 +2,35 @@
 
 use super::bridge::{Bridge, download};
 use super::words::Take;
-use raftwerk::page::export::range;
-use raftwerk::scenario::{InputError, plain, to_json};
+use raftwerk::page::export::{file_name, range};
+use raftwerk::page::{Page, share, store};
+use raftwerk::scenario::{plain, to_json};
 use raftwerk::session::Session;
+use raftwerk::text::Failure;
 use raftwerk::view::export;
 use raftwerk::view::narration::narration;
 
-/// A file's name made of a title: letters, digits and hyphens.
-fn file_name(title: &str) -> String {
-    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let mut name = words.collect::<Vec<_>>().join("-").to_ascii_lowercase();
-    name.truncate(60);
-    if name.is_empty() { "raftwerk".into() } else { name }
+/// Offers the runs that could not be saved for download.
+pub fn unsaved_runs(page: &Page) {
+    for session in page.runs.unsaved() {
+        let name = format!("{}.json", file_name(&session.settings().title));
+        store::backup(session).iter().for_each(|text| download(&name, "application/json", text));
+    }
+}
+
+/// Offers the answers of the current lesson for download.
+pub fn answers(page: &Page) {
+    if let (Some(course), Some(session)) = (page.school.latest(), page.session()) {
+        let [.., result] = share::lesson(course, session, &super::browser::address());
+        download(&format!("{}.txt", course.name()), "text/plain", &result);
+    }
 }
 
 /// Gives the visitor a file or a picture. For a video it gives the events from which and to which the page has to play.
 ///
 /// # Errors
-/// [`InputError`] that names the field with a number that is none.
-pub fn take(session: &Session, take: Take, from: &str, to: &str) -> Result<Option<(u64, u64)>, InputError> {
+/// [`Failure`] if the range cannot be exported.
+pub fn take(session: &Session, take: Take, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
     let title = plain(&session.settings().title, 80);
     let name = file_name(&title);
     let save = |ending: &str, kind: &str, text: String| {
@@ -35,22 +45,22 @@ pub fn take(session: &Session, take: Take, from: &str, to: &str) -> Result<Optio
             );
         }
         Take::Film => {
-            let range = range(session, from, to)?;
+            let (_, first, last) = range(session, from, to)?;
             Bridge::Film.send(&serde_json::json!({ "name": name, "title": title }).to_string());
-            return Ok(Some(range));
+            return Ok(Some((first, last)));
         }
         Take::Scenario => save("json", "application/json", to_json(&session.record()) + "\n"),
         Take::Mermaid => {
-            let (from, to) = range(session, from, to)?;
-            save("mmd", "text/plain", export::mermaid(session, from, to));
+            let (run, from, to) = range(session, from, to)?;
+            save("mmd", "text/plain", export::mermaid(&run, from, to));
         }
         Take::JsonLines => {
-            let (from, to) = range(session, from, to)?;
-            save("jsonl", "application/jsonl", export::as_json_lines(&export::lines(session, from, to)));
+            let (run, from, to) = range(session, from, to)?;
+            save("jsonl", "application/jsonl", export::as_json_lines(&export::lines(&run, from, to)));
         }
         Take::Text => {
-            let (from, to) = range(session, from, to)?;
-            save("txt", "text/plain", export::as_text(&export::lines(session, from, to)));
+            let (run, from, to) = range(session, from, to)?;
+            save("txt", "text/plain", export::as_text(&export::lines(&run, from, to)));
         }
     }
     Ok(None)

@@ -34,7 +34,7 @@ export async function serve(root = site, { prelude } = {}) {
     const inside = pathname.replace(/^\/course\/raft\//, "");
     if (inside === pathname) { response.writeHead(404).end(); return; }
     try {
-      const file = join(root, normalize(`/${inside || "index.html"}`));
+      const file = join(root, normalize(`/${inside}`).replace(/[/\\]$/, "/index.html"));
       const type = { "content-type": types[extname(file)] ?? "application/octet-stream" };
       if (prelude && inside === "early.js") { response.writeHead(200, type).end(`${prelude};\n${await readFile(file)}`); return; }
       const small = await readFile(`${file}.gz`).catch(() => undefined);

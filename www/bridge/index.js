@@ -3,12 +3,17 @@
 import { connectDownloads } from "./download.js";
 import { connectHost } from "./embed.js";
 import { connectFiles } from "./files.js";
+import { guardLessonInput } from "./lesson-input.js";
 import { connectPictures } from "./pictures.js";
+import { tolerateTranslation } from "./translation.js";
 import { connectUpdates } from "./updates.js";
 import { connectWorker } from "./worker.js";
 
 /** @param {{ js: string, wasm: string }} program The URLs of the page's program. */
 export function connect(program) {
+  const root = /** @type {Element} */ (document.getElementById("page"));
+  tolerateTranslation(root);
+  guardLessonInput(root);
   connectDownloads();
   connectPictures();
   connectWorker(program);

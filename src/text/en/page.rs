@@ -657,10 +657,10 @@ impl PageTexts for English {
             }
             Notice::CannotOpen(error) => (format!("That cannot be opened: {error}. Nothing has changed."), None),
             Notice::CannotRead(why) => (format!("That cannot be opened: {why}. Nothing has changed."), None),
-            Notice::Failed(failure) => (failure.text("en"), None),
-            Notice::LostRun => plain(
-                "The run of your last visit was made by another version of this page, which this one cannot open. This is a new one.",
-            ),
+            Notice::Failed(failure) => (failure.text("en"), failure.offers_download().then_some("Download")),
+            Notice::LostRun => {
+                plain("This version cannot open your last run. It remains among your earlier runs; this is a new one.")
+            }
             Notice::Differs(first, commands) => {
                 let before = |index: usize| {
                     if index == 0 { "the start".to_owned() } else { format!("command {index}") }
@@ -688,9 +688,9 @@ impl PageTexts for English {
                     .to_owned(),
                 Some("Another lesson"),
             ),
-            Notice::NotKept => plain(
-                "This browser keeps nothing, so what you do here is gone when you leave. Share it as a link or a file.",
-            ),
+            Notice::NotKept => {
+                ("Your run could not be saved: browser storage is full or disabled.".to_owned(), Some("Download"))
+            }
             Notice::Cannot(error) => (format!("That cannot be done: {error}."), None),
             Notice::OtherFuture(_) => ("Your other future is kept.".to_owned(), Some("Go there")),
             Notice::Planned(at_us) => (format!("That will happen at {}.", self.time(*at_us)), None),

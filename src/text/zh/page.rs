@@ -594,8 +594,8 @@ impl PageTexts for Chinese {
             }
             Notice::CannotOpen(error) => unopened(self.bad_link(error).0),
             Notice::CannotRead(why) => unopened(why),
-            Notice::Failed(failure) => (failure.text("zh"), None),
-            Notice::LostRun => plain("你上次的模拟由本页面的另一个版本生成，这里打不开。这是一次新的模拟。"),
+            Notice::Failed(failure) => (failure.text("zh"), failure.offers_download().then_some("下载")),
+            Notice::LostRun => plain("此版本无法打开你上次的模拟。它仍保留在以前的模拟中；当前是一次新的模拟。"),
             Notice::Differs(first, commands) => {
                 let before =
                     |index: usize| if index == 0 { "开头".to_owned() } else { format!("第 {index} 个命令") };
@@ -612,7 +612,7 @@ impl PageTexts for Chinese {
             Notice::LessonOver => {
                 ("这一课结束了。现在由你来操作集群：点一个节点，或让客户端写点什么。".to_owned(), Some("换一课"))
             }
-            Notice::NotKept => plain("这个浏览器什么都不保存，你一离开，做过的就没了。可以用链接或文件分享出来。"),
+            Notice::NotKept => ("无法保存你的模拟：浏览器存储已满或被禁用。".to_owned(), Some("下载")),
             Notice::Cannot(error) => {
                 let why = match error {
                     ActError::Command(why) => self.cannot(why).plain(&[]),

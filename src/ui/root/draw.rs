@@ -1,6 +1,7 @@
 //! The three places of the page, each with its components.
 
 use super::{LOG_WIDTH, Root};
+use crate::ui::address;
 use crate::ui::beside;
 use crate::ui::browser;
 use crate::ui::closer;
@@ -8,7 +9,7 @@ use crate::ui::column::{self, Column};
 use crate::ui::msg::Msg;
 use crate::ui::stage::Stage;
 use crate::ui::time::{TimeLine, Transport};
-use crate::ui::words::ThingMenu;
+use crate::ui::words::{OpenInFull, ThingMenu};
 use raftwerk::lesson::{ChapterWords, Course, Guess};
 use raftwerk::page::Msg as PageMsg;
 use raftwerk::page::acts::{Chosen, menu};
@@ -38,7 +39,7 @@ impl Root {
         html! {
             <nav class="top">
                 if browser::is_embedded() {
-                    <a href={browser::whole(&self.page.session().map(|session| link::encode(&session.record())).unwrap_or_default())} target="_blank" rel="noopener">{ labels().panels.open_full }</a>
+                    <OpenInFull href={address::of_full_page(&self.page.session().map(|session| link::encode(&session.record())).unwrap_or_default())} />
                 } else if self.page.session().is_some() {
                     { button(Panel::Lessons, labels().school.lessons) }
                     { button(Panel::Share, labels().share) }
@@ -58,7 +59,7 @@ impl Root {
         let open = chosen.and_then(|chosen| Some((menu(session?, chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
-                <Stage scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} {chosen} pointed={self.pointed} flag={self.page.school.course().and_then(|course| course.flag())}
+                <Stage names={column::names(session)} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} {chosen} pointed={self.pointed} flag={self.page.school.course().and_then(|course| course.flag())}
                     is_asking={self.asks_for_node()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ThingMenu menu={Rc::new(menu)} names={column::names(session)} floor={floor.clone()} {at} stage={self.main.motion.stage()}

@@ -1,11 +1,13 @@
 //! What keys and words ask for, as messages for the model.
 
 use super::Root;
+use crate::ui::bridge::Bridge;
 use crate::ui::browser;
 use crate::ui::keys::Key;
 use crate::ui::lessons;
 use crate::ui::msg::Msg;
 use crate::ui::stage::Press;
+use crate::ui::take;
 use crate::ui::words::Tells;
 use gloo_utils::document;
 use raftwerk::lesson::{Guess, LessonStart};
@@ -16,7 +18,7 @@ use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::school::SchoolMsg;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::{Draws, FuturesMsg, Msg as PageMsg};
-use raftwerk::text::Notice;
+use raftwerk::text::{Failure, Notice};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -106,7 +108,15 @@ impl Root {
             Tells::Follow => match &self.page.notice {
                 Some(Notice::OtherFuture(branch)) => PageMsg::Futures(FuturesMsg::Switch(*branch)),
                 Some(Notice::Newer) => {
-                    browser::tell("raftwerk:renew", "");
+                    Bridge::Renew.send("");
+                    return Draws::Nothing;
+                }
+                Some(Notice::NotKept) => {
+                    take::unsaved_runs(&self.page);
+                    return Draws::Nothing;
+                }
+                Some(Notice::Failed(Failure::AnswersNotSaved)) => {
+                    take::answers(&self.page);
                     return Draws::Nothing;
                 }
                 Some(Notice::NotYet(_)) => PageMsg::Time(TimeMsg::WaitOn),

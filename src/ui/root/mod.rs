@@ -7,6 +7,8 @@ mod draw;
 mod hear;
 mod traced;
 
+use crate::ui::address;
+use crate::ui::bridge::Bridge;
 use crate::ui::browser::{self, Browser};
 use crate::ui::closer;
 use crate::ui::column;
@@ -26,7 +28,6 @@ use raftwerk::lesson;
 use raftwerk::page::acts::Chosen;
 use raftwerk::page::look::{LookMsg, Panel};
 use raftwerk::page::outside::{Outside, Slot};
-use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::school::{SchoolMsg, finished};
 use raftwerk::page::{Draws, Msg as PageMsg, Page};
 use raftwerk::raft::ReplicaSet;
@@ -173,14 +174,14 @@ impl Component for Root {
                 let taken = self.page.session().map(|session| take(session, what, &from, &to));
                 match taken {
                     Some(Ok(Some((from, to)))) => self.tell(PageMsg::Record(from, to)),
-                    Some(Err(error)) => self.tell(PageMsg::Tell(Notice::CannotRead(error.to_string()))),
+                    Some(Err(error)) => self.tell(PageMsg::Tell(Notice::Failed(error))),
                     _ => Draws::Nothing,
                 }
             }
             Msg::Filmed => self.tell(PageMsg::Recorded),
             Msg::Host(request) => {
                 if let Some(answer) = self.page.serve(&request, &mut Browser) {
-                    browser::tell("raftwerk:answer", &answer);
+                    Bridge::Answer.send(&answer);
                 }
                 self.again()
             }
@@ -211,8 +212,8 @@ impl Component for Root {
             Msg::Back => Draws::Nothing,
             Msg::Panic => panic!("a deliberate panic"),
         };
-        if covers(self.page.look.panel) && !covers(panel) {
-            browser::enter();
+        if covers(self.page.look.panel) != covers(panel) {
+            address::set_overlay(!covers(panel));
         }
         if self.page.look.panel == Panel::Lessons && panel != Panel::Lessons && self.lessons.is_empty() {
             let link = ctx.link().clone();
@@ -243,7 +244,7 @@ impl Component for Root {
         }
         if self.page.look.panel == Panel::Lessons {
             let finished: Rc<[String]> = finished(&Browser).into();
-            let on_earlier = ctx.link().callback(|place| Msg::Page(PageMsg::Runs(RunsMsg::Earlier(place))));
+            let on_earlier = ctx.link().callback(|msg| Msg::Page(PageMsg::Runs(msg)));
             return html! { <Lessons all={self.lessons.clone()} {finished} earlier={column::earlier(&self.page)} {on_earlier} is_learning={self.page.school.course().is_some()} on={tells} /> };
         }
         let has_cut = self.page.scene.as_ref().is_some_and(|scene| !scene.groups.is_empty());
@@ -416,7 +417,7 @@ impl Root {
         if !goes_on {
             self.frame_ms = None;
             if self.page.stop_recording() {
-                browser::tell("raftwerk:film", "");
+                Bridge::FilmEnd.send("");
             }
         } else if self.frame.is_none() {
             let link = ctx.link().clone();

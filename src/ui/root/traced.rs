@@ -8,6 +8,7 @@ use crate::ui::words;
 use raftwerk::page::Msg as PageMsg;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::Traced;
+use raftwerk::scenario::plain_names;
 use raftwerk::view::say::labels;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -16,9 +17,10 @@ impl Root {
     pub(super) fn traced(&self, ctx: &Context<Self>, traced: &Traced) -> Html {
         let page = ctx.link().callback(Msg::Page);
         let on = page.reform(PageMsg::Time);
+        let names = traced.read.as_ref().map(|replay| plain_names(&replay.trace.names)).unwrap_or_default();
         let stage = match (&self.page.scene, &self.main.floor) {
             (Some(scene), Some(floor)) => html! {
-                <Stage scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
+                <Stage names={Rc::from(names)} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
                     is_asking=false on_press={Callback::noop()} />
             },
             _ => html! { <svg class="stage" ref={self.main.motion.stage()} /> },

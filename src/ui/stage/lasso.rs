@@ -1,6 +1,7 @@
 //! Cutting the network by hand: a line drawn around nodes gives them an island of their own.
 //!
-//! The line begins on the paper and ends wherever the pointer is let go, also outside of the stage. `Escape` drops it.
+//! The line begins on the paper and ends wherever the pointer is let go, also outside of the stage. `Escape` drops it,
+//! and so does a second finger, which starts a pinch zoom.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use raftwerk::raft::ReplicaSet;
@@ -52,7 +53,9 @@ impl Component for Lasso {
         };
         let _listeners = [
             listen("pointerdown", |event| {
-                let event = event.dyn_ref::<PointerEvent>().filter(|event| is_on_paper(event))?;
+                let Some(event) = event.dyn_ref::<PointerEvent>().filter(|event| is_on_paper(event)) else {
+                    return Some(LassoMsg::Drop);
+                };
                 // Otherwise the browser would select the words that the line passes.
                 event.prevent_default();
                 Some(LassoMsg::Down(event.clone()))

@@ -29,6 +29,9 @@ pub struct StageProps {
     #[prop_or("here".into())]
     pub name: AttrValue,
     pub scene: Rc<Scene>,
+    /// The names of the nodes, by id.
+    #[prop_or_default]
+    pub names: Rc<[String]>,
     pub floor: Rc<Floor>,
     /// Through which the frame loop moves what flies and burns.
     pub motion: Motion,
@@ -49,12 +52,12 @@ pub struct StageProps {
 
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { name, scene, floor, motion, chosen, pointed, size, flag, is_asking, on_press } = props;
+    let StageProps { name, names, scene, floor, motion, chosen, pointed, size, flag, is_asking, on_press } = props;
     let is_chosen = |thing: Chosen| *chosen == Some(thing);
     let node = |(place, node): (usize, &Rc<raftwerk::view::scene::Node>)| {
         let refs = motion.node(place);
         html! {
-            <Node key={node.id.0} node={node.clone()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
+            <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
     };

@@ -19,6 +19,8 @@ const ONLY_NUMBER: f64 = 26.0;
 #[derive(Clone, PartialEq, Properties)]
 pub struct NodeProps {
     pub node: Rc<Data>,
+    /// Empty if the node has only a number.
+    pub name: String,
     pub spot: Spot,
     pub rem: f64,
     pub refs: FuseRefs,
@@ -50,7 +52,7 @@ impl Size {
 
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
-    let NodeProps { node, spot, rem, refs, is_chosen, flag, on_press } = props;
+    let NodeProps { node, name, spot, rem, refs, is_chosen, flag, on_press } = props;
     let (radius, rem, it) = (spot.radius, *rem, &spot.measures);
     let size = Size::of(radius);
     let has_word = size == Size::Full || size == Size::Small && node.votes.is_none();
@@ -98,6 +100,9 @@ pub fn Node(props: &NodeProps) -> Html {
                     { node.word }
                 </text>
             }
+            if !name.is_empty() && *name != node.label {
+                { nameplate(name, radius, rem) }
+            }
             if node.term > 0 {
                 <g class="tag" transform={moved((0.0, tag_y))}>{ tag(node, radius, rem, size) }</g>
             }
@@ -110,6 +115,18 @@ pub fn Node(props: &NodeProps) -> Html {
             if size != Size::Tiny {
                 <Log strip={node.log.clone()} {radius} {rem} measures={spot.measures} />
             }
+        </g>
+    }
+}
+
+/// A name that is too long for the inside of the node, on its upper edge and no wider than its timer ring.
+fn nameplate(name: &str, radius: f64, rem: f64) -> Html {
+    let ems = long(name.trim_matches(['\u{2068}', '\u{2069}'])) * 0.54 + 0.8;
+    let size = (rem * 0.8125).min(radius * 0.45).min(radius * 2.66 / ems);
+    html! {
+        <g class="nameplate" transform={moved((0.0, -radius * 0.98))}>
+            <rect x={px(-ems * size / 2.0)} y={px(-0.7 * size)} width={px(ems * size)} height={px(1.4 * size)} rx="3" />
+            <text font-size={px(size)} y={px(0.33 * size)}>{ name.to_owned() }</text>
         </g>
     }
 }

@@ -1,9 +1,12 @@
 //! The other futures of a run, and the visitor's earlier runs.
 
+use super::saved_runs::saved_runs;
 use super::text::Text;
 use super::{Tells, back};
 use raftwerk::page::FuturesMsg;
 use raftwerk::page::beside::Which;
+use raftwerk::page::runs::RunsMsg;
+use raftwerk::page::store::SavedRun;
 use raftwerk::view::say::labels;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,12 +28,12 @@ pub struct Future {
 /// What it shows.
 pub struct FuturesProps {
     pub futures: Rc<[Future]>,
-    /// The earlier runs: their places, and what is said of them.
-    pub earlier: Rc<[(usize, String)]>,
+    /// The earlier runs.
+    pub earlier: Rc<[SavedRun]>,
     pub can_redo: bool,
     pub on: Callback<Tells>,
     pub on_futures: Callback<FuturesMsg>,
-    pub on_earlier: Callback<usize>,
+    pub on_earlier: Callback<RunsMsg>,
 }
 
 pub fn futures(props: &FuturesProps) -> Html {
@@ -64,10 +67,7 @@ pub fn futures(props: &FuturesProps) -> Html {
             </li>
         }
     };
-    let run = |(place, says): &(usize, String)| {
-        let place = *place;
-        html! { <li><button type="button" onclick={on_earlier.reform(move |_| place)}>{ says.clone() }</button></li> }
-    };
+
     html! {
         <section aria-label={words.futures}>
             { back(on) }
@@ -82,7 +82,7 @@ pub fn futures(props: &FuturesProps) -> Html {
             </p>
             if !earlier.is_empty() {
                 <h2>{ words.earlier }</h2>
-                <ul class="rows">{ for earlier.iter().map(run) }</ul>
+                { saved_runs(earlier, on_earlier) }
             }
         </section>
     }

@@ -2,6 +2,7 @@
 
 use super::Tells;
 use super::says::says;
+use crate::ui::address;
 use raftwerk::lesson::{Guess, Stage};
 use raftwerk::text::Sentence;
 use raftwerk::view::say::labels;
@@ -115,7 +116,7 @@ pub fn lesson(props: &LessonProps) -> Html {
                         <button class="quiet" type="button" onclick={on.reform(|_| Tells::Undo)}>{ labels().undo }</button>
                     }
                 } else if let Some(next) = next.as_ref().filter(|_| !is_under_way) {
-                    <a class="solid" href={format!("?lesson={next}")}>{ words.next_lesson }</a>
+                    <a class="solid" href={address::of_lesson(next)}>{ words.next_lesson }</a>
                     <button class="quiet" type="button" onclick={on.reform(|_| Tells::Lesson(true))}>{ words.leave }</button>
                 } else if !is_under_way {
                     <button class="solid" type="button" onclick={on.reform(|_| Tells::Lesson(true))}>

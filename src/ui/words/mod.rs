@@ -2,6 +2,7 @@
 
 mod chapter;
 mod conditions;
+mod copy;
 mod costs;
 mod details;
 mod futures;
@@ -18,6 +19,7 @@ mod numbers;
 mod opening;
 mod question;
 mod safety;
+mod saved_runs;
 mod says;
 mod share;
 mod situation;
@@ -27,6 +29,7 @@ mod traced;
 
 pub use self::lesson::{Choice, LessonProps, lesson};
 pub use chapter::chapter;
+pub use copy::OpenInFull;
 pub use costs::{Column as CostColumn, costs};
 pub use details::details;
 pub use futures::{Future, FuturesProps, futures};
@@ -40,6 +43,7 @@ pub use notice::notice;
 pub use opening::{bad_link, opening};
 pub use question::question;
 pub use safety::{Promise, safety};
+pub use saved_runs::saved_runs;
 pub use share::{Share, Take};
 pub use situation::Situation;
 pub use thing_menu::ThingMenu;

@@ -1,12 +1,12 @@
 //! A link to a moment, and what else can be taken away: pictures, figures, files.
 
+use super::copy::CopyButton;
 use super::number::typed;
 use super::text::Text;
 use super::{Tells, back};
 use raftwerk::page::fields::shown;
 use raftwerk::page::look::Asks;
 use raftwerk::view::say::{labels, language};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
@@ -63,23 +63,6 @@ pub fn Share(props: &ShareProps) -> Html {
     let place = use_state_eq(|| 0_usize);
     // The text that was copied last: another one is not, even if it stands in the same place.
     let copied = use_state_eq(String::new);
-    let field = use_node_ref();
-    let copy = |text: String| {
-        let (copied, field) = (copied.clone(), field.clone());
-        Callback::from(move |_: MouseEvent| {
-            let (text, copied, field) = (text.clone(), copied.clone(), field.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                let clipboard = gloo_utils::window().navigator().clipboard();
-                // Pages that are not secure have no clipboard; then the link is selected to be copied by hand.
-                if !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(&text)).await.is_ok() {
-                    copied.set(text);
-                } else if let Some(field) = field.cast::<web_sys::HtmlInputElement>() {
-                    let _ = field.focus();
-                    field.select();
-                }
-            });
-        })
-    };
     // Each field changes its own part of the question.
     let ask = |put: fn(&mut Asks, String)| {
         let asks = asks.clone();
@@ -113,11 +96,11 @@ pub fn Share(props: &ShareProps) -> Html {
                     <p class="note">{ language().link_is_long(link.len()) }</p>
                 }
                 <p class="do">
-                    <button class="solid" type="button" onclick={copy(link.clone())}>{ if *copied == *link { labels().copied } else { labels().copy_link } }</button>
+                    <CopyButton class="solid" label={labels().copy_link} text={link.clone()} copied={copied.clone()} />
                 </p>
                 <p class="field">
                     <label for="link">{ labels().link }</label>
-                    <input id="link" ref={field.clone()} readonly=true value={link.clone()} />
+                    <input id="link" readonly=true value={link.clone()} />
                 </p>
             }
             <div class="takes">
@@ -135,9 +118,9 @@ pub fn Share(props: &ShareProps) -> Html {
                 }) }
             </div>
             if let Some(class) = class {
-                { for_class(&class.clone().map(|text| (*copied == text, copy(text)))) }
+                { for_class(class, &copied) }
             }
-            <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} on_code={copy(code.clone())} is_copied={*copied == *code} />
+            <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} code={code.clone()} copied={copied.clone()} />
         </section>
     }
 }
@@ -155,12 +138,10 @@ fn row((says, what): (&'static str, &'static str), inside: Html) -> Html {
     html! { <details ontoggle={show}><summary>{ says }<span>{ what }</span></summary>{ inside }</details> }
 }
 
-/// What a teacher needs of a lesson, and a learner at its end. `copies` says of each text whether it was copied last, and copies it.
-fn for_class(copies: &[(bool, Callback<MouseEvent>); 3]) -> Html {
+/// What a teacher needs of a lesson, and a learner at its end.
+fn for_class(texts: &[String; 3], copied: &UseStateHandle<String>) -> Html {
     let words = &labels().school;
-    let copy = |(says, (is_copied, copy)): (&'static str, &(bool, Callback<MouseEvent>))| {
-        html! { <button type="button" onclick={copy.clone()}>{ if *is_copied { labels().copied } else { says } }</button> }
-    };
+    let copy = |(label, text): (&'static str, &String)| html! { <CopyButton {label} text={text.clone()} copied={copied.clone()} /> };
     let print = Callback::from(|_: MouseEvent| {
         let _ = gloo_utils::window().print();
     });
@@ -168,7 +149,7 @@ fn for_class(copies: &[(bool, Callback<MouseEvent>); 3]) -> Html {
         <div class="takes">
             { row(words.class, html! {
                 <p class="acts">
-                    { for words.class_acts.into_iter().zip(copies).map(copy) }
+                    { for words.class_acts.into_iter().zip(texts).map(copy) }
                     <button type="button" onclick={print}>{ words.class_acts[3] }</button>
                 </p>
             }) }
@@ -183,14 +164,14 @@ struct TakesProps {
     on_title: Callback<String>,
     on_take: Callback<(Take, String, String)>,
     on_open: Callback<()>,
-    on_code: Callback<MouseEvent>,
-    is_copied: bool,
+    code: String,
+    copied: UseStateHandle<String>,
 }
 
 /// Three lines, each of which opens what can be taken away.
 #[component]
 fn Takes(props: &TakesProps) -> Html {
-    let TakesProps { here_us, title, on_title, on_take, on_open, on_code, is_copied } = props;
+    let TakesProps { here_us, title, on_title, on_take, on_open, code, copied } = props;
     let words = &labels().panels;
     // In seconds, as the clock shows them: the last five.
     let now_ms = u32::try_from(here_us.div_ceil(1_000)).unwrap_or(u32::MAX);
@@ -224,7 +205,7 @@ fn Takes(props: &TakesProps) -> Html {
                 </>
             }) }
             { row(web, html! {
-                <p class="acts"><button type="button" onclick={on_code.clone()}>{ if *is_copied { labels().copied } else { words.copy_code } }</button></p>
+                <p class="acts"><CopyButton label={words.copy_code} text={code.clone()} copied={copied.clone()} /></p>
             }) }
             { row(disk, html! {
                 <>

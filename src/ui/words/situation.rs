@@ -56,7 +56,7 @@ pub fn Situation(props: &SituationProps) -> Html {
             html! {
                 <label>
                     <span>{ label }</span>
-                    <input type="text" inputmode="numeric" autocomplete="off" value={text.to_owned()} aria-invalid={is_wrong(field)}
+                    <input type="text" inputmode={if field == "log" { "text" } else { "numeric" }} autocomplete="off" value={text.to_owned()} aria-invalid={is_wrong(field)}
                         oninput={change(place, put).reform(|event: InputEvent| typed(&event))} />
                 </label>
             }

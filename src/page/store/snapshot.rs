@@ -1,0 +1,153 @@
+//! The stored form of a run with its branches, which is also the format of a backup file.
+
+use crate::scenario::link::{self, LinkError};
+use crate::scenario::{
+    Code, InputError, POSITION_MAX, Record, command_to_wire, into_command, read_json, v1, validate_command,
+};
+use crate::session::{BRANCHES_MAX, Fork, SavedBranch, Session};
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+
+/// Leaves room to number further branches without overflow.
+const BRANCH_ID_MAX: u32 = u32::MAX / 2;
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Snapshot {
+    /// The current branch comes first.
+    raftwerk_branches: Vec<StoredBranch>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredBranch {
+    id: u32,
+    name: String,
+    fork: Option<StoredFork>,
+    length: u64,
+    link: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredFork {
+    from: u32,
+    step: u64,
+    at_us: u64,
+    command: v1::Command,
+}
+
+fn invalid(code: Code, why: &str) -> LinkError {
+    InputError::new(code, "raftwerk_branches", why).into()
+}
+
+impl StoredBranch {
+    fn encode(SavedBranch { id, name, fork, length, record }: SavedBranch) -> Self {
+        let fork = fork.map(|Fork { from, step, at_us, command }| StoredFork {
+            from,
+            step,
+            at_us,
+            command: command_to_wire(command),
+        });
+        Self { id, name, fork, length, link: link::encode(&record) }
+    }
+
+    fn decode(&self) -> Result<SavedBranch, LinkError> {
+        let last_id = self.id.max(self.fork.as_ref().map_or(0, |fork| fork.from));
+        if last_id > BRANCH_ID_MAX || self.length > POSITION_MAX {
+            return Err(invalid(Code::Range, "a branch id or length is too large"));
+        }
+        let record = link::decode(&self.link)?.ok_or(LinkError::Damaged)?;
+        let fork = match self.fork {
+            Some(StoredFork { from, step, at_us, ref command }) => {
+                let command = into_command(command)?;
+                validate_command("fork.command", &command, record.replicas)?;
+                Some(Fork { from, step, at_us, command })
+            }
+            None => None,
+        };
+        Ok(SavedBranch { id: self.id, name: self.name.clone(), fork, length: self.length, record })
+    }
+}
+
+impl Snapshot {
+    pub(crate) fn of(session: &Session) -> Self {
+        Self { raftwerk_branches: session.save_branches().into_iter().map(StoredBranch::encode).collect() }
+    }
+
+    /// A run with one branch. The link is not checked.
+    pub(super) fn of_link(link: &str) -> Self {
+        Self { raftwerk_branches: vec![StoredBranch { link: link.to_owned(), ..StoredBranch::default() }] }
+    }
+
+    /// Reads a backup file. `None` if the text is not meant to be one.
+    pub(crate) fn from_file(text: &str) -> Option<Result<Self, InputError>> {
+        #[derive(Deserialize)]
+        struct Marker {
+            raftwerk_branches: Option<IgnoredAny>,
+        }
+        serde_json::from_str::<Marker>(text).ok()?.raftwerk_branches.map(|_| read_json("backup", text))
+    }
+
+    pub(super) fn to_file(&self) -> String {
+        serde_json::to_string_pretty(self).expect("plain data serializes")
+    }
+
+    /// The link fragment of the current branch.
+    pub(crate) fn link(&self) -> &str {
+        self.raftwerk_branches.first().map_or("", |branch| &branch.link)
+    }
+
+    /// The record of the current branch, if it is readable.
+    pub(super) fn record(&self) -> Option<Record> {
+        link::decode(self.link()).ok()?
+    }
+
+    pub(super) const fn branch_count(&self) -> usize {
+        self.raftwerk_branches.len()
+    }
+
+    /// Whether every link is short enough to be opened again.
+    pub(super) fn fits(&self) -> bool {
+        self.raftwerk_branches.iter().all(|branch| branch.link.len() <= link::FRAGMENT_MAX)
+    }
+
+    /// Whether this is the default cluster, with any seed, before its first step.
+    pub(super) fn is_blank(&self) -> bool {
+        matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
+            && self.record().is_some_and(|record| {
+                record.position == 0 && Record { seed: record.seed, ..Record::newcomer() } == record.rewound()
+            })
+    }
+
+    /// Whether the two differ at most in the moment shown and in how far they have been played.
+    pub(super) fn has_same_edits(&self, other: &Self) -> bool {
+        let edits = |snapshot: &Self| {
+            let rewind = |branch: SavedBranch| SavedBranch { length: 0, record: branch.record.rewound(), ..branch };
+            let mut branches: Vec<_> = snapshot.branches().ok()?.into_iter().map(rewind).collect();
+            branches.sort_by_key(|branch| branch.id);
+            Some(branches)
+        };
+        self == other || edits(self).is_some_and(|ours| Some(ours) == edits(other))
+    }
+
+    /// Decodes and validates the branches. There is at least one.
+    pub(crate) fn branches(&self) -> Result<Vec<SavedBranch>, LinkError> {
+        if !(1..=BRANCHES_MAX).contains(&self.branch_count()) {
+            return Err(invalid(Code::Range, &format!("expected 1 to {BRANCHES_MAX} branches")));
+        }
+        let settings = |branch: &SavedBranch| branch.record.at_start(branch.record.seed);
+        let mut branches: Vec<SavedBranch> = Vec::new();
+        for stored in &self.raftwerk_branches {
+            let branch = stored.decode()?;
+            if branches.iter().any(|earlier| earlier.id == branch.id) {
+                return Err(invalid(Code::Contradiction, "two branches have the same id"));
+            }
+            if branches.first().is_some_and(|first| settings(first) != settings(&branch)) {
+                return Err(invalid(Code::Contradiction, "the branches have different settings"));
+            }
+            branches.push(branch);
+        }
+        Ok(branches)
+    }
+}

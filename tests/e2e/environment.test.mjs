@@ -1,0 +1,123 @@
+// Servers, policies, frames, languages, offline copies and updates.
+
+import assert from "node:assert/strict";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { setTimeout } from "node:timers/promises";
+import { button, menu, ready, serve, site } from "./browser.mjs";
+import { setUp } from "./visitor.mjs";
+
+const visit = setUp();
+
+/** Options for a visit in which responses to `pattern` get other headers. */
+const withHeaders = (pattern, headers) => ({
+  real: true,
+  before: (page) => page.route(pattern, async (route) => route.fulfill({ body: await (await route.fetch()).body(), headers })),
+});
+const withPolicy = (policy) => withHeaders("**/raft/", { "content-type": "text/html", "content-security-policy": policy });
+
+test("the page starts whatever media type the wasm file has", async (t) => {
+  await ready(await visit(t, "", withHeaders("**/*.wasm", { "content-type": "application/octet-stream" })));
+});
+
+test("a missing script is reported", async (t) => {
+  const page = await visit(t, "", { real: true, before: (it) => it.route("**/bridge/index.js", (route) => route.abort()) });
+  await page.getByText("Raftwerk did not load").waitFor();
+});
+
+test("W21 a policy that blocks WebAssembly or the worker is named", async (t) => {
+  await (await visit(t, "", withPolicy("script-src 'self'"))).getByText("must add 'wasm-unsafe-eval'").waitFor();
+  for (const policy of ["worker-src 'none'", "require-trusted-types-for 'script'"]) {
+    const page = await visit(t, "", withPolicy(policy));
+    await ready(page);
+    await menu(page, /^Find a run/);
+    await button(page, "Hunt").click();
+    await page.locator(".notice", { hasText: policy.split(" ")[0] }).waitFor();
+    await button(page, "Hunt").waitFor();
+  }
+});
+
+test("W21 a sandboxed embed shows its link and leaves the host's history alone", async (t) => {
+  const body = `<iframe src="./?embed" width="640" height="460" sandbox="allow-scripts allow-same-origin"></iframe>`;
+  const page = await visit(t, "host", { real: true, before: (it) => it.route("**/host", (route) => route.fulfill({ body, contentType: "text/html" })) });
+  const frame = page.frameLocator("iframe");
+  const link = frame.getByRole("link", { name: /open in full/i });
+  await link.click();
+  assert.match(await frame.getByLabel("Copy the link").inputValue(), /raft\/#1\./);
+  const length = await page.evaluate(() => history.length);
+  await link.press("?");
+  await frame.locator(".marks").waitFor();
+  assert.equal(await page.evaluate(() => history.length), length);
+});
+
+test("W21 an embed that has not started prints its URL", async (t) => {
+  const page = await visit(t, "?embed", { real: true, before: (it) => it.route("**/*.wasm", () => {}) });
+  await page.emulateMedia({ media: "print" });
+  await page.getByText(`Open it at ${page.url()}`).waitFor();
+});
+
+test("W20 language tags", async (t) => {
+  const cases = [["zh-CN", ["en"], "zh"], ["constructor", ["fr"], "en"], ["", ["zh-TW", "en"], "en"], ["", ["zh-TW"], "zh"], ["EN-gb", ["zh"], "en"]];
+  for (const [asked, preferred, expected] of cases) {
+    const script = `Object.defineProperty(navigator, "languages", { value: ${JSON.stringify(preferred)} })`;
+    const page = await visit(t, `?lang=${asked}`, { real: true, script, before: (it) => it.route("**/*.wasm", () => {}) });
+    assert.equal(await page.locator("html").getAttribute("lang"), expected, `${asked} ${preferred}`);
+  }
+});
+
+/** Serves copies of the site under a/ and b/, and opens a/. `publish` gives a copy a new version. */
+async function visitCopies(t) {
+  const root = mkdtempSync(join(tmpdir(), "raftwerk-copies-"));
+  for (const name of ["a", "b"]) cpSync(site, join(root, name), { recursive: true, filter: (path) => !path.endsWith(".gz") });
+  const server = await serve(root);
+  const page = await visit(t, `${server.address}a/`, { real: true, serviceWorkers: "allow" });
+  t.after(async () => { await server.close(); rmSync(root, { recursive: true }); });
+  const publish = (name) => {
+    const path = join(root, name, "offline.js");
+    writeFileSync(path, readFileSync(path, "utf8").replace(/version ?= ?"/, "$&1"));
+  };
+  await installed(page);
+  return { page, publish };
+}
+
+async function poll(page, condition) {
+  for (let attempt = 0; !(await page.evaluate(condition)); attempt += 1) {
+    assert.ok(attempt < 300, String(condition));
+    await setTimeout(100);
+  }
+}
+const installed = (page) => poll(page, async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated");
+
+test("W10 a deleted offline copy is restored, and another copy on the origin leaves it alone", async (t) => {
+  const { page, publish } = await visitCopies(t);
+  const first = page.url();
+  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+  await page.reload();
+  await poll(page, async () => Boolean(await caches.match(location.href)));
+  publish("b");
+  await page.goto(new URL("../b/", first).href);
+  await installed(page);
+  assert.equal((await page.evaluate(() => caches.keys())).length, 2);
+  await page.context().setOffline(true);
+  await page.goto(first);
+  await ready(page);
+});
+
+test("W08 an update reloads only the tab that asks, and is offered to the first tab too", async (t) => {
+  const { page, publish } = await visitCopies(t);
+  const [bystander, updater] = [await page.context().newPage(), await page.context().newPage()];
+  for (const tab of [bystander, updater]) {
+    await tab.goto(page.url());
+    await ready(tab);
+  }
+  for (const tab of [page, bystander]) await tab.evaluate(() => { window.isOriginal = true; });
+  publish("a");
+  await updater.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
+  for (const tab of [updater, bystander, page]) {
+    if (tab !== updater) assert.ok(await tab.evaluate(() => window.isOriginal));
+    await Promise.all([tab.waitForEvent("load"), button(tab, "Load it").click()]);
+    await ready(tab);
+  }
+});

@@ -1,0 +1,55 @@
+// Exported images, and copying without a clipboard.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ask, button, load } from "./browser.mjs";
+import { download, openScenario, openShare, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+
+test("W05 W17 W18 images from a phone are complete, named and independent of injected styles", async (t) => {
+  const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 } });
+  const names = ["controller-1", "controller-2", "controller-3", "controller-4", "שלום עולם"];
+  await openScenario(page, { title: "两个领导者", names });
+  await ask(page, "step");
+  const caption = await page.locator(".headline").textContent();
+  await openShare(page);
+  const svg = await download(page, "Drawing (SVG)");
+  assert.equal(svg.name, "两个领导者.svg");
+  const png = load("pngjs").PNG.sync.read((await download(page, "Picture (PNG)")).bytes);
+  assert.ok(png.width > 1000 && new Set(png.data).size > 100);
+
+  await page.emulateMedia({ colorScheme: "dark", forcedColors: "active" });
+  await page.evaluate(() => {
+    document.adoptedStyleSheets = [new CSSStyleSheet()];
+    document.adoptedStyleSheets[0].replaceSync("* { fill: red !important; color: red !important; background: #000 !important; --ink: red !important }");
+  });
+  assert.ok((await download(page, "Drawing (SVG)")).bytes.equals(svg.bytes));
+
+  const viewer = await page.context().newPage();
+  await viewer.setContent(`<body dir="rtl">${svg.bytes}`);
+  await viewer.evaluate(() => document.fonts.ready);
+  const lines = viewer.locator("svg > text");
+  assert.equal((await lines.allTextContents()).join(" "), caption);
+  assert.ok(await lines.evaluateAll((all) => all.every((line) => line.getBBox().x > 0 && getComputedStyle(line).direction === "ltr")));
+  for (const name of names) assert.equal(await viewer.locator("g text", { hasText: name }).count(), 1, name);
+});
+
+test("W05 a video from a phone has content", async (t) => {
+  const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 } });
+  await ask(page, "step");
+  await openShare(page);
+  assert.ok((await download(page, "Moving picture (video)")).bytes.length > 10_000);
+});
+
+test("W14 without a clipboard each button selects its own text", async (t) => {
+  const script = () => Object.defineProperty(Navigator.prototype, "clipboard", { get: () => undefined });
+  const page = await visit(t, "?lesson=two-leaders", { script });
+  await page.locator(".lesson").waitFor();
+  await openShare(page);
+  const expected = { "Copy the code for your page": /^<iframe/, "Copy the link to this chapter": /chapter=1/, "Copy my result": /Variant 1/ };
+  for (const [label, text] of Object.entries(expected)) {
+    await button(page, label).click();
+    assert.match(await page.locator(".manual-copy :focus").evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd)), text);
+  }
+});

@@ -1,0 +1,99 @@
+// Repeated presses, focus, gestures, input methods and browser translation.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ask, button, menu, moment, node, pass, until } from "./browser.mjs";
+import { openScenario, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+
+test("W12 a double click answers once", async (t) => {
+  const page = await visit(t, "?lesson=who-leads");
+  await node(page, 3).dblclick();
+  await page.locator(".flag").waitFor();
+  assert.equal(await page.getByRole("menuitem").count(), 0);
+});
+
+test("W12 three quick presses advance one chapter", async (t) => {
+  const page = await visit(t, "?lesson=who-leads&chapter=2");
+  await page.locator(".lesson").waitFor();
+  for (let press = 0; press < 3; press += 1) {
+    await page.keyboard.press("PageDown");
+    await pass(page, 80);
+  }
+  assert.equal(await page.locator(".chapters .been").count(), 3);
+});
+
+test("W19 the focus stays in the lesson", async (t) => {
+  const page = await visit(t, "?lesson=two-leaders");
+  await button(page, "two").focus();
+  for (const next of [page.locator(".lesson .solid"), button(page, "Just show me")]) {
+    await page.keyboard.press("Enter");
+    await until(page, "the next control", () => next.count());
+    assert.equal(await page.locator(".lesson:focus-within").count(), 1);
+    await next.focus();
+  }
+});
+
+test("W19 W21 a field accepts input methods and dropped files", async (t) => {
+  const page = await visit(t);
+  await menu(page, /^A situation/);
+  const field = page.locator(".node-form input").first();
+  await field.fill("１\u3000１\u3000２");
+  await field.dispatchEvent("keydown", { key: "Escape", keyCode: 229 });
+  assert.deepEqual([await field.getAttribute("aria-invalid"), await field.getAttribute("inputmode")], ["false", "text"]);
+  await openScenario(page, { title: "Dropped" }, ".node-form input >> nth=0");
+});
+
+test("W13 pinching zooms and does not partition the cluster", async (t) => {
+  const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  await node(page, 1).waitFor();
+  const before = await moment(page);
+  const cdp = await page.context().newCDPSession(page);
+  for (let step = 1; step <= 12; step += 1) {
+    const touchPoints = [-1, 1].map((side, id) => ({ id, x: 195 + side * step * 14, y: 300 + side * step * 10 }));
+    await cdp.send("Input.dispatchTouchEvent", { type: step === 1 ? "touchStart" : "touchMove", touchPoints });
+  }
+  await cdp.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await page.waitForFunction(() => window.visualViewport.scale > 1);
+  assert.equal(await moment(page), before);
+});
+
+/** Translates all new text outside SVG to upper case, with the DOM changes that translators make. */
+function translate(method) {
+  const root = document.getElementById("page");
+  if (method === "merge") root.normalize();
+  const texts = [...root.querySelectorAll(":not(svg, svg *, font)")].flatMap(({ childNodes }) => [...childNodes]).filter((child) => child.data?.trim());
+  for (const text of texts) {
+    const font = Object.assign(document.createElement("font"), { textContent: text.data.toUpperCase() });
+    if (method === "script") {
+      text.parentNode.insertBefore(font, text);
+      text.parentNode.removeChild(text);
+    } else {
+      text.replaceWith(font);
+    }
+  }
+  if (method === "merge") {
+    for (const inline of root.querySelectorAll(".says > span")) inline.replaceWith(inline.cloneNode(true));
+  }
+}
+
+for (const [method, url] of [["replace", "?view=protocol"], ["script", ""], ["merge", ""], ["replace", "?lesson=who-leads"]]) {
+  test(`W09 a translated page shows the same text as an untranslated one: ${method} ${url}`, async (t) => {
+    const pages = [await visit(t, url), await visit(t, url)];
+    for (const page of pages) await node(page, 1).waitFor();
+    const seen = new Set();
+    for (let step = 0; step < 9; step += 1) {
+      await pages[0].evaluate(translate, method);
+      const [translated, original] = await Promise.all(pages.map(async (page) => {
+        await (url.includes("lesson") ? page.keyboard.press("PageDown") : ask(page, "step"));
+        await page.clock.fastForward(400);
+        return (await page.locator("#page").textContent()).toUpperCase();
+      }));
+      assert.equal(translated, original);
+      seen.add(original);
+    }
+    assert.ok(seen.size > 4, "the text changed");
+    assert.ok(await pages[0].locator("font").count() > 0, "unchanged text stays translated");
+  });
+}

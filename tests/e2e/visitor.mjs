@@ -1,0 +1,41 @@
+// Shared setup and gestures for tests that use the page with motion enabled.
+
+import { readFileSync } from "node:fs";
+import { after, before } from "node:test";
+import { button, launch, open, serve } from "./browser.mjs";
+
+/** Starts a server and a browser for a test file. The returned function opens a URL relative to the site, for one test. */
+export function setUp() {
+  let server, browser;
+  before(async () => { server = await serve(); browser = await launch(); });
+  after(async () => { await browser?.close(); await server?.close(); });
+  return async (t, url = "", options = {}) => {
+    const visit = await open(browser, new URL(url, server.address).href, { reducedMotion: "no-preference", ...options });
+    t.after(() => (options.before ? visit.context.close() : visit.done()));
+    return visit.page;
+  };
+}
+
+export const scenario = (fields = {}) => ({ format: 1, protocol: { classic: {} }, ...fields });
+
+/** Drops a file with this content on an element. */
+export const dropFile = (page, text, selector = "body") => page.locator(selector).evaluate((target, content) => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([content], "run.json"));
+  target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+}, text);
+
+export async function openScenario(page, fields, selector) {
+  await dropFile(page, JSON.stringify(scenario(fields)), selector);
+  await page.waitForFunction((title) => document.title.includes(title), fields.title);
+}
+
+export async function download(page, label) {
+  const [file] = await Promise.all([page.waitForEvent("download", { timeout: 60_000 }), button(page, label).click()]);
+  return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
+}
+
+export async function openShare(page) {
+  await button(page, "Share").click();
+  for (const row of await page.locator(".takes summary").all()) await row.click();
+}

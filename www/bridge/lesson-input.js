@@ -1,0 +1,72 @@
+// A lesson replaces its controls at every step. This module drops a repeated press that was meant for the previous controls,
+// and keeps the keyboard focus in the lesson.
+
+const SETTLE_MS = 300;
+/** The usual limit of operating systems for a double click. */
+const DOUBLE_CLICK_MS = 500;
+const SAME_SPOT_PX = 24;
+
+/**
+ * Identifies the chapter and its current controls; empty outside a lesson.
+ * @param {Element} root
+ */
+function describeControls(root) {
+  const lesson = root.querySelector(".lesson");
+  if (!lesson) return "";
+  const filled = lesson.querySelectorAll(".chapters .been").length;
+  return [filled, ...[...lesson.querySelectorAll(".do > *")].map(({ className }) => className)].join();
+}
+
+/** @param {Event} event */
+function drop(event) {
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+/**
+ * Focuses the lesson, or the text that replaced it, if the focused control was removed or disabled.
+ * @param {Element} root
+ */
+function recoverFocus(root) {
+  const target = root.querySelector(".lesson") ?? root.querySelector(".words .headline");
+  if (!(target instanceof HTMLElement) || !document.activeElement?.matches("body, :disabled")) return;
+  target.tabIndex = -1;
+  target.focus({ preventScroll: true });
+}
+
+/** @param {Element} root The element that Yew renders into. */
+export function guardLessonInput(root) {
+  let controls = describeControls(root);
+  let changedAt = -Infinity;
+  let lastClick = { x: -Infinity, y: -Infinity };
+  /** @type {EventTarget | null} The target of the last key press, unless a click followed it. */
+  let lastKeyTarget = null;
+
+  new MutationObserver(() => {
+    const previous = controls;
+    controls = describeControls(root);
+    if (previous === controls || !previous) return;
+    changedAt = performance.now();
+    if (lastKeyTarget && document.hasFocus()) recoverFocus(root);
+  }).observe(root, { subtree: true, childList: true, attributeFilter: ["class"] });
+
+  addEventListener("click", (event) => {
+    // Keyboards and assistive technology click with a count of 0.
+    if (event.detail === 0) return;
+    const elapsed = performance.now() - changedAt;
+    // Not every touch browser counts taps.
+    const isSameSpot = matchMedia("(pointer: coarse)").matches && Math.hypot(event.x - lastClick.x, event.y - lastClick.y) < SAME_SPOT_PX;
+    if ((event.detail > 1 && elapsed < DOUBLE_CLICK_MS) || (isSameSpot && elapsed < SETTLE_MS)) drop(event);
+    lastClick = event;
+    lastKeyTarget = null;
+  }, true);
+
+  addEventListener("keydown", (event) => {
+    const { key, target } = event;
+    // A control that the user has just moved to is pressed on purpose.
+    const isAimed = target !== lastKeyTarget && target instanceof Element && target.matches("a, button, input, textarea, [role=button]");
+    const advances = key === "PageDown" || ((key === "Enter" || key === " ") && !isAimed);
+    if (advances && performance.now() - changedAt < SETTLE_MS) drop(event);
+    lastKeyTarget = target;
+  }, true);
+}

@@ -11,6 +11,8 @@ use std::time::Duration;
 pub(crate) enum Verdict {
     Pass,
     Violation,
+    /// No violation was found, but part of the input was invalid.
+    Incomplete,
 }
 
 impl Verdict {

@@ -1,15 +1,15 @@
-//! `trace`: checks the logs of a Raft implementation and prints one line per fault, as a compiler does.
+//! `trace`: prints the elections in the logs of a Raft cluster, then one line per fault, as a compiler does.
 
 use crate::input;
 use crate::output::{Output, Verdict, note, progress};
-use anyhow::Result;
-use raftwerk::trace::{judge, read};
-use raftwerk::view::say::language;
-use raftwerk::view::traced::plain;
-use serde_json::json;
+use anyhow::{Context, Result, ensure};
+use raftwerk::trace::{Import, Importer};
+use raftwerk::view::log_report::{SectionReport, report, summary};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::stdin;
 use std::path::PathBuf;
-
-const INPUT_MAX_MB: u64 = 1_000;
 
 #[derive(clap::Args)]
 #[command(after_help = "\
@@ -23,47 +23,97 @@ pub(crate) struct Args {
     /// A file of patterns that describe the log's lines
     #[arg(long, value_name = "FILE")]
     patterns: Option<PathBuf>,
+    /// Report only the test runs or Raft groups whose title contains this text
+    #[arg(long, value_name = "TEXT")]
+    only: Option<String>,
 }
 
 pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
-    let patterns = args.patterns.as_ref().map(|path| input::read_text(path, 1)).transpose()?.unwrap_or_default();
-    let bar = progress(args.files.len() as u64 + 1);
-    let (mut text, mut starts, mut lines) = (String::new(), Vec::new(), 0);
-    for path in &args.files {
-        bar.set_message(input::name(path));
-        let content = input::read_text(path, INPUT_MAX_MB)? + "\n";
-        starts.push(lines);
-        lines += content.lines().count();
-        text += &content;
-        bar.inc(1);
-    }
-    bar.set_message("checking");
-    let trace = read(&text, &patterns)?;
-    let faults = judge(trace.names.len(), &trace.events);
-    drop(bar);
-
-    let locate = |line: u32| {
-        let file = starts.partition_point(|&start| start < line as usize).saturating_sub(1);
-        (input::name(&args.files[file]), line as usize - starts[file])
-    };
-    let (others, unread) = &trace.unread;
-    note(format_args!("{} events of {} nodes; {others} other lines.", trace.events.len(), trace.names.len()));
-    for unread in unread.iter().filter(|unread| !unread.why.is_empty()) {
-        let (file, line) = locate(unread.line);
-        note(format_args!("{file}:{line}: not read: {}", unread.why));
-    }
-    let mut list = Vec::new();
-    for fault in &faults {
-        let ((file, line), node) = (locate(fault.line), &trace.names[fault.node.index()]);
-        let (text, rule) = (plain(&trace, &language().wrong(fault)), language().rule_broken(fault.wrong));
-        if out.json {
-            list.push(json!({ "file": file, "line": line, "node": node, "text": text, "rule": rule }));
-        } else {
-            out.line(format_args!("{file}:{line}: {text} ({rule})"))?;
-        }
+    let import = import(args)?;
+    let mut sections = report(&import);
+    if let Some(text) = &args.only {
+        let first = sections[0].title.clone();
+        sections.retain(|section| section.title.contains(text));
+        ensure!(!sections.is_empty(), "no test run or group has {text:?} in its title; the first is {first:?}");
     }
     if out.json {
-        out.line(json!({ "faults": list, "events": trace.events.len(), "nodes": trace.names, "others": others }))?;
+        out.line(to_json(&import, &sections))?;
+    } else {
+        print(&sections, import.sections.len() > 1, out)?;
     }
-    Ok(Verdict::violation_if(!faults.is_empty()))
+    for unread in import.rejections() {
+        note(format_args!("{}: not read: {}", import.locate(unread.line), unread.why));
+    }
+    let faults: usize = sections.iter().map(|section| section.faults.len()).sum();
+    note(format_args!("{} Violations found: {faults}.", summary(&import)));
+    Ok(if faults == 0 && import.rejected > 0 { Verdict::Incomplete } else { Verdict::violation_if(faults > 0) })
+}
+
+fn import(args: &Args) -> Result<Import> {
+    let patterns = args.patterns.as_ref().map(|path| input::read_text(path, 1)).transpose()?.unwrap_or_default();
+    let mut importer = Importer::new(&patterns)?;
+    let bar = progress(args.files.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum());
+    for path in &args.files {
+        let name = input::name(path);
+        bar.set_message(name.clone());
+        if path == "-" {
+            importer.add(&name, &mut stdin())?;
+        } else {
+            ensure!(!path.is_dir(), "{name} is a folder; name the log files in it");
+            let file = File::open(path).with_context(|| format!("cannot read {name}"))?;
+            importer.add(&name, &mut bar.wrap_read(file))?;
+        }
+    }
+    bar.set_message("checking");
+    Ok(importer.finish()?)
+}
+
+fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Result<()> {
+    // A caveat that applies to every section is printed once, at the end.
+    let caveats = |section: &SectionReport| -> BTreeSet<String> {
+        section.unchecked.iter().map(|it| format!("not checked: {}", it.text)).chain(section.notes.clone()).collect()
+    };
+    let common = sections.iter().map(caveats).reduce(|one, other| &one & &other).unwrap_or_default();
+    for section in sections {
+        if has_titles {
+            out.line(format_args!("== {}", section.title))?;
+        }
+        out.line(section.table())?;
+        for fault in &section.faults {
+            out.line(format_args!("{}: {} ({})", fault.at, fault.text, fault.rule))?;
+            let evidence: Vec<_> = fault.evidence.iter().map(ToString::to_string).collect();
+            out.line(format_args!("  evidence: {}", evidence.join(", ")))?;
+        }
+        caveats(section).difference(&common).for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
+    }
+    common.iter().for_each(note);
+    Ok(())
+}
+
+/// The same object as the package's `judgeTrace` returns.
+fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
+    let (mut elections, mut faults, mut sections) = (Vec::new(), Vec::new(), Vec::new());
+    for (place, it) in reports.iter().enumerate() {
+        let in_section = |mut row: Value| {
+            row["section"] = place.into();
+            row
+        };
+        elections.extend(it.elections.iter().map(|row| in_section(json!(row))));
+        faults.extend(it.faults.iter().map(|row| in_section(json!(row))));
+        sections.push(json!({ "title": it.title, "nodes": it.nodes, "unchecked": it.unchecked, "notes": it.notes }));
+    }
+    let unread = import.rejections().map(|unread| {
+        let at = import.locate(unread.line);
+        json!({ "file": at.file, "line": at.line, "why": unread.why })
+    });
+    json!({
+        "elections": elections,
+        "faults": faults,
+        "sections": sections,
+        "events": import.understood,
+        "nodes": import.nodes(),
+        "others": import.lines - import.understood,
+        "rejected": import.rejected,
+        "unread": unread.collect::<Value>(),
+    })
 }

@@ -6,6 +6,7 @@
 mod cluster;
 mod errors;
 mod hunting;
+mod log_shapes;
 mod reasons;
 mod shapes;
 mod tracing;

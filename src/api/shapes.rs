@@ -409,36 +409,3 @@ pub struct Need {
     /// How things would stand at the moment of the run if it had not been done.
     pub without: String,
 }
-
-/// What was found in the trace of a real cluster.
-#[derive(Serialize, Tsify)]
-pub struct Judgement {
-    /// What is certainly wrong, in the order of the trace.
-    pub faults: Vec<Verdict>,
-    /// How many lines were understood.
-    pub events: u32,
-    /// What the nodes are called.
-    pub nodes: Vec<String>,
-    /// How many lines were left out.
-    pub others: u32,
-    /// Those of them that look like a trace, and what is wrong with them.
-    pub unread: Vec<Unread>,
-}
-
-/// What a node did wrong.
-#[derive(Serialize, Tsify)]
-pub struct Verdict {
-    /// The line that proves it, counted from 1.
-    pub line: u32,
-    pub node: String,
-    pub text: String,
-    /// The rule that forbids it, and where it stands.
-    pub rule: String,
-}
-
-/// A line that was left out.
-#[derive(Serialize, Tsify)]
-pub struct Unread {
-    pub line: u32,
-    pub why: String,
-}

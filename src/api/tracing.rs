@@ -1,11 +1,12 @@
-//! Judges what a real cluster has printed.
+//! `judgeTrace`: imports and checks the logs of a real cluster.
 
-use super::shapes::{Judgement, Unread, Verdict};
+use super::log_shapes::{Judgement, Unread};
 use super::{error, write};
 use crate::scenario::Code;
-use crate::trace::{ReadError, judge, read};
-use crate::view::say::language;
-use crate::view::traced::plain;
+use crate::trace::{FileProblem, Importer, ReadError};
+use crate::view::log_report::report;
+use js_sys::{Array, ArrayBuffer, Reflect, Uint8Array};
+use std::io::{self, Read};
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -13,38 +14,88 @@ extern "C" {
     /// `Judgement`
     #[wasm_bindgen(typescript_type = "Judgement")]
     pub type JudgementValue;
+
+    /// One log, or several named files.
+    #[wasm_bindgen(typescript_type = "string | Uint8Array | readonly { name: string; data: string | Uint8Array }[]")]
+    pub type LogsValue;
 }
 
-/// Reads what a real cluster has printed, and says where it went wrong. `patterns` explain lines of text, one a line.
+/// Reads JavaScript's bytes in chunks, so that they are never copied whole.
+struct Bytes(Uint8Array);
+
+impl Read for Bytes {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let length = self.0.length().min(count(buffer.len()));
+        self.0.subarray(0, length).copy_to(&mut buffer[..length as usize]);
+        self.0 = self.0.subarray(length, self.0.length());
+        Ok(length as usize)
+    }
+}
+
+fn count(number: usize) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
+}
+
+fn refusal(why: ReadError) -> JsValue {
+    let (code, path) = match why {
+        ReadError::Nothing | ReadError::Rejected { .. } | ReadError::File { problem: FileProblem::Empty, .. } => {
+            ("empty", "text")
+        }
+        ReadError::TooManyNodes | ReadError::File { problem: FileProblem::TooLarge(_), .. } => {
+            (Code::TooMuch.name(), "text")
+        }
+        ReadError::File { .. } => (Code::Shape.name(), "text"),
+        ReadError::Pattern { .. } => (Code::Shape.name(), "patterns"),
+    };
+    error(code, path, &why.to_string())
+}
+
+fn add(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
+    if let Some(text) = data.as_string() {
+        return importer.add(name, &mut text.as_bytes()).map_err(refusal);
+    }
+    let bytes =
+        data.dyn_ref::<Uint8Array>().cloned().or_else(|| data.dyn_ref::<ArrayBuffer>().map(|it| Uint8Array::new(it)));
+    let bytes = bytes.ok_or_else(|| error(Code::Shape.name(), path, "expected a string or a Uint8Array"))?;
+    importer.add(name, &mut Bytes(bytes)).map_err(refusal)
+}
+
+/// Lists the elections in a cluster's logs and the lines that prove a violation. Bytes may be gzip or UTF-16.
+/// `patterns` describe lines of free text, one per line.
 ///
 /// # Errors
-/// A `RaftwerkError` if nothing can be read, or if a pattern is wrong.
+/// A `RaftwerkError` if nothing can be read, or if a pattern is invalid.
 #[wasm_bindgen(js_name = judgeTrace)]
-pub fn judge_trace(text: &str, patterns: Option<String>) -> Result<JudgementValue, JsValue> {
-    let trace = read(text, &patterns.unwrap_or_default()).map_err(|why| {
-        let (code, path) = match why {
-            ReadError::Nothing => ("empty", "text"),
-            ReadError::TooManyNodes => (Code::TooMuch.name(), "text"),
-            ReadError::Pattern { .. } => (Code::Shape.name(), "patterns"),
-        };
-        error(code, path, &why.to_string())
-    })?;
-    let verdict = |fault: &crate::trace::Fault| Verdict {
-        line: fault.line,
-        node: trace.names[fault.node.index()].clone(),
-        text: plain(&trace, &language().wrong(fault)),
-        rule: language().rule_broken(fault.wrong).to_owned(),
+pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Result<JudgementValue, JsValue> {
+    let patterns = patterns.map_or(Some(String::new()), |patterns| patterns.as_string());
+    let patterns = patterns.ok_or_else(|| error(Code::Shape.name(), "patterns", "expected a string"))?;
+    let mut importer = Importer::new(&patterns).map_err(refusal)?;
+    if let Some(files) = text.dyn_ref::<Array>() {
+        for (place, file) in files.iter().enumerate() {
+            let field = |key: &str| Reflect::get(&file, &key.into()).unwrap_or_default();
+            let name = field("name").as_string();
+            let name =
+                name.ok_or_else(|| error(Code::Shape.name(), &format!("text[{place}]"), "expected { name, data }"))?;
+            add(&mut importer, &name, &field("data"), &format!("text[{place}].data"))?;
+        }
+    } else {
+        add(&mut importer, "", text, "text")?;
+    }
+    let import = importer.finish().map_err(refusal)?;
+    let unread = import.rejections().map(|unread| {
+        let at = import.locate(unread.line);
+        Unread { file: at.file.into(), line: at.line, why: unread.why.clone() }
+    });
+    let mut judgement = Judgement {
+        elections: Vec::new(),
+        faults: Vec::new(),
+        sections: Vec::new(),
+        events: count(import.understood),
+        nodes: import.nodes(),
+        others: count(import.lines - import.understood),
+        rejected: count(import.rejected),
+        unread: unread.collect(),
     };
-    let (others, unread) = &trace.unread;
-    write(&Judgement {
-        faults: judge(trace.names.len(), &trace.events).iter().map(verdict).collect(),
-        events: u32::try_from(trace.events.len()).unwrap_or(u32::MAX),
-        nodes: trace.names.clone(),
-        others: u32::try_from(*others).unwrap_or(u32::MAX),
-        unread: unread
-            .iter()
-            .filter(|it| !it.why.is_empty())
-            .map(|it| Unread { line: it.line, why: it.why.clone() })
-            .collect(),
-    })
+    report(&import).into_iter().for_each(|section| judgement.add(section));
+    write(&judgement)
 }

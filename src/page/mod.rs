@@ -36,6 +36,7 @@ pub mod host;
 pub mod hunting;
 #[doc(hidden)]
 pub mod keys;
+mod log_start;
 pub mod look;
 pub mod outside;
 mod progress;

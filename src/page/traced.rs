@@ -1,19 +1,16 @@
 //! What a real cluster has printed, on the stage: it is played, stepped, judged, and taken over.
 
-use super::situation::{Line, Part, situation};
+use super::log_start::simulate;
 use super::time::TimeMsg;
-use crate::raft::RoleKind;
-use crate::scenario::{InputError, Record};
+use crate::scenario::InputError;
 use crate::session::Session;
-use crate::trace::{Mind, ReadError, Replay, read};
+use crate::trace::{ReadError, Replay, read};
 use crate::view::reigns::Reigns;
 use crate::view::traced::reigns;
 use std::rc::Rc;
 
 /// How long an event is looked at, in milliseconds: one that changes something, and any other.
 const LOOK_MS: [f64; 2] = [450.0, 30.0];
-/// Of a log that is taken over, so many of its last entries are kept.
-const ENTRIES: u64 = 100;
 /// So many lines are listed of those that were searched for.
 const FOUND_MAX: usize = 30;
 /// The longest line that is shown, in letters.
@@ -168,25 +165,7 @@ impl Traced {
     /// # Errors
     /// [`InputError`] if there can be no such cluster.
     pub fn take_over(&self) -> Result<Option<Session>, InputError> {
-        let Ok(replay) = &self.read else { return Ok(None) };
-        let minds = replay.minds();
-        // Of long logs only the end is taken over; its entries then count from 1.
-        let first = minds.iter().filter_map(|mind| mind.last).max().unwrap_or(0).saturating_sub(ENTRIES);
-        let mut lines: Vec<Line> = minds.iter().map(|mind| line(mind, first)).collect();
-        let replicas = u8::try_from(minds.len()).unwrap_or(u8::MAX);
-        let names = replay
-            .trace
-            .names
-            .iter()
-            .map(|name| if name.parse::<u64>().is_ok() { String::new() } else { name.clone() });
-        let base = Record { replicas, names: names.collect(), ..Record::newcomer() };
-        situation(&base, &lines)
-            .or_else(|_| {
-                // What is known does not say how the leader was elected: it begins as a follower.
-                lines.iter_mut().filter(|line| line.part == Part::Leads).for_each(|line| line.part = Part::Runs);
-                situation(&base, &lines)
-            })
-            .map(Some)
+        self.read.as_deref().ok().map(simulate).transpose()
     }
 }
 
@@ -196,27 +175,4 @@ fn line_of(read: &Result<Box<Replay>, ReadError>) -> Rc<Reigns> {
 
 fn cut(line: &str) -> String {
     line.chars().take(LINE_MAX).collect()
-}
-
-/// A node as somebody would type it.
-fn line(mind: &Mind, first: u64) -> Line {
-    let mut term = 1;
-    let terms = (first + 1..=mind.last.unwrap_or(0)).map(|index| {
-        // An entry of an unknown term is taken for one like that before it.
-        term = mind.log.get(&index).copied().unwrap_or(term).max(term);
-        term.to_string()
-    });
-    let log = terms.collect::<Vec<_>>().join(" ");
-    let vote = mind.voted.filter(|&(term, _)| Some(term) == mind.term).map(|(_, whom)| whom.to_string());
-    let part = match mind.role {
-        _ if mind.is_down => Part::IsDown,
-        Some(RoleKind::Leader) => Part::Leads,
-        _ => Part::Runs,
-    };
-    Line {
-        log,
-        term: mind.term.filter(|term| *term > 0).map_or_else(String::new, |term| term.to_string()),
-        vote: vote.unwrap_or_default(),
-        part,
-    }
 }

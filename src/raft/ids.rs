@@ -2,7 +2,7 @@
 //!
 //! Replicas are numbered densely from 0; people see them counted from 1. A set is one machine word.
 
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 
 /// The most replicas a cluster may have.
@@ -36,6 +36,13 @@ impl Serialize for ReplicaId {
     }
 }
 
+impl<'de> Deserialize<'de> for ReplicaId {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let index = u16::deserialize(from)?.checked_sub(1).and_then(|index| u8::try_from(index).ok());
+        index.map(Self).ok_or_else(|| de::Error::custom("expected a node number from 1 to 256"))
+    }
+}
+
 /// A set of replicas.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaSet(pub u32);
@@ -43,6 +50,14 @@ pub struct ReplicaSet(pub u32);
 impl Serialize for ReplicaSet {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         to.collect_seq(self.iter())
+    }
+}
+
+impl<'de> Deserialize<'de> for ReplicaSet {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let member =
+            |id: ReplicaId| if id.0 < REPLICAS_MAX { Ok(id) } else { Err(de::Error::custom("no such replica")) };
+        Vec::deserialize(from)?.into_iter().map(member).collect()
     }
 }
 

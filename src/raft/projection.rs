@@ -7,10 +7,10 @@
 use super::ids::{ReplicaId, ReplicaSet};
 use super::log::{EpochEnd, Records};
 use super::voters::Voters;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// Which role, whatever the protocol. Digests hold the numbers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum RoleKind {

@@ -9,6 +9,7 @@ mod failure;
 pub mod fluent;
 mod keys;
 mod language;
+pub(crate) mod log_event;
 mod marks;
 mod notice;
 mod page;

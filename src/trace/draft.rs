@@ -1,14 +1,30 @@
-//! What a reader makes of a line: an event with names for nodes.
+//! A reader's result for one line: an event whose nodes still have names.
 
-use super::line::{Message, wire};
+use super::line::{Message, Note, What};
+use super::timestamp::Stamp;
 use crate::raft::RoleKind;
+use serde::{Deserialize, Serialize};
 
-/// What a reader makes of a line, with names for nodes.
-#[derive(Clone, Debug, Default)]
+/// The largest accepted log index, so that arithmetic on indexes cannot overflow.
+pub(super) const INDEX_MAX: u64 = (1 << 53) - 1;
+/// The longest accepted node name, in bytes.
+const NAME_MAX: usize = 300;
+
+/// A member's display name, from a line that is not an event.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Alias {
+    pub name: String,
+    /// Whether the line is printed before the process logs its ID.
+    pub is_banner: bool,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Draft {
+    /// Empty if the line does not name its node.
     pub node: String,
-    pub time_us: Option<u64>,
-    pub event: Option<wire::Event>,
+    pub alias: Option<Alias>,
+    pub time: Option<Stamp>,
+    pub what: What<String>,
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
     pub vote: Option<Option<String>>,
@@ -18,12 +34,40 @@ pub(super) struct Draft {
     pub last_term: Option<u32>,
     pub log: Option<Vec<u32>>,
     pub voters: Option<Vec<String>>,
-    pub index: Option<u64>,
-    pub message: Option<Message<String>>,
 }
 
-/// Seconds as they are printed, in microseconds.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a time below nothing is the beginning")]
-pub(super) fn micros(seconds: f64) -> u64 {
-    (seconds * 1e6) as u64
+impl Draft {
+    pub(super) fn with_note(self, note: Note<String>) -> Self {
+        Self { what: What::Note(note), ..self }
+    }
+
+    /// Every node that the line names, except its own and those in `vote` and `leader`.
+    pub(super) fn peers(&self) -> impl Iterator<Item = &String> {
+        self.what.peer().into_iter().chain(self.voters.iter().flatten())
+    }
+
+    pub(super) fn validate(self) -> Result<Self, String> {
+        let (index, commit) = match self.what {
+            What::Send(Message { index, commit, .. }) | What::Receive(Message { index, commit, .. }) => (index, commit),
+            What::Apply(index) => (Some(index), None),
+            _ => (None, None),
+        };
+        for (field, value) in [("last", self.last), ("commit", self.commit.max(commit)), ("index", index)] {
+            if value > Some(INDEX_MAX) {
+                return Err(format!("`{field}` must be at most {INDEX_MAX}; check for an unsigned underflow"));
+            }
+        }
+        let names = self.peers().chain([&self.node]).chain(&self.leader).chain(self.vote.iter().flatten());
+        if names.map(String::len).max() > Some(NAME_MAX) {
+            return Err(format!("a node name must have at most {NAME_MAX} bytes"));
+        }
+        Ok(self)
+    }
+}
+
+/// The name, unless it is a common way to print "no node". Whether 0 is a node depends on the rest of the log.
+pub(super) fn node_or_none(name: &str) -> Option<String> {
+    let is_none =
+        ["", "-1", "none", "null", "nil", "<nil>", "undefined"].iter().any(|it| name.eq_ignore_ascii_case(it));
+    (!is_none).then(|| name.to_owned())
 }

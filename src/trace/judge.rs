@@ -2,13 +2,13 @@
 //!
 //! A fault is certain, or it is none: what was not printed is never held against a node, and what the paper leaves open is no fault.
 
-use super::line::{Event, Kind, Known, Message, What};
+use super::line::{Event, Kind, Known, Message, Note, What};
 use super::mind::{Heard, Mind};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::BTreeMap;
 
 /// The most faults that are listed.
-const FAULTS_MAX: usize = 200;
+pub(super) const FAULTS_MAX: usize = 200;
 
 /// What a node did wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,14 +120,16 @@ pub struct Fault {
 #[derive(Clone, Debug, Default)]
 pub struct Judge {
     pub minds: Vec<Mind>,
-    /// Who leads each term.
-    leaders: BTreeMap<u32, ReplicaId>,
+    /// Who leads each term, and with which voters.
+    leaders: BTreeMap<u32, (ReplicaId, Option<ReplicaSet>)>,
     /// The terms of committed entries.
     committed: BTreeMap<u64, u32>,
     /// Whether the trace says what followers answer, so that a leader's commit can be checked.
     prints_answers: bool,
     /// Whether it says who stands for leader.
     prints_candidates: bool,
+    /// The number of elections whose majority was checked.
+    pub counted_elections: usize,
     found: Vec<Wrong>,
 }
 
@@ -153,33 +155,71 @@ impl Judge {
         Self { minds: vec![Mind::default(); nodes], ..Self::default() }
     }
 
+    /// Continues from known nodes. Rules that compare nodes are checked only against later events.
+    pub(super) fn resume(minds: Vec<Mind>) -> Self {
+        Self { minds, ..Self::default() }
+    }
+
     /// Takes note of an event; gives what is wrong with it.
     pub fn go_on(&mut self, event: &Event) -> &[Wrong] {
         self.found.clear();
         let id = event.node;
         let mind = &mut self.minds[id.index()];
-        mind.is_down = false;
+        // A process still logs while it closes its connections.
+        if !matches!(event.what, What::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown)) {
+            (mind.is_down, mind.is_unreachable) = (false, false);
+        }
         match &event.what {
-            What::Start => mind.start(),
+            What::Start => mind.start(event.now.term),
+            What::Note(note) => self.note(id, *note),
             What::Stop => mind.is_down = true,
             What::Receive(message) => self.receive(id, message),
             What::Apply(_) | What::Send(_) | What::State => {}
         }
         let is_arrival = matches!(event.what, What::Receive(_));
         self.look(id, &event.now, is_arrival);
+        // A bare change of role marks the start of a campaign; a dump of the whole state may come at any time.
+        let Known { role, commit, last, log, .. } = &event.now;
+        if event.what == What::State
+            && *role == Some(RoleKind::Candidate)
+            && commit.or(*last).is_none()
+            && log.is_none()
+        {
+            self.minds[id.index()].is_term_complete = true;
+        }
         match &event.what {
-            What::Send(message) if message.is_answer => self.answer(id, message),
+            What::Send(message) if message.is_answer => self.answer(id, message, event.now.term),
             What::Send(message) => self.send(id, message),
             What::Apply(index) => self.apply(id, *index, event.now.commit),
-            What::Start | What::Stop | What::Receive(_) | What::State => {}
+            What::Start | What::Stop | What::Receive(_) | What::State | What::Note(_) => {}
         }
         &self.found
+    }
+
+    fn note(&mut self, id: ReplicaId, note: Note) {
+        let mind = &mut self.minds[id.index()];
+        match note {
+            Note::Gap => mind.skip_gap(),
+            Note::NewServer => *mind = Mind::default(),
+            Note::Initializing => mind.is_initializing = true,
+            Note::Tally(votes) => mind.tally = votes,
+            Note::LostLeader(_) | Note::Timeout { .. } => mind.leader = None,
+            Note::LogLost { commit, last } if !mind.has_lost_log => {
+                mind.has_lost_log = true;
+                self.found.push(Wrong::ForgotLog { from: commit, to: last });
+            }
+            Note::Unreachable(peer) | Note::RequestFailed(peer) => self.minds[peer.index()].is_unreachable = true,
+            Note::Reachable(peer) => self.minds[peer.index()].is_unreachable = false,
+            Note::HigherTerm { from, term } => self.minds[from.index()].persisted(term),
+            _ => {}
+        }
     }
 
     fn voters(&self, id: ReplicaId) -> Option<ReplicaSet> {
         // Where somebody says who votes, nobody is judged without knowing it.
         if self.minds.iter().any(|mind| mind.voters.is_some()) {
-            return self.minds[id.index()].voters.filter(|voters| !voters.is_empty());
+            let mind = &self.minds[id.index()];
+            return mind.voters.filter(|voters| !voters.is_empty() && !mind.has_stale_voters);
         }
         Some(ReplicaSet::first(u8::try_from(self.minds.len()).unwrap_or(0)))
     }
@@ -188,7 +228,7 @@ impl Judge {
     fn look(&mut self, id: ReplicaId, now: &Known, is_arrival: bool) {
         let mind = &mut self.minds[id.index()];
         if now.voters.is_some() {
-            mind.voters = now.voters;
+            (mind.voters, mind.has_stale_voters) = (now.voters, false);
         }
         if let Some(term) = now.term {
             match mind.term {
@@ -205,6 +245,12 @@ impl Judge {
             if mind.term != Some(term) {
                 mind.enter(term);
             }
+            mind.is_after_gap = false;
+            if mind.is_fresh || now.role == Some(RoleKind::Leader) {
+                mind.durable_term = term;
+            }
+            // A member that has followed a leader has stored some term.
+            mind.persisted(now.leader.map_or(0, |_| 1));
         }
         self.look_at_vote(id, now);
         self.look_at_role(id, now);
@@ -218,7 +264,11 @@ impl Judge {
 
     fn look_at_vote(&mut self, id: ReplicaId, now: &Known) {
         let mind = &mut self.minds[id.index()];
-        let (Some(vote), Some(term)) = (now.vote, mind.term) else { return };
+        let Some(vote) = now.vote else { return };
+        let Some(term) = now.term else {
+            mind.is_free_for = None;
+            return;
+        };
         let before = mind.voted.filter(|&(in_term, _)| in_term == term).map(|(_, whom)| whom);
         match (before, vote) {
             (Some(first), whom) if mind.is_fresh && whom != Some(first) => self.found.push(Wrong::ForgotVote { term }),
@@ -239,7 +289,13 @@ impl Judge {
         let Some(role) = now.role else { return };
         let before = mind.role.replace(role);
         if role == RoleKind::Candidate && before != Some(role) {
-            mind.voted = Some((term, id));
+            mind.is_free_for = None;
+            // A candidate votes for itself.
+            if now.term.is_some()
+                && let Some((_, first)) = mind.voted.replace((term, id)).filter(|&vote| vote.0 == term && vote.1 != id)
+            {
+                self.found.push(Wrong::VotedTwice { term, first, second: id });
+            }
         }
         if role != RoleKind::Leader || before == Some(role) {
             return;
@@ -251,18 +307,22 @@ impl Judge {
         };
         let had = had.filter(|_| now.term.is_some());
         (mind.elected, mind.leader) = (had, Some((term, id)));
-        let (granted, prints_votes) = (mind.granted, mind.prints_votes);
-        if mind.term.is_none() {
+        let (granted, tally, has_all_votes) = (mind.granted, mind.tally, mind.prints_votes && mind.is_term_complete);
+        if now.term.is_none() {
             return;
         }
-        let first = *self.leaders.entry(term).or_insert(id);
-        if first != id {
+        let voters = self.voters(id);
+        let (first, first_voters) = *self.leaders.entry(term).or_insert((id, voters));
+        // Leaders without a common voter belong to separate clusters, for example before and after a restore.
+        let is_other_cluster = voters.zip(first_voters).is_some_and(|(own, other)| own.intersection(other).is_empty());
+        if first != id && !is_other_cluster {
             self.found.push(Wrong::SecondLeader { term, first });
         }
-        if let Some(voters) = self.voters(id).filter(|_| prints_votes) {
+        if let Some(voters) = voters.filter(|_| has_all_votes) {
+            self.counted_elections += 1;
             let mut granted = granted.intersection(voters);
             granted.insert(id);
-            let (have, need) = (granted.intersection(voters).len(), voters.len() / 2 + 1);
+            let (have, need) = (granted.intersection(voters).len().max(tally), voters.len() / 2 + 1);
             if have < need {
                 self.found.push(Wrong::LedWithoutMajority { term, have, need });
             }
@@ -310,7 +370,7 @@ impl Judge {
                 let has = |it: ReplicaId| it == id || mind.matched.get(&it.0).is_some_and(|&matched| matched >= index);
                 let (have, need) = (voters.iter().filter(|&it| has(it)).count(), voters.len() / 2 + 1);
                 let have = u32::try_from(have).unwrap_or(u32::MAX);
-                if have < need && self.prints_answers && !by_counting {
+                if have < need && self.prints_answers && mind.is_term_complete && !by_counting {
                     self.found.push(Wrong::CommittedWithoutMajority { index, have, need });
                 }
             }
@@ -329,12 +389,17 @@ impl Judge {
     }
 
     fn receive(&mut self, id: ReplicaId, message: &Message) {
-        let mind = &mut self.minds[id.index()];
         let term = message.term.unwrap_or(0);
+        if message.kind == Kind::Vote && message.ok == Some(true) && message.from != id {
+            let voter = &mut self.minds[message.from.index()];
+            voter.persisted(term);
+            voter.durable_vote_term = voter.durable_vote_term.max(term);
+        }
+        let mind = &mut self.minds[id.index()];
         match (message.kind, message.is_answer) {
             (Kind::Vote, false) => {
                 let is_new = message.term.zip(mind.term).is_some_and(|(theirs, own)| theirs > own);
-                if is_new {
+                if is_new && !mind.is_after_gap {
                     mind.is_free_for = Some((term, message.from));
                 }
                 let end = mind.end();
@@ -368,7 +433,8 @@ impl Judge {
         let mind = &mut self.minds[id.index()];
         mind.open.entry(message.to.0).or_default().0 += 1;
         if message.kind == Kind::Vote {
-            mind.prints_votes = false;
+            // etcd counts its own vote before it sends the requests.
+            mind.prints_votes = mind.granted.contains(id);
             self.prints_candidates = true;
         }
         if let (Kind::Append, Some(prev)) = (message.kind, message.index) {
@@ -378,10 +444,10 @@ impl Judge {
     }
 
     /// A node answers.
-    fn answer(&mut self, id: ReplicaId, message: &Message) {
+    fn answer(&mut self, id: ReplicaId, message: &Message, term: Option<u32>) {
         let to = message.to;
         match (message.kind, message.ok) {
-            (Kind::Vote, Some(ok)) if to != id => self.answer_vote(id, message, ok),
+            (Kind::Vote, Some(ok)) if to != id => self.answer_vote(id, message, ok, message.term.or(term)),
             (Kind::Append, Some(true)) => {
                 let mind = &mut self.minds[id.index()];
                 let Some((append, fits, _)) = mind.appended.remove(&to.0) else { return };
@@ -411,10 +477,14 @@ impl Judge {
         }
     }
 
-    fn answer_vote(&mut self, id: ReplicaId, message: &Message, ok: bool) {
+    fn answer_vote(&mut self, id: ReplicaId, message: &Message, ok: bool, term: Option<u32>) {
         let to = message.to;
         let mind = &mut self.minds[id.index()];
-        let Some(term) = message.term.or(mind.term) else { return };
+        // The node may have entered a later term than the last one that it printed.
+        let Some(term) = term else {
+            mind.is_free_for = None;
+            return;
+        };
         let asked = mind.asked.get(&to.0).filter(|(asked, _)| asked.term.is_none_or(|asked| asked == term));
         let (asked, end) = asked.cloned().unwrap_or_else(|| (message.clone(), None));
         let theirs = asked.log_term.zip(asked.index);

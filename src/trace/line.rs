@@ -1,9 +1,9 @@
 //! The format that anybody can print, a JSON object a line, and the events that all formats are turned into.
 
 use crate::raft::{ReplicaId, RoleKind};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
-/// What a line of the format may say. `docs/traces.md` tells people about it.
+/// The canonical form of a JSON line, from which the schema is generated. The reader also accepts common variations.
 pub mod wire {
     use super::Deserialize;
 
@@ -72,7 +72,6 @@ pub mod wire {
     /// A message.
     #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
     #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(deny_unknown_fields)]
     pub struct Message {
         #[serde(rename = "type")]
         pub kind: Kind,
@@ -96,7 +95,6 @@ pub mod wire {
     /// A line. All fields but the node may be left out. Indices count from 1.
     #[derive(Clone, Debug, PartialEq, Deserialize)]
     #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(deny_unknown_fields)]
     pub struct Line {
         pub node: Name,
         /// In seconds, since whenever. Without it, lines happen in the order in which they stand.
@@ -104,7 +102,7 @@ pub mod wire {
         pub event: Option<Event>,
         pub role: Option<Role>,
         pub term: Option<u32>,
-        /// Whom it voted for in this term; 0 or "" for nobody.
+        /// Whom it voted for in this term; "" for nobody, or 0 if no node has that number.
         pub vote: Option<Name>,
         /// The leader that it knows.
         pub leader: Option<Name>,
@@ -126,7 +124,7 @@ pub mod wire {
 }
 
 /// What a message is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Kind {
     PreVote,
     Vote,
@@ -137,7 +135,7 @@ pub enum Kind {
 }
 
 /// A message of a trace. Readers know its ends by name, everybody else by number.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message<Node = ReplicaId> {
     pub kind: Kind,
     pub is_answer: bool,
@@ -172,6 +170,11 @@ impl Message<String> {
         }
     }
 
+    /// The same message in the opposite direction.
+    pub(super) fn reversed(self) -> Self {
+        Self { from: self.to, to: self.from, ..self }
+    }
+
     /// The same message between numbers.
     pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> Message {
         let Self { kind, is_answer, from, to, term, index, log_term, entries, terms, commit, ok } = self;
@@ -181,7 +184,7 @@ impl Message<String> {
 }
 
 /// What a line says of its node. Everything may be unknown.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Known {
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
@@ -195,23 +198,120 @@ pub struct Known {
     pub voters: Option<crate::raft::ReplicaSet>,
 }
 
+/// A statement that explains an election or the state of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Note<Node = ReplicaId> {
+    /// Its election timeout expired, while it followed `leader` if the line says so.
+    Timeout {
+        leader: Option<Node>,
+    },
+    LostLeader(Node),
+    /// The number of votes that it has counted.
+    Tally(u32),
+    PreVoteTally(u32),
+    HigherTerm {
+        from: Node,
+        term: u32,
+    },
+    /// It ignored a vote request because it recently heard from a leader.
+    IgnoredVote(Node),
+    /// As leader, it did not hear from a majority.
+    QuorumLost,
+    /// As leader, it is transferring leadership.
+    Transfer,
+    /// This leader told it to start an election.
+    TimeoutNow(Node),
+    Unreachable(Node),
+    Reachable(Node),
+    /// A vote request to this node failed.
+    RequestFailed(Node),
+    ShuttingDown,
+    /// It is about to start, in a system that logs terms and votes before it persists them.
+    Initializing,
+    /// It starts without data, in a system where a new member may reuse a name.
+    NewServer,
+    /// Its log ends before an index that it had acknowledged.
+    LogLost {
+        commit: u64,
+        last: u64,
+    },
+    /// Lines of this node may be missing here. The event has no line of its own and refers to the next one.
+    Gap,
+}
+
 /// What has happened.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum What<Node = ReplicaId> {
     /// Nothing that the line names.
+    #[default]
     State,
     Start,
     Stop,
     Apply(u64),
-    Send(Message),
+    Send(Message<Node>),
     /// It arrives. With some formats the line still says how the node was before.
-    Receive(Message),
+    Receive(Message<Node>),
+    Note(Note<Node>),
+}
+
+impl<Node> What<Node> {
+    /// The other node that the event involves.
+    pub const fn peer(&self) -> Option<&Node> {
+        match self {
+            Self::Send(Message { to: peer, .. })
+            | Self::Receive(Message { from: peer, .. })
+            | Self::Note(
+                Note::Timeout { leader: Some(peer) }
+                | Note::LostLeader(peer)
+                | Note::HigherTerm { from: peer, .. }
+                | Note::IgnoredVote(peer)
+                | Note::TimeoutNow(peer)
+                | Note::Unreachable(peer)
+                | Note::Reachable(peer)
+                | Note::RequestFailed(peer),
+            ) => Some(peer),
+            _ => None,
+        }
+    }
+}
+
+impl What<String> {
+    pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> What {
+        match self {
+            Self::State => What::State,
+            Self::Start => What::Start,
+            Self::Stop => What::Stop,
+            Self::Apply(index) => What::Apply(index),
+            Self::Send(message) => What::Send(message.numbered(id)),
+            Self::Receive(message) => What::Receive(message.numbered(id)),
+            Self::Note(note) => What::Note(match note {
+                Note::Timeout { leader } => Note::Timeout { leader: leader.as_deref().map(id) },
+                Note::HigherTerm { from, term } => Note::HigherTerm { from: id(&from), term },
+                Note::LogLost { commit, last } => Note::LogLost { commit, last },
+                Note::LostLeader(peer) => Note::LostLeader(id(&peer)),
+                Note::IgnoredVote(peer) => Note::IgnoredVote(id(&peer)),
+                Note::TimeoutNow(peer) => Note::TimeoutNow(id(&peer)),
+                Note::Unreachable(peer) => Note::Unreachable(id(&peer)),
+                Note::Reachable(peer) => Note::Reachable(id(&peer)),
+                Note::RequestFailed(peer) => Note::RequestFailed(id(&peer)),
+                Note::Tally(votes) => Note::Tally(votes),
+                Note::PreVoteTally(votes) => Note::PreVoteTally(votes),
+                Note::QuorumLost => Note::QuorumLost,
+                Note::Transfer => Note::Transfer,
+                Note::ShuttingDown => Note::ShuttingDown,
+                Note::Initializing => Note::Initializing,
+                Note::NewServer => Note::NewServer,
+                Note::Gap => Note::Gap,
+            }),
+        }
+    }
 }
 
 /// An event of a trace.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// The line in the file, counted from 1.
+    /// The line, counted from 1 across all files of the import.
     pub line: u32,
     /// When it happened, in microseconds since the trace began.
     pub at_us: u64,

@@ -70,6 +70,23 @@ pub struct Mind {
     pub(super) matched: BTreeMap<u8, u64>,
     /// Whether its commit index was printed since it leads.
     pub(super) leads_from: Option<u64>,
+    /// Whether the log covers its current term from the start, so that no vote for it can be missing.
+    pub(super) is_term_complete: bool,
+    /// Whether it has stated no term since a gap in the log.
+    pub(super) is_after_gap: bool,
+    /// The number of votes that it says it has.
+    pub(super) tally: u32,
+    /// Whether its voters may have changed in a gap of the log.
+    pub(super) has_stale_voters: bool,
+    /// The highest term that it has provably persisted, and the same for a vote.
+    pub(super) durable_term: u32,
+    pub(super) durable_vote_term: u32,
+    /// Whether it is restarting and may have logged a term or vote that it had not yet persisted.
+    pub(super) is_initializing: bool,
+    /// Whether it has reported a lost log. A crash loop repeats that report.
+    pub(super) has_lost_log: bool,
+    /// Whether a peer has failed to reach it since its last line.
+    pub(super) is_unreachable: bool,
 }
 
 impl Mind {
@@ -81,17 +98,48 @@ impl Mind {
     }
 
     /// It starts: what was on its disk is still there, or ought to be.
-    pub(super) fn start(&mut self) {
-        let Self { term, voted, last, log, promised, voters, prints_last, prints_log, .. } = std::mem::take(self);
-        let (is_fresh, agrees, prints_starts) = (term.is_some(), Some(0), true);
-        let kept = Self { term, voted, last, log, promised, voters, prints_last, prints_log, ..Self::default() };
-        *self = Self { is_fresh, agrees, prints_starts, ..kept };
+    pub(super) fn start(&mut self, stored_term: Option<u32>) {
+        if self.is_initializing && stored_term >= Some(self.durable_term) {
+            self.term = self.term.min(stored_term);
+            self.voted = self.voted.filter(|&(term, _)| term <= self.durable_vote_term);
+        }
+        let Self { last, promised, prints_last, prints_log, .. } = *self;
+        let (is_fresh, agrees, log) = (self.term.is_some(), Some(0), std::mem::take(&mut self.log));
+        *self = Self {
+            is_fresh,
+            agrees,
+            prints_starts: true,
+            last,
+            log,
+            promised,
+            prints_last,
+            prints_log,
+            ..self.lasting()
+        };
+    }
+
+    pub(super) fn persisted(&mut self, term: u32) {
+        self.durable_term = self.durable_term.max(term);
+    }
+
+    /// What survives both a restart and a gap in the log.
+    fn lasting(&self) -> Self {
+        let Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, .. } = *self;
+        Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, ..Self::default() }
+    }
+
+    /// Forgets everything that missing lines could have changed unnoticed.
+    pub(super) fn skip_gap(&mut self) {
+        *self =
+            Self { role: self.role, leader: self.leader, has_stale_voters: true, is_after_gap: true, ..self.lasting() };
     }
 
     /// It goes to another term.
     pub(super) fn enter(&mut self, term: u32) {
         // What it heard in this term before the trace began is not known.
-        let agrees = self.term.map(|_| 0);
+        self.is_term_complete = self.term.is_some() && !self.is_after_gap;
+        let agrees = self.is_term_complete.then_some(0);
+        self.tally = 0;
         self.term = Some(term);
         self.role = self.role.map(|_| RoleKind::Follower);
         self.granted = ReplicaSet::default();
@@ -117,7 +165,7 @@ impl Mind {
             self.heard = Heard::default();
         }
         self.log = self.log.split_off(&last.saturating_sub(ENTRIES));
-        self.log.split_off(&(last + 1));
+        self.log.split_off(&last.saturating_add(1));
     }
 
     /// Whether the entry before new ones is there: `None` if nobody can tell.

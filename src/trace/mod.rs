@@ -1,32 +1,53 @@
-//! What a real Raft has printed, read and judged.
+//! Imports the logs of real Raft clusters and checks them.
 //!
-//! A file of lines becomes a [`Trace`]: events in an order in which no message arrives before it was sent. [`judge`] compares each step of each
-//! node with what the paper asks of it. Whatever a line does not say stays unknown, and what is unknown is never held against anybody.
+//! An [`Importer`] streams files through the stages below and produces an [`Import`], with one [`Trace`] per test run
+//! and Raft group. A value that the log does not state stays unknown, and an unknown value never leads to a finding.
 //!
-//! | file | holds |
+//! | stage | modules |
 //! | --- | --- |
-//! | `line` | the format that anybody can print, and what all formats are turned into |
-//! | `etcd`, `kafka`, `pattern` | readers for logs that exist |
-//! | `read`, `draft` | finds out what a file is, and reads it; what readers make of a line |
-//! | `order` | puts the lines of several clocks in order |
-//! | `judge`, `mind` | where it went wrong; what is known of a node |
-//! | `replay` | the trace at a moment |
+//! | bytes to lines | `decode` |
+//! | remove the log collector's envelope | `unwrap` |
+//! | read the time | `timestamp`, `clock` |
+//! | read the statement | `readers`, which produce a `draft` |
+//! | separate test runs and Raft groups | `split` |
+//! | merge files | `merge`, with `nodes`, `rotation`, `infer` and `order` |
+//! | check | `judge` and `mind`; `evidence`, `coverage` |
+//! | explain | `elections`, `replay` |
 
+mod clock;
+mod coverage;
+mod decode;
 mod draft;
-mod etcd;
+mod elections;
+mod error;
+mod evidence;
+mod expression;
+mod import;
+mod infer;
 mod judge;
-mod kafka;
 mod line;
+mod merge;
 mod mind;
+mod nodes;
 mod order;
-mod pattern;
 mod read;
+mod readers;
 mod replay;
+mod rotation;
 #[cfg(test)]
 mod schema;
+mod split;
+mod timestamp;
+mod unwrap;
 
+pub use clock::Clock;
+pub use coverage::{Check, Coverage};
+pub use elections::{Cause, Election, elections};
+pub use error::{FileProblem, Limit, ReadError};
+pub use evidence::evidence;
+pub use import::{Excerpts, Format, Import, Location, Section, Trace, Unread};
 pub use judge::{Fault, Wrong, judge};
-pub use line::{Event, Kind, Known, Message, What, wire};
+pub use line::{Event, Kind, Known, Message, Note, What, wire};
 pub use mind::Mind;
-pub use read::{Format, ReadError, Trace, Unread, read};
+pub use read::{Importer, read};
 pub use replay::{Flying, Replay, Turn};

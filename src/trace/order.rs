@@ -1,62 +1,114 @@
-//! Puts the lines of several clocks in order.
+//! Interleaves the events of nodes whose clocks may disagree.
 //!
-//! A node's own lines stay as they stand in the file. Between nodes the earlier time goes first, but no message arrives before it was sent: if
-//! the clocks say otherwise, the receiver and all that it does later wait for the sender.
+//! A node's own order is kept. Between nodes the earlier time goes first, but no event precedes its cause: a message
+//! is sent before it arrives, and a leader is elected before another node names it.
 
-use super::line::{Event, Kind, Message, What};
+use super::import::Format;
+use super::line::{Event, Kind, Message, Note, What};
+use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeMap;
 
 /// What tells two messages apart; of equal ones the first that was sent arrives first.
 pub type Name = (Kind, bool, [u8; 2], [Option<u64>; 5]);
 
 pub fn name(message: &Message) -> Name {
-    let Message { kind, is_answer, from, to, term, index, log_term, entries, ok, .. } = message;
-    let numbers = [term.map(u64::from), *index, log_term.map(u64::from), entries.map(u64::from), ok.map(u64::from)];
-    (*kind, *is_answer, [from.0, to.0], numbers)
+    let Message { kind, is_answer, from, to, term, index, log_term, entries, ok, .. } = *message;
+    // Only one end of a vote logs the candidate's last entry.
+    let (index, log_term) = if matches!(kind, Kind::Vote | Kind::PreVote) { (None, None) } else { (index, log_term) };
+    let numbers = [term.map(u64::from), index, log_term.map(u64::from), entries.map(u64::from), ok.map(u64::from)];
+    (kind, is_answer, [from.0, to.0], numbers)
 }
 
-/// The events in order, and how many had to wait.
-pub fn in_causal_order(events: Vec<Event>) -> (Vec<Event>, usize) {
-    // How often each message is sent in the whole trace, was sent so far, and has arrived.
-    let mut counts: BTreeMap<Name, [u32; 3]> = BTreeMap::new();
-    let mut queues: BTreeMap<u8, std::collections::VecDeque<Event>> = BTreeMap::new();
-    let length = events.len();
-    for event in events {
-        if let What::Send(message) = &event.what {
-            counts.entry(name(message)).or_default()[0] += 1;
-        }
-        queues.entry(event.node.0).or_default().push_back(event);
-    }
-    let (mut ordered, mut moved, mut now_us): (Vec<Event>, usize, u64) = (Vec::with_capacity(length), 0, 0);
-    while ordered.len() < length {
-        let may_go = |event: &Event| match &event.what {
-            What::Receive(message) => {
-                let [all, sent, arrived] = counts.get(&name(message)).copied().unwrap_or_default();
-                // Nobody has printed that it was sent, or it was sent by now.
-                arrived >= all || sent > arrived
-            }
-            _ => true,
-        };
-        let heads = || queues.iter().filter_map(|(&node, queue)| Some((queue.front()?, node)));
-        let first = |(event, _): &(&Event, u8)| (event.at_us, event.line);
-        let mut next = heads().min_by_key(first);
-        if next.is_some_and(|(event, _)| !may_go(event)) {
-            // Where everybody waits for somebody, the lines contradict each other, and the first goes on.
-            next = heads().filter(|(event, _)| may_go(event)).min_by_key(first).or(next);
-        }
-        let Some((_, node)) = next else { break };
-        let Some(mut event) = queues.get_mut(&node).and_then(std::collections::VecDeque::pop_front) else { break };
+/// What a node did in a term.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Step {
+    Entered,
+    Won,
+    Transferred,
+}
+
+type Milestone = (ReplicaId, u32, Step);
+
+/// Only changes of role count: a log that was cut may first mention a term long after the node entered it.
+fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
+    let steps: &[Step] = match (&event.what, event.now.role) {
+        (What::State, Some(RoleKind::Leader)) => &[Step::Entered, Step::Won],
+        (What::State, Some(RoleKind::Follower | RoleKind::Candidate)) => &[Step::Entered],
+        (What::Note(Note::Transfer), _) => &[Step::Transferred],
+        _ => &[],
+    };
+    steps.iter().filter_map(|&step| Some((event.node, event.now.term?, step)))
+}
+
+fn required_milestone(event: &Event) -> Option<Milestone> {
+    let milestone = match &event.what {
+        What::Note(Note::HigherTerm { from, term }) => (*from, *term, Step::Entered),
+        What::Note(Note::TimeoutNow(from)) => (*from, event.now.term?, Step::Transferred),
+        What::Send(vote) if vote.kind == Kind::Vote && vote.ok == Some(true) => (vote.to, vote.term?, Step::Entered),
+        _ => (event.now.leader?, event.now.term?, Step::Won),
+    };
+    (milestone.0 != event.node).then_some(milestone)
+}
+
+/// For each event, the event on another node that must precede it.
+fn causes(events: &[Event], sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
+    let all = || sequences.iter().flatten().map(|&place| (place, &events[place]));
+    let mut sends: BTreeMap<Name, Vec<usize>> = BTreeMap::new();
+    let mut reached: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
+    for (_, event) in all() {
         match &event.what {
-            What::Send(message) => counts.entry(name(message)).or_default()[1] += 1,
-            What::Receive(message) => counts.entry(name(message)).or_default()[2] += 1,
+            // Pre-votes repeat without anything that identifies the round.
+            What::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
+            What::Receive(message) if message.from != message.to => drop(sends.insert(name(message), Vec::new())),
+            _ if format.is_known_system() => reached.extend(required_milestone(event).map(|it| (it, None))),
             _ => {}
         }
-        if event.at_us < now_us {
-            moved += usize::from(matches!(event.what, What::Receive(_)));
-            event.at_us = now_us;
-        }
-        now_us = event.at_us;
-        ordered.push(event);
     }
-    (ordered, moved)
+    for (place, event) in all().rev() {
+        if let What::Send(message) = &event.what {
+            sends.entry(name(message)).and_modify(|sends| sends.push(place));
+        }
+        for milestone in milestones(event) {
+            reached.entry(milestone).and_modify(|first| *first = Some(place));
+        }
+    }
+    let mut causes = vec![None; events.len()];
+    for (place, event) in all() {
+        causes[place] = match &event.what {
+            What::Receive(message) => sends.get_mut(&name(message)).and_then(Vec::pop),
+            _ => required_milestone(event).and_then(|milestone| *reached.get(&milestone)?),
+        };
+    }
+    causes
+}
+
+/// Sorts `events` and drops those in no sequence. Returns how many had an earlier time than their cause.
+pub(super) fn interleave(events: &mut Vec<Event>, sequences: &[Vec<usize>], format: Format, is_coarse: bool) -> usize {
+    let causes = causes(events, sequences, format);
+    let mut queues: Vec<&[usize]> = sequences.iter().map(Vec::as_slice).collect();
+    let mut targets: Vec<Option<usize>> = vec![None; events.len()];
+    let (mut length, mut moved, mut now_us) = (0, 0, 0);
+    let tolerance_us = if is_coarse { 1_000_000 } else { 0 };
+    loop {
+        // If every node waits for another, the lines contradict each other, and the earliest goes first.
+        let waits = |place: usize| causes[place].is_some_and(|cause| targets[cause].is_none());
+        let pending = queues.iter_mut().filter(|queue| !queue.is_empty());
+        let next = pending.min_by_key(|queue| (waits(queue[0]), events[queue[0]].at_us, queue[0]));
+        let Some(&place) = next.and_then(|queue| queue.split_off_first()) else { break };
+        let event = &mut events[place];
+        moved += usize::from(event.at_us + tolerance_us < now_us && causes[place].is_some());
+        now_us = now_us.max(event.at_us);
+        event.at_us = now_us;
+        targets[place] = Some(length);
+        length += 1;
+    }
+    // Permuted in place, because the events are most of an import's memory.
+    for place in 0..events.len() {
+        while let Some(target) = targets[place].filter(|&target| target != place) {
+            events.swap(place, target);
+            targets.swap(place, target);
+        }
+    }
+    events.truncate(length);
+    moved
 }

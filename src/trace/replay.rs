@@ -1,17 +1,20 @@
 //! A trace at a moment: what each node is then, and which messages are on their way.
 
-use super::judge::{Fault, Judge};
-use super::line::{Event, Message, What};
+use super::elections::{Election, elections};
+use super::import::Trace;
+use super::judge::{FAULTS_MAX, Fault, Judge};
+use super::line::{Event, Kind, Message, Note, What};
 use super::mind::Mind;
 use super::order::name;
-use super::read::Trace;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// After so many events what is known is kept, so that going back is quick.
 const KEPT_EVERY: usize = 2_000;
 /// How long a message that never arrives is shown, in events.
 const LOST_AFTER: usize = 12;
+/// A later reaction is not attributed to a vote request.
+const REACTION_US: u64 = 5_000_000;
 
 /// A message from the event that sends it to the one that receives it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,11 +50,18 @@ pub struct Replay {
     pub faults: Vec<Fault>,
     pub flying: Vec<Flying>,
     pub turns: Vec<Turn>,
+    pub elections: Vec<Election>,
+    /// For each node, the events that it logged, and those of them that state the end of its log.
+    own_events: Vec<(Vec<usize>, Vec<usize>)>,
+    /// For each node, the position from which it is part of the cluster.
+    joins: Vec<usize>,
+    /// Whether the log shows replication, and not only elections.
+    shows_replication: bool,
     /// The events at which a leader counts other voters than before.
     changes: Vec<usize>,
     /// Whether an event is worth a stop: somebody becomes something else, votes, commits, or errs, or the voters change.
     moments: Vec<bool>,
-    kept: Vec<Judge>,
+    kept: Vec<Vec<Mind>>,
     judge: Judge,
     position: usize,
 }
@@ -63,9 +73,12 @@ impl Replay {
         let mut judge = Judge::new(trace.names.len());
         let (mut faults, mut turns, mut changes) = (Vec::new(), Vec::new(), Vec::new());
         let (mut moments, mut kept) = (Vec::new(), Vec::new());
+        let mut own_events = vec![(Vec::new(), Vec::new()); trace.names.len()];
         for (place, event) in trace.events.iter().enumerate() {
+            own_events[event.node.index()].0.push(place);
+            own_events[event.node.index()].1.extend(event.now.last.map(|_| place));
             if place % KEPT_EVERY == 0 {
-                kept.push(judge.clone());
+                kept.push(judge.minds.clone());
             }
             let shown = |mind: &Mind| (mind.role.filter(|_| !mind.is_down), mind.term.unwrap_or(0), mind.commit);
             let voters = |mind: &Mind| mind.voters.filter(|_| mind.role == Some(RoleKind::Leader));
@@ -81,12 +94,84 @@ impl Replay {
             if (before.0, before.1) != (after.0, after.1) {
                 turns.push(Turn { event: place, node: event.node, role: after.0, term: after.1 });
             }
-            let votes = matches!(&event.what, What::Send(message) if message.is_answer && message.ok.is_some() && message.index.is_none());
+            let votes = matches!(&event.what, What::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
             moments.push(before != after || votes || has_changed || !found.is_empty());
             faults.extend(found.iter().map(|&wrong| Fault { line: event.line, event: place, node: event.node, wrong }));
+            faults.truncate(FAULTS_MAX);
         }
-        let (flying, judge) = (flights(&trace.events), Judge::new(trace.names.len()));
-        Self { trace, faults, flying, turns, changes, moments, kept, judge, position: 0 }
+        let elections = elections(&trace);
+        elections.iter().flat_map(|it| it.cause_event.into_iter().chain([it.event])).for_each(|it| moments[it] = true);
+        let shows_replication = !trace.format.is_known_system()
+            || trace.events.iter().any(|it| matches!(&it.what, What::Send(message) if message.kind == Kind::Append));
+        let (flying, judge) = (flights(&trace.events, shows_replication), Judge::new(trace.names.len()));
+        let joins = joins(&trace, &elections);
+        Self {
+            trace,
+            faults,
+            flying,
+            turns,
+            elections,
+            own_events,
+            joins,
+            shows_replication,
+            changes,
+            moments,
+            kept,
+            judge,
+            position: 0,
+        }
+    }
+
+    /// The latest election, and the next one if its cause has already occurred.
+    fn elections_around(&self) -> (Option<&Election>, Option<&Election>) {
+        let held = self.elections.partition_point(|it| it.event < self.position && it.leader.is_some());
+        let next = self.elections.get(held).filter(|it| it.cause_event.is_some_and(|cause| cause < self.position));
+        (self.elections[..held].last(), next)
+    }
+
+    /// The election whose winner is leading now.
+    #[must_use]
+    pub fn leadership(&self) -> Option<&Election> {
+        let (latest, next) = self.elections_around();
+        latest.filter(|_| next.is_none())
+    }
+
+    /// The election that ends the current period without a leader.
+    #[must_use]
+    pub fn outage(&self) -> Option<&Election> {
+        self.elections_around().1
+    }
+
+    fn latest(&self, events: &[usize]) -> Option<usize> {
+        events[..events.partition_point(|&event| event < self.position)].last().copied()
+    }
+
+    /// Whether the node has logged nothing since others lost contact with it, so that its state is unknown.
+    #[must_use]
+    pub fn is_silent(&self, id: ReplicaId) -> bool {
+        let mind = &self.minds()[id.index()];
+        if mind.is_down || self.leadership().is_some_and(|it| it.leader == Some(id)) {
+            return false;
+        }
+        let (latest, next) = self.elections_around();
+        let deposed = next.or(latest).map(|it| it.cause_event.unwrap_or(it.event));
+        let shares_term = latest.is_some_and(|it| it.term == mind.term && it.leader != Some(id));
+        let is_deposed = mind.role == Some(RoleKind::Leader) && !shares_term;
+        mind.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()].0) < deposed
+    }
+
+    /// Whether the end of the node's log is known now. Most systems log it only during elections.
+    #[must_use]
+    pub fn knows_log(&self, id: ReplicaId) -> bool {
+        let stated = self.latest(&self.own_events[id.index()].1);
+        let is_current = self.leadership().is_none() && stated >= self.outage().and_then(|it| it.cause_event);
+        self.minds()[id.index()].last.is_some() && (self.shows_replication || is_current)
+    }
+
+    /// False for a member that is added later.
+    #[must_use]
+    pub fn has_joined(&self, id: ReplicaId) -> bool {
+        self.joins[id.index()] <= self.position
     }
 
     /// How many events have happened.
@@ -124,9 +209,9 @@ impl Replay {
     /// Goes to the moment after so many events.
     pub fn go_to(&mut self, position: usize) {
         let position = position.min(self.trace.events.len());
-        if position < self.position {
+        if position < self.position || position - self.position > KEPT_EVERY {
             let place = (position / KEPT_EVERY).min(self.kept.len().saturating_sub(1));
-            (self.judge, self.position) = (self.kept[place].clone(), place * KEPT_EVERY);
+            (self.judge, self.position) = (Judge::resume(self.kept[place].clone()), place * KEPT_EVERY);
         }
         for event in &self.trace.events[self.position..position] {
             self.judge.go_on(event);
@@ -167,24 +252,60 @@ impl Replay {
     }
 }
 
-/// Each message that was sent, with its arrival. Of equal ones the first arrives first.
-fn flights(events: &[Event]) -> Vec<Flying> {
-    let prints_arrivals = events.iter().any(|event| matches!(event.what, What::Receive(_)));
+/// A node joins when it is first mentioned, if a configuration without it was in force at an election before that.
+fn joins(trace: &Trace, elections: &[Election]) -> Vec<usize> {
+    let (mut joins, mut seen) = (vec![0; trace.names.len()], ReplicaSet::default());
+    let mut knows_voters = false;
+    for (place, event) in trace.events.iter().enumerate() {
+        let voters = event.now.voters.unwrap_or_default();
+        let named: ReplicaSet =
+            event.what.peer().copied().into_iter().chain(event.now.leader).chain([event.node]).collect();
+        if knows_voters && elections.first().is_some_and(|first| first.event < place) {
+            named.union(voters).without(seen).iter().for_each(|id| joins[id.index()] = place + 1);
+        }
+        seen = seen.union(named).union(voters);
+        knows_voters |= !voters.is_empty();
+    }
+    joins
+}
+
+/// Each message that was sent, with its arrival. A message is lost only if its receiver logs all such arrivals.
+fn flights(events: &[Event], logs_all_arrivals: bool) -> Vec<Flying> {
     let (mut flying, mut waiting): (Vec<Flying>, BTreeMap<_, VecDeque<usize>>) = (Vec::new(), BTreeMap::new());
+    let (mut logged, mut requests) = (BTreeSet::new(), BTreeMap::new());
     for (place, event) in events.iter().enumerate() {
+        // A reaction to a vote request shows that it arrived.
+        let reacts = matches!(
+            event.what,
+            What::Send(Message { is_answer: true, .. }) | What::Note(Note::HigherTerm { .. } | Note::IgnoredVote(_))
+        );
+        if reacts && let Some(sent) = event.what.peer().and_then(|&peer| requests.remove(&(peer, event.node))) {
+            let request: &mut Flying = &mut flying[sent];
+            request.arrives = Some(place).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_US);
+        }
         match &event.what {
             What::Send(message) => {
-                waiting.entry(name(message)).or_default().push_back(flying.len());
-                // Where no arrival is printed, none can be missed.
-                let arrives = (!prints_arrivals).then_some((place + 2).min(events.len() - 1));
-                flying.push(Flying { sent: place, arrives, message: message.clone() });
+                if logs_all_arrivals {
+                    waiting.entry(name(message)).or_default().push_back(flying.len());
+                } else if message.is_answer {
+                    waiting.insert(name(message), [flying.len()].into());
+                } else {
+                    requests.insert((message.from, message.to), flying.len());
+                }
+                flying.push(Flying { sent: place, arrives: None, message: message.clone() });
             }
             What::Receive(message) => {
+                logged.insert((message.to, message.kind, message.is_answer));
                 if let Some(sent) = waiting.get_mut(&name(message)).and_then(VecDeque::pop_front) {
                     flying[sent].arrives = Some(place);
                 }
             }
-            What::State | What::Start | What::Stop | What::Apply(_) => {}
+            What::State | What::Start | What::Stop | What::Apply(_) | What::Note(_) => {}
+        }
+    }
+    for Flying { sent, arrives, message } in &mut flying {
+        if !logs_all_arrivals || !logged.contains(&(message.to, message.kind, message.is_answer)) {
+            arrives.get_or_insert((*sent + 2).min(events.len() - 1));
         }
     }
     flying

@@ -8,21 +8,72 @@ use super::scene::{LOG_PLACES, Node, Place, Scene, Strip};
 use crate::executor::in_order;
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
-use crate::text::{Sentence, Words, capital};
-use crate::trace::{Flying, Format, Kind, Mind, Replay, Trace};
+use crate::text::{Sentence, Words, capital, log_event};
+use crate::trace::{Cause, Clock, Election, Flying, Format, Kind, Mind, Replay, Trace};
+use crate::{label, tr};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
+
+/// The timeline has at most this many marks of each kind, however long the log is.
+const MARKS: u64 = 400;
 
 /// The words of the protocol that wrote a trace.
 #[must_use]
 pub fn words(replay: &Replay) -> &'static Words {
-    language().words(if replay.trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER })
+    trace_words(&replay.trace)
 }
 
-/// What the nodes are called in sentences: `node 4` where the trace only has a number.
+pub(super) fn trace_words(trace: &Trace) -> &'static Words {
+    language().words(if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER })
+}
+
+/// A node's name in a sentence: `node 4` if the log only has a number.
+pub(super) fn node_name(trace: &Trace, id: ReplicaId) -> String {
+    let name = &trace.names[id.index()];
+    if name.parse::<u64>().is_ok() { format!("{} {name}", labels().details.node) } else { name.clone() }
+}
+
 fn names(trace: &Trace) -> Vec<String> {
-    let is_number = |name: &String| name.parse::<u64>().is_ok();
-    let name = |name: &String| if is_number(name) { format!("{} {name}", labels().details.node) } else { name.clone() };
-    trace.names.iter().map(name).collect()
+    (0..).map(ReplicaId).take(trace.names.len()).map(|id| node_name(trace, id)).collect()
+}
+
+/// The time without a leader before an election, no more precisely than the log shows it.
+#[must_use]
+pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Option<String> {
+    let (is_coarse, ms) = (clock?.is_coarse(), election.leaderless_us(&trace.events)? / 1000);
+    let second = |event: usize| trace.events[event].at_us / 1_000_000;
+    let seconds = if is_coarse { second(election.event) - second(election.cause_event?) } else { ms / 1000 };
+    // A leader that stalls or crashes silently is gone for some time before any line shows it.
+    let is_lower_bound = election.leader.is_none()
+        || matches!(election.cause, Cause::Timeout | Cause::Unknown | Cause::Restart | Cause::QuorumLost);
+    let text = match seconds {
+        0 if is_coarse => return (!is_lower_bound).then(|| label!("trace-under", duration = "1 s")),
+        0 => format!("{ms} ms"),
+        1..120 if is_coarse => format!("{seconds} s"),
+        1..120 => format!("{}.{} s", (ms + 50) / 1000, (ms + 50) / 100 % 10),
+        120..7200 => format!("{} min {} s", seconds / 60, seconds % 60),
+        _ => format!("{} h {} min", seconds / 3600, seconds / 60 % 60),
+    };
+    let text = if is_coarse { label!("trace-about", duration = text) } else { text };
+    Some(if is_lower_bound { label!("trace-at-least", duration = text) } else { text })
+}
+
+/// The word for a silent node. A scene needs a static string, so one is kept for each language.
+fn silent() -> &'static str {
+    thread_local!(static WORDS: RefCell<BTreeMap<&'static str, &'static str>> = RefCell::default());
+    WORDS.with_borrow_mut(|words| *words.entry(language().code()).or_insert_with(|| label!("trace-silent").leak()))
+}
+
+/// Up to four characters that tell a node from the others: `1` for `etcd-1.example.org:2380`.
+fn short_name(names: &[String], name: &str) -> String {
+    if names.iter().all(|name| name.chars().count() <= 4) {
+        return name.to_owned();
+    }
+    let shared = |other: &String| name.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    let prefix = names.iter().filter(|other| *other != name).map(shared).min().unwrap_or(0);
+    let short: String = name.chars().skip(prefix).take_while(|letter| letter.is_alphanumeric()).take(4).collect();
+    if short.is_empty() { name.chars().take(4).collect() } else { short }
 }
 
 /// A sentence about a trace as plain text.
@@ -34,16 +85,38 @@ pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
 }
 
 fn ids(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &Mind)> {
-    (0..).map(ReplicaId).zip(replay.minds())
+    (0..).map(ReplicaId).zip(replay.minds()).filter(|&(id, _)| replay.has_joined(id))
+}
+
+/// A node's role and term, from its own lines or, for a leader, from those of its followers.
+pub(super) fn role_and_term(replay: &Replay, id: ReplicaId) -> (Option<RoleKind>, Option<u32>) {
+    let mind = &replay.minds()[id.index()];
+    match replay.leadership() {
+        Some(election) if election.leader == Some(id) => (Some(RoleKind::Leader), election.term),
+        // A former leader that restarts or resumes logs a few lines before it logs its new role.
+        current
+            if replay.trace.format.is_known_system()
+                && mind.role == Some(RoleKind::Leader)
+                && current.is_none_or(|it| it.term != mind.term) =>
+        {
+            (None, mind.term)
+        }
+        // A hashicorp/raft follower does not log the terms that it adopts.
+        _ if replay.trace.format == Format::Hashicorp && mind.role == Some(RoleKind::Follower) => {
+            (mind.role.filter(|_| !mind.is_down && !replay.is_silent(id)), None)
+        }
+        _ => (mind.role.filter(|_| !mind.is_down && !replay.is_silent(id)), mind.term),
+    }
 }
 
 /// Who votes: as the leader says, else as whoever knows most says; if nobody says it, all.
-fn voters(replay: &Replay) -> ReplicaSet {
+pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
     let says = replay.minds().iter().filter(|mind| mind.voters.is_some_and(|voters| !voters.is_empty()));
     let said = says
-        .max_by_key(|mind| (mind.term, mind.role == Some(RoleKind::Leader), mind.commit))
+        .max_by_key(|mind| (mind.term, mind.role == Some(RoleKind::Leader), mind.voters.map(ReplicaSet::len)))
         .and_then(|mind| mind.voters);
-    said.unwrap_or_else(|| ids(replay).map(|(id, _)| id).collect())
+    // hashicorp/raft logs its configuration only at startup.
+    said.filter(|_| replay.trace.format != Format::Hashicorp).unwrap_or_else(|| ids(replay).map(|(id, _)| id).collect())
 }
 
 fn strip(mind: &Mind, end: u64) -> Strip {
@@ -64,20 +137,26 @@ fn strip(mind: &Mind, end: u64) -> Strip {
 #[must_use]
 pub fn scene(replay: &Replay) -> Scene {
     let (words, voters) = (words(replay), voters(replay));
-    let end = replay.minds().iter().filter_map(|mind| mind.last).max().unwrap_or(0);
+    let end = ids(replay).filter(|&(id, _)| replay.knows_log(id)).filter_map(|(_, mind)| mind.last).max().unwrap_or(0);
     let broken = |id: ReplicaId| replay.faults.iter().any(|it| it.node == id && it.event < replay.position());
     let node = |(id, mind): (ReplicaId, &Mind)| {
-        let role = mind.role.filter(|_| !mind.is_down);
+        let (role, known_term) = role_and_term(replay, id);
         let is_unknown = role.is_none() && !mind.is_down;
         let is_observer = !voters.contains(id);
-        let word = if is_unknown { "" } else { language().condition(words, role, None) };
-        let seeks = matches!(role, Some(RoleKind::Candidate | RoleKind::Prospective));
-        let term = mind.term.unwrap_or(0);
+        let word = if replay.is_silent(id) {
+            silent()
+        } else if is_unknown {
+            ""
+        } else {
+            language().condition(words, role, None)
+        };
+        let seeks = role == Some(RoleKind::Candidate) && !mind.granted.is_empty();
+        let term = known_term.unwrap_or(0);
         let name = &replay.trace.names[id.index()];
         Rc::new(Node {
             id,
-            label: name.chars().take(4).collect(),
-            name: plain(&replay.trace, &language().replica_name(words, id, word, mind.term, false, None)),
+            label: short_name(&replay.trace.names, name),
+            name: plain(&replay.trace, &language().replica_name(words, id, word, known_term, false, None)),
             hint: String::new(),
             // Somebody of whom nothing is known is drawn as waiting.
             role: role.or(is_unknown.then_some(RoleKind::Unattached)),
@@ -89,7 +168,7 @@ pub fn scene(replay: &Replay) -> Scene {
             term_word: words.epoch,
             fuse: None,
             votes: seeks.then(|| (mind.granted.len() + u32::from(!mind.granted.contains(id)), voters.len() / 2 + 1)),
-            log: strip(mind, end),
+            log: if replay.knows_log(id) { strip(mind, end) } else { Strip::default() },
         })
     };
     let nodes: Vec<Rc<Node>> = ids(replay).map(node).collect();
@@ -154,53 +233,50 @@ fn flight(replay: &Replay, flying: &Flying) -> Flight {
 /// The words beside the stage.
 #[must_use]
 pub fn narration(replay: &Replay) -> Narration {
-    let need = voters(replay).len() / 2 + 1;
-    let mut leaders: Vec<(ReplicaId, u32)> = Vec::new();
-    let mut seeks: Option<(u32, ReplicaId)> = None;
-    for (id, mind) in ids(replay).filter(|(_, mind)| !mind.is_down) {
-        match mind.role {
-            Some(RoleKind::Leader) => leaders.push((id, mind.term.unwrap_or(0))),
-            Some(RoleKind::Candidate) => {
-                seeks = seeks.max(Some((mind.granted.without(ReplicaSet::only(id)).len() + 1, id)));
-            }
-            _ => {}
-        }
-    }
-    let leaders = in_order(leaders, |&(_, term)| [(u32::MAX - term).into(), 0, 0]);
-    let headline = match (leaders.as_slice(), seeks) {
-        (&[(leader, epoch)], _) => Headline::Leads { leader, epoch, is_alone: need == 1 },
-        ([], Some((votes, candidate))) => Headline::Asks { candidate, votes, need },
-        ([], None) => Headline::Nobody,
-        _ => Headline::Leaders(leaders),
+    let leads = |(id, _): (ReplicaId, &Mind)| match role_and_term(replay, id) {
+        (Some(RoleKind::Leader), term) => Some((id, term?)),
+        _ => None,
+    };
+    let leaders = in_order(ids(replay).filter_map(leads).collect(), |&(_, term)| [(u32::MAX - term).into(), 0, 0]);
+    let says = |headline| language().headline(words(replay), &headline);
+    let headline = match replay.leadership().and_then(|it| Some((it.leader?, it.term))) {
+        _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => says(Headline::Leaders(leaders)),
+        Some((leader, Some(epoch))) => says(Headline::Leads { leader, epoch, is_alone: false }),
+        Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
+        None if replay.outage().is_some() => tr!("trace-no-leader"),
+        None => tr!("trace-leader-unknown"),
     };
     let brief = replay.last().map(|event| match replay.new_voters() {
-        Some(voters) => language().new_voters(event.node, voters),
-        None => language().happened(event),
+        Some(voters) if !voters.is_empty() => language().new_voters(event.node, voters),
+        _ => log_event::describe(language(), words(replay).epoch, event).unwrap_or_else(|| language().happened(event)),
     });
-    let brief = brief.unwrap_or_default();
-    Narration { headline: language().headline(words(replay), &headline), brief, ..Narration::default() }
+    Narration { headline, brief: brief.unwrap_or_default(), ..Narration::default() }
 }
 
-/// The line of time.
+/// The timeline. Marks that would be drawn on top of each other are merged.
 #[must_use]
 pub fn reigns(replay: &Replay) -> Reigns {
     let at = |event: usize| replay.trace.events[event].at_us;
     let ends_us = replay.trace.events.last().map_or(0, |event| event.at_us);
-    let mut line = Reigns { known_us: ends_us, ..Reigns::default() };
-    for (place, turn) in replay.turns.iter().enumerate() {
-        let (at_us, row) = (at(turn.event), line.row(at(turn.event)));
-        match turn.role {
-            Some(RoleKind::Leader) => {
-                let next = replay.turns[place + 1..].iter().find(|next| next.node == turn.node);
-                let says =
-                    language().reign(words(replay), turn.node, turn.term).map(|says| plain(&replay.trace, &says));
-                let span_us = (at_us, next.map_or(ends_us, |next| at(next.event)));
-                line.reigns.push(Reign { node: turn.node, says, term: turn.term, span_us, row });
+    let mut line = Reigns { known_us: ends_us, ..Reigns::default() }.with_scale(ends_us);
+    let grain_us = ends_us / MARKS + 1;
+    for (place, election) in replay.elections.iter().enumerate() {
+        let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
+        let end_us = replay.elections.get(place + 1).map_or(ends_us, |next| at(next.cause_event.unwrap_or(next.event)));
+        match line.reigns.last_mut() {
+            Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * grain_us => last.span_us.1 = end_us,
+            _ => {
+                let says = match election.term {
+                    Some(term) => language().reign(words(replay), node, term).map(|says| plain(&replay.trace, &says)),
+                    None => std::array::from_fn(|_| node_name(&replay.trace, node)),
+                };
+                line.reigns.push(Reign { node, says, term, span_us: (at(election.event), end_us), row: 0 });
             }
-            Some(RoleKind::Candidate) => line.campaigns.push(Campaign { at_us, term: turn.term, row }),
-            _ => {}
         }
     }
+    let campaigns = replay.turns.iter().filter(|turn| turn.role == Some(RoleKind::Candidate));
+    line.campaigns = campaigns.map(|turn| Campaign { at_us: at(turn.event), term: turn.term, row: 0 }).collect();
+    line.campaigns.dedup_by_key(|campaign| campaign.at_us / grain_us);
     line.broken_us = replay.faults.first().map(|fault| at(fault.event));
-    line.with_scale(ends_us)
+    line
 }

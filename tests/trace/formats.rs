@@ -16,7 +16,7 @@ kafka-1 | some other line
 fn kafkas_own_log_is_read_in_whatever_it_stands() {
     let trace = read(KAFKA, "").expect("a trace");
     assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Kafka, 4, 1));
-    assert_eq!(trace.names, ["1", "2"]);
+    assert_eq!(trace.names, ["1", "2", "3"]);
     // By their times node 2 stood before node 1 voted for it.
     let lines: Vec<u32> = trace.events.iter().map(|event| event.line).collect();
     assert_eq!(lines, [1, 4, 3, 5]);
@@ -25,7 +25,7 @@ fn kafkas_own_log_is_read_in_whatever_it_stands() {
     let What::Send(vote) = &trace.events[2].what else { panic!("{:?}", trace.events[2]) };
     assert_eq!((vote.to, vote.term, vote.index, vote.ok), (ReplicaId(1), Some(5), Some(612), Some(true)));
     assert_eq!(trace.events[3].now.leader, Some(ReplicaId(1)));
-    assert_eq!(judge(2, &trace.events), []);
+    assert_eq!(judge(3, &trace.events), []);
 }
 
 /// Lines of etcd's own, in the layouts of its versions: two elections, of three nodes.
@@ -47,13 +47,13 @@ const ETCD: &str = r#"
 #[test]
 fn etcds_own_log_is_read_in_the_layouts_of_its_versions() {
     let trace = read(ETCD, "").expect("a trace");
-    assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Etcd, 10, 2));
+    assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Etcd, 11, 1));
     assert_eq!(trace.names, ["a1", "b2", "c3"]);
     let start = &trace.events[1];
     assert!(start.what == What::Start && start.now.commit == Some(40) && start.now.last == Some(41), "{start:?}");
-    let What::Send(vote) = &trace.events[5].what else { panic!("{:?}", trace.events[5]) };
+    let What::Send(vote) = &trace.events[6].what else { panic!("{:?}", trace.events[6]) };
     assert_eq!((vote.to, vote.term, vote.index, vote.log_term), (ReplicaId(0), Some(4), Some(41), Some(3)));
-    assert_eq!(trace.events[7].now.role, Some(RoleKind::Leader));
+    assert_eq!(trace.events[8].now.role, Some(RoleKind::Leader));
     assert_eq!(judge(3, &trace.events), []);
     // A vote for a log that is behind is found.
     let bad = ETCD.replace("rejected MsgVote from b2", "cast MsgVote for b2");

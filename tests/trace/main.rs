@@ -1,6 +1,9 @@
 //! Traces of real clusters: what is read, in which order, and what is found wrong.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod cases;
+mod clusters;
+mod files;
 mod formats;
 mod student;
 mod tikv;

@@ -6,7 +6,21 @@ const SECOND_LEADER: &str = r#"{"node":2,"time":2,"role":"leader","term":1}"#;
 #[test]
 fn a_correct_log_passes() {
     let result = raftwerk(&["trace", "tests/trace/tikv.ndjson"], "");
-    assert_eq!((result.status, result.stdout.as_str()), (0, ""));
+    assert_eq!(result.status, 0);
+    assert!(result.stdout.starts_with("Term  Leader  Elected at"), "{}", result.stdout);
+}
+
+#[test]
+fn l15_a_rejected_line_is_not_a_success() {
+    let result =
+        raftwerk(&["trace", "-", "--json"], format!("{FIRST_LEADER}\n{}", SECOND_LEADER.replace("leader", "boss")));
+    assert_eq!((result.status, result.json()["unread"][0]["line"].as_u64()), (2, Some(2)));
+}
+
+#[test]
+fn l05_one_test_run_can_be_selected() {
+    let status = |only| raftwerk(&["trace", "tests/trace/data/cases/L05-several-tests.log", "--only", only], "").status;
+    assert_eq!(["first", "second", "third"].map(status), [0, 1, 2]);
 }
 
 #[test]
@@ -15,7 +29,7 @@ fn a_fault_is_located_in_its_own_file() {
     std::fs::write(file, utf16(&format!("starting\r\n{SECOND_LEADER}"))).unwrap();
     let result = raftwerk(&["trace", "-", file], FIRST_LEADER);
     assert_eq!(result.status, 1);
-    assert!(result.stdout.starts_with(&format!("{file}:2: ")), "{}", result.stdout);
+    assert!(result.stdout.contains(&format!("\n{file}:2: ")), "{}", result.stdout);
     assert_eq!(raftwerk(&["trace", "-", file, "--json"], FIRST_LEADER).json()["faults"][0]["line"], 2);
 }
 

@@ -3,7 +3,7 @@
 use super::{English, nodes, who};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::says;
-use crate::text::{Sentence, Traces};
+use crate::text::{Sentence, Traces, log_event};
 use crate::trace::{Event, Fault, Kind, Message, Trace, What, Wrong};
 
 /// A message leaves a node.
@@ -38,7 +38,7 @@ impl Traces for English {
                 term
             ),
             Wrong::LedWithoutMajority { term, have, need } => {
-                says!("{} leads term {} with {} votes of this term; it needs {}.", me, term, have, need)
+                says!("{} leads term {} with {} of the {} votes that it needs.", me, term, have, need)
             }
             Wrong::SecondLeader { term, first } => {
                 says!("{} leads term {}, which {} leads already.", me, term, who(first))
@@ -68,7 +68,7 @@ impl Traces for English {
                 index
             ),
             Wrong::CommittedWithoutMajority { index, have, need } => {
-                says!("{} calls entry {} committed, and {} nodes have it; it takes {}.", me, index, have, need)
+                says!("{} calls entry {} committed, but it is on {} of the {} nodes required.", me, index, have, need)
             }
             Wrong::CommittedOther { index } => {
                 says!("{} calls entry {} committed, and another entry was committed there before.", me, index)
@@ -80,7 +80,7 @@ impl Traces for English {
                 says!("{} has started again and does not know for whom it voted in term {}.", me, term)
             }
             Wrong::ForgotLog { from, to } => {
-                says!("{} had said that it has {} entries; since it started again it has {}.", me, from, to)
+                says!("{} had acknowledged entries up to index {}, but its log now ends at index {}.", me, from, to)
             }
             Wrong::AppliedOutOfOrder { index, next } => {
                 says!("{} applies entry {}; the next one is {}.", me, index, next)
@@ -100,12 +100,13 @@ impl Traces for English {
             What::Apply(index) => says!("{} applies entry {}.", me, *index),
             What::Send(message) => sent(me, message),
             What::Receive(message) => says!("{} hears from {}.", me, who(message.from)),
+            What::Note(_) => log_event::describe(self, "term", event).unwrap_or_default(),
             What::State => match (event.now.role, event.now.term) {
                 (Some(RoleKind::Leader), Some(term)) => says!("{} leads term {}.", me, term),
                 (Some(RoleKind::Candidate), Some(term)) => says!("{} stands for leader in term {}.", me, term),
                 (Some(RoleKind::Prospective), _) => says!("{} asks whether it could win.", me),
                 (_, Some(term)) => says!("{} is in term {}.", me, term),
-                (_, None) => says!("{} says how it is.", me),
+                (_, None) => says!("{} reports its state.", me),
             },
         };
         sentence.capital()
@@ -128,7 +129,7 @@ impl Traces for English {
 
     fn understood(&self, trace: &Trace) -> String {
         let (events, nodes, unread) = (trace.events.len(), trace.names.len(), trace.unread.0);
-        let mut says = format!("{events} events of {nodes} nodes.");
+        let mut says = format!("Events: {events}. Nodes: {nodes}.");
         match unread {
             0 => {}
             1 => says += " One other line was left out.",

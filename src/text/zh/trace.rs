@@ -3,7 +3,7 @@
 use super::{Chinese, nodes, who};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::says;
-use crate::text::{Sentence, Traces};
+use crate::text::{Sentence, Traces, log_event};
 use crate::trace::{Event, Fault, Kind, Message, Trace, What, Wrong};
 
 /// A message leaves a node.
@@ -83,6 +83,7 @@ impl Traces for Chinese {
             What::Apply(index) => says!("{} 应用条目 {}。", me, *index),
             What::Send(message) => sent(me, message),
             What::Receive(message) => says!("{} 收到{} 的消息。", me, who(message.from)),
+            What::Note(_) => log_event::describe(self, "任期", event).unwrap_or_default(),
             What::State => match (event.now.role, event.now.term) {
                 (Some(RoleKind::Leader), Some(term)) => says!("{} 是任期 {} 的领导者。", me, term),
                 (Some(RoleKind::Candidate), Some(term)) => says!("{} 在任期 {} 参选。", me, term),

@@ -1,35 +1,10 @@
-//! What etcd prints: its ordinary log, and the state trace of its raft library (`state_trace.go`), which it writes when it is built for
-//! trace validation.
+//! The state trace of etcd's Raft library (`state_trace.go`), which it writes when built for trace validation.
 
-use super::draft::{Draft, micros};
-use super::kafka::time_us;
-use super::line::{Kind, Message, wire};
-use super::pattern::Pattern;
-use crate::raft::RoleKind;
+use super::statement;
+use crate::trace::draft::Draft;
+use crate::trace::line::{Kind, Message, What};
+use crate::trace::timestamp::{self, Stamp};
 use serde::Deserialize;
-use std::sync::LazyLock;
-
-/// What etcd 3 says of elections in its log, in whatever layout the lines stand.
-const LOG: &str = "\
-{node} became follower at term {term} => follower
-{node} became candidate at term {term} => candidate
-{node} became leader at term {term} => leader
-{node} received MsgVoteResp from {from} at term {term} => got vote
-{node} [logterm: {last_term}, index: {last}, vote: ... cast MsgVote for {to} [logterm: {log_term}, index: {index}] at term {term} => grants
-{node} [logterm: {last_term}, index: {last}, vote: ... rejected MsgVote from {to} [logterm: {log_term}, index: {index}] at term {term} => refuses
-newRaft {node} [peers: ... term: {term}, commit: {commit}, applied: ... lastindex: {last}, lastterm: {last_term}] => start";
-
-static LOG_LINES: LazyLock<Vec<Pattern>> = LazyLock::new(|| Pattern::all(LOG).unwrap_or_default());
-
-/// Reads a line of the ordinary log; `None` if it says nothing of an election.
-pub(super) fn read_log(text: &str) -> Option<Draft> {
-    // Of a long log, hardly a line is about elections.
-    if !text.contains(" at term ") && !text.contains("newRaft ") {
-        return None;
-    }
-    let draft = LOG_LINES.iter().find_map(|pattern| pattern.read(text))?;
-    Some(Draft { time_us: time_us(text), ..draft })
-}
 
 #[derive(Deserialize)]
 struct Line {
@@ -83,40 +58,35 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
     if !text.contains("\"tag\":\"trace\"") {
         return Ok(None);
     }
-    let Line { ts, event } = serde_json::from_str(text).map_err(|error| error.to_string())?;
+    let text = &text[text.find('{').unwrap_or(0)..];
+    let Line { ts, event } =
+        serde_json::from_str(text).map_err(|error| format!("invalid etcd trace event: {error}"))?;
     let Event { name, nid, state, role, log, conf, msg } = event;
     let is_sent = name.starts_with("Send");
-    let kind = match name.as_str() {
-        "InitState" => Some(wire::Event::Start),
-        _ if is_sent && msg.is_some() => Some(wire::Event::Send),
-        _ if name.starts_with("Receive") && msg.is_some() => Some(wire::Event::Receive),
-        _ => None,
+    let what = match msg.and_then(message) {
+        _ if name == "InitState" => What::Start,
+        Some(message) if is_sent => What::Send(message),
+        Some(message) if name.starts_with("Receive") => What::Receive(message),
+        _ => What::State,
     };
     // While two sets of voters decide together, nobody is judged by one of them.
     let voters = match conf.as_slice() {
         [voters, old] if old.is_empty() && !voters.is_empty() => Some(voters.clone()),
-        _ => None,
+        _ => Some(Vec::new()),
     };
     Ok(Some(Draft {
-        time_us: ts.and_then(|ts| match ts {
-            Time::Seconds(seconds) => Some(micros(seconds)),
-            Time::Date(date) => time_us(&date),
+        time: ts.and_then(|ts| match ts {
+            Time::Seconds(seconds) => Stamp::from_number(seconds, 1e6),
+            Time::Date(date) => timestamp::find(&date),
         }),
-        event: kind,
-        role: match role.as_str() {
-            "StateFollower" => Some(RoleKind::Follower),
-            "StatePreCandidate" => Some(RoleKind::Prospective),
-            "StateCandidate" => Some(RoleKind::Candidate),
-            "StateLeader" => Some(RoleKind::Leader),
-            _ => None,
-        },
+        what,
+        role: statement::role(&role),
         term: Some(state.term),
         // A vote is granted before it is written down: what an answer says of it is old.
         vote: (!is_sent).then(|| Some(state.vote).filter(|vote| vote != "0")),
         commit: Some(state.commit),
         last: Some(log),
         voters,
-        message: msg.and_then(message),
         node: nid,
         ..Draft::default()
     }))

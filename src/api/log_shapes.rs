@@ -1,0 +1,132 @@
+//! The result of `judgeTrace`.
+
+use crate::view::log_report::{Citation, ElectionRow, Finding, SectionReport};
+use serde::Serialize;
+use tsify::Tsify;
+
+/// What was found in the logs of a real cluster.
+#[derive(Serialize, Tsify)]
+pub struct Judgement {
+    /// The elections of all sections, in order.
+    pub elections: Vec<LoggedElection>,
+    /// Proven violations, at most 200 per section.
+    pub faults: Vec<Verdict>,
+    /// The test runs and Raft groups, which are checked separately.
+    pub sections: Vec<LogSection>,
+    /// How many lines were understood.
+    pub events: u32,
+    /// The names of the nodes of all sections.
+    pub nodes: Vec<String>,
+    /// How many lines were left out.
+    pub others: u32,
+    /// How many of those are invalid trace lines. Unless this is 0, the result is incomplete.
+    pub rejected: u32,
+    /// The first 100 rejected lines, with reasons.
+    pub unread: Vec<Unread>,
+}
+
+/// A line, counted from 1. `file` is empty if the input was a string.
+#[derive(Serialize, Tsify)]
+pub struct LogLine {
+    pub file: String,
+    pub line: u32,
+}
+
+impl From<Citation> for LogLine {
+    fn from(Citation { file, line, .. }: Citation) -> Self {
+        Self { file, line }
+    }
+}
+
+/// A row of the election table. Values that the log does not show are null.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct LoggedElection {
+    /// An index into `sections`.
+    pub section: u32,
+    pub term: Option<u32>,
+    /// Null in a last row for a log that ends without a leader.
+    pub leader: Option<String>,
+    pub date: Option<String>,
+    pub time: Option<String>,
+    /// A code from `traces.md`.
+    pub cause: String,
+    pub cause_text: String,
+    /// The time since the first sign of the cause.
+    pub leaderless_ms: Option<f64>,
+    /// The time since the first node gave up on the previous leader.
+    pub since_detection_ms: Option<f64>,
+    pub at: LogLine,
+    pub cause_at: Option<LogLine>,
+}
+
+/// What a node did wrong.
+#[derive(Serialize, Tsify)]
+pub struct Verdict {
+    /// An index into `sections`.
+    pub section: u32,
+    pub file: String,
+    /// The line that completes the proof, counted from 1.
+    pub line: u32,
+    pub node: String,
+    pub text: String,
+    /// The rule that forbids it, and its source.
+    pub rule: String,
+    /// All lines of the proof.
+    pub evidence: Vec<LogLine>,
+}
+
+/// One Raft group in one test run.
+#[derive(Serialize, Tsify)]
+pub struct LogSection {
+    pub title: String,
+    pub nodes: Vec<String>,
+    /// The checks for which the log lacks information.
+    pub unchecked: Vec<SkippedCheck>,
+    /// Caveats about times and omitted nodes.
+    pub notes: Vec<String>,
+}
+
+#[derive(Serialize, Tsify)]
+pub struct SkippedCheck {
+    pub code: String,
+    pub text: String,
+}
+
+/// A line that was left out.
+#[derive(Serialize, Tsify)]
+pub struct Unread {
+    pub file: String,
+    pub line: u32,
+    pub why: String,
+}
+
+impl Judgement {
+    pub(super) fn add(&mut self, report: SectionReport) {
+        let SectionReport { title, nodes, elections, faults, unchecked, notes, .. } = report;
+        let section = u32::try_from(self.sections.len()).unwrap_or(u32::MAX);
+        self.elections.extend(elections.into_iter().map(|row| {
+            let ElectionRow { term, leader, date, time, cause_text, leaderless_ms, since_detection_ms, .. } = row;
+            let (cause, at, cause_at) = (row.cause.into(), row.at.into(), row.cause_at.map(LogLine::from));
+            LoggedElection {
+                section,
+                term,
+                leader,
+                date,
+                time,
+                cause,
+                cause_text,
+                leaderless_ms,
+                since_detection_ms,
+                at,
+                cause_at,
+            }
+        }));
+        self.faults.extend(faults.into_iter().map(|Finding { at, node, text, rule, evidence }| {
+            let evidence = evidence.into_iter().map(LogLine::from).collect();
+            Verdict { section, file: at.file, line: at.line, node, text, rule: rule.into(), evidence }
+        }));
+        let unchecked = unchecked.into_iter().map(|it| SkippedCheck { code: it.code.into(), text: it.text }).collect();
+        self.sections.push(LogSection { title, nodes, unchecked, notes });
+    }
+}

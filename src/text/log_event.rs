@@ -1,0 +1,58 @@
+//! Chooses the Fluent message for an event of an imported log.
+
+use super::language::Language;
+use super::sentence::{Part, Sentence, Thing};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::tr;
+use crate::trace::{Event, Kind, Note, What};
+
+/// A node, which is replaced with its name from the log when the sentence is shown.
+pub(crate) fn node(id: ReplicaId) -> Sentence {
+    Part::Thing(Thing::Nodes(ReplicaSet::only(id)), id.to_string().into()).into()
+}
+
+/// Describes notes and changes of state. `term_word` is the protocol's word for a term.
+pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) -> Option<Sentence> {
+    macro_rules! event {
+        ($id:literal $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
+    }
+    let named = |term: u32| format!("{term_word} {term}");
+    let now = &event.now;
+    Some(match event.what {
+        What::Note(note) => match note {
+            Note::Timeout { .. } => event!("trace-event-timeout"),
+            Note::LostLeader(peer) if peer == event.node => event!("trace-event-steps-down"),
+            Note::LostLeader(peer) => event!("trace-event-lost-leader", peer = node(peer)),
+            Note::Tally(count) => event!("trace-event-tally", count = count),
+            Note::PreVoteTally(count) => event!("trace-event-pre-vote-tally", count = count),
+            Note::HigherTerm { from, term } => event!("trace-event-higher-term", peer = node(from), term = named(term)),
+            Note::IgnoredVote(peer) => event!("trace-event-ignored-vote", peer = node(peer)),
+            Note::QuorumLost => event!("trace-event-quorum-lost"),
+            Note::Transfer => event!("trace-event-transfer"),
+            Note::TimeoutNow(peer) => event!("trace-event-timeout-now", peer = node(peer)),
+            Note::Unreachable(peer) | Note::RequestFailed(peer) => event!("trace-event-unreachable", peer = node(peer)),
+            Note::Reachable(peer) => event!("trace-event-reachable", peer = node(peer)),
+            Note::ShuttingDown => event!("trace-event-shutting-down"),
+            Note::Initializing => event!("trace-event-initializing"),
+            Note::NewServer => event!("trace-event-new-server"),
+            Note::LogLost { commit, last } => event!("trace-event-log-lost", commit = commit, last = last),
+            Note::Gap => event!("trace-event-gap"),
+        },
+        What::Send(ref message) | What::Receive(ref message) if message.from == message.to => match message.kind {
+            Kind::Vote | Kind::PreVote => event!("trace-event-own-vote"),
+            Kind::Append | Kind::Heartbeat | Kind::Snapshot => event!("trace-event-own-entries"),
+        },
+        What::State => match (now.role, now.term, now.leader) {
+            (Some(RoleKind::Leader), Some(term), _) => event!("trace-event-leads", term = named(term)),
+            (Some(RoleKind::Leader), None, _) => event!("trace-event-is-leader"),
+            (Some(RoleKind::Candidate), Some(term), _) => event!("trace-event-campaigns", term = named(term)),
+            (Some(RoleKind::Resigned), ..) => event!("trace-event-steps-down"),
+            (Some(RoleKind::Prospective), ..) => return None,
+            (_, _, Some(leader)) if leader == event.node => event!("trace-event-is-leader"),
+            (_, _, Some(leader)) => event!("trace-event-follows", peer = node(leader)),
+            (_, Some(term), _) => event!("trace-event-in-term", term = named(term)),
+            _ => event!("trace-event-configuration", count = now.voters.filter(|it| !it.is_empty())?.len()),
+        },
+        _ => return None,
+    })
+}

@@ -1,0 +1,98 @@
+//! Puts the timestamps of several files on one axis, and formats times on that axis.
+
+use super::timestamp::{DAY_US, SECOND_US, Scale, Stamp};
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::tz::Offset;
+use serde::{Deserialize, Serialize};
+
+/// Relates the times of a trace's events to the times in the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Clock(Stamp);
+
+fn civil(us: i64) -> Option<DateTime> {
+    Some(Offset::UTC.to_datetime(Timestamp::from_microsecond(us).ok()?))
+}
+
+impl Clock {
+    /// Whether the log has whole seconds only.
+    #[must_use]
+    pub const fn is_coarse(self) -> bool {
+        self.0.is_coarse
+    }
+
+    pub(super) fn is_elapsed(self) -> bool {
+        self.0.scale == Scale::Elapsed
+    }
+
+    fn civil(self, at_us: u64) -> Option<DateTime> {
+        civil(self.0.local_us.checked_add_unsigned(at_us)?).filter(|_| !self.is_elapsed())
+    }
+
+    /// `23:01:02.095`, or `1.250 s` if the log counts from an arbitrary start.
+    #[must_use]
+    pub fn time(self, at_us: u64) -> String {
+        let Some(time) = self.civil(at_us) else {
+            let ms = self.0.local_us.max(0).saturating_add_unsigned(at_us) / 1000;
+            return format!("{}.{:03} s", ms / 1000, ms % 1000);
+        };
+        let seconds = format!("{:02}:{:02}:{:02}", time.hour(), time.minute(), time.second());
+        if self.is_coarse() { seconds } else { format!("{seconds}.{:03}", time.millisecond()) }
+    }
+
+    /// `2025-03-04`, or `03-04` if the log has no year.
+    #[must_use]
+    pub fn date(self, at_us: u64) -> Option<String> {
+        let date = self.civil(at_us).filter(|_| self.0.scale >= Scale::MonthAndDay)?;
+        let year = if self.0.scale == Scale::Date { format!("{}-", date.year()) } else { String::new() };
+        Some(format!("{year}{:02}-{:02}", date.month(), date.day()))
+    }
+
+    /// `UTC` or `UTC+02:00`, if the log states a zone.
+    #[must_use]
+    pub fn zone(self) -> Option<String> {
+        let minutes = self.0.offset_s? / 60;
+        let (sign, size) = (if minutes < 0 { '-' } else { '+' }, minutes.abs());
+        Some(if size == 0 { "UTC".into() } else { format!("UTC{sign}{:02}:{:02}", size / 60, size % 60) })
+    }
+}
+
+/// Moves a date without a year to the year in which it is nearest to `reference_us`.
+fn in_nearest_year(us: i64, reference_us: i64) -> Option<i64> {
+    let (time, year) = (civil(us)?, civil(reference_us)?.year());
+    let in_year = |year| Some(Offset::UTC.to_timestamp(time.with().year(year).build().ok()?).ok()?.as_microsecond());
+    (year - 1..=year + 1).filter_map(in_year).min_by_key(|us| us.abs_diff(reference_us))
+}
+
+/// Gives every line of every file a time since the earliest one; `None` if a file has no usable times.
+///
+/// A line without a time takes that of the line before it. A time without a zone is taken to be in the zone of the
+/// other lines, or in UTC if they differ.
+pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
+    let all = || files.iter().flatten().flatten();
+    let scale = all().map(|stamp| stamp.scale).max()?;
+    let reference_us = all().find(|stamp| stamp.scale == scale)?.local_us;
+    let offset_s = all().filter_map(|stamp| stamp.offset_s).reduce(|one, other| if one == other { one } else { 0 });
+    let is_coarse = all().filter(|stamp| stamp.is_coarse).count() * 4 > all().count();
+    let convert = |stamp: Stamp, previous_us: i64| {
+        let shift_s = offset_s.zip(stamp.offset_s).map_or(0, |(common, own)| common - own);
+        let us = stamp.local_us + i64::from(shift_s) * SECOND_US;
+        match stamp.scale {
+            Scale::MonthAndDay => in_nearest_year(us, previous_us),
+            Scale::TimeOfDay => Some(us + (previous_us - us + DAY_US / 2).div_euclid(DAY_US) * DAY_US),
+            Scale::Elapsed | Scale::Date => (stamp.scale == scale).then_some(us),
+        }
+    };
+    let mut times = Vec::new();
+    for file in files.iter().filter(|file| !file.is_empty()) {
+        let mut now_us = file.iter().flatten().find_map(|&stamp| convert(stamp, reference_us))?;
+        for stamp in file {
+            now_us = stamp.and_then(|stamp| convert(stamp, now_us)).unwrap_or(now_us);
+            times.push(now_us);
+        }
+    }
+    let earliest_us = *times.iter().min()?;
+    let local_us = earliest_us - if is_coarse { earliest_us.rem_euclid(SECOND_US) } else { 0 };
+    let clock = Clock(Stamp { scale, local_us, offset_s, is_coarse });
+    Some((clock, times.into_iter().map(|us| us.abs_diff(local_us)).collect()))
+}

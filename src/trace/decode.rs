@@ -1,0 +1,133 @@
+//! Turns a byte stream into lines: gzip, UTF-16, byte order marks, line ends and terminal colours.
+
+use super::error::{FileProblem, Limit};
+use super::expression::Expression;
+use flate2::read::MultiGzDecoder;
+use std::borrow::Cow;
+use std::io::{Cursor, Read};
+
+const CHUNK: u64 = 64 * 1024;
+
+/// Offset and signature of archive formats that are not extracted.
+const ARCHIVES: [(usize, &[u8], &str); 5] = [
+    (0, b"PK\x03\x04", "zip"),
+    (0, b"\x28\xb5\x2f\xfd", "zstd"),
+    (0, b"\xfd7zXZ", "xz"),
+    (4, b"1AY&SY", "bzip2"),
+    (257, b"ustar", "tar"),
+];
+
+type CodeUnit = fn([u8; 2]) -> u16;
+
+/// The lines of one file. Memory use is bounded by the longest line.
+pub(super) struct Lines<'a> {
+    source: Box<dyn Read + 'a>,
+    utf16: Option<CodeUnit>,
+    /// A high surrogate whose partner is in the next chunk.
+    surrogate: Option<u16>,
+    /// UTF-8 text, of which `start` bytes have been returned.
+    buffer: Vec<u8>,
+    start: usize,
+    after_carriage_return: bool,
+    /// Bytes read so far, after decompression.
+    pub bytes: usize,
+}
+
+pub(super) struct Line<'a> {
+    pub text: Cow<'a, str>,
+    /// False for a last line without a line end, which may be incomplete.
+    pub is_terminated: bool,
+}
+
+fn chunk(source: &mut dyn Read) -> Result<Vec<u8>, FileProblem> {
+    let mut bytes = Vec::new();
+    source.take(CHUNK).read_to_end(&mut bytes).map_err(|error| FileProblem::Unreadable(error.to_string()))?;
+    Ok(bytes)
+}
+
+impl<'a> Lines<'a> {
+    pub(super) fn new(source: &'a mut dyn Read) -> Result<Self, FileProblem> {
+        let mut head = chunk(source)?;
+        let mut source: Box<dyn Read> = Box::new(source);
+        if head.starts_with(b"\x1f\x8b") {
+            source = Box::new(MultiGzDecoder::new(Cursor::new(head).chain(source)));
+            head = chunk(&mut source)?;
+        }
+        for (offset, signature, name) in ARCHIVES {
+            if head.get(offset..).is_some_and(|rest| rest.starts_with(signature)) && is_binary_header(&head) {
+                return Err(FileProblem::Archive(name.into()));
+            }
+        }
+        let utf16: Option<CodeUnit> = match head[..] {
+            [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => Some(u16::from_le_bytes),
+            [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => Some(u16::from_be_bytes),
+            _ => None,
+        };
+        // NUL does not count: rotation by truncation leaves runs of it in a text log.
+        let controls = head.iter().take(4096).filter(|byte| matches!(byte, 1..=6 | 14..=26 | 28..=31)).count();
+        if head.starts_with(b"\x89PNG") || utf16.is_none() && controls * 25 > head.len().min(4096) {
+            return Err(FileProblem::Binary);
+        }
+        let mut lines = Self {
+            source,
+            utf16,
+            surrogate: None,
+            buffer: Vec::new(),
+            start: 0,
+            after_carriage_return: false,
+            bytes: 0,
+        };
+        lines.append(&head);
+        Ok(lines)
+    }
+
+    fn append(&mut self, bytes: &[u8]) {
+        self.bytes += bytes.len();
+        let Some(code_unit) = self.utf16 else { return self.buffer.extend_from_slice(bytes) };
+        let pairs = bytes.as_chunks().0.iter().copied().map(code_unit);
+        let mut units: Vec<u16> = self.surrogate.into_iter().chain(pairs).collect();
+        self.surrogate = units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
+        self.buffer.extend_from_slice(String::from_utf16_lossy(&units).as_bytes());
+    }
+
+    pub(super) fn next(&mut self) -> Result<Option<Line<'_>>, FileProblem> {
+        let mut length = 0;
+        let is_terminated = loop {
+            if self.start < self.buffer.len() && std::mem::take(&mut self.after_carriage_return) {
+                self.start += usize::from(self.buffer[self.start] == b'\n');
+            }
+            let rest = &self.buffer[self.start + length..];
+            let end = memchr::memchr2(b'\n', b'\r', rest);
+            length += end.unwrap_or(rest.len());
+            Limit::LineLength.check(length)?;
+            if let Some(end) = end {
+                self.after_carriage_return = rest[end] == b'\r';
+                break true;
+            }
+            self.buffer.drain(..std::mem::take(&mut self.start));
+            match chunk(&mut self.source)? {
+                more if !more.is_empty() => self.append(&more),
+                _ if length == 0 => return Ok(None),
+                _ => break false,
+            }
+        };
+        let bytes = &self.buffer[self.start..self.start + length];
+        self.start += length + usize::from(is_terminated);
+        let text = match str::from_utf8(bytes) {
+            Ok(text) => without_colours(text),
+            Err(_) => without_colours(&String::from_utf8_lossy(bytes)).into_owned().into(),
+        };
+        Ok(Some(Line { text, is_terminated }))
+    }
+}
+
+fn is_binary_header(head: &[u8]) -> bool {
+    head.iter().take(512).any(|byte| !matches!(byte, 9..=126))
+}
+
+/// Removes terminal escape sequences, and leading byte order marks and NULs.
+pub(super) fn without_colours(text: &str) -> Cow<'_, str> {
+    static ESCAPE: Expression = Expression::new(r"\x1b\[[0-9;?]*[A-Za-z]");
+    let text = text.trim_start_matches(['\u{feff}', '\0']);
+    if text.contains('\x1b') { ESCAPE.replace_all(text, "") } else { text.into() }
+}

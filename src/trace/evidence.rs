@@ -1,0 +1,86 @@
+//! Finds the earlier lines that a finding rests on.
+
+use super::judge::{Fault, Wrong};
+use super::line::{Event, Kind, Message, What};
+use crate::raft::{ReplicaId, RoleKind};
+use std::collections::BTreeSet;
+
+type Filter<'a> = &'a dyn Fn(&Event) -> bool;
+
+fn received(event: &Event, kind: Kind, is_answer: bool) -> Option<&Message> {
+    match &event.what {
+        What::Receive(message) if message.kind == kind && message.is_answer == is_answer => Some(message),
+        _ => None,
+    }
+}
+
+/// The node for which an event votes.
+fn vote(event: &Event) -> Option<ReplicaId> {
+    match &event.what {
+        What::Send(message) if message.kind == Kind::Vote && message.ok == Some(true) => Some(message.to),
+        _ => event.now.vote.flatten().or((event.now.role == Some(RoleKind::Candidate)).then_some(event.node)),
+    }
+}
+
+/// The events that prove a fault, in order. The last one is the fault's own.
+#[must_use]
+pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
+    let (before, event) = (&events[..fault.event], &events[fault.event]);
+    let previous = |filter: Filter<'_>| before.iter().rposition(|it| it.node == fault.node && filter(it));
+    let current = |filter: Filter<'_>| if filter(event) { None } else { previous(filter) };
+    let has_log = |it: &Event| it.now.last.is_some() || it.now.log.is_some();
+    let has_term = |it: &Event| it.now.term.is_some();
+    let start = || current(&|it| it.what == What::Start);
+    let request = |kind| {
+        let is_answered = |message: &Message| !matches!(&event.what, What::Send(answer) if answer.to != message.from);
+        previous(&|it| received(it, kind, false).is_some_and(is_answered))
+    };
+    let first_as = |node, role, term| {
+        before.iter().position(|it| it.node == node && it.now.role == Some(role) && it.now.term == term)
+    };
+    // The configuration, the start of the role, and each peer's last successful response since then.
+    let quorum = |role, kind| {
+        let since = first_as(fault.node, role, event.now.term);
+        let mut peers = BTreeSet::new();
+        let responses = (since.unwrap_or(0)..fault.event).rev().filter(|&place| {
+            let response = received(&events[place], kind, true).filter(|it| it.to == fault.node && it.ok == Some(true));
+            response.is_some_and(|it| (it.term.is_none() || it.term == event.now.term) && peers.insert(it.from))
+        });
+        responses.map(Some).chain([since, current(&|it| it.now.voters.is_some())]).collect()
+    };
+    let places: Vec<Option<usize>> = match fault.wrong {
+        Wrong::VotedTwice { first, .. } => vec![previous(&|it| vote(it) == Some(first))],
+        Wrong::VotedForOlderLog { .. } | Wrong::KeptVote { .. } => vec![request(Kind::Vote), current(&has_log)],
+        Wrong::LedWithoutMajority { .. } => quorum(RoleKind::Candidate, Kind::Vote),
+        Wrong::SecondLeader { term, first } => vec![first_as(first, RoleKind::Leader, Some(term))],
+        Wrong::TermFell { .. } => vec![previous(&has_term)],
+        Wrong::IgnoredTerm { told, .. } => {
+            vec![previous(&|it| matches!(&it.what, What::Receive(message) if message.term == Some(told)))]
+        }
+        Wrong::ObeyedOldLeader { .. } => vec![request(Kind::Append), current(&has_term)],
+        Wrong::TookWithoutMatch { .. } | Wrong::CutLog { .. } => vec![request(Kind::Append), previous(&has_log)],
+        Wrong::CommittedTooFar { .. } => vec![request(Kind::Append), previous(&|it| it.now.commit.is_some())],
+        Wrong::CommittedOldTerm { .. } => {
+            vec![first_as(fault.node, RoleKind::Leader, event.now.term), previous(&|it| it.now.commit.is_some())]
+        }
+        Wrong::CommittedWithoutMajority { .. } => quorum(RoleKind::Leader, Kind::Append),
+        Wrong::CommittedOther { index } => {
+            let term = |it: &Event| it.now.log.as_ref()?.get(usize::try_from(index).ok()?.checked_sub(1)?).copied();
+            vec![
+                before
+                    .iter()
+                    .position(|it| it.now.commit >= Some(index) && term(it).is_some() && term(it) != term(event)),
+            ]
+        }
+        Wrong::ForgotTerm { .. } => vec![previous(&has_term), start()],
+        Wrong::ForgotVote { .. } => vec![previous(&|it| vote(it).is_some()), start()],
+        Wrong::ForgotLog { .. } => {
+            let acknowledges =
+                |it: &Event| matches!(&it.what, What::Send(it) if it.kind == Kind::Append && it.ok == Some(true));
+            vec![previous(&has_log), previous(&acknowledges), start()]
+        }
+        Wrong::AppliedOutOfOrder { .. } => vec![previous(&|it| matches!(it.what, What::Apply(_)))],
+        Wrong::AppliedTooEarly { .. } => Vec::new(),
+    };
+    places.into_iter().flatten().chain([fault.event]).collect::<BTreeSet<_>>().into_iter().collect()
+}

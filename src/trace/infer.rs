@@ -1,0 +1,61 @@
+//! Completes a node's events with values that follow from its neighbouring lines.
+
+use super::import::Format;
+use super::line::{Event, Kind, Known, Note, What};
+use crate::raft::{ReplicaSet, RoleKind};
+
+pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format) {
+    match format {
+        Format::Lines | Format::Pattern => return enclosed_terms(events, sequence),
+        Format::Etcd | Format::RaftRs => initializations(events, sequence),
+        Format::Hashicorp => leader_terms(events, sequence),
+        Format::Kafka => {}
+    }
+    // Membership changes in real systems, so the voters are unknown until a line states them.
+    if let Some(&first) = sequence.first() {
+        events[first].now.voters.get_or_insert(ReplicaSet::default());
+    }
+}
+
+/// Terms never decrease, so a vote or a victory between two lines of one term is in that term.
+fn enclosed_terms(events: &mut [Event], sequence: &[usize]) {
+    let mut previous = None;
+    for (end, &place) in sequence.iter().enumerate() {
+        let Some(term) = events[place].now.term else { continue };
+        let Some((start, _)) = previous.replace((end, term)).filter(|&(_, before)| before == term) else { continue };
+        for &between in &sequence[start + 1..end] {
+            let Event { what, now, .. } = &mut events[between];
+            match what {
+                What::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => vote.term = vote.term.or(Some(term)),
+                What::State if now.vote.is_some() || now.role == Some(RoleKind::Leader) => now.term = Some(term),
+                _ => {}
+            }
+        }
+    }
+}
+
+/// etcd and raft-rs log "became follower" with the stored term just before the line that marks a start.
+fn initializations(events: &mut [Event], sequence: &[usize]) {
+    for pair in sequence.windows(2) {
+        let (first, start) = (&events[pair[0]], &events[pair[1]]);
+        let is_transition = first.what == What::State && first.now.role == Some(RoleKind::Follower);
+        if is_transition && start.what == What::Start && first.now.term == start.now.term && first.now.last.is_none() {
+            (events[pair[0]].what, events[pair[0]].now) = (What::Note(Note::Initializing), Known::default());
+        }
+    }
+}
+
+/// hashicorp/raft logs the term when a campaign starts, but not when the node enters the leader state.
+fn leader_terms(events: &mut [Event], sequence: &[usize]) {
+    let mut campaign = None;
+    for &place in sequence {
+        let Event { what, now, .. } = &mut events[place];
+        match (now.role, what) {
+            (Some(RoleKind::Leader), _) => now.term = campaign.take(),
+            (Some(RoleKind::Follower), _) | (_, What::Start | What::Note(Note::Gap | Note::Timeout { .. })) => {
+                campaign = None;
+            }
+            _ => campaign = now.term.or(campaign),
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The log of hashicorp/raft in Consul, Vault and Nomad: hclog's text and JSON layouts, and the older plain sentences.
+//!
+//! Nodes are addresses. Only changes of state name their own node, and voters do not log the votes that they grant.
+
+use super::statement::{Match, Statement, System, field};
+use crate::trace::draft::Draft;
+use crate::trace::expression::Expression;
+use crate::trace::import::Format;
+use crate::trace::line::{Note, What};
+
+pub(super) static SYSTEM: System = System { format: Format::Hashicorp, statements: STATEMENTS, node, group };
+
+const STATEMENTS: &[Statement] = &[
+    (r"entering (?<role>[Cc]andidate) state(?: in term #term#)?", |it| {
+        Some(Draft { term: it.get("term").or_else(|| it.field("term")), ..it.state() })
+    }),
+    (r"entering (?<role>[Ll]eader) state", |it| Some(it.state())),
+    (r"entering (?<role>[Ff]ollower) state", |it| {
+        Some(Draft { leader: address(it, &["leader-address", "leader", "Leader"]), ..it.state() })
+    }),
+    (r#"[Hh]eartbeat timeout (?:from "(?<peer>[^"]+)?" )?reached, starting election"#, |it| {
+        it.note(Note::Timeout { leader: it.get("peer").or_else(|| address(it, &["last-leader-addr", "last-leader"])) })
+    }),
+    (r"Election timeout reached, restarting election", |it| it.note(Note::Timeout { leader: None })),
+    (r"pre-vote successful, starting election", |it| it.note(Note::PreVoteTally(it.field("tally")?))),
+    (r"[Ee]lection won", |it| {
+        let tally = Note::Tally(it.field("tally").or_else(|| it.field("Tally"))?);
+        Some(Draft { term: it.field("term"), ..it.state().with_note(tally) })
+    }),
+    (r"[Rr]ejecting (?<pre>pre-)?vote request (?:from (?<peer>\S+) )?since", |it| {
+        let candidate = it.get("peer").or_else(|| address(it, &["from", "candidate"]))?;
+        it.event(What::Send(it.vote(candidate, it.text("pre").is_some(), false)))
+    }),
+    (r"failed to make requestVote RPC: target=.\{\w+ \S+ (?<peer>[^\s}]+)\}", |it| {
+        it.note(Note::RequestFailed(it.get("peer")?))
+    }),
+    (r"[Ff]ailed to contact quorum of nodes, stepping down", |it| it.note(Note::QuorumLost)),
+    (r"starting leadership transfer", |it| it.note(Note::Transfer)),
+    (r#"[Ii]nitial configuration(?:: index=| \(index=|",)"#, start),
+    (r#"agent: Caught:? signal|Vault shutdown triggered|==> Caught signal"#, |it| {
+        let stops = ["terminated", "interrupt", "shutdown"].iter().any(|signal| it.line.contains(signal));
+        it.note(Note::ShuttingDown).filter(|_| stops)
+    }),
+    (r"agent: shutdown complete", |it| it.event(What::Stop)),
+    (r"Node name: '(?<name>[^']+)'", |it| it.alias(true)),
+];
+
+fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
+    static NODE: Expression = Expression::new(r"Node at (\S+) \[");
+    let address = NODE.group(found.line);
+    // Other programs also print "entering leader state".
+    if found.text("role").is_some() && address.is_none() && !found.line.contains("\"@message\"") {
+        return None;
+    }
+    // A wildcard address is the same on every node.
+    let is_wildcard = |address: &str| ["[::]:", "0.0.0.0:", ":"].iter().any(|any| address.starts_with(any));
+    Some(address.filter(|address| !is_wildcard(address)).unwrap_or_default())
+}
+
+/// The products often share a host and its journal.
+fn group(line: &str) -> Option<String> {
+    let has = |markers: [&str; 2]| markers.iter().any(|marker| line.contains(marker));
+    let products = [("Vault", ["storage.raft", "Vault shutdown"]), ("Nomad", ["nomad.raft", "==> Caught"])];
+    products.into_iter().find(|&(_, markers)| has(markers)).map(|(product, _)| product.to_owned())
+}
+
+fn address(found: &Match<'_>, keys: &[&str]) -> Option<String> {
+    keys.iter().find_map(|key| field(found.rest(), key)).map(str::to_owned)
+}
+
+fn start(found: &Match<'_>) -> Option<Draft> {
+    static VOTER: Expression = Expression::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
+    let voters = VOTER.captures_iter(found.line).map(|voter| voter[1].to_owned()).collect();
+    let what = if found.field::<u64>("index")? == 0 { What::Note(Note::NewServer) } else { What::Start };
+    Some(Draft { what, voters: Some(voters), ..found.state() })
+}

@@ -1,0 +1,231 @@
+//! JSON lines as programs really print them. `line::wire` defines the canonical form.
+//!
+//! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
+
+use super::statement::role;
+use crate::trace::draft::{Draft, node_or_none};
+use crate::trace::expression::Expression;
+use crate::trace::line::{Kind, Message, What};
+use crate::trace::timestamp::{self, Stamp};
+use regex::Captures;
+use serde_json::{Deserializer, Map, Value};
+
+/// Fields that mark an object as a trace line rather than another program's structured log.
+const RAFT_FIELDS: [&str; 9] = ["role", "term", "vote", "leader", "commit", "last", "last_term", "log", "voters"];
+
+/// The paper's names for fields.
+const ALIASES: [(&str, [&str; 2]); 4] = [
+    ("term", ["currentTerm", "current_term"]),
+    ("vote", ["votedFor", "voted_for"]),
+    ("commit", ["commitIndex", "commit_index"]),
+    ("time", ["ts", "timestamp"]),
+];
+
+/// The group and draft of each event in a line. There are several in an array, or if threads printed at once.
+pub(super) fn read(line: &str) -> Result<Vec<(String, Draft)>, String> {
+    static NODE: Expression = Expression::new(r#"["']node["']\s*:"#);
+    static OBJECT: Expression = Expression::new(r#"\{\s*["']"#);
+    // hclog's JSON layout has a field `node` too.
+    if !line.contains("node") || !NODE.is_match(line) || line.contains("\"@message\"") {
+        return Ok(Vec::new());
+    }
+    let Some(opening) = OBJECT.find(line) else {
+        return Err(
+            "`node` is not in a complete object; print one object per line (`jq -c '.[]'` converts an array)".into()
+        );
+    };
+    let (prefix, json) = line.split_at(opening.start());
+    let converted = opening.as_str().ends_with('\'').then(|| python_to_json(json));
+    let (mut rest, mut events) = (converted.as_deref().unwrap_or(json), Vec::new());
+    let prefix_time = timestamp::find(prefix);
+    while rest.starts_with('{') && NODE.is_match(rest) {
+        let mut values = Deserializer::from_str(rest).into_iter::<Value>();
+        let value = values.next().transpose().map_err(|error| {
+            let reason = error.to_string().replace(" at line 1 column", " at character");
+            format!("invalid JSON ({reason}); print each object whole, with a single call")
+        })?;
+        let Some(Value::Object(fields)) = value else { break };
+        let object = Object { fields: &fields, path: "" };
+        if let Some(draft) = object.draft()? {
+            let group = object.get("group").and_then(name).map(|group| format!("group {group}"));
+            events.push((group.unwrap_or_default(), Draft { time: draft.time.or(prefix_time), ..draft }));
+        }
+        rest = rest[values.byte_offset()..].trim_start_matches([' ', ',']);
+    }
+    Ok(events)
+}
+
+fn python_to_json(text: &str) -> String {
+    static TOKEN: Expression =
+        Expression::new(r#""(?:[^"\\]|\\.)*"|'((?:[^'\\]|\\.)*)'|<([\w.]+): [^<>]*>|\b(?:None|True|False)\b"#);
+    let convert = |token: &Captures<'_>| match (token.get(1).or_else(|| token.get(2)), &token[0]) {
+        (Some(text), _) => Value::from(text.as_str()).to_string(),
+        (_, "None") => "null".into(),
+        (_, "True") => "true".into(),
+        (_, "False") => "false".into(),
+        (_, other) => other.into(),
+    };
+    TOKEN.replace_all(text, convert).into_owned()
+}
+
+fn name(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.trim().to_owned()),
+        Value::Number(number) => Some(number.to_string().trim_end_matches(".0").to_owned()),
+        _ => None,
+    }
+}
+
+fn integer<T: TryFrom<u64>>(value: &Value) -> Option<T> {
+    value.as_u64().or_else(|| name(value)?.trim_end_matches(".0").parse().ok())?.try_into().ok()
+}
+
+/// The terms of entries, given as numbers or as objects with a `term`.
+fn terms(value: &Value) -> Option<Vec<u32>> {
+    value.as_array()?.iter().map(|entry| integer(entry.get("term").unwrap_or(entry))).collect()
+}
+
+fn keyword(value: &Value) -> Option<String> {
+    Some(value.as_str()?.to_ascii_lowercase().replace(['_', '-', ' '], ""))
+}
+
+fn boolean(value: &Value) -> Option<bool> {
+    value.as_bool().or_else(|| keyword(value)?.parse().ok()).or_else(|| integer::<u8>(value).map(|number| number > 0))
+}
+
+fn time(value: &Value) -> Option<Stamp> {
+    value.as_f64().map_or_else(|| timestamp::parse(value.as_str()?, 1e6), |number| Stamp::from_number(number, 1e6))
+}
+
+fn message_type(value: &Value) -> Option<(Kind, bool)> {
+    let name = keyword(value)?;
+    let request = ["answer", "reply", "response"].iter().find_map(|suffix| name.strip_suffix(suffix));
+    let kind = match request.unwrap_or(&name) {
+        "prevote" => Kind::PreVote,
+        "vote" | "requestvote" => Kind::Vote,
+        "append" | "appendentries" | "heartbeat" => Kind::Append,
+        "snapshot" | "installsnapshot" => Kind::Snapshot,
+        _ => return None,
+    };
+    Some((kind, request.is_some()))
+}
+
+struct Object<'a> {
+    fields: &'a Map<String, Value>,
+    /// The prefix of field names in errors.
+    path: &'static str,
+}
+
+impl Object<'_> {
+    fn get(&self, key: &str) -> Option<&Value> {
+        let mut aliases = ALIASES.iter().filter(|(known, _)| *known == key).flat_map(|(_, aliases)| aliases);
+        self.fields.get(key).or_else(|| aliases.find_map(|&alias| self.fields.get(alias)))
+    }
+
+    fn optional<T>(&self, key: &str, expected: &str, read: fn(&Value) -> Option<T>) -> Result<Option<T>, String> {
+        let Some(value) = self.get(key).filter(|value| !value.is_null()) else { return Ok(None) };
+        read(value)
+            .map(Some)
+            .ok_or_else(|| format!("`{}{key}` is {:.40}; print {expected}", self.path, value.to_string()))
+    }
+
+    fn required<T>(&self, key: &str, expected: &str, read: fn(&Value) -> Option<T>) -> Result<T, String> {
+        self.optional(key, expected, read)?.ok_or_else(|| format!("`{}{key}` is missing; print {expected}", self.path))
+    }
+
+    /// A term or an index. -1, a common initial value, is unknown.
+    fn number<T: TryFrom<u64>>(&self, key: &str) -> Result<Option<T>, String> {
+        if self.get(key).and_then(Value::as_i64) == Some(-1) {
+            return Ok(None);
+        }
+        self.optional(key, "a whole number from 0 (a term has at most 32 bits)", integer)
+    }
+
+    fn node(&self, key: &str) -> Result<String, String> {
+        self.required(key, "a node's number or name", |value| name(value).filter(|name| !name.is_empty()))
+    }
+
+    fn choice(&self, key: &str) -> Result<Option<Option<String>>, String> {
+        Ok(self.optional(key, "a node's number or name, or -1 for none", name)?.map(|name| node_or_none(&name)))
+    }
+
+    fn draft(&self) -> Result<Option<Draft>, String> {
+        if !self.fields.contains_key("node") {
+            return Ok(None);
+        }
+        let what = self.what()?;
+        let state = self.get("state").and_then(|state| role(state.as_str()?));
+        if what == What::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
+            self.check_spelling()?;
+            if !self.fields.keys().all(|key| matches!(key.as_str(), "node" | "time" | "text" | "index")) {
+                return Ok(None);
+            }
+        }
+        let roles = r#""follower", "pre_candidate", "candidate" or "leader""#;
+        Ok(Some(Draft {
+            node: self.node("node")?,
+            alias: None,
+            time: self.optional("time", "seconds or an ISO 8601 time", time)?,
+            what,
+            role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),
+            term: self.number("term")?,
+            vote: self.choice("vote")?.or_else(|| self.get("vote").map(|_| None)),
+            leader: self.choice("leader")?.flatten(),
+            commit: self.number("commit")?,
+            last: self.number("last")?,
+            last_term: self.number("last_term")?,
+            log: self.optional("log", "the terms of the entries, such as [1, 1, 2]", terms)?,
+            voters: self.optional("voters", "a list of nodes", |list| list.as_array()?.iter().map(name).collect())?,
+        }))
+    }
+
+    /// Rejects a field that differs from a known one only in case or in the order of its letters.
+    fn check_spelling(&self) -> Result<(), String> {
+        for key in self.fields.keys() {
+            let lower = key.to_ascii_lowercase();
+            let is_meant = |known: &&str| known.len() == lower.len() && known.chars().all(|it| lower.contains(it));
+            if let Some(known) = RAFT_FIELDS.into_iter().find(is_meant) {
+                return Err(format!("`{key}` is not a field; print `{known}`"));
+            }
+        }
+        Ok(())
+    }
+
+    fn what(&self) -> Result<What<String>, String> {
+        // A `message` that is text belongs to the logging library.
+        let message = self.get("message").and_then(Value::as_object).map(|fields| Object { fields, path: "message." });
+        Ok(match (self.get("event").and_then(keyword).as_deref(), message) {
+            (Some("send"), Some(message)) => What::Send(message.message(self.node("node")?, message.node("to")?)?),
+            (Some("receive" | "recv"), Some(message)) => {
+                What::Receive(message.message(message.node("from")?, self.node("node")?)?)
+            }
+            (Some("send" | "receive"), None) => {
+                return Err("`message` is missing; print an object with a `type`".into());
+            }
+            (_, Some(_)) => return Err(r#"a `message` needs an `event`; print "send" or "receive""#.into()),
+            (Some("start" | "restart"), _) => What::Start,
+            (Some("stop" | "crash"), _) => What::Stop,
+            (Some("apply"), _) => What::Apply(self.required("index", "the index of the applied entry", integer)?),
+            _ => What::State,
+        })
+    }
+
+    fn message(&self, from: String, to: String) -> Result<Message<String>, String> {
+        let types = r#""vote", "pre_vote", "append" or "snapshot", with "_answer" for a response"#;
+        let (kind, is_answer) = self.required("type", types, message_type)?;
+        let count = |value: &Value| terms(value).map_or_else(|| integer(value), |terms| terms.len().try_into().ok());
+        Ok(Message {
+            kind,
+            is_answer,
+            from,
+            to,
+            term: self.number("term")?,
+            index: self.optional("index", "indexes counted from 1, and 0 for an empty log", integer)?,
+            log_term: self.number("log_term")?,
+            entries: self.optional("entries", "their number, or a list of their terms", count)?,
+            terms: self.get("entries").and_then(terms).unwrap_or_default(),
+            commit: self.number("commit")?,
+            ok: self.optional("ok", "true or false", boolean)?,
+        })
+    }
+}

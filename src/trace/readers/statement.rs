@@ -1,0 +1,143 @@
+//! Matches a line against the log statements of all known systems in one pass.
+
+use crate::raft::RoleKind;
+use crate::trace::draft::{Alias, Draft};
+use crate::trace::expression::{Expression, ascii};
+use crate::trace::import::Format;
+use crate::trace::line::{Kind, Message, Note, What};
+use regex::{Captures, Regex, RegexSet};
+use std::str::FromStr;
+use std::sync::OnceLock;
+
+/// A regular expression, in which `<name>` captures a word and `#name#` a number, and the reader of its matches.
+pub(super) type Statement = (&'static str, fn(&Match<'_>) -> Option<Draft>);
+
+pub(super) struct System {
+    pub format: Format,
+    pub statements: &'static [Statement],
+    /// The node that wrote a line: empty if the line does not say, and `None` if the line is from another system.
+    pub node: for<'a> fn(&Match<'a>) -> Option<&'a str>,
+    pub group: fn(&str) -> Option<String>,
+}
+
+pub(super) struct Catalogue {
+    set: RegexSet,
+    entries: Vec<(&'static System, &'static Statement, OnceLock<Regex>)>,
+}
+
+fn expand(source: &str) -> String {
+    static WORD: Expression = Expression::new(r"(^|[^?])<(\w+)>");
+    static NUMBER: Expression = Expression::new(r"#(\w+)#");
+    ascii(&NUMBER.replace_all(&WORD.replace_all(source, r"${1}(?<${2}>[\w-]+)"), r"(?<${1}>\d+)"))
+}
+
+impl Catalogue {
+    pub(super) fn new(systems: &[&'static System]) -> Self {
+        let entries: Vec<_> = systems
+            .iter()
+            .flat_map(|&system| system.statements.iter().map(move |it| (system, it, OnceLock::new())))
+            .collect();
+        let set = RegexSet::new(entries.iter().map(|(_, (source, _), _)| expand(source)));
+        Self { set: set.expect("built-in statements are valid"), entries }
+    }
+
+    /// The line's system, the offset of its statement, and its meaning.
+    pub(super) fn read(&self, line: &str) -> Option<(&'static System, usize, Draft)> {
+        if !self.set.is_match(line) {
+            return None;
+        }
+        self.set.matches(line).into_iter().find_map(|place| {
+            let (system, (_, read), regex) = &self.entries[place];
+            let regex = regex.get_or_init(|| Regex::new(&self.set.patterns()[place]).expect("it compiled in the set"));
+            let mut found = Match { line, node: "", captures: regex.captures(line)? };
+            found.node = (system.node)(&found)?;
+            Some((*system, found.captures.get(0)?.start(), read(&found)?))
+        })
+    }
+}
+
+/// A statement in a line. The groups `term`, `last`, `last_term`, `commit` and `leader` describe the line's node.
+pub(super) struct Match<'a> {
+    pub line: &'a str,
+    node: &'a str,
+    captures: Captures<'a>,
+}
+
+impl<'a> Match<'a> {
+    pub(super) fn text(&self, group: &str) -> Option<&'a str> {
+        self.captures.name(group).map(|found| found.as_str())
+    }
+
+    pub(super) fn get<T: FromStr>(&self, group: &str) -> Option<T> {
+        self.text(group)?.parse().ok()
+    }
+
+    pub(super) fn field<T: FromStr>(&self, key: &str) -> Option<T> {
+        field(self.line, key)?.parse().ok()
+    }
+
+    /// The line after the statement.
+    pub(super) fn rest(&self) -> &'a str {
+        &self.line[self.captures.get(0).map_or(0, |found| found.end())..]
+    }
+
+    pub(super) fn state(&self) -> Draft {
+        Draft {
+            node: self.node.to_owned(),
+            role: self.text("role").and_then(role),
+            term: self.get("term"),
+            leader: self.get("leader"),
+            commit: self.get("commit"),
+            last: self.get("last"),
+            last_term: self.get("last_term"),
+            ..Draft::default()
+        }
+    }
+
+    pub(super) fn event(&self, what: What<String>) -> Option<Draft> {
+        Some(Draft { what, ..self.state() })
+    }
+
+    pub(super) fn note(&self, note: Note<String>) -> Option<Draft> {
+        Some(self.state().with_note(note))
+    }
+
+    pub(super) fn alias(&self, is_banner: bool) -> Option<Draft> {
+        let name = self.text("name")?.chars().take(100).collect();
+        Some(Draft { alias: Some(Alias { name, is_banner }), ..self.state() })
+    }
+
+    /// This node's response to a vote request. The groups `index` and `log_term` are the candidate's last entry.
+    pub(super) fn vote(&self, candidate: String, is_pre_vote: bool, is_granted: bool) -> Message<String> {
+        Message {
+            kind: if is_pre_vote { Kind::PreVote } else { Kind::Vote },
+            index: self.get("index"),
+            log_term: self.get("log_term"),
+            ..Message::vote(self.node.to_owned(), candidate, self.get("term"), is_granted)
+        }
+    }
+}
+
+/// A role in any letter case, with or without separators and prefixes such as `State` and `Role.`.
+pub(super) fn role(name: &str) -> Option<RoleKind> {
+    let name = name.rsplit(['.', ':']).next()?.to_ascii_lowercase().replace(['-', '_', ' '], "");
+    match name.trim_start_matches("state") {
+        "follower" | "learner" => Some(RoleKind::Follower),
+        "precandidate" | "prospective" => Some(RoleKind::Prospective),
+        "candidate" => Some(RoleKind::Candidate),
+        "leader" => Some(RoleKind::Leader),
+        _ => None,
+    }
+}
+
+/// The last value of a structured logger's field: `key=value`, `[key="a value"]`, `key: value` or `"key":value`.
+pub(super) fn field<'a>(line: &'a str, key: &str) -> Option<&'a str> {
+    static VALUE: Expression = Expression::new(r#"^(?:"?=|": ?|: )(?:"([^"]+)"|(\[[\w:]+\]:\d+|[^\s",\]})]+))"#);
+    let mut keys = line.rmatch_indices(key).filter(|(at, _)| line[..*at].ends_with([' ', '[', '"', ',', '(']));
+    keys.find_map(|(at, _)| VALUE.group(&line[at + key.len()..]))
+}
+
+/// The decimal numbers in a list.
+pub(super) fn numbers(list: &str) -> impl Iterator<Item = &str> {
+    list.split(|letter: char| !letter.is_ascii_digit()).filter(|number| !number.is_empty())
+}

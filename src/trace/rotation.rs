@@ -1,0 +1,101 @@
+//! Restores the order of one node's lines from rotated, concatenated or overlapping files.
+//!
+//! Time also runs backwards when a clock is set or threads race to print. Lines within a file are therefore reordered
+//! only if their terms agree with the new order.
+
+use super::clock::Clock;
+use super::import::Format;
+use super::line::{Event, Known, Note, What};
+
+const SECOND_US: u64 = 1_000_000;
+/// A longer pause between two files may hide a file that was not imported.
+const CONTINUOUS_US: u64 = 2 * SECOND_US;
+/// How many events with the same time are searched for a duplicate.
+const DUPLICATE_WINDOW: usize = 256;
+
+/// An event in a block: a stretch of one file in which time does not run backwards.
+#[derive(Clone, Copy)]
+struct Entry {
+    event: usize,
+    block: usize,
+    file: usize,
+}
+
+/// Joins the events that a node has in each file. Adds a [`Note::Gap`] wherever lines may be missing.
+pub(super) fn join(
+    events: &mut Vec<Event>,
+    mut files: Vec<Vec<usize>>,
+    clock: Option<Clock>,
+    format: Format,
+) -> Vec<usize> {
+    let tick_us = if clock.is_some_and(Clock::is_coarse) { SECOND_US } else { 1 };
+    let time = |event: usize| events[event].at_us / tick_us * tick_us;
+    let rank = |stretch: &[usize]| {
+        let terms = || stretch.iter().filter_map(|&event| events[event].now.term);
+        (time(stretch[0]), time(stretch[stretch.len() - 1]), terms().next(), terms().next_back())
+    };
+    files.retain(|file| !file.is_empty());
+    files.sort_by_cached_key(|file| rank(file));
+
+    let (mut entries, mut ranks) = (Vec::new(), Vec::new());
+    for (file, places) in files.iter().enumerate() {
+        for block in places.chunk_by(|&one, &next| time(one) <= time(next)) {
+            entries.extend(block.iter().map(|&event| Entry { event, block: ranks.len(), file }));
+            ranks.push(rank(block));
+        }
+    }
+    let mut is_reordered = false;
+    if let Some(clock) = clock.filter(|_| ranks.len() > 1) {
+        let jumps = || entries.windows(2).filter(|pair| time(pair[1].event) < time(pair[0].event));
+        let restarts_clock = clock.is_elapsed() && jumps().any(|pair| events[pair[1].event].what == What::Start);
+        let mut sorted = entries.clone();
+        sorted.sort_by_key(|entry| (time(entry.event), ranks[entry.block], entry.block));
+        let sorted = without_duplicates(events, &sorted, tick_us);
+        let is_rotation = jumps().any(|pair| time(pair[0].event) - time(pair[1].event) > SECOND_US)
+            && sorted.chunk_by(|one, next| one.block == next.block).count() <= ranks.len();
+        let is_overlap = sorted.len() < entries.len() && ranks.len() == files.len();
+        let (before, after) = (falling_terms(events, &entries), falling_terms(events, &sorted));
+        if !restarts_clock && (after < before || after == before && (is_rotation || is_overlap)) {
+            (entries, is_reordered) = (sorted, true);
+        }
+    }
+
+    let mut sequence = Vec::with_capacity(entries.len());
+    for (place, entry) in entries.iter().enumerate() {
+        let previous = entries[place.saturating_sub(1)];
+        let Event { line, at_us, node, .. } = events[entry.event];
+        if previous.file != entry.file || is_reordered && previous.block != entry.block {
+            let is_instant = |block: usize| ranks[block].0 == ranks[block].1;
+            let is_continuous = format.is_known_system()
+                && at_us.abs_diff(events[previous.event].at_us) <= CONTINUOUS_US
+                && !(is_instant(previous.block) && is_instant(entry.block));
+            if !is_continuous {
+                sequence.push(events.len());
+                events.push(Event { line, at_us, node, what: What::Note(Note::Gap), now: Known::default() });
+            }
+        }
+        sequence.push(entry.event);
+    }
+    sequence
+}
+
+fn falling_terms(events: &[Event], entries: &[Entry]) -> usize {
+    let terms = || entries.iter().filter_map(|entry| events[entry.event].now.term);
+    terms().zip(terms().skip(1)).filter(|(one, next)| next < one).count()
+}
+
+/// Drops events that another block has at the same time.
+fn without_duplicates(events: &[Event], sorted: &[Entry], tick_us: u64) -> Vec<Entry> {
+    let mut kept: Vec<Entry> = Vec::with_capacity(sorted.len());
+    for entry in sorted {
+        let event = &events[entry.event];
+        let recent = kept.iter().rev().take(DUPLICATE_WINDOW).map(|other| (other.block, &events[other.event]));
+        let is_duplicate = recent
+            .take_while(|(_, other)| other.at_us / tick_us == event.at_us / tick_us)
+            .any(|(block, other)| block != entry.block && other.what == event.what && other.now == event.now);
+        if !is_duplicate {
+            kept.push(*entry);
+        }
+    }
+    kept
+}

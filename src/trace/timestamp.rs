@@ -1,0 +1,107 @@
+//! Finds the time in a log line.
+
+use super::expression::Expression;
+use jiff::civil::{Date, Time};
+use jiff::tz::Offset;
+use regex::Captures;
+use serde::{Deserialize, Serialize};
+
+pub(super) const SECOND_US: i64 = 1_000_000;
+pub(super) const DAY_US: i64 = 86_400 * SECOND_US;
+/// The year of dates that have none. It is a leap year, so that every date exists.
+const PLACEHOLDER_YEAR: i16 = 2000;
+const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+/// How much of the calendar a timestamp states, least first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Scale {
+    Elapsed,
+    TimeOfDay,
+    MonthAndDay,
+    Date,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Stamp {
+    pub scale: Scale,
+    /// The clock's reading in its own zone, since 1970 or since an arbitrary start.
+    pub local_us: i64,
+    pub offset_s: Option<i32>,
+    /// Whether the clock shows whole seconds only.
+    pub is_coarse: bool,
+}
+
+impl Stamp {
+    /// A number of units, or a Unix time in any unit if the number is in the range of one (2001 to 2128).
+    pub(super) fn from_number(number: f64, unit_us: f64) -> Option<Self> {
+        // Ten digits of a unit below one second are an uptime rather than Unix seconds.
+        let units = [unit_us, 1e3, 1.0, 1e-3];
+        let unix_us = units.into_iter().map(|unit_us| number * unit_us).find(|us| (1e15..5e15).contains(us));
+        let us = Some(unix_us.unwrap_or(number * unit_us).round()).filter(|us| us.abs() < 1e18)?;
+        let (scale, offset_s) = if unix_us.is_some() { (Scale::Date, Some(0)) } else { (Scale::Elapsed, None) };
+        #[expect(clippy::cast_possible_truncation, reason = "the range was checked")]
+        Some(Self { scale, local_us: us as i64, offset_s, is_coarse: false })
+    }
+}
+
+static STAMP: Expression = Expression::new(
+    r"(?x)
+    (?: (\d{4})[-/](\d\d)[-/](\d\d)[T\s_]                                   # 1-3: ISO 8601, Go, log4j
+      | \b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)\s+(\d\d?)\s     # 4-5: syslog
+      | \b[IWEF](\d\d)?(\d\d)(\d\d)\s                                       # 6-8: glog
+      | \b )
+    (\d\d?):(\d\d):(\d\d)(?:[.,](\d+))?                                     # 9-12
+    (?: (Z|\sUTC) | \s?([+-])(\d\d):?(\d\d) )?                              # 13-16",
+);
+
+fn stamp(found: &Captures<'_>) -> Option<Stamp> {
+    let text = |group| found.get(group).map(|part| part.as_str());
+    let number = |group| text(group)?.parse::<i8>().ok();
+    let year = text(1).and_then(|year| year.parse().ok()).or_else(|| Some(2000 + i16::from(number(6)?)));
+    let named_month = || (1..).zip(MONTHS).find(|&(_, name)| text(4) == Some(name)).map(|(month, _)| month);
+    let (scale, date) = match number(2).or_else(|| number(7)).or_else(named_month) {
+        Some(month) => {
+            let day = number(3).or_else(|| number(5)).or_else(|| number(8))?;
+            let scale = if year.is_some() { Scale::Date } else { Scale::MonthAndDay };
+            (scale, Date::new(year.unwrap_or(PLACEHOLDER_YEAR), month, day).ok()?)
+        }
+        None => (Scale::TimeOfDay, Date::constant(1970, 1, 1)),
+    };
+    let fraction = text(12).unwrap_or_default().bytes().chain(std::iter::repeat(b'0')).take(9);
+    let nanoseconds = fraction.fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
+    let time = Time::new(number(9)?, number(10)?, number(11)?.min(59), nanoseconds).ok()?;
+    let offset = || {
+        let seconds = i32::from(number(15).filter(|&hours| hours <= 14)?) * 3600 + i32::from(number(16)?) * 60;
+        Some(if text(14)? == "-" { -seconds } else { seconds })
+    };
+    Some(Stamp {
+        scale,
+        local_us: Offset::UTC.to_timestamp(date.to_datetime(time)).ok()?.as_microsecond(),
+        offset_s: text(13).map(|_| 0).or_else(offset),
+        is_coarse: text(12).is_none(),
+    })
+}
+
+/// The most informative timestamp in a text. Of equal ones the last wins: it is the program's, not the collector's.
+pub(super) fn find(text: &str) -> Option<Stamp> {
+    let stamps = STAMP.captures_iter(text).take(3).filter_map(|found| stamp(&found));
+    stamps.max_by_key(|stamp| (stamp.scale, stamp.offset_s.is_some(), !stamp.is_coarse))
+}
+
+/// A field that holds only a time: a timestamp, or a number of units.
+pub(super) fn parse(text: &str, unit_us: f64) -> Option<Stamp> {
+    match text.parse() {
+        Ok(number) => Stamp::from_number(number, unit_us),
+        Err(_) => find(text).or_else(|| {
+            // Elapsed minutes and seconds, or more than 24 hours.
+            let seconds = text.split(':').try_fold(0.0, |sum, part| Some(sum * 60.0 + part.parse::<f64>().ok()?))?;
+            Stamp::from_number(seconds, 1e6)
+        }),
+    }
+}
+
+/// The time of a line whose statement begins at `start`: a timestamp before it, or a structured logger's time field.
+pub(super) fn of_line(line: &str, start: usize) -> Option<Stamp> {
+    static FIELD: Expression = Expression::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
+    find(&line[..start]).or_else(|| parse(FIELD.group(line)?, 1e6))
+}

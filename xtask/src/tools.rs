@@ -40,11 +40,19 @@ fn cargo_tool(name: &str, program: &str, version: &str) -> Result<PathBuf> {
     if !matches(&bin.join(program)) {
         step(&format!("building {name} {version} (once, into {})", directory.display()), || {
             let build = directory.join("build");
-            run(cargo()
-                .args(["install", name, "--version", version, "--locked", "--debug", "--no-default-features", "--root"])
-                .arg(&directory)
-                .env("CARGO_PROFILE_DEV_DEBUG", "0")
-                .env("CARGO_TARGET_DIR", &build))?;
+            let install = |options: &[&str]| {
+                run(cargo()
+                    .args(["install", name, "--version", version, "--debug", "--no-default-features", "--root"])
+                    .arg(&directory)
+                    .args(options)
+                    .env("CARGO_PROFILE_DEV_DEBUG", "0")
+                    .env("CARGO_TARGET_DIR", &build))
+            };
+            install(&["--locked"]).or_else(|_| {
+                // A registry mirror may lack a version that the tool's lock file names.
+                eprintln!("warning: {name} does not install with its lock file; trying without --locked");
+                install(&[])
+            })?;
             Ok(fs_err::remove_dir_all(build)?)
         })?;
     }

@@ -40,11 +40,12 @@ const EXACT: [&str; 6] = ["executor", "raft", "sim", "scenario", "explain", "ses
 /// The only files that may name a protocol, with all below them: its own folder, the two lists of protocols, and what is written
 /// anew for each: its part of the record, its section of the catalogue, its settings in the form. Everybody else handles what
 /// those lists put together.
-const NAMES_PROTOCOLS: [&[&str]; 13] = [
+const NAMES_PROTOCOLS: [&[&str]; 14] = [
     &["raft", "kraft"],
     &["raft", "classic"],
     &["raft", "any"],
     &["raft", "either"],
+    &["raft", "rpc"],
     &["scenario", "v1"],
     &["scenario", "validate"],
     &["scenario", "record"],

@@ -1,1 +1,133 @@
 ### The protocol view.
+
+## Arrows
+
+rpc-reply = { $rpc } 响应：{ $outcome }
+rpc-from-to = { $rpc }，从{ $from } 到{ $to }
+rpc-client = 请求
+rpc-read = 读取
+rpc-increment = 递增
+rpc-granted = ✓ 同意
+rpc-rejected = ✗ 拒绝
+rpc-success = ✓ 成功
+rpc-committed = ✓ 已提交
+rpc-not-leader = ✗ 不是领导者
+rpc-unknown = ? 结果未知
+arrow-heartbeat = 心跳
+arrow-held = 已暂扣
+arrow-lost = 已丢失
+arrow-entries = { $count } 个条目
+arrow-hidden = { $count } 条消息未绘制
+
+## Header and controls
+
+tagline = 逐步理解 Raft 共识
+switch-protocol = 共识协议
+switch-view = 视图
+view-simple = 简洁
+view-protocol = 协议
+control-back = 上一步
+panels = 面板
+tab-next = 待处理
+tab-rules = 规则
+tab-sequence = 时序图
+
+## State
+
+state = 状态
+state-role = 角色
+state-of-leader = { $leader } 的 { $variable }
+state-logs-empty = 所有日志均为空。
+state-log = 日志
+state-log-legend = 条目上的数字是{ $term }。实心表示已知提交。
+state-log-differs = 虚线表示不在领导者的日志中。
+state-log-doomed = 划掉表示与已提交的日志冲突。
+state-log-first = 显示的第一个条目
+state-snapshot = 已包含在快照中
+value-none = 无
+
+## Next events
+
+next-events = 待处理事件
+past-events = 历史
+next-empty = 没有待处理的事件。
+next-more = 还有 { $count } 个事件
+next-reply = 响应 { $outcome }
+next-receiver-down = 接收方已停机
+next-receiver-paused = 接收方已暂停
+next-duplicate = 重复消息
+action-deliver = 送达
+action-hold = 暂扣
+action-release = 放行
+action-drop = 丢弃
+action-duplicate = 复制
+action-fire = 触发
+action-delay = 推迟
+action-run = 执行
+bulk-deliver = 全部送达
+bulk-idle = 直到空闲
+bulk-idle-hint = 送达所有消息及其引发的消息，直到空闲
+bulk-drop = 全部丢弃
+bulk-by-node = 按节点
+bulk-deliver-from = 送达全部，发自
+bulk-deliver-to = 送达全部，发往
+bulk-drop-from = 丢弃全部，发自
+bulk-drop-to = 丢弃全部，发往
+
+## Rules
+
+narration-vote = { $now }事件 { $event }：{ $reason }
+rules-applied = 应用的规则
+rules-all = 全部规则
+rules-by = { $node }，事件 { $event }
+rules-none = 此事件没有应用任何规则。
+rules-start = 单步执行，即可看到节点应用的规则。
+rules-passed = 条件成立
+rules-failed = 条件不成立
+rules-action = 动作
+rules-disabled = 此规则已禁用。
+rules-breakpoint = 运行到下次应用
+rules-without = 缺少它会怎样？
+rules-sources = § 指 Raft 论文扩展版，D § 指 Ongaro 的博士论文。
+operand-own = 本节点
+operand-new = 新值
+who-can-win = 谁能当选
+
+## Sequence diagram
+
+sequence = 时序图
+sequence-by-event = 按事件
+sequence-by-time = 按时间
+sequence-fewer = 显示更少事件
+sequence-more = 显示更多事件
+sequence-filter = 筛选
+sequence-position = 当前事件
+sequence-event = 事件 { $event }
+sequence-delivered = 事件 { $event }：{ $message }
+sequence-lost = 在事件 { $event } 丢失：{ $message }
+sequence-in-flight = 传输中：{ $message }
+sequence-crash = 崩溃
+sequence-restart = 重启
+sequence-pause = 暂停
+sequence-resume = 恢复
+
+## Event executor
+
+executor = 执行器
+executor-step = 执行一个任务
+executor-compare = 比较两种模式
+executor-separate = 独立事件
+executor-poll = 单个自调度轮询
+executor-count = 已执行 { $count } 个任务
+executor-idle = { $count } 次空轮询
+executor-finished = 已完成
+executor-current = 当前
+executor-ready = 就绪
+executor-scheduled = 已调度
+executor-cancelled = 已取消
+executor-empty = 空
+executor-down = 未运行
+executor-diverged = 在此事件处，两种模式的状态不同。
+executor-too-long = 比较仅覆盖一次运行的前 { $count } 个事件。
+task-message = inbound-message（来自 { $from }）
+task-request = 客户端请求

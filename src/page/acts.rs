@@ -2,10 +2,12 @@
 
 use crate::executor::in_order;
 use crate::explain::{Question, explain, reason};
+use crate::label;
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{ClientOptions, Command, EventName, FlightName, Groups, What, client_id, client_number};
 use crate::text::{ActLabel, Sentence, capital};
+use crate::view::protocol::next::duplicate;
 use crate::view::say::{self, labels, language};
 use crate::view::scene::next_value;
 
@@ -75,6 +77,8 @@ pub enum Act {
     Drop(FlightName),
     /// All can reach all again.
     Mend,
+    /// A message arrives a second time.
+    Duplicate(FlightName),
 }
 
 /// A row of a menu.
@@ -236,13 +240,15 @@ fn message_menu(session: &Session, name: FlightName) -> Option<Menu> {
     let why = step.map(|(_, trace)| say::sentence(session, &explain(trace, false)));
     let acts = &labels().acts;
     let is_held = flight.held.is_some();
-    let hold = if is_held { acts.let_go } else { acts.hold };
-    let rows = vec![
-        row(acts.deliver, Act::Deliver(name)),
-        row(hold, Act::Hold { message: name, is_held: !is_held }),
-        row(acts.drop, Act::Drop(name)),
-        details(),
+    let item = |id: &str, (_, letter): ActLabel, act: Act| Row { text: label!(id), letter, act: Some(act) };
+    let (hold, key) = if is_held { ("action-release", acts.let_go) } else { ("action-hold", acts.hold) };
+    let mut rows = vec![
+        item("action-deliver", acts.deliver, Act::Deliver(name)),
+        item(hold, key, Act::Hold { message: name, is_held: !is_held }),
+        item("action-drop", acts.drop, Act::Drop(name)),
     ];
+    rows.extend(duplicate(sim, name).map(|_| item("action-duplicate", ("", 'U'), Act::Duplicate(name))));
+    rows.push(details());
     let summary = flight.message.summary();
     let event = EventName::Delivery { from, to, number, is_copy };
     let title = say::plain(session, &language().pending(&event, Some(&summary)));
@@ -330,6 +336,7 @@ pub fn commands(session: &Session, act: Act) -> Vec<Command> {
             vec![Command::SetHeld { from, to, number, is_copy, is_held }]
         }
         Act::Drop((from, to, number, is_copy)) => vec![Command::Drop { from, to, number, is_copy }],
+        Act::Duplicate(name) => duplicate(sim, name).into_iter().collect(),
         Act::Mend => vec![Command::Heal],
     }
 }

@@ -38,9 +38,12 @@ impl Page {
         self.school.course().is_some() || self.turn_chapter(true).is_some() || self.is_at_start()
     }
 
-    /// Whether a run without chapters is paused at its start.
+    /// Whether a run without chapters is paused at its start, in the simple view.
     #[must_use]
     pub fn is_at_start(&self) -> bool {
-        self.session().is_some_and(|session| session.begun() == 0) && self.chapter().is_none() && !self.time.is_going()
+        !self.look.is_close
+            && self.session().is_some_and(|session| session.begun() == 0)
+            && self.chapter().is_none()
+            && !self.time.is_going()
     }
 }

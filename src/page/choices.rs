@@ -22,7 +22,7 @@ pub enum ChoicesMsg {
     NextTheme,
     /// With or without motion, or as the system has it: the next of them.
     NextMotion,
-    /// Whether messages and logs are open.
+    /// Whether the protocol view is shown.
     Close(bool),
     /// Whether the page is for a projector.
     Projector(bool),
@@ -35,7 +35,7 @@ pub struct Choices {
     pub is_dark: Wish,
     /// Whether nothing moves.
     pub is_still: Wish,
-    /// Whether messages and logs are open.
+    /// Whether the protocol view is shown.
     pub is_close: bool,
     /// Whether the page is to be read from the back of a room. It is not kept: the next visit may be at a desk.
     pub is_projector: bool,

@@ -11,6 +11,7 @@ use crate::session::Session;
 use crate::sim::{Command, EventName, FlightName, LinkConditions, What, client_id, fate};
 use crate::text::{Sentence, capital};
 use crate::view::inspect::{self, Row};
+use crate::view::protocol::next::message_actions;
 use crate::view::say::{self, labels, language};
 use crate::view::scene::next_value;
 use crate::view::{Thread, tasks};
@@ -282,6 +283,8 @@ fn message(session: &Session, name: FlightName) -> Option<Details> {
             is_flying.then(|| button(&language().swap(&label), Command::Swap { one: name, other }))
         }));
         acts.truncate(4);
+        let actions = message_actions(session.sim(), name).into_iter();
+        acts.splice(0..0, actions.filter_map(|(id, command)| Some(button(&crate::label!(id), command?))));
     }
     Some(Details {
         title: view.line,

@@ -5,12 +5,22 @@ use super::acts::commands;
 use super::choices::ChoicesMsg;
 use super::look::{LookMsg, Panel};
 use super::outside::Outside;
+use super::runs::RunsMsg;
 use super::school::SchoolMsg;
 use super::time::{Pace, TimeMsg};
 use super::traced::TraceMsg;
 use super::{Draws, Msg, Page};
 use crate::session::Session;
 use crate::text::{Failure, Notice};
+
+/// In the protocol view, every step is a single event.
+const fn step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
+    match msg {
+        TimeMsg::Step { .. } if is_protocol_view => TimeMsg::Step { is_event: true },
+        TimeMsg::Back { .. } if is_protocol_view => TimeMsg::Back { is_event: true },
+        other => other,
+    }
+}
 
 impl Page {
     /// Handles a message. `words` is the length of the current narration.
@@ -26,7 +36,18 @@ impl Page {
     fn update_run(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
         match msg {
             Msg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
-            Msg::Time(msg) => self.move_time(msg, outside),
+            Msg::Time(msg) => self.move_time(step_size(msg, self.look.is_close), outside),
+            Msg::Protocol(msg) => self.protocol.update(msg),
+            Msg::Bulk(bulk) => match self.session().map(|session| bulk.commands(session)) {
+                Some(all) if !all.is_empty() => self.act(&all, outside),
+                _ => return Draws::Nothing,
+            },
+            Msg::SwitchProtocol(family) => {
+                let start = self.at_start();
+                if start.protocol.family() != family {
+                    self.open(RunsMsg::Begin(Box::new(start.under(family).with_latest_behaviour())), outside);
+                }
+            }
             Msg::Runs(msg) => self.open(msg, outside),
             Msg::Look(msg) => {
                 // Saving the choices also supersedes the message filter of the preview release.
@@ -93,7 +114,8 @@ impl Page {
                 }
             }
             Msg::Time(TimeMsg::Pace(pace)) => self.time.set_pace(pace),
-            Msg::Time(msg) => traced.move_time(msg),
+            Msg::Time(msg) => traced.move_time(step_size(msg, self.look.is_close)),
+            Msg::Protocol(msg) => self.protocol.update(msg),
             Msg::Trace(msg) => self.trace(msg, outside),
             Msg::Runs(msg) => self.open(msg, outside),
             Msg::Choices(msg) => self.choices.update(msg, outside),
@@ -103,6 +125,8 @@ impl Page {
             Msg::Look(_)
             | Msg::Act(_)
             | Msg::Do(_)
+            | Msg::Bulk(_)
+            | Msg::SwitchProtocol(_)
             | Msg::Unplan(_)
             | Msg::Later(_)
             | Msg::Futures(_)

@@ -1,4 +1,4 @@
-//! How the run is looked at: what the column shows, what is chosen, and whether messages and logs are open.
+//! How the run is looked at: what the column shows, what is chosen, and whether the protocol view is shown.
 
 use super::acts::Chosen;
 use crate::text::Art;
@@ -46,7 +46,7 @@ impl Panel {
     }
 }
 
-/// The list in the column while messages and logs are open.
+/// The list in the column while the protocol view is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
     /// What can happen next.
@@ -63,7 +63,7 @@ pub enum LookMsg {
     Choose(Option<Chosen>),
     /// The column shows something else; the same again closes it.
     Show(Panel),
-    /// Messages and logs are opened or closed.
+    /// The view switches between simple and protocol.
     Closer,
     /// The list in the column.
     Tab(Tab),
@@ -98,7 +98,7 @@ pub struct Look {
     pub chosen: Option<Chosen>,
     /// What the column shows.
     pub panel: Panel,
-    /// Whether messages and logs are open.
+    /// Whether the protocol view is shown.
     pub is_close: bool,
     /// The list in the column.
     pub tab: Tab,

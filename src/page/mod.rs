@@ -7,6 +7,7 @@
 //! | `dispatch`, `projection` | where a message goes, and what is shown, for a run or an imported log |
 //! | `keys`, `chapters`, `export` | keyboard commands; a scenario's chapters; export ranges and video recording |
 //! | `look` | what the column shows, what is chosen |
+//! | `protocol` | the protocol view: options, panels, bulk actions, URL parameters |
 //! | `acts` | what can be done to a thing, as commands |
 //! | `details` | everything known of a thing |
 //! | `beside` | another run at the same time |
@@ -41,6 +42,8 @@ pub mod look;
 pub mod outside;
 mod progress;
 mod projection;
+#[doc(hidden)]
+pub mod protocol;
 mod replay;
 mod resume;
 pub mod runs;
@@ -103,6 +106,12 @@ pub enum Msg {
     Hunt(HuntMsg),
     /// Something with the trace of a real cluster.
     Trace(TraceMsg),
+    /// An option of the protocol view changes.
+    Protocol(protocol::ProtocolMsg),
+    /// Many messages are delivered or dropped, as one action.
+    Bulk(protocol::Bulk),
+    /// The same cluster starts again under this protocol.
+    SwitchProtocol(crate::raft::Family),
     /// A video of these events, first and last, is being recorded.
     Record(u64, u64),
     /// The video is complete.
@@ -152,6 +161,8 @@ pub struct Page {
     pub time: Time,
     /// How it is looked at.
     pub look: Look,
+    #[doc(hidden)]
+    pub protocol: protocol::ProtocolView,
     /// How the page looks.
     pub choices: Choices,
     /// What there is to say beside the narration.
@@ -200,6 +211,7 @@ impl Page {
             runs: Runs::default(),
             time: Time::default(),
             look: Look::default(),
+            protocol: protocol::ProtocolView::default(),
             choices: Choices::kept(outside),
             notice: None,
             scene: None,
@@ -278,6 +290,9 @@ impl Page {
         }
         if let Some(session) = self.runs.session_mut() {
             self.notice = self.time.update(msg, session);
+            if matches!(msg, TimeMsg::Step { .. }) {
+                self.school.arrive(session);
+            }
         }
         if !self.time.is_going() {
             self.keep(outside);
@@ -336,6 +351,7 @@ impl Page {
         self.look.close();
         self.beside = None;
         self.later_us = None;
+        self.protocol.reset();
         self.preview = None;
         self.school.go_away();
     }

@@ -2,7 +2,10 @@
 
 use super::Page;
 use crate::lesson::Course;
+use crate::sim::What;
+use crate::view::MessageId;
 use crate::view::narration::{Narration, narration};
+use crate::view::protocol::narration::last_event;
 use crate::view::reigns::{Reigns, reigns};
 use crate::view::scene::{Scene, scene};
 use std::rc::Rc;
@@ -12,6 +15,10 @@ impl Page {
         if let Some(traced) = &self.traced {
             self.scene = traced.read.as_ref().ok().map(|replay| crate::view::traced::scene(replay));
             return;
+        }
+        self.restore_selection();
+        if let Some(session) = self.runs.session() {
+            self.protocol.follow(session, &self.look);
         }
         if self.runs.session().is_some_and(|session| self.school.watch(session)) {
             self.time.stop();
@@ -35,12 +42,39 @@ impl Page {
         }
     }
 
+    /// How many messages in flight the user's filter leaves out of the scene.
+    #[must_use]
+    pub fn filtered_messages(&self) -> usize {
+        let flights = self.session().into_iter().flat_map(|session| session.sim().flights());
+        flights.filter(|(_, flight)| self.look.hidden.has(flight.message.summary().traffic() as usize)).count()
+    }
+
+    /// The messages that were delivered after a position, up to now.
+    #[must_use]
+    pub fn delivered_since(&self, position: u64) -> Vec<MessageId> {
+        let Some(session) = self.session() else { return Vec::new() };
+        let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
+        let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
+            What::Delivered { from, number, .. } => Some((from, event.replica, number)),
+            _ => None,
+        });
+        delivered.collect()
+    }
+
     /// The text that describes the current moment.
     #[must_use]
     pub fn narration(&self) -> Option<Narration> {
         match &self.traced {
             Some(traced) => traced.read.as_deref().ok().map(crate::view::traced::narration),
-            None => Some(narration(self.session()?, self.time.is_single() && !self.time.is_going())),
+            None => {
+                let session = self.session()?;
+                let is_paused = !self.time.is_going();
+                Some(if self.look.is_close && is_paused && session.begun() > 0 {
+                    Narration { full: last_event(session), ..narration(session, true) }
+                } else {
+                    narration(session, self.time.is_single() && is_paused)
+                })
+            }
         }
     }
 

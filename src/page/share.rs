@@ -53,7 +53,7 @@ pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
 #[must_use]
 pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] {
     let (chapter, variant) = (course.place().0 + 1, course.variant() + 1);
-    let link = format!("{address}?lesson={}&chapter={chapter}&variant={variant}", course.name());
+    let link = with_query(address, &format!("lesson={}&chapter={chapter}&variant={variant}", course.name()));
     let given: Vec<(usize, String)> = course
         .questions()
         .filter_map(|(place, words, given)| {
@@ -66,6 +66,10 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
     [link.clone(), format!("{link}&answers=off"), result]
 }
 
+fn with_query(address: &str, query: &str) -> String {
+    format!("{address}{}{query}", if address.contains('?') { '&' } else { '?' })
+}
+
 /// Text as an attribute of HTML.
 fn attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
@@ -76,9 +80,9 @@ fn attribute(text: &str) -> String {
 pub fn figure(session: &Session, address: &str) -> String {
     let title = plain(&session.settings().title, 80);
     let title = attribute(if title.is_empty() { labels().name } else { &title });
-    let (address, fragment) = (attribute(address), link::encode(&session.record()));
+    let (address, fragment) = (attribute(&with_query(address, "embed")), link::encode(&session.record()));
     format!(
-        "<iframe src=\"{address}?embed#{fragment}\" title=\"{title}\" width=\"640\" height=\"460\" loading=\"lazy\"></iframe>"
+        "<iframe src=\"{address}#{fragment}\" title=\"{title}\" width=\"640\" height=\"460\" loading=\"lazy\"></iframe>"
     )
 }
 
@@ -109,6 +113,6 @@ mod tests {
         session.set_title("\"><script>'&".to_owned());
         let code = figure(&session, "https://example.org/a?b&c");
         assert!(code.contains("title=\"&quot;&gt;&lt;script&gt;&#39;&amp;\""), "{code}");
-        assert!(code.contains("src=\"https://example.org/a?b&amp;c?embed#"), "{code}");
+        assert!(code.contains("src=\"https://example.org/a?b&amp;c&amp;embed#"), "{code}");
     }
 }

@@ -8,6 +8,7 @@
 use super::speed::{float, speed, stands_ms};
 use crate::executor::NEVER;
 use crate::explain::Change;
+use crate::raft::checks::{ProtocolRule, record};
 use crate::session::{Condition, Jump, Search, Session};
 use crate::text::Notice;
 use crate::view::narration::{change_at, last_moment};
@@ -46,17 +47,20 @@ pub enum Pace {
     Fast,
 }
 
+/// What a search waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Target {
+    Condition(Condition),
+    Rule(&'static ProtocolRule),
+}
+
 /// How far time goes on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Goal {
     /// Until somebody stops it.
     Ever,
-    /// To the next moment, or to a time in global microseconds if none comes before.
-    Moment(u64),
-    /// To the next event, be it routine.
-    Event,
     /// Until something is so, counted from a step on, or to a time if it does not come before.
-    Until(Condition, u64, u64),
+    Until(Target, u64, u64),
     /// To the moment right after a step, which may not be known yet.
     Position(u64),
 }
@@ -92,6 +96,8 @@ pub enum TimeMsg {
     WaitOn,
     /// How fast time passes.
     Pace(Pace),
+    /// On until a node next applies a rule.
+    UntilRule(&'static ProtocolRule),
 }
 
 /// Time.
@@ -110,7 +116,7 @@ pub struct Time {
     /// How long the way to where it goes has been watched, in milliseconds.
     watched_ms: f64,
     /// What somebody waited for in vain.
-    awaited: Option<Condition>,
+    awaited: Option<Target>,
 }
 
 /// What a tick did.
@@ -178,7 +184,7 @@ impl Time {
         match msg {
             TimeMsg::PlayPause if self.is_going() => self.stop(),
             TimeMsg::PlayPause => self.play(),
-            TimeMsg::Step { is_event } => self.step(is_event, session),
+            TimeMsg::Step { is_event } => return self.step(is_event, session),
             TimeMsg::Back { is_event } => {
                 self.stop();
                 self.is_single = is_event;
@@ -210,7 +216,8 @@ impl Time {
                 self.is_single = false;
                 session.seek(session.last_before(jump).unwrap_or(0));
             }
-            TimeMsg::Until(until) => return self.wait_for(until, session),
+            TimeMsg::Until(until) => return self.wait_for(Target::Condition(until), session),
+            TimeMsg::UntilRule(rule) => return self.wait_for(Target::Rule(rule), session),
             TimeMsg::WaitOn => return self.awaited.and_then(|until| self.wait_for(until, session)),
             TimeMsg::Pace(pace) => self.pace = pace,
         }
@@ -218,10 +225,10 @@ impl Time {
     }
 
     /// Begins to go on until something is so. That can be taken back like an act.
-    fn wait_for(&mut self, until: Condition, session: &mut Session) -> Option<Notice> {
+    fn wait_for(&mut self, until: Target, session: &mut Session) -> Option<Notice> {
         self.stop();
         self.is_single = false;
-        if !session.can_come(until) {
+        if matches!(until, Target::Condition(condition) if !session.can_come(condition)) {
             return Some(Notice::Never);
         }
         session.mark_place();
@@ -230,20 +237,27 @@ impl Time {
         None
     }
 
-    /// Begins to go to the next moment or event. Pressed again on the way, it is there at once.
-    fn step(&mut self, is_event: bool, session: &mut Session) {
-        // In a healthy cluster nothing but heartbeats may come for ever; then a step takes as long as the longest timeout.
-        let longest_us = session.settings().protocol.longest_timeout_us();
-        let is_on_the_way = matches!((self.goal, is_event), (Some(Goal::Moment(_)), false) | (Some(Goal::Event), true));
-        if is_on_the_way {
-            let latest_us = session.playhead_us().saturating_add(longest_us);
-            while session.next_due_us() <= latest_us && session.step() && !is_event && !Self::is_moment(session) {}
-            session.look_back();
-        }
-        let latest_us = session.playhead_us().saturating_add(longest_us);
+    /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
+    fn step(&mut self, is_event: bool, session: &mut Session) -> Option<Notice> {
         self.stop();
         self.is_single = is_event;
-        self.goal = Some(if is_event { Goal::Event } else { Goal::Moment(latest_us) });
+        let violations = session.sim().violations().len();
+        // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
+        let latest_us = session.playhead_us().saturating_add(session.settings().protocol.longest_timeout_us());
+        if !session.step_and_look() {
+            return Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
+        }
+        if !is_event {
+            let is_routine = |it: &Session| !Self::is_moment(it) && it.sim().violations().len() == violations;
+            let last = session.position() + u64::from(STEPS_A_SEARCH);
+            while is_routine(session)
+                && session.playhead_us() < latest_us
+                && session.position() < last
+                && session.step()
+            {}
+            session.look_back();
+        }
+        None
     }
 
     /// Whether the last step made a moment.
@@ -298,8 +312,6 @@ impl Time {
             let change = change_at(session, session.begun(), session.last_step());
             let is_there = match goal {
                 Goal::Ever => false,
-                Goal::Moment(latest_us) => change.is_some() || session.playhead_us() >= latest_us,
-                Goal::Event => true,
                 Goal::Position(step) => session.position() >= step,
                 Goal::Until(..) => false,
             };
@@ -319,8 +331,11 @@ impl Time {
     }
 
     /// Goes on as fast as possible, until something is so.
-    fn search(&mut self, until: Condition, since: u64, latest_us: u64, session: &mut Session) -> Ticked {
-        let found = session.search(until, since, STEPS_A_SEARCH);
+    fn search(&mut self, until: Target, since: u64, latest_us: u64, session: &mut Session) -> Ticked {
+        let found = match until {
+            Target::Condition(condition) => session.search(condition, since, STEPS_A_SEARCH),
+            Target::Rule(rule) => search_rule(rule, latest_us, session),
+        };
         let is_late = session.playhead_us() >= latest_us;
         if found == Search::Going && !is_late {
             return Ticked { has_stepped: true, notice: None };
@@ -357,6 +372,24 @@ impl Time {
         let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
         self.speed = wanted.min(self.speed + (wanted - self.speed) * part);
     }
+}
+
+/// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.
+fn search_rule(rule: &ProtocolRule, latest_us: u64, session: &mut Session) -> Search {
+    let violations = session.sim().violations().len();
+    for _ in 0..STEPS_A_SEARCH {
+        let (has_stepped, checks) = record(|| session.step());
+        if checks.iter().any(|check| check.rule == rule) {
+            return Search::Found;
+        }
+        if !has_stepped || session.sim().violations().len() > violations {
+            return Search::Ended;
+        }
+        if session.playhead_us() >= latest_us {
+            break;
+        }
+    }
+    Search::Going
 }
 
 /// Goes to the moment before this one, or to the event before.
@@ -425,10 +458,11 @@ mod tests {
     }
 
     #[test]
-    fn pressed_on_the_way_a_step_is_there_at_once() {
+    fn ten_presses_are_ten_events_without_waiting() {
         let (mut time, mut session) = (Time::default(), Session::newcomer());
-        time.update(TimeMsg::Step { is_event: false }, &mut session);
-        time.update(TimeMsg::Step { is_event: false }, &mut session);
-        assert!(session.position() > 0 && time.is_going());
+        for _ in 0..10 {
+            time.update(TimeMsg::Step { is_event: true }, &mut session);
+        }
+        assert_eq!((session.position(), time.is_going()), (10, false));
     }
 }

@@ -135,6 +135,7 @@ impl Traced {
             TimeMsg::PlayTo(_)
             | TimeMsg::Task
             | TimeMsg::Until(_)
+            | TimeMsg::UntilRule(_)
             | TimeMsg::Last(_)
             | TimeMsg::WaitOn
             | TimeMsg::Pace(_) => return,

@@ -20,6 +20,7 @@ mod probe;
 mod projection;
 mod replica;
 mod request;
+mod rpc;
 mod timers;
 mod voters;
 

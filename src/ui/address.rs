@@ -65,6 +65,14 @@ pub fn set_lesson(lesson: Option<(&str, LessonStart)>) {
     replace(&edited(|url| put_lesson(url, lesson)));
 }
 
+/// Replaces the parameters of the view, and removes the selection that a link came with.
+pub fn set_view(values: &[(&str, &str)]) {
+    replace(&edited(|url| {
+        raftwerk::page::protocol::PARAMETERS.into_iter().for_each(|name| url.search_params().delete(name));
+        values.iter().for_each(|(name, value)| url.search_params().set(name, value));
+    }));
+}
+
 /// The URL of the current view in another language.
 pub fn in_language(code: &str, lesson: Option<(&str, LessonStart)>) -> String {
     edited(|url| {

@@ -7,12 +7,10 @@ use super::browser;
 use super::msg::Msg;
 use super::words::{
     self, Choice, CostColumn, EventsProps, Future, FuturesProps, LessonProps, MenuAct, Narration, NetworkProps,
-    NewCluster, NextProps, Promise, Share, Situation, bad_link, menu, notice, opening, safety, tabs,
+    NewCluster, Promise, Share, Situation, bad_link, menu, notice, opening, safety,
 };
-use raftwerk::executor::in_order;
 use raftwerk::explain::Question;
 use raftwerk::lesson::{Course, Guess, Stage};
-use raftwerk::page::acts::Chosen;
 use raftwerk::page::beside::Which;
 use raftwerk::page::details::{Deed, details};
 use raftwerk::page::hunting::HuntMsg;
@@ -26,29 +24,22 @@ use raftwerk::page::traced::EXAMPLE;
 use raftwerk::page::{FuturesMsg, Msg as PageMsg, Page, share};
 use raftwerk::scenario::plain;
 use raftwerk::session::{Edit, Session};
-use raftwerk::sim::{EventName, Property, client_id};
+use raftwerk::sim::{Property, client_id};
 use raftwerk::text::{Notice, Sentence, TONGUES, Tongue};
 use raftwerk::view::costs::costs;
 use raftwerk::view::narration::{Narration as Data, last_moment};
 use raftwerk::view::say::{self, labels, language};
-use raftwerk::view::scene::{Node, Scene};
-use raftwerk::view::{Sieve, events, pending};
+use raftwerk::view::{Sieve, events};
 use std::iter;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How many rows the lists show: of what comes next, of what has happened, and of what is known to come.
-const NEXT_ROWS: usize = 30;
+/// How many rows the history shows: of what has happened, and of what is known to come.
 const EVENT_ROWS: (usize, usize) = (60, 6);
 
 /// The names of a run's nodes.
 pub fn names(session: Option<&Session>) -> Rc<[String]> {
     session.map_or_else(Rc::default, |session| session.names().into())
-}
-
-/// The nodes of a scene in the order of their numbers.
-pub fn by_id(scene: &Scene) -> Vec<Rc<Node>> {
-    in_order(scene.nodes.clone(), |node| [node.id.0.into(), 0, 0])
 }
 
 /// Why nobody can be elected, as far as that is so.
@@ -132,7 +123,6 @@ impl Column<'_> {
                 let family = session.settings().protocol.family().other();
                 let on_act = tell.reform(|act: MenuAct| match act {
                     MenuAct::Show(panel) => PageMsg::Look(LookMsg::Show(panel)),
-                    MenuAct::Closer => PageMsg::Look(LookMsg::Closer),
                     MenuAct::OtherProtocol => PageMsg::Futures(FuturesMsg::Compare(Some(Which::Protocol))),
                     MenuAct::Choose(choice) => PageMsg::Choices(choice),
                 });
@@ -140,7 +130,7 @@ impl Column<'_> {
                 menu(page.choices, &self.languages(), other, session.branches().len() - 1, &on_act, &on)
             }
             Panel::Share => {
-                let address = browser::address();
+                let address = page.address_of_view(&browser::address());
                 html! {
                     <Share links={share::links(session, &address, &page.look.asks)} asks={page.look.asks.clone()}
                         class={page.school.latest().map(|course| share::lesson(course, session, &address))} code={share::figure(session, &address)} title={session.settings().title.clone()}
@@ -195,13 +185,6 @@ impl Column<'_> {
                 let on_example = tell.reform(|()| PageMsg::Runs(RunsMsg::Given(EXAMPLE.into())));
                 words::before_trace(&Callback::from(|()| Bridge::Choose.send("")), &on_example, &on)
             }
-            Panel::Narration if page.look.is_close => html! {
-                <>
-                    { self.told(session) }
-                    { tabs(page.look.tab, &look) }
-                    { self.list(session) }
-                </>
-            },
             Panel::Narration | Panel::Marks | Panel::Lessons => self.told(session),
         }
     }
@@ -316,43 +299,20 @@ impl Column<'_> {
         })
     }
 
-    /// What can happen next, or what has happened.
-    fn list(&self, session: &Session) -> Html {
-        let look = &self.page.look;
-        let tell = self.on.reform(Msg::Page);
-        match look.tab {
-            Tab::Next => {
-                let (items, all) = pending(session, NEXT_ROWS);
-                let more = all - items.len();
-                let on_look = tell.reform(|event: EventName| {
-                    let chosen = match event {
-                        EventName::Delivery { from, to, number, is_copy } => {
-                            Chosen::Message((from, to, number, is_copy))
-                        }
-                        EventName::Task { replica, .. } | EventName::Timer { replica, .. } => Chosen::Node(replica),
-                        EventName::Client { client, .. } => Chosen::Client(client),
-                    };
-                    PageMsg::Look(LookMsg::Show(Panel::Details(chosen)))
-                });
-                words::next_list(&NextProps {
-                    items: Rc::from(items),
-                    more,
-                    on_do: tell.reform(|command| PageMsg::Do(vec![command])),
-                    on_look,
-                })
-            }
-            Tab::Events => {
-                let lines = events(session, &look.sieve, EVENT_ROWS.0, EVENT_ROWS.1);
-                let nodes = session.sim().ids().map(|id| (id, say::node(session, id))).collect::<Rc<[_]>>();
-                words::event_list(&EventsProps {
-                    lines: Rc::from(lines),
-                    sieve: look.sieve.clone(),
-                    nodes,
-                    on_sieve: tell.reform(|sieve: Sieve| PageMsg::Look(LookMsg::Sieve(sieve))),
-                    on_go: tell.reform(|step| PageMsg::Time(TimeMsg::GoToStep(step))),
-                })
-            }
-        }
+    /// The past events, if their list is selected.
+    pub fn history(&self) -> Option<Html> {
+        let (look, tell) = (&self.page.look, self.on.reform(Msg::Page));
+        self.page.session().filter(|_| look.tab == Tab::Events).map(|session| {
+            let lines = events(session, &look.sieve, EVENT_ROWS.0, EVENT_ROWS.1);
+            let nodes = session.sim().ids().map(|id| (id, say::node(session, id))).collect::<Rc<[_]>>();
+            words::event_list(&EventsProps {
+                lines: Rc::from(lines),
+                sieve: look.sieve.clone(),
+                nodes,
+                on_sieve: tell.reform(|sieve: Sieve| PageMsg::Look(LookMsg::Sieve(sieve))),
+                on_go: tell.reform(|step| PageMsg::Time(TimeMsg::GoToStep(step))),
+            })
+        })
     }
 
     fn futures(&self, session: &Session) -> Html {
@@ -402,16 +362,5 @@ impl Column<'_> {
             Msg::Page(PageMsg::Look(LookMsg::CountFrom(if is_here { now_us } else { 0 })))
         });
         words::costs(&runs, &on_from, &self.on.reform(Msg::Tells))
-    }
-
-    /// Which kinds of messages are drawn.
-    pub fn traffic(&self, session: &Session) -> Html {
-        let kinds = say::words(session).traffic.into_iter().enumerate().filter(|(_, says)| !says.is_empty());
-        let kind = |(kind, says): (usize, &'static str)| {
-            let is_shown = !self.page.look.hidden.has(kind);
-            let toggle = self.on.reform(move |_: MouseEvent| Msg::Page(PageMsg::Look(LookMsg::Kind(kind))));
-            html! { <button type="button" aria-pressed={is_shown.to_string()} onclick={toggle}>{ says }</button> }
-        };
-        html! { <span class="kinds">{ for kinds.map(kind) }</span> }
     }
 }

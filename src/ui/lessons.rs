@@ -45,7 +45,7 @@ fn Still(props: &StillProps) -> Html {
         let scene = Rc::new(scene(&session));
         let floor = Rc::new(Floor::of(&scene, &ground));
         let motion = Motion::default();
-        motion.prepare(&scene);
+        motion.prepare(&scene, &floor, session.playhead_us(), &[]);
         Some((scene, floor, motion, session.playhead_us()))
     });
     use_effect_with(drawn.clone(), |drawn| {

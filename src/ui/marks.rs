@@ -2,8 +2,10 @@
 
 use super::stage::{hue, look};
 use super::words::Tells;
+use raftwerk::label;
 use raftwerk::raft::RoleKind;
 use raftwerk::text::Sign;
+use raftwerk::view::arrows::Route;
 use raftwerk::view::draw::{bars, cross, fuse, shape, spark};
 use raftwerk::view::say::{labels, language};
 use yew::prelude::*;
@@ -30,18 +32,19 @@ fn slot(x: i32, class: &'static str, term: u32, has_number: bool) -> Html {
     }
 }
 
-/// A message on its way, with its trail.
-fn message(manner: &'static str, head: Html) -> Html {
+/// An arrow with its label.
+fn message(manner: &'static str, title: &'static str, detail: &str) -> Html {
+    let route = Route::straight((-55.0, 18.0), (55.0, 18.0));
     html! {
-        <>
-            <path class={classes!("trail", manner, hue(1))} d="M-50 0H0" />
-            <g class={classes!("message", manner, hue(1))}>{ head }</g>
-        </>
+        <g class={classes!("message-label", manner, hue(1))} font-size="12">
+            <path class="route" d={route.path(1.0)} />
+            <path class="trail" d={route.path(0.7)} />
+            <path class="arrowhead" d={route.head(0.7, 11.0)} />
+            <rect class="pill" x="-55" y="-26" width="110" height="33" rx="6" />
+            <text y="-12">{ title }</text>
+            <text y="2">{ format!("1→2 {detail}") }</text>
+        </g>
     }
-}
-
-fn pill(says: &'static str) -> Html {
-    html! { <><rect class="pill" x="-24" y="-12" width="48" height="24" rx="12" /><text y="5">{ says }</text></> }
 }
 
 /// The drawing of a sign, around the middle of a picture of 120 by 80.
@@ -63,20 +66,14 @@ fn draw(sign: Sign) -> Html {
         Sign::Unattached => node(Some(RoleKind::Unattached), html! {}),
         Sign::Prospective => node(Some(RoleKind::Prospective), html! {}),
         Sign::Resigned => node(Some(RoleKind::Resigned), html! {}),
-        Sign::Question => message("ask", pill("vote?")),
-        Sign::Answer => message("answer", pill("yes")),
-        Sign::Entries => message(
-            "ask",
-            html! { <><rect class="tray" x="-25" y="-14" width="50" height="28" rx="7" />{ slot(-20, "open", 1, true) }{ slot(2, "open", 2, true) }</> },
-        ),
-        Sign::Heartbeat => message("beat", html! { <circle class="dot" r="5" /> }),
+        Sign::Question => message("ask", "RequestVote t1", ""),
+        Sign::Answer => message("answer", "RequestVote t1", &label!("rpc-granted")),
+        Sign::Entries => message("ask", "AppendEntries t1", &label!("arrow-entries", count = 5_u8)),
+        Sign::Heartbeat => message("beat", "AppendEntries t1", &label!("arrow-heartbeat")),
         Sign::Lost => {
             html! { <><path class={classes!("trail", hue(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
         }
-        Sign::Held => message(
-            "answer",
-            html! { <>{ pill("yes") }<path class="bars" transform="translate(0 15)" d={bars(9.0)} /></> },
-        ),
+        Sign::Held => message("ask yours", "RequestVote t1", &label!("arrow-held")),
         Sign::Done => {
             html! { <>{ slot(-31, "done", 1, true) }{ slot(-10, "done", 1, true) }{ slot(11, "done", 2, true) }</> }
         }

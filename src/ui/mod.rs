@@ -8,7 +8,8 @@
 //! | --- | --- |
 //! | the column of words | `column` (which panel), `words/` (the panels) |
 //! | the picture | `stage/`, `picture` (its size), `motion` (what moves in it) |
-//! | time | `time/`; with messages and logs open `closer/` |
+//! | time | `time/` |
+//! | the protocol view and its switch | `protocol/`, `header` |
 //! | a page of its own | `marks`, `lessons` |
 //! | everything outside | `browser`, `address`, `bridge`, `listen`, `keys`, `take`; in a worker `hunter` |
 
@@ -16,8 +17,8 @@ mod address;
 mod beside;
 mod bridge;
 mod browser;
-mod closer;
 mod column;
+mod header;
 mod hunter;
 mod keys;
 mod lessons;
@@ -26,6 +27,7 @@ mod marks;
 mod motion;
 mod msg;
 mod picture;
+mod protocol;
 mod root;
 mod stage;
 mod take;

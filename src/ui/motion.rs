@@ -3,10 +3,12 @@
 //! The frame loop sets a few attributes through node references; Yew knows nothing of them and draws only when something has
 //! changed. The references are kept here and handed to the components that draw the elements.
 
-use raftwerk::view::draw::{fuse, moved, on, point};
+use raftwerk::view::MessageId;
+use raftwerk::view::arrows::{Arrow, Arrows, Key};
+use raftwerk::view::draw::{fuse, moved, on};
 use raftwerk::view::layout::Floor;
 use raftwerk::view::say::language;
-use raftwerk::view::scene::{Flight, Scene};
+use raftwerk::view::scene::Scene;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,8 +16,9 @@ use yew::NodeRef;
 
 /// How long a new fuse takes to unroll from its node, in milliseconds.
 const UNROLL_MS: f64 = 450.0;
-/// In this part of its flight a message grows out of its sender.
-const GROW: f64 = 0.1;
+/// How long a step or a manual delivery is animated, and how long a new arrow grows after that, in milliseconds.
+const STEP_MS: f64 = 280.0;
+const GROW_MS: f64 = 220.0;
 /// Below this part a fuse is nearly burnt, which its colour says.
 const SOON: f64 = 0.34;
 
@@ -46,11 +49,26 @@ struct Burning {
     since_ms: f64,
 }
 
+/// An arrow's elements, when it appeared, and how much of its route it covers on screen.
+#[derive(Clone, Debug, Default)]
+struct Moving {
+    refs: FlightRefs,
+    since_ms: Option<f64>,
+    progress: f64,
+}
+
 #[derive(Debug, Default)]
 struct Parts {
     nodes: Vec<FuseRefs>,
     burning: Vec<Burning>,
-    flights: BTreeMap<String, FlightRefs>,
+    flights: BTreeMap<Key, Moving>,
+    /// What `arrows` was laid out for.
+    prepared: Option<(Scene, Rc<Floor>)>,
+    arrows: Rc<Arrows>,
+    /// Messages that a step has delivered. Their arrows still travel to the receiver.
+    arriving: Vec<(Rc<Arrow>, Moving)>,
+    /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
+    glide: Option<(u64, u64, f64)>,
 }
 
 /// All that moves. Clones share the same node references.
@@ -60,8 +78,6 @@ pub struct Motion {
     clock: NodeRef,
     now: NodeRef,
     past: NodeRef,
-    lane_now: NodeRef,
-    lane_past: NodeRef,
     parts: Rc<RefCell<Parts>>,
 }
 
@@ -110,60 +126,76 @@ impl Motion {
         self.past.clone()
     }
 
-    /// The mark of the present in the lanes.
-    pub fn lane_now(&self) -> NodeRef {
-        self.lane_now.clone()
-    }
-
-    /// The part of the lanes that is over: nothing of them is seen beyond it.
-    pub fn lane_past(&self) -> NodeRef {
-        self.lane_past.clone()
-    }
-
     /// The elements of the node at a place of the scene.
     pub fn node(&self, place: usize) -> FuseRefs {
         self.parts.borrow().nodes.get(place).cloned().unwrap_or_default()
     }
 
-    /// A key that no other message has.
-    pub fn key(&self, flight: &Flight) -> String {
-        let copy = flight.name.is_some_and(|name| name.3);
-        format!(
-            "{}>{} {}{}{}",
-            flight.from.0,
-            flight.to.0,
-            flight.number,
-            u8::from(copy),
-            u8::from(flight.lost.is_some())
-        )
+    pub fn arrows(&self) -> Rc<Arrows> {
+        self.parts.borrow().arrows.clone()
     }
 
-    /// The elements of a message.
-    pub fn flight(&self, flight: &Flight) -> Option<FlightRefs> {
-        self.parts.borrow().flights.get(&self.key(flight)).cloned()
+    pub fn arriving(&self) -> Vec<(Rc<Arrow>, FlightRefs)> {
+        self.parts.borrow().arriving.iter().map(|(arrow, moving)| (arrow.clone(), moving.refs.clone())).collect()
     }
 
-    /// Makes room for the elements of another scene, before it is drawn.
-    pub fn prepare(&self, scene: &Scene) {
-        let keys: Vec<String> = scene.flights.iter().map(|flight| self.key(flight)).collect();
+    /// The elements of an arrow.
+    pub fn flight(&self, arrow: &Arrow) -> FlightRefs {
+        self.parts.borrow().flights.get(&arrow.key()).map(|moving| moving.refs.clone()).unwrap_or_default()
+    }
+
+    /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be animated.
+    pub fn prepare(&self, scene: &Scene, floor: &Rc<Floor>, at_us: u64, delivered: &[MessageId]) {
         let parts = &mut *self.parts.borrow_mut();
+        let same_floor = parts.prepared.as_ref().filter(|(_, known)| known.spots == floor.spots);
+        if same_floor.is_some_and(|(known, _)| known == scene) {
+            return;
+        }
+        let previous = same_floor.map(|_| parts.arrows.clone()).unwrap_or_default();
+        // The arrows of the first picture are simply there.
+        let since_ms = same_floor.is_none().then_some(f64::MIN);
+        parts.prepared = Some((scene.clone(), floor.clone()));
+        parts.arrows = Rc::new(Arrows::new(scene, floor, at_us, &previous));
         parts.nodes.resize_with(scene.nodes.len(), FuseRefs::default);
         parts.burning.resize(scene.nodes.len(), Burning::default());
-        let mut before = std::mem::take(&mut parts.flights);
-        parts.flights = keys.into_iter().map(|key| (key.clone(), before.remove(&key).unwrap_or_default())).collect();
+        let mut gone = std::mem::take(&mut parts.flights);
+        let keys = parts.arrows.arrows.iter().map(|arrow| arrow.key());
+        parts.flights = keys
+            .map(|key| (key, gone.remove(&key).unwrap_or_else(|| Moving { since_ms, ..Moving::default() })))
+            .collect();
+        let arrived =
+            previous.arrows.iter().filter(|it| delivered.contains(&(it.flight.from, it.flight.to, it.flight.number)));
+        parts.arriving = arrived
+            .filter_map(|it| {
+                Some((it.clone(), Moving { progress: gone.get(&it.key())?.progress, ..Moving::default() }))
+            })
+            .collect();
     }
 
-    /// Shows a time: on the clock, and at its places on the line of time and in the lanes.
-    pub fn draw_time(&self, at_us: u64, places: [f64; 2]) {
+    /// Shows a time: on the clock, and at `x` on the timeline.
+    pub fn draw_time(&self, at_us: u64, x: f64) {
         if let Some(clock) = self.clock.cast::<web_sys::Element>() {
             clock.set_text_content(Some(&language().time(at_us)));
         }
-        for (mark, x) in [&self.now, &self.lane_now].into_iter().zip(places) {
-            set(mark, "transform", &moved((x, 0.0)));
-        }
-        for (past, x) in [&self.past, &self.lane_past].into_iter().zip(places) {
-            set(past, "width", &x.max(0.0).to_string());
-        }
+        set(&self.now, "transform", &moved((x, 0.0)));
+        set(&self.past, "width", &x.max(0.0).to_string());
+    }
+
+    /// The time to draw: a jump forward is spread over a moment if `is_smooth`.
+    #[expect(
+        clippy::cast_precision_loss,
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "a part of a short gap"
+    )]
+    pub fn glide(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
+        let glide = &mut self.parts.borrow_mut().glide;
+        let (from_us, _, since_ms) = *glide.insert(match *glide {
+            Some(known) if is_smooth && known.1 == at_us => known,
+            Some((_, before_us, _)) if is_smooth && before_us < at_us => (before_us, at_us, now_ms),
+            _ => (at_us, at_us, now_ms),
+        });
+        at_us - ((at_us - from_us) as f64 * (1.0 - ease((now_ms - since_ms) / STEP_MS))) as u64
     }
 
     /// Puts everything where it belongs at a time of the run. `now_ms` is real time. True if something still moves by itself, so
@@ -194,20 +226,38 @@ impl Motion {
                 mark(element, "data-soon", it.left(at_us) < SOON);
             }
         }
-        for flight in &scene.flights {
-            let (Some(refs), Some(track)) = (parts.flights.get(&self.key(flight)), floor.track(scene, flight)) else {
-                continue;
+        parts.draw_arrows((floor.radius * 0.26).clamp(7.0, 16.0), at_us, now_ms, is_still) || goes_on
+    }
+}
+
+impl Parts {
+    /// Returns true while an arrow is still growing or arriving.
+    fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+        let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
+            set(&refs.trail, "d", &arrow.route.path(progress));
+            set(&refs.head, "d", &arrow.route.head(progress, head_size));
+        };
+        let mut goes_on = false;
+        // A reply leaves after its request has arrived.
+        let delay_ms = if self.arriving.is_empty() { 0.0 } else { STEP_MS };
+        for arrow in &self.arrows.arrows {
+            let Some(moving) = self.flights.get_mut(&arrow.key()) else { continue };
+            let since_ms = *moving.since_ms.get_or_insert(now_ms + delay_ms);
+            let grown = if is_still || arrow.flight.lost.flatten().is_some() {
+                1.0
+            } else {
+                ease((now_ms - since_ms) / GROW_MS)
             };
-            // Not in the middle, where the answer to it would stand too.
-            let gone = if is_still { 0.62 } else { flight.gone(at_us) };
-            let tip = track.head(gone);
-            let size = if is_still { 1.0 } else { (gone / GROW).min(1.0) };
-            set(&refs.head, "transform", &format!("{} scale({size:.2})", moved(tip)));
-            mark(&refs.head, "data-ended", gone >= track.ends);
-            // What has hardly left has no trail yet.
-            let trail = if size < 0.3 { String::new() } else { format!("M{}L{}", point(track.from), point(tip)) };
-            set(&refs.trail, "d", &trail);
+            goes_on |= grown < 1.0;
+            moving.progress = arrow.progress(if is_still { self.arrows.at_us } else { at_us }) * (0.25 + 0.75 * grown);
+            draw(arrow, &moving.refs, moving.progress);
         }
-        goes_on
+        self.arriving.retain_mut(|(arrow, moving)| {
+            let part = ((now_ms - *moving.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
+            draw(arrow, &moving.refs, moving.progress + (1.0 - moving.progress) * part);
+            mark(&moving.refs.head, "data-arrived", part >= 1.0);
+            part < 1.0
+        });
+        goes_on || !self.arriving.is_empty()
     }
 }

@@ -5,7 +5,6 @@ use super::lessons::All;
 use super::stage::Press;
 use super::words::{Take, Tells};
 use raftwerk::page::Msg as PageMsg;
-use raftwerk::view::MessageId;
 
 /// What can happen.
 #[derive(Clone, Debug)]
@@ -30,12 +29,6 @@ pub enum Msg {
     Filmed,
     /// A host page asks for something.
     Host(String),
-    /// The lanes show more or less time.
-    Zoom(bool),
-    /// The log table begins with an entry.
-    FirstEntry(u64),
-    /// A message in the lanes is looked into.
-    Thread(MessageId),
     /// The list of all lessons has come.
     Lessons(All),
     /// The browser's back or forward button was pressed.

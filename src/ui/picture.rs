@@ -2,6 +2,7 @@
 
 use super::browser;
 use super::motion::Motion;
+use raftwerk::view::MessageId;
 use raftwerk::view::layout::Floor;
 use raftwerk::view::place::Ground;
 use raftwerk::view::scene::Scene;
@@ -22,12 +23,14 @@ pub struct Picture {
 
 impl Picture {
     /// Takes another scene in.
-    pub fn show(&mut self, scene: &Scene) {
-        self.motion.prepare(scene);
+    pub fn show(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
         if let Some(ground) = &self.ground
             && !self.floor.as_ref().is_some_and(|floor| floor.suits(scene, ground))
         {
             self.floor = Some(Rc::new(Floor::of(scene, ground)));
+        }
+        if let Some(floor) = &self.floor {
+            self.motion.prepare(scene, floor, at_us, delivered);
         }
     }
 

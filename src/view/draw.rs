@@ -3,6 +3,7 @@
 use super::place::Point;
 use crate::raft::RoleKind;
 use std::f64::consts::TAU;
+use unicode_width::UnicodeWidthStr;
 
 /// Rounds a length to a tenth of a pixel. Nobody can see a smaller difference.
 #[must_use]
@@ -122,7 +123,19 @@ pub fn pill(words: &str, letters: f64) -> (f64, f64) {
 /// How long a text is, in Latin letters. Each letter of Chinese, Japanese or Korean is as wide as two of them.
 #[must_use]
 pub fn long(text: &str) -> f64 {
-    text.chars().map(|letter| if letter < '\u{2e80}' { 1.0 } else { 2.0 }).sum()
+    f64::from(u32::try_from(text.width()).unwrap_or(u32::MAX))
+}
+
+/// An estimate of the width of a label, in units of its font size.
+pub(super) fn text_width(text: &str) -> f64 {
+    let wide = text.chars().filter(|letter| letter.is_uppercase() || "→✓✗".contains(*letter));
+    0.51 * long(text) + wide.map(|_| 0.17).sum::<f64>()
+}
+
+/// An arrowhead whose tip points in a direction, given as a unit vector.
+pub(super) fn arrowhead(tip: Point, (x, y): Point, size: f64) -> String {
+    let corner = |side: f64| (tip.0 - size * (x + side * y), tip.1 - size * (y - side * x));
+    closed(&[tip, corner(0.42), corner(-0.42)])
 }
 
 #[cfg(test)]

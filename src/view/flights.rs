@@ -1,25 +1,23 @@
 //! The messages on the stage: those on their way, and those that are lost.
 
 use super::kinds::kind;
-use super::say::{self, language};
+use super::rpc::{Namer, Rpc, describe};
 use crate::executor::in_order;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Mail, What};
 use std::rc::Rc;
 
-/// How many messages show words: only those that arrive first.
-const WITH_WORDS: usize = 5;
 /// How a message looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manner {
     /// A request, drawn solid.
     Ask,
-    /// An answer, drawn as an outline with a dotted trail.
+    /// A reply, drawn dashed with a hollow arrowhead.
     Answer,
-    /// A heartbeat or another routine request, drawn as a dot.
+    /// A heartbeat.
     Beat,
-    /// The answer to a routine request, drawn as a ring.
+    /// A reply that reports nothing new.
     Heard,
 }
 
@@ -33,7 +31,7 @@ pub struct Flight {
     /// Its number on the link.
     pub number: u32,
     pub manner: Manner,
-    /// The words on it; may be empty.
+    /// The RPC name and term. A reply has its outcome on a second line.
     pub says: String,
     /// Its accessible name.
     pub label: String,
@@ -72,30 +70,30 @@ impl Flight {
     }
 }
 
-fn manner(summary: &MessageSummary<AnyKind>, says: &str) -> Manner {
+fn manner(summary: &MessageSummary<AnyKind>) -> Manner {
     let is_quiet = summary.traffic() == Traffic::Quiet;
     match summary.verdict {
-        Verdict::Asks if is_quiet && says.is_empty() => Manner::Beat,
+        Verdict::Asks if is_quiet && summary.kind.rpc() == Some("AppendEntries") => Manner::Beat,
         Verdict::Asks => Manner::Ask,
-        _ if says.is_empty() && summary.entries == 0 => Manner::Heard,
+        Verdict::Plain if is_quiet => Manner::Heard,
         _ => Manner::Answer,
     }
 }
 
 fn flight(
+    rpc: &Rpc,
     ends: (ReplicaId, ReplicaId),
     number: u32,
     summary: &MessageSummary<AnyKind>,
     flight_us: (u64, u64),
 ) -> Flight {
-    let says = language().message_short(summary);
     Flight {
         name: None,
         from: ends.0,
         to: ends.1,
         number,
-        manner: manner(summary, says),
-        says: says.to_owned(),
+        manner: manner(summary),
+        says: rpc.outcome.as_ref().map_or_else(|| rpc.title.clone(), |outcome| format!("{}\n{outcome}", rpc.title)),
         entries: Vec::new(),
         term: summary.epoch,
         flight_us,
@@ -135,11 +133,16 @@ fn is_touched(session: &Session, name: FlightName) -> bool {
     })
 }
 
-/// The messages that somebody dropped. Each one stays until the time at which it would have arrived.
+/// The messages that somebody dropped. They stay until the next event that is not a drop, at most until they would have
+/// arrived.
 fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
-    session.commands().iter().rev().take(COMMANDS_BACK).filter_map(move |placed| {
-        let Command::Drop { from, to, number, .. } = placed.command else { return None };
+    let past = session.commands().iter().rev().skip_while(|placed| placed.step >= session.position());
+    let last = past
+        .zip((0..session.position()).rev())
+        .take_while(|(placed, step)| placed.step == *step && matches!(placed.command, Command::Drop { .. }));
+    last.take(COMMANDS_BACK).filter_map(move |(placed, _)| {
+        let Command::Drop { from, to, number, is_copy: false } = placed.command else { return None };
         let sent = session.sent().find_map(|event| match event.what {
             What::Sent { to: whom, number: n, at_us, summary, .. }
                 if (event.replica, whom, n) == (from, to, number) =>
@@ -151,13 +154,15 @@ fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
         let (sent_us, arrives_us, summary) = sent.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
         let part = placed.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
         let lost = Some(Some(u16::try_from(part).unwrap_or(1_000)));
-        (placed.at_us <= now_us).then(|| Flight { lost, ..flight((from, to), number, &summary, (sent_us, arrives_us)) })
+        let rpc = Namer::since(session, sent_us).summary((from, to, number), &summary);
+        Some(Flight { lost, ..flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
     })
 }
 
 /// All messages on the stage, in the order in which they arrive.
 pub(super) fn flights(session: &Session) -> Vec<Rc<Flight>> {
     let sim = session.sim();
+    let namer = Namer::in_flight(session);
     let mut all: Vec<Flight> = sim
         .flights()
         .map(|(key, it)| {
@@ -168,37 +173,28 @@ pub(super) fn flights(session: &Session) -> Vec<Rc<Flight>> {
                 let flown_us = since_us.saturating_sub(it.sent_us);
                 u16::try_from(flown_us * 1_000 / (flown_us + left_us).max(1)).unwrap_or(1_000)
             });
-            let flies = flight((key.from, key.to), key.number, &summary, (it.sent_us, arrives_us));
-            let says = match &it.message {
-                Mail::Ask(ask) => language().write(ask.key, ask.value),
-                _ => flies.says,
-            };
+            let rpc = namer.mail((key.from, key.to, key.number), &it.message);
+            let flies = flight(&rpc, (key.from, key.to), key.number, &summary, (it.sent_us, arrives_us));
             let name = (key.from, key.to, key.number, key.is_copy);
             let is_touched = is_touched(session, name);
             let entries = entries(&it.message, key.from);
-            let is_answer = matches!(flies.manner, Manner::Heard | Manner::Answer);
-            let label = language().flight_name(key.from, key.to, is_answer, &says, entries.len());
-            let label = say::plain(session, &label);
-            Flight { name: Some(name), is_touched, label, held, says, entries, ..flies }
+            let label = describe(session, &rpc, key.from, key.to);
+            Flight { name: Some(name), is_touched, label, held, entries, ..flies }
         })
         .collect();
     for lost in session.lost() {
         if let What::Sent { to, number, at_us, summary, .. } = lost.sent.what {
-            let flies = flight((lost.sent.replica, to), number, &summary, (lost.sent.at_us, at_us));
+            let rpc = namer.summary((lost.sent.replica, to, number), &summary);
+            let flies = flight(&rpc, (lost.sent.replica, to), number, &summary, (lost.sent.at_us, at_us));
             all.push(Flight { lost: Some(None), ..flies });
         }
     }
     all.extend(dropped(session));
-    all.retain(|flight| flight.from != flight.to);
-    let mut all = in_order(all, |flight| {
+    let all = in_order(all, |flight| {
         let link = u64::from(flight.from.0) << 8 | u64::from(flight.to.0);
         // Lost ones have no name; the second delivery of a message comes after the first.
         let copy = flight.name.map_or(0, |name| 1 + u64::from(name.3));
         [flight.flight_us.1, link, u64::from(flight.number) << 2 | copy]
     });
-    let with_words = all.iter_mut().filter(|flight| !flight.says.is_empty() && flight.lost.is_none());
-    for flight in with_words.skip(WITH_WORDS) {
-        flight.says.clear();
-    }
     all.into_iter().map(Rc::new).collect()
 }

@@ -176,6 +176,7 @@ pub fn in_flight(session: &Session, sim: &Sim, name: &EventName) -> Option<Messa
         Mail::Peer(message) => {
             let mut rows = Vec::new();
             message.fields(from, &mut |name, it| rows.push(row(language().protocol_field(name), value(session, it))));
+            rows.extend(summary.kind.sender_field().map(|name| row(name, value(session, Value::Node(Some(from))))));
             rows
         }
         Mail::Ask(ask) => vec![

@@ -1,6 +1,6 @@
 //! Messages over time. Each node has a lane that shows its roles, and each message is a line from one lane to another.
 //!
-//! Positions are times and lanes. The page turns them into pixels.
+//! Lines end at the arrival times that were scheduled when the messages were sent. `protocol::sequence` has the actual order.
 
 use super::kinds::{Kinds, is_quiet, kind};
 use super::say;

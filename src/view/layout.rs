@@ -116,7 +116,7 @@ fn arrange(groups: &[Group], voters: usize) -> Vec<usize> {
 }
 
 /// The distance from the centre of a node at which a line in some direction is clear of its fuse, its term and its log.
-fn rim((x, y): Point, ring: f64, radius: f64, has_logs: bool) -> f64 {
+pub(super) fn rim((x, y): Point, ring: f64, radius: f64, has_logs: bool) -> f64 {
     let below = match (y > 0.0 && radius >= SMALL, has_logs) {
         (false, _) => 0.0,
         (true, true) => (1.1 / x.abs()).min(1.9 / y),
@@ -185,7 +185,7 @@ impl Floor {
     }
 
     /// The centre of a node or a client, and the size of its ring as a part of its radius.
-    fn end(&self, scene: &Scene, id: ReplicaId) -> Option<(Point, f64)> {
+    pub(super) fn end(&self, scene: &Scene, id: ReplicaId) -> Option<(Point, f64)> {
         if client_number(id).is_some() {
             return self.client.map(|at| (at, 0.7));
         }

@@ -6,6 +6,8 @@
 //! | --- | --- |
 //! | `scene`, `flights` | the things on the stage |
 //! | `layout`, `place`, `islands`, `draw` | where these things stand, and their outlines |
+//! | `arrows`, `rpc` | messages as labelled arrows, and their names |
+//! | `protocol` | the panels of the protocol view |
 //! | `narration` | the words beside the stage |
 //! | `reigns`, `lanes` | the line of time, and messages over time |
 //! | `logs`, `next`, `events`, `thread` | the log table, what can happen, what has happened, what led to a message |
@@ -16,6 +18,8 @@
 //! | `say` | the catalogue's sentences for a run |
 
 mod answers;
+#[doc(hidden)]
+pub mod arrows;
 pub mod costs;
 pub mod draw;
 mod events;
@@ -32,7 +36,11 @@ pub mod narration;
 mod needs;
 mod next;
 pub mod place;
+#[doc(hidden)]
+pub mod protocol;
 pub mod reigns;
+#[doc(hidden)]
+pub mod rpc;
 pub mod say;
 pub mod scene;
 mod thread;

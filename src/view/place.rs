@@ -274,7 +274,8 @@ fn place_voters(crowd: &Crowd, ground: &Ground) -> Places {
         6 | 7 => 13.0,
         _ => 14.0,
     };
-    let largest = (height / share).min(width / 8.0);
+    // A narrow stage needs smaller nodes, to leave room for arrows and their labels.
+    let largest = (height / share).min(width / 8.0).min((width / 14.0).max(2.0 * ground.rem + 1.0));
     let mut best: Option<Places> = None;
     for oval in [1.0, 0.85, 0.7].map(oval) {
         let at = |radius: f64| {

@@ -24,12 +24,12 @@ static SIGNS: [Signs; 5] = [
     (
         "Messages",
         &[
-            (Sign::Question, "question", "solid"),
-            (Sign::Answer, "answer", "outlined, with a dotted trail"),
+            (Sign::Question, "request", "a solid arrow; t1 means term 1"),
+            (Sign::Answer, "reply", "a dashed arrow, with the outcome"),
             (Sign::Entries, "entries", "for the other’s log"),
-            (Sign::Heartbeat, "heartbeat", "I am here. Its answer is a ring"),
+            (Sign::Heartbeat, "heartbeat", "an AppendEntries without entries"),
             (Sign::Lost, "lost", "it ended here"),
-            (Sign::Held, "held", "by you, until you let it go"),
+            (Sign::Held, "held", "by you, until you release it"),
         ],
     ),
     (

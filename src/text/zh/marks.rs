@@ -20,10 +20,10 @@ static SIGNS: [Signs; 5] = [
     (
         "消息",
         &[
-            (Sign::Question, "请求", "实心"),
-            (Sign::Answer, "答复", "空心，尾迹是点线"),
+            (Sign::Question, "请求", "实线箭头；t1 表示任期 1"),
+            (Sign::Answer, "响应", "虚线箭头，标有结果"),
             (Sign::Entries, "条目（entry）", "送往对方的日志"),
-            (Sign::Heartbeat, "心跳（heartbeat）", "“我在”。答复是一个圆环"),
+            (Sign::Heartbeat, "心跳（heartbeat）", "不含条目的 AppendEntries"),
             (Sign::Lost, "丢失", "到这里就没了"),
             (Sign::Held, "扣住", "被你扣住，直到你放行"),
         ],

@@ -1,12 +1,12 @@
 //! The three places of the page, each with its components.
 
-use super::{LOG_WIDTH, Root};
+use super::Root;
 use crate::ui::address;
 use crate::ui::beside;
 use crate::ui::browser;
-use crate::ui::closer;
 use crate::ui::column::{self, Column};
 use crate::ui::msg::Msg;
+use crate::ui::protocol::{self, LogGrid};
 use crate::ui::stage::Stage;
 use crate::ui::time::{TimeLine, Transport};
 use crate::ui::words::{OpenInFull, ThingMenu};
@@ -14,15 +14,18 @@ use raftwerk::lesson::{ChapterWords, Course, Guess};
 use raftwerk::page::Msg as PageMsg;
 use raftwerk::page::acts::{Chosen, menu};
 use raftwerk::page::look::{Asks, LookMsg, Panel};
+use raftwerk::page::protocol::Logs;
 use raftwerk::page::share;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::scenario::{link, plain};
 use raftwerk::session::Session;
-use raftwerk::view::log_table;
 use raftwerk::view::place::Point;
 use raftwerk::view::say::{self, labels, language};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// How many log entries a printed page shows.
+const LOG_WIDTH: u64 = 16;
 
 impl Root {
     pub(super) fn column(&self, ctx: &Context<Self>) -> Column<'_> {
@@ -59,7 +62,7 @@ impl Root {
         let open = chosen.and_then(|chosen| Some((menu(session?, chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
-                <Stage names={column::names(session)} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} {chosen} pointed={self.pointed} flag={self.page.school.course().and_then(|course| course.flag())}
+                <Stage names={column::names(session)} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.page.protocol.selected()} filtered={self.page.filtered_messages()} pointed={self.pointed} flag={self.page.school.course().and_then(|course| course.flag())}
                     is_asking={self.asks_for_node()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ThingMenu menu={Rc::new(menu)} names={column::names(session)} floor={floor.clone()} {at} stage={self.main.motion.stage()}
@@ -73,12 +76,13 @@ impl Root {
 
     /// Where a thing is on the stage.
     pub(super) fn place_of(&self, chosen: Chosen) -> Option<Point> {
-        let (scene, floor, session) = (self.page.scene.as_ref()?, self.main.floor.as_ref()?, self.page.session()?);
+        let (scene, floor) = (self.page.scene.as_ref()?, self.main.floor.as_ref()?);
         match chosen {
             Chosen::Node(id) => floor.spots.get(scene.nodes.iter().position(|node| node.id == id)?).map(|spot| spot.at),
             Chosen::Message(name) => {
-                let flight = scene.flights.iter().find(|flight| flight.name == Some(name))?;
-                Some(floor.track(scene, flight)?.head(flight.gone(session.playhead_us())))
+                let layout = self.main.motion.arrows();
+                let arrow = layout.arrows.iter().find(|arrow| arrow.flight.name == Some(name));
+                arrow.map(|arrow| arrow.route.at(0.4)).or_else(|| self.place_of(Chosen::Link(name.0, name.1)))
             }
             Chosen::Client(_) => floor.client,
             Chosen::Water => floor.mend.map(|(_, at)| at),
@@ -88,54 +92,22 @@ impl Root {
         }
     }
 
-    pub(super) fn time(&self, ctx: &Context<Self>, session: &Session, is_close: bool) -> Html {
+    pub(super) fn time(&self, ctx: &Context<Self>, session: &Session) -> Html {
         let page = ctx.link().callback(Msg::Page);
         let on = page.reform(PageMsg::Time);
         let (is_free, is_playing) =
             (!self.page.look.holds_time(), self.page.time.is_going() && !self.page.look.holds_time());
-        let has_solid = self.page.has_primary_action();
-        let closer = page.reform(|_: MouseEvent| PageMsg::Look(LookMsg::Closer));
+        let is_primary = is_free && !is_playing && !self.page.has_primary_action();
         html! {
             <>
-                <Transport {is_playing} is_next={is_free && !is_playing && !has_solid} pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on.clone()} />
-                if is_close {
-                    { self.closer(ctx, session) }
+                <Transport {is_playing} is_next={is_primary && self.panels.is_none()} is_stepping={is_primary && self.panels.is_some()} pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on.clone()} />
+                if let Some(panels) = &self.panels {
+                    { protocol::panels(&self.page, panels, self.column(ctx).history(), (self.chart, self.line.1), &self.on_page) }
                 } else {
                     <TimeLine reigns={self.reigns.clone()} now_us={session.sim().now_us()} width={self.line.0} rem={self.line.1}
                         now={self.main.motion.now()} past={self.main.motion.past()} on_go={on.reform(TimeMsg::GoTo)} />
-                    if self.has_logs() {
-                        <button class="look" type="button" onclick={closer}>{ labels().messages_and_logs }</button>
-                    }
                 }
             </>
-        }
-    }
-
-    pub(super) fn closer(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let page = ctx.link().callback(Msg::Page);
-        let show = |msg: LookMsg| page.reform(move |_: MouseEvent| PageMsg::Look(msg.clone()));
-        let zoom = |is_more: bool| ctx.link().callback(move |_: MouseEvent| Msg::Zoom(is_more));
-        let nodes: Rc<[_]> = self.page.scene.iter().flat_map(column::by_id).collect();
-        let [less, more] = labels().panels.zoom;
-        let counts_from = say::words(session).first;
-        html! {
-            <section class="closer" tabindex="-1" aria-label={labels().messages_and_logs}>
-                <p class="tools">
-                    <button type="button" aria-label={less} onclick={zoom(false)}>{ "+" }</button>
-                    <button type="button" aria-label={more} onclick={zoom(true)}>{ "−" }</button>
-                    { self.column(ctx).traffic(session) }
-                    <button type="button" onclick={show(LookMsg::Show(Panel::Safety))}>{ labels().panels.safety }</button>
-                    <button type="button" onclick={show(LookMsg::Show(Panel::Costs))}>{ labels().costs.numbers }</button>
-                    <button type="button" onclick={show(LookMsg::Show(Panel::Hunt))}>{ labels().hunt.hunt }</button>
-                    <button type="button" onclick={show(LookMsg::Closer)}>{ labels().close }</button>
-                </p>
-                <closer::LaneChart lanes={self.lanes.clone()} size={self.chart} now={self.main.motion.lane_now()} past={self.main.motion.lane_past()}
-                    on_go={page.reform(|us| PageMsg::Time(TimeMsg::GoTo(us)))} on_choose={ctx.link().callback(Msg::Thread)} />
-                if let Some(table) = &self.table {
-                    <closer::Logs table={table.clone()} {nodes} {counts_from} clients={session.sim().clients().len()} on_first={ctx.link().callback(Msg::FirstEntry)}
-                        on_choose={page.reform(|offset| PageMsg::Look(LookMsg::Show(Panel::Details(Chosen::Entry(offset)))))} />
-                }
-            </section>
         }
     }
 
@@ -144,13 +116,12 @@ impl Root {
         if let Some(course) = self.page.school.latest() {
             return lesson_sheet(course, session);
         }
-        let table = Rc::new(log_table(session.sim(), None, LOG_WIDTH));
-        let nodes: Rc<[_]> = self.page.scene.iter().flat_map(column::by_id).collect();
+        let logs = Rc::new(Logs::new(session, None, None, LOG_WIDTH));
         let [link, _] = share::links(session, &browser::address(), &Asks::default());
         html! {
             <section class="sheet">
                 <p><b>{ plain(&session.settings().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>
-                <closer::Logs {table} {nodes} counts_from={say::words(session).first} clients=0 on_first={Callback::noop()} on_choose={Callback::noop()} />
+                <LogGrid {logs} on={Callback::noop()} />
                 <p class="note">{ link }</p>
             </section>
         }

@@ -44,7 +44,7 @@ impl Root {
         match key {
             Key::Page(msg) => self.tell(msg),
             Key::Next => {
-                if let Ok(Some(button)) = document().query_selector(".solid, .play.next") {
+                if let Ok(Some(button)) = document().query_selector(".solid, .moves .next") {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
                 }
                 Draws::Nothing

@@ -10,13 +10,14 @@ mod traced;
 use crate::ui::address;
 use crate::ui::bridge::Bridge;
 use crate::ui::browser::{self, Browser};
-use crate::ui::closer;
 use crate::ui::column;
+use crate::ui::header::header;
 use crate::ui::lessons::{self, All, Lessons};
 use crate::ui::listen::listen;
 use crate::ui::marks::marks;
 use crate::ui::msg::Msg;
 use crate::ui::picture::Picture;
+use crate::ui::protocol;
 use crate::ui::stage::Press;
 use crate::ui::take::take;
 use crate::ui::time;
@@ -26,27 +27,25 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::document;
 use raftwerk::lesson;
 use raftwerk::page::acts::Chosen;
-use raftwerk::page::look::{LookMsg, Panel};
+use raftwerk::page::look::Panel;
 use raftwerk::page::outside::{Outside, Slot};
+use raftwerk::page::protocol::Panels;
 use raftwerk::page::school::{SchoolMsg, finished};
+use raftwerk::page::time::Pace;
 use raftwerk::page::{Draws, Msg as PageMsg, Page};
 use raftwerk::raft::ReplicaSet;
 use raftwerk::scenario::plain;
 use raftwerk::text::Notice;
-use raftwerk::view::lanes::{Lanes, lanes};
 use raftwerk::view::narration::Narration;
 use raftwerk::view::reigns::Reigns;
 use raftwerk::view::say::{labels, language};
-use raftwerk::view::{LogTable, MessageId, log_table};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// How much time the lanes can show, in microseconds; the last is all of it.
-pub const SPANS_US: [Option<u64>; 5] = [Some(500_000), Some(2_000_000), Some(5_000_000), Some(20_000_000), None];
-/// How many entries the log table shows.
-const LOG_WIDTH: u64 = 8;
+/// While a large cluster plays, or in fast forward, the panels are refreshed at most once in this many milliseconds for each node.
+const PANEL_MS_PER_NODE: f64 = 20.0;
 
 thread_local! {
     /// The page's model, until [`Root`] takes it.
@@ -77,14 +76,16 @@ pub struct Root {
     /// What is pressed on the stage. It is made once: a component is drawn again when it gets another callback.
     on_press: Callback<Press>,
     reigns: Rc<Reigns>,
-    lanes: Rc<Lanes>,
-    table: Option<Rc<LogTable>>,
-    /// The width of the line of time and the size of its letters; the size of the lanes.
+    on_page: Callback<PageMsg>,
+    panels: Option<Panels>,
+    /// When the panels were made, in milliseconds, and whether the run has moved on since.
+    panels_ms: f64,
+    has_stale_panels: bool,
+    /// The position of the run that is drawn.
+    position: u64,
+    /// The width of the line of time and the size of its letters; the size of the sequence diagram.
     line: (f64, f64),
     chart: (f64, f64),
-    span: usize,
-    first_entry: Option<u64>,
-    thread: Option<MessageId>,
     pointed: ReplicaSet,
     /// Whether the page is being printed.
     prints: bool,
@@ -123,13 +124,13 @@ impl Component for Root {
             narration: Rc::default(),
             on_press: ctx.link().callback(Msg::Press),
             reigns: Rc::default(),
-            lanes: Rc::default(),
-            table: None,
+            on_page: ctx.link().callback(Msg::Page),
+            panels: None,
+            panels_ms: 0.0,
+            has_stale_panels: false,
+            position: 0,
             line: (0.0, 16.0),
             chart: (0.0, 0.0),
-            span: 2,
-            first_entry: None,
-            thread: None,
             pointed: ReplicaSet::default(),
             prints: false,
             frame: None,
@@ -142,6 +143,7 @@ impl Component for Root {
             lessons: Rc::default(),
             _listeners: listen(&ctx.link().callback(|msg: Msg| msg)),
         };
+        root.page.restore_view(!browser::fragment().is_empty(), browser::query);
         root.page.choices.is_projector = browser::query("projector").is_some();
         if !browser::is_embedded() {
             root.begin_lesson(ctx);
@@ -152,10 +154,10 @@ impl Component for Root {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let panel = self.page.look.panel;
+        let view = (self.page.view_parameters(), self.page.protocol.selected());
         // Whoever goes by keyboard is led on when what has the focus goes away. After a click `Space` plays, wherever that was.
         let chosen = self.page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
         self.is_tick = matches!(msg, Msg::Frame(_));
-        let (is_close, is_by_keyboard) = (self.page.look.is_close, !self.is_tick && browser::has(":focus-visible"));
         let draws = match msg {
             Msg::Page(msg) => {
                 self.awaits_lesson &= !matches!(msg, PageMsg::School(_));
@@ -185,25 +187,6 @@ impl Component for Root {
                 }
                 self.again()
             }
-            Msg::Zoom(is_more) => {
-                let span = if is_more { self.span + 1 } else { self.span.saturating_sub(1) };
-                self.span = span.min(SPANS_US.len() - 1);
-                self.again()
-            }
-            Msg::FirstEntry(first) => {
-                self.first_entry = Some(first);
-                self.again()
-            }
-            Msg::Thread(message) => {
-                self.thread = Some(message).filter(|_| self.thread != Some(message));
-                let (from, to, number) = message;
-                let details = Panel::Details(Chosen::Message((from, to, number, false)));
-                if self.page.look.panel == details || self.thread.is_none() {
-                    self.again()
-                } else {
-                    self.tell(PageMsg::Look(LookMsg::Show(details)))
-                }
-            }
             Msg::Lessons(all) => {
                 self.lessons = all;
                 Draws::All
@@ -212,6 +195,9 @@ impl Component for Root {
             Msg::Back => Draws::Nothing,
             Msg::Panic => panic!("a deliberate panic"),
         };
+        if view != (self.page.view_parameters(), self.page.protocol.selected()) {
+            address::set_view(&self.page.view_parameters());
+        }
         if covers(self.page.look.panel) != covers(panel) {
             address::set_overlay(!covers(panel));
         }
@@ -224,8 +210,6 @@ impl Component for Root {
         }
         if self.page.look.panel != panel && self.page.look.panel != Panel::Narration {
             self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1']");
-        } else if self.page.look.is_close != is_close && is_by_keyboard {
-            self.wants_focus = Some(if is_close { ".look" } else { ".closer" });
         }
         self.left = chosen.filter(|_| self.page.look.chosen.is_none()).or(self.left);
         draws == Draws::All
@@ -248,14 +232,13 @@ impl Component for Root {
             return html! { <Lessons all={self.lessons.clone()} {finished} earlier={column::earlier(&self.page)} {on_earlier} is_learning={self.page.school.course().is_some()} on={tells} /> };
         }
         let has_cut = self.page.scene.as_ref().is_some_and(|scene| !scene.groups.is_empty());
-        let is_close = self.page.look.is_close && self.has_logs();
         let is_asked =
             self.page.question().is_some() || self.page.school.course().is_some() && !self.page.school.has_task();
         let class = classes!(
             "page",
             self.page.look.chosen.is_some().then_some("acting"),
             has_cut.then_some("cut"),
-            is_close.then_some("close"),
+            self.panels.as_ref().map(|_| protocol::class(self.page.protocol.pane)),
             (!matches!(self.page.look.panel, Panel::Narration | Panel::NewCluster)).then_some("reading"),
             self.page.school.has_task().then_some("doing"),
             is_asked.then_some("learning"),
@@ -265,18 +248,18 @@ impl Component for Root {
         let on_aside = self.page.look.chosen.map(|_| {
             ctx.link().batch_callback(|event: MouseEvent| {
                 let pressed = event.target_dyn_into::<web_sys::Element>()?;
-                let is_beside = pressed.closest(".stage, .menu, button, a, input").ok()?.is_none();
+                let is_beside = pressed.closest(".stage, .menu, .call, button, a, input").ok()?.is_none();
                 is_beside.then_some(Msg::Press(Press::Paper))
             })
         });
         html! {
             <main {class} onclick={on_aside}>
-                <p class="name">{ labels().name }</p>
+                { header(&self.page, &self.on_page) }
                 { self.column(ctx).draw() }
                 { self.nav(ctx) }
                 { self.stage(ctx) }
                 if let Some(session) = self.page.session().filter(|_| !self.page.look.panel.is_new()) {
-                    { self.time(ctx, session, is_close) }
+                    { self.time(ctx, session) }
                 }
                 if let Some(session) = self.page.session().filter(|_| self.prints) {
                     { self.sheet(session) }
@@ -309,9 +292,6 @@ impl Root {
     fn tell(&mut self, msg: PageMsg) -> Draws {
         let count = |text: String| text.split(' ').count();
         let words = count(self.narration.headline.plain(&[])) + count(self.narration.full.plain(&[]));
-        if matches!(msg, PageMsg::Runs(_) | PageMsg::School(_)) {
-            self.thread = None;
-        }
         let draws = self.page.update(msg, words, &mut Browser);
         if draws == Draws::All {
             self.look();
@@ -324,8 +304,17 @@ impl Root {
         Draws::All
     }
 
-    fn has_logs(&self) -> bool {
-        !self.page.choices.is_projector && !browser::is_embedded()
+    /// Brings the panels up to date, unless the run is playing and they are recent. Returns true if it did.
+    fn refresh_panels(&mut self) -> bool {
+        let nodes = self.page.session().map_or(0, |session| session.sim().replicas());
+        let is_busy = nodes > 9 || self.page.time.pace() == Pace::Fast;
+        let is_recent = || is_busy && browser::now_ms() - self.panels_ms < PANEL_MS_PER_NODE * f64::from(nodes);
+        if !self.has_stale_panels || self.panels.is_some() && self.is_tick && self.page.is_moving() && is_recent() {
+            return false;
+        }
+        self.panels = self.page.panels(self.chart.0 / self.line.1);
+        (self.panels_ms, self.has_stale_panels) = (browser::now_ms(), false);
+        true
     }
 
     /// Makes what the components show of the model.
@@ -339,10 +328,16 @@ impl Root {
             ""
         };
         browser::set_root(theme, view);
+        self.has_stale_panels = true;
+        self.refresh_panels();
         let Some(scene) = &self.page.scene else { return };
-        self.main.show(scene);
+        let is_animated = !self.is_tick && !self.is_still();
+        let delivered = if is_animated { self.page.delivered_since(self.position) } else { Vec::new() };
+        self.position = self.page.session().map_or(0, |session| session.begun());
+        let at_us = self.page.playhead_us().unwrap_or(0);
+        self.main.show(scene, at_us, &delivered);
         if let Some(beside) = &self.page.beside {
-            self.beside.show(beside.scene());
+            self.beside.show(beside.scene(), at_us, &[]);
         }
         let narration = self.page.narration().unwrap_or_default();
         if *self.narration != narration {
@@ -352,10 +347,6 @@ impl Root {
         }
         self.reigns = self.page.timeline().unwrap_or_default();
         let Some(session) = self.page.session() else { return };
-        if self.page.look.is_close {
-            self.lanes = Rc::new(lanes(session, SPANS_US[self.span], self.page.look.hidden, self.thread));
-            self.table = Some(Rc::new(log_table(session.sim(), self.first_entry, LOG_WIDTH)));
-        }
         let lesson = self.page.school.course().map(|course| course.title().to_owned());
         let title = lesson.unwrap_or_else(|| plain(&session.settings().title, 80));
         document().set_title(&if title.is_empty() {
@@ -377,10 +368,11 @@ impl Root {
                 (it.get_bounding_client_rect().width(), it.get_bounding_client_rect().height())
             })
         };
-        let (line, chart) = ((size(".time").0, browser::rem()), size(".lanes"));
+        let (line, chart) = ((size(".time").0, browser::rem()), size(".diagram"));
         let has_changed = (self.line, self.chart) != (line, chart);
         (self.line, self.chart) = (line, chart);
-        let has_main = self.main.measure(!self.page.choices.is_projector && self.page.beside.is_none());
+        let has_main =
+            self.main.measure(!self.page.choices.is_projector && self.page.beside.is_none() && self.panels.is_none());
         let has_beside = self.page.beside.is_some() && self.beside.measure(false);
         has_changed || has_main || has_beside
     }
@@ -395,6 +387,9 @@ impl Root {
         if has_other_size {
             draws = self.again();
         }
+        if self.refresh_panels() {
+            draws = Draws::All;
+        }
         if draws != Draws::All {
             self.animate(ctx, now_ms);
         }
@@ -406,10 +401,9 @@ impl Root {
         let mut goes_on = self.page.is_moving();
         let is_still = self.is_still();
         if let (Some(at_us), Some(scene), Some(floor)) = (self.page.playhead_us(), &self.page.scene, &self.main.floor) {
-            goes_on |= self.main.motion.draw(scene, floor, at_us, now_ms, is_still);
-            let places =
-                [time::at(&self.reigns, self.line.0, self.line.1, at_us), closer::at(&self.lanes, self.chart.0, at_us)];
-            self.main.motion.draw_time(at_us, places);
+            let shown_us = self.main.motion.glide(at_us, now_ms, !is_still && !goes_on);
+            goes_on |= self.main.motion.draw(scene, floor, shown_us, now_ms, is_still) || shown_us != at_us;
+            self.main.motion.draw_time(at_us, time::at(&self.reigns, self.line.0, self.line.1, shown_us));
         }
         if let (Some(beside), Some(floor)) = (&self.page.beside, &self.beside.floor) {
             goes_on |= self.beside.motion.draw(beside.scene(), floor, beside.session().playhead_us(), now_ms, is_still);

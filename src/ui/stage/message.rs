@@ -1,129 +1,109 @@
-//! A message in flight: a head with a trail to its sender. The frame loop moves both.
+//! Messages as arrows with labels. The frame loop moves the arrowheads.
 
 use super::parts::{Press, hue, px};
+use crate::ui::motion::FlightRefs;
 use raftwerk::page::acts::Chosen;
-use raftwerk::view::draw::{bars, cross, pill};
-use raftwerk::view::place::SMALL;
-use raftwerk::view::scene::{Flight, Manner};
+use raftwerk::view::arrows::{Arrow, ENTRY_WIDTH};
+use raftwerk::view::draw::{cross, moved, point};
+use raftwerk::view::scene::Manner;
 use std::rc::Rc;
 use yew::prelude::*;
 
-fn manner(flight: &Flight) -> &'static str {
-    match flight.manner {
-        Manner::Ask => "ask",
-        Manner::Answer => "answer",
-        Manner::Beat => "beat",
-        Manner::Heard => "heard",
-    }
-}
-
 #[derive(Clone, PartialEq, Properties)]
-pub struct TrailProps {
-    pub flight: Rc<Flight>,
-    pub line: NodeRef,
-}
-
-/// The line from a message's sender to its head.
-#[component]
-pub fn Trail(props: &TrailProps) -> Html {
-    let TrailProps { flight, line } = props;
-    html! { <path class={classes!("trail", manner(flight), hue(flight.term))} ref={line.clone()} /> }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-pub struct HeadProps {
-    pub flight: Rc<Flight>,
-    pub head: NodeRef,
-    pub radius: f64,
-    pub rem: f64,
+pub struct MessageProps {
+    pub arrow: Rc<Arrow>,
+    #[prop_or_default]
+    pub refs: FlightRefs,
+    #[prop_or_default]
     pub is_chosen: bool,
+    /// Whether the message has been delivered, and only finishes its animation.
+    #[prop_or_default]
+    pub is_arriving: bool,
     pub on_press: Callback<Press>,
 }
 
-#[component]
-pub fn Head(props: &HeadProps) -> Html {
-    let HeadProps { flight, head, radius, rem, is_chosen, on_press } = props;
-    if flight.lost.is_some() {
-        // It flies like any other, and ends with a cross.
-        return html! {
-            <g class={classes!("message", manner(flight), hue(flight.term))} ref={head.clone()} aria-hidden="true">
-                <circle class="dot" r={px((radius * 0.095).max(4.5))} />
-                <path class="lost" d={cross((radius * 0.08).max(6.0))} />
-            </g>
+impl MessageProps {
+    fn classes(&self, own: &'static str) -> Classes {
+        let flight = &self.arrow.flight;
+        let manner = match flight.manner {
+            Manner::Ask => "ask",
+            Manner::Answer => "answer",
+            Manner::Beat => "beat",
+            Manner::Heard => "heard",
         };
+        classes!(
+            own,
+            manner,
+            hue(flight.term),
+            self.is_chosen.then_some("chosen"),
+            (flight.is_touched || flight.held.is_some()).then_some("yours")
+        )
     }
-    let name = flight.name;
-    let press = Callback::from({
-        let on_press = on_press.clone();
-        move |event: MouseEvent| {
-            if let Some(name) = name {
-                event.stop_propagation();
-                on_press.emit(Press::Choose(Chosen::Message(name)));
-            }
-        }
-    });
-    let has_words = !flight.says.is_empty() && *radius >= SMALL;
-    let class = classes!(
-        "message",
-        manner(flight),
-        hue(flight.term),
-        is_chosen.then_some("chosen"),
-        flight.is_touched.then_some("yours")
-    );
-    // Routine is reached by the list of what comes next; as stops of the keyboard there would be too many.
-    let tabindex = if flight.is_quiet { "-1" } else { "0" };
+
+    fn onclick(&self) -> Option<Callback<MouseEvent>> {
+        let name = self.arrow.flight.name.filter(|_| !self.is_arriving)?;
+        Some(self.on_press.reform(move |event: MouseEvent| {
+            event.stop_propagation();
+            Press::Choose(Chosen::Message(name))
+        }))
+    }
+}
+
+#[component]
+pub fn MessageArrow(props: &MessageProps) -> Html {
+    let (Arrow { flight, route, end, .. }, refs) = (&*props.arrow, &props.refs);
+    let onclick = props.onclick();
+    let role = match &onclick {
+        Some(_) => Some("button"),
+        None => (!flight.label.is_empty() && !props.is_arriving).then_some("img"),
+    };
+    // Heartbeats would be too many tab stops. The list of next events reaches them.
+    let tabindex = onclick.as_ref().map(|_| if flight.is_quiet { "-1" } else { "0" });
     html! {
-        <g {class} ref={head.clone()} role="button" {tabindex} aria-label={flight.label.clone()}
-            onclick={press}>
-            <circle class="target" r="22" />
-            if !flight.entries.is_empty() && *radius >= SMALL {
-                { tray(&flight.entries, *radius) }
-            } else if has_words {
-                { words(&flight.says, *rem) }
-            } else {
-                <circle class="dot" r={px((radius * 0.095).max(4.5))} />
-                if flight.is_no {
-                    <path class="no" d="M-4 4L4 -4" />
-                }
+        <g class={props.classes(if props.is_arriving { "arriving" } else { "message" })} {role} {tabindex}
+            aria-label={role.map(|_| flight.label.clone())} {onclick}>
+            <path class="reach" d={route.path(1.0)} />
+            <path class="route" d={route.path(1.0)} />
+            <path class="trail" ref={refs.trail.clone()} />
+            if props.is_arriving {
+                <path class="arrowhead" ref={refs.head.clone()} />
             }
-            if flight.held.is_some() {
-                <path class="bars" transform="translate(0 14)" d={bars(9.0)} />
+            if flight.lost.is_some() {
+                <path class="lost" transform={moved(route.at(*end))} d={cross(6.0)} />
             }
         </g>
     }
 }
 
-fn words(says: &str, rem: f64) -> Html {
-    let (wide, high) = pill(says, rem);
-    html! {
-        <>
-            <rect class="pill" x={px(-wide / 2.0)} y={px(-high)} width={px(wide)} height={px(2.0 * high)} rx={px(high)} />
-            <text y={px(0.3 * rem)}>{ says.to_owned() }</text>
-        </>
-    }
+/// Arrowheads are drawn above the nodes, because in a large cluster arrows pass behind them.
+#[component]
+pub fn MessageHead(props: &MessageProps) -> Html {
+    html! { <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} /> }
 }
 
-/// The most entries that a tray shows.
-const TRAY_MAX: usize = 6;
-
-/// Entries on their way into another log.
-fn tray(entries: &[u32], radius: f64) -> Html {
-    let shown = &entries[entries.len().saturating_sub(TRAY_MAX)..];
-    let size = (radius * 0.3).max(14.0);
-    #[expect(clippy::cast_precision_loss, reason = "a tray holds a few entries")]
-    let (count, at) = (shown.len() as f64, |place: usize| (place as f64 - shown.len() as f64 / 2.0) * size * 1.2);
-    let entry = |(place, term): (usize, &u32)| {
+#[component]
+pub fn MessageLabel(props: &MessageProps) -> Html {
+    let Some(label) = &props.arrow.label else { return html! {} };
+    let (size, (x, y), (width, height)) = (label.font_size, label.rect.centre, label.rect.half);
+    let step = ENTRY_WIDTH * size;
+    let entries_width: f64 = label.entries.iter().map(|_| step).sum();
+    let entry = |(index, term): (u8, &u32)| {
+        let left = width - 0.3 * size - entries_width + f64::from(index) * step;
         html! {
-            <g class={classes!("slot", "open", hue(*term))}>
-                <rect x={px(at(place) + size * 0.1)} y={px(-size / 2.0)} width={px(size)} height={px(size)} rx="3" />
-                <text x={px(at(place) + size * 0.6)} y={px(size * 0.26)}>{ *term }</text>
+            <g class={classes!("carried", hue(*term))}>
+                <rect x={px(left)} width={px(0.9 * step)} height={px(1.15 * size)} rx="2" />
+                <text x={px(left + 0.45 * step)} y={px(0.92 * size)}>{ *term }</text>
             </g>
         }
     };
     html! {
-        <>
-            <rect class="tray" x={px(-count * size * 0.6 - 5.0)} y={px(-size / 2.0 - 6.0)} width={px(count * size * 1.2 + 10.0)} height={px(size + 12.0)} rx="7" />
-            { for shown.iter().enumerate().map(entry) }
-        </>
+        <g class={props.classes("message-label")} transform={moved((x, y))} font-size={px(size)} onclick={props.onclick()}>
+            <rect class="target" x={px(-width)} y="-22" width={px(2.0 * width)} height="44" />
+            <path class="tie" d={format!("M0 0L{}", point((label.anchor.0 - x, label.anchor.1 - y)))} />
+            <rect class="pill" x={px(-width)} y={px(-height)} width={px(2.0 * width)} height={px(2.0 * height)} rx="6" />
+            <text y={px(-0.24 * size)}>{ label.title.clone() }</text>
+            <text x={px(-entries_width / 2.0)} y={px(0.92 * size)}>{ label.detail.clone() }</text>
+            { for (0..).zip(&label.entries).map(entry) }
+        </g>
     }
 }

@@ -10,12 +10,14 @@ use super::browser;
 use super::motion::Motion;
 use client::Client;
 use lasso::Lasso;
-use message::{Head, Trail};
+use message::{MessageArrow, MessageHead, MessageLabel};
 use node::Node;
 use parts::framed;
 pub use parts::{Press, hue, look, px};
+use raftwerk::label;
 use raftwerk::page::acts::{Act, Chosen};
 use raftwerk::raft::{ReplicaId, ReplicaSet};
+use raftwerk::view::arrows::Arrow;
 use raftwerk::view::draw::{cross, moved, point};
 use raftwerk::view::layout::Floor;
 use raftwerk::view::say::labels;
@@ -47,12 +49,16 @@ pub struct StageProps {
     /// Whether a node is asked for, so that pressing one is an answer.
     #[prop_or_default]
     pub is_asking: bool,
+    /// How many messages the user has filtered out of the scene.
+    #[prop_or_default]
+    pub filtered: usize,
     pub on_press: Callback<Press>,
 }
 
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { name, names, scene, floor, motion, chosen, pointed, size, flag, is_asking, on_press } = props;
+    let StageProps { name, names, scene, floor, motion, chosen, pointed, size, flag, is_asking, filtered, on_press } =
+        props;
     let is_chosen = |thing: Chosen| *chosen == Some(thing);
     let node = |(place, node): (usize, &Rc<raftwerk::view::scene::Node>)| {
         let refs = motion.node(place);
@@ -61,35 +67,49 @@ pub fn Stage(props: &StageProps) -> Html {
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
     };
-    let trail = |flight: &Rc<raftwerk::view::scene::Flight>| {
-        Some(html! { <Trail key={motion.key(flight)} flight={flight.clone()} line={motion.flight(flight)?.trail} /> })
+    let layout = motion.arrows();
+    let key = |arrow: &Arrow| {
+        let (from, to, number, is_copy, is_lost) = arrow.key();
+        u64::from(number) << 32 | u64::from(u32::from_be_bytes([from.0, to.0, is_copy.into(), is_lost.into()]))
     };
-    let head = |flight: &Rc<raftwerk::view::scene::Flight>| {
-        let line = motion.flight(flight)?.head;
-        let is_chosen = flight.name.is_some_and(|name| is_chosen(Chosen::Message(name)));
-        Some(html! {
-            <Head key={motion.key(flight)} flight={flight.clone()} head={line} radius={floor.radius} rem={floor.ground().rem}
-                is_chosen={is_chosen} on_press={on_press.clone()} />
-        })
+    let is_selected = |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_chosen(Chosen::Message(name)));
+    let arrow = |it: &Rc<Arrow>| {
+        html! { <MessageArrow key={key(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
     };
-    // In rows there is no room for trails.
-    let has_trails = floor.client.is_some();
+    let head = |it: &Rc<Arrow>| {
+        html! { <MessageHead key={key(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
+    };
+    let label = |it: &Rc<Arrow>| {
+        html! { <MessageLabel key={key(it)} arrow={it.clone()} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
+    };
+    let arriving = motion.arriving().into_iter().map(|(it, refs)| {
+        html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
+    });
+    let hidden = layout.unplaced + filtered;
     let mend = on_press.reform(|_: MouseEvent| Press::Act(Act::Mend));
     let paper = on_press.reform(|_: MouseEvent| Press::Paper);
     html! {
         <svg class={classes!("stage", is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onclick={paper} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={labels().stage} role="group">
             { islands(name, floor) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
-            <g class="trails" aria-hidden="true">{ for scene.flights.iter().filter(|_| has_trails).filter_map(trail) }</g>
             if !scene.lists.is_empty() {
                 { lists(scene, floor) }
             }
-            <g class="heads">{ for scene.flights.iter().filter_map(head) }</g>
+            <g class="arrows">{ for layout.arrows.iter().map(arrow) }</g>
+            <g>{ for arriving }</g>
             if let (Some(client), Some(at)) = (&scene.client, floor.client) {
                 <Client client={client.clone()} at={at} rem={floor.ground().rem} is_small={floor.radius < raftwerk::view::place::FULL}
                     is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
+            <g class="heads">{ for layout.arrows.iter().map(head) }</g>
+            <g aria-hidden="true">{ for layout.arrows.iter().filter(|it| it.label.is_some()).map(label) }</g>
+            { for layout.overflow.iter().map(|&(at, count)| html! {
+                <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>
+            }) }
+            if hidden > 0 {
+                <text class="overflow total" x="12" y={px(floor.ground().height - 6.0)}>{ label!("arrow-hidden", count = hidden) }</text>
+            }
             if let Some((text, at)) = floor.mend {
                 <g class="mend" role="button" tabindex="0" transform={moved(at)} onclick={mend}>
                     { framed(labels().mend[text], floor.ground().rem) }

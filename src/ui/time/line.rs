@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Room at both ends of the line, in pixels for letters of 16 pixels.
-const MARGINS: (f64, f64) = (12.0, 158.0);
+const MARGINS: (f64, f64) = (12.0, 36.0);
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct TimeLineProps {

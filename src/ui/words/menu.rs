@@ -12,8 +12,6 @@ use yew::prelude::*;
 pub enum MenuAct {
     /// The column shows something else.
     Show(Panel),
-    /// Messages and logs are opened or closed.
-    Closer,
     /// The same run under the other protocol.
     OtherProtocol,
     /// The page looks otherwise.
@@ -48,7 +46,6 @@ pub fn menu(
             <ul class="rows">
                 { row(labels().new_cluster, "", MenuAct::Show(Panel::NewCluster)) }
                 { row(words.situation, "", MenuAct::Show(Panel::Situation)) }
-                { row(labels().messages_and_logs, words.on_off[usize::from(!choices.is_close)], MenuAct::Closer) }
                 { row(words.futures, &futures, MenuAct::Show(Panel::Futures)) }
                 { row(&format!("{} {other}", labels().same_run_in), "", MenuAct::OtherProtocol) }
                 { row(words.connections, "", MenuAct::Show(Panel::Network)) }

@@ -34,7 +34,7 @@ pub use costs::{Column as CostColumn, costs};
 pub use details::details;
 pub use futures::{Future, FuturesProps, futures};
 pub use hunting::hunting;
-pub use lists::{EventsProps, NextProps, event_list, next_list, tabs};
+pub use lists::{EventsProps, event_list};
 pub use menu::{MenuAct, menu};
 pub use narration::Narration;
 pub use network::{NetworkProps, network};

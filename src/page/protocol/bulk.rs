@@ -1,0 +1,66 @@
+//! Actions on many messages at once.
+
+use crate::raft::{ReplicaId, Traffic};
+use crate::session::Session;
+use crate::sim::{Command, EventName, Placed, Sim};
+
+/// *Deliver until idle* starts no further round after this many deliveries.
+const DELIVERIES_MAX: usize = 300;
+/// It also stops after this many rounds of routine traffic, because KRaft replicas never stop fetching.
+const ROUTINE_ROUNDS: u32 = 3;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    All,
+    From(ReplicaId),
+    To(ReplicaId),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bulk {
+    /// Delivers the messages that are in flight now, in the order in which they are due. Held messages stay held.
+    Deliver(Scope),
+    /// Also delivers the messages that those cause, and so on.
+    DeliverUntilIdle,
+    Drop(Scope),
+}
+
+impl Bulk {
+    /// The commands for the messages that are in flight now.
+    fn round(self, sim: &Sim) -> Vec<Command> {
+        let scope = match self {
+            Self::Deliver(scope) | Self::Drop(scope) => scope,
+            Self::DeliverUntilIdle => Scope::All,
+        };
+        let command = |event: EventName, is_waiting: bool| {
+            let EventName::Delivery { from, to, number, is_copy } = event else { return None };
+            match self {
+                _ if ![Scope::All, Scope::From(from), Scope::To(to)].contains(&scope) => None,
+                Self::Drop(_) => Some(Command::Drop { from, to, number, is_copy }),
+                _ => (!is_waiting).then_some(Command::RunNow { event }),
+            }
+        };
+        sim.pending().into_iter().filter_map(|next| command(next.name, next.at_us == crate::executor::NEVER)).collect()
+    }
+
+    /// The commands that carry out the action; empty if it applies to no message.
+    #[must_use]
+    pub fn commands(self, session: &Session) -> Vec<Command> {
+        if self != Self::DeliverUntilIdle {
+            return self.round(session.sim());
+        }
+        let (mut sim, mut commands, mut routine) = (session.sim().clone(), Vec::new(), 0);
+        while commands.len() < DELIVERIES_MAX && routine < ROUTINE_ROUNDS {
+            let before = *sim.sent();
+            for command in self.round(&sim) {
+                if sim.apply(Placed::by_hand(sim.steps(), session.playhead_us(), command)).is_ok() {
+                    commands.push(command);
+                }
+            }
+            let is_routine =
+                (0..before.len()).all(|kind| kind == Traffic::Quiet as usize || before[kind] == sim.sent()[kind]);
+            routine = if is_routine { routine + 1 } else { 0 };
+        }
+        commands
+    }
+}

@@ -1,0 +1,11 @@
+//! The protocol view: its options, its actions, and its part of a link.
+
+mod bulk;
+mod link;
+mod options;
+mod panels;
+
+pub use bulk::{Bulk, Scope};
+pub use link::PARAMETERS;
+pub use options::{Pane, ProtocolMsg, ProtocolView};
+pub use panels::{Logs, Panels, Rules};

@@ -1,0 +1,45 @@
+//! The state table: one column for each node.
+
+use super::controls::send;
+use raftwerk::label;
+use raftwerk::page::Msg;
+use raftwerk::page::acts::Chosen;
+use raftwerk::page::look::{LookMsg, Panel};
+use raftwerk::raft::ReplicaId;
+use raftwerk::view::protocol::state::{StateCell, StateTable, Variable};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct VariablesProps {
+    pub table: Rc<StateTable>,
+    pub on: Callback<Msg>,
+}
+
+fn cell(cell: &StateCell) -> Html {
+    match &cell.old {
+        Some(old) => {
+            html! { <td class="changed"><span class="old">{ format!("{old}\u{a0}→ ") }</span>{ cell.value.clone() }</td> }
+        }
+        None => html! { <td>{ cell.value.clone() }</td> },
+    }
+}
+
+#[component]
+pub fn Variables(VariablesProps { table, on }: &VariablesProps) -> Html {
+    let heading = |(id, name): &(ReplicaId, String)| {
+        let onclick = send(Msg::Look(LookMsg::Show(Panel::Details(Chosen::Node(*id)))), on);
+        html! { <th scope="col"><button type="button" {onclick}>{ name.clone() }</button></th> }
+    };
+    let row = |variable: &Variable| {
+        html! { <tr><th scope="row">{ variable.name.clone() }</th>{ for variable.cells.iter().map(cell) }</tr> }
+    };
+    html! {
+        <div class="variables">
+            <table aria-label={label!("state")}>
+                <thead><tr><th scope="col">{ label!("state") }</th>{ for table.nodes.iter().map(heading) }</tr></thead>
+                <tbody>{ for table.variables.iter().map(row) }</tbody>
+            </table>
+        </div>
+    }
+}

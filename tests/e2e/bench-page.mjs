@@ -40,7 +40,9 @@ function frames(trace) {
   return { times, rate: (starts.length - 1) / ((starts.at(-1) - starts[0]) / 1e6) };
 }
 
-for (const [what, hash, aim] of [["5 nodes", "", 2], ["25 nodes under 20 writes a second", `#${busy}`, 6]]) {
+const clusters = [["5 nodes", "", 2], ["25 nodes under 20 writes a second", `#${busy}`, 6]];
+const views = ["simple", "protocol"].flatMap((view) => clusters.map(([what, hash, aim]) => [`${view} view, ${what}`, `?view=${view}${hash}`, aim]));
+for (const [what, hash, aim] of views) {
   const it = await open(browser, `${server.address}${hash}`, real);
   await ask(it.page, "play");
   await it.page.waitForTimeout(8_000);

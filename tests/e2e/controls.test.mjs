@@ -81,11 +81,11 @@ test("an executor is run task by task, and the moment between two tasks is a lin
 test("exactly one message is lost, delayed, doubled, swapped and delivered at once, and all of it is in the link", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await button(page, "Messages and logs").click();
+  await button(page, "Protocol").click();
   await ask(page, "play");
-  await until(page, "requests", async () => await page.locator(".heads .ask").count() >= 3);
+  await until(page, "requests", async () => await page.locator(".arrows .ask").count() >= 3);
   await ask(page, "pause");
-  const rows = page.getByRole("list", { name: "Next" });
+  const rows = region(page, "Next events");
   const message = rows.getByRole("listitem").filter({ hasText: "→" });
   const some = await message.count();
   await message.first().hover();
@@ -99,7 +99,7 @@ test("exactly one message is lost, delayed, doubled, swapped and delivered at on
   await inside.getByRole("button", { name: /^Swap with/ }).first().click();
   await page.keyboard.press("Escape");
   await message.first().hover();
-  await message.first().getByRole("button", { name: /^Now: / }).click();
+  await message.first().getByRole("button", { name: /^Deliver: / }).click();
   const link = await commands(page);
   const other = await open(browser, `${server.address}#${link}`);
   assert.equal(await moment(other.page), link);
@@ -159,8 +159,8 @@ test("D12 writes are numbered as people count: x = 1, x = 2", async () => {
   const leader = await elect(page);
   await act(page, leader, /^Write here/);
   await act(page, leader, /^Write here/);
-  await button(page, "Messages and logs").click();
-  const row = page.getByRole("table", { name: "Logs" }).getByRole("row").nth(leader - 1);
+  await button(page, "Protocol").click();
+  const row = page.getByRole("table", { name: "Logs" }).getByRole("row").nth(leader);
   assert.match(await row.textContent(), /x=1.*x=2/);
   await it.done();
 });
@@ -379,8 +379,8 @@ test("events are found by words and kinds, and lead there", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
-  await button(page, "Messages and logs").click();
-  await button(page, "Events").click();
+  await button(page, "Protocol").click();
+  await button(page, "History").click();
   const list = page.getByRole("list", { name: "Events" });
   assert.equal(await list.locator("[aria-current]").count(), 1);
   await page.getByLabel("Find events").fill("leader of term 1");
@@ -393,25 +393,32 @@ test("events are found by words and kinds, and lead there", async () => {
   await it.done();
 });
 
-test("lanes, logs and messages: kinds are hidden, a message leads to its details and its thread, time is dragged and zoomed", async () => {
+test("the sequence diagram hides kinds of messages, leads to an event, and is zoomed and spaced by time", async () => {
   const it = await open(browser, server.address, { viewport: { width: 1440, height: 900 } });
   const { page } = it;
   await elect(page);
-  await button(page, "Messages and logs").click();
-  const lines = page.locator(".lanes .flight");
+  await button(page, "Protocol").click();
+  const lines = page.locator(".diagram .call");
   const all = await lines.count();
   assert.ok(all > 5);
+  await page.getByText("Filter", { exact: true }).click();
   await button(page, "votes").click();
+  await page.locator(".stage").getByText(/^\d messages? not drawn$/).waitFor();
   assert.ok(await lines.count() < all);
   await button(page, "votes").click();
   const line = await lines.first().boundingBox();
+  const elected = await position(page);
   await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2);
-  await page.locator(".lanes .pinned").waitFor();
-  await page.keyboard.press("Escape");
-  const marks = await page.locator(".lanes .tick").count();
-  await button(page, "Show less time").click();
-  await button(page, "Show less time").click();
-  assert.notEqual(await page.locator(".lanes .tick").count(), marks);
+  assert.ok(await position(page) < elected);
+  await page.locator(".call[aria-current]").waitFor();
+  await page.getByRole("slider", { name: "Current event" }).press("End");
+  assert.equal(await position(page), elected);
+  for (let i = 0; i < 20; i += 1) await stepEvent(page);
+  const shown = await lines.count();
+  await button(page, "Show fewer events").click();
+  assert.ok(await lines.count() < shown);
+  await button(page, "by time").click();
+  assert.match(await page.locator(".ticks text").first().textContent(), /^\d\.\d+ s$/);
   await it.done();
 });
 
@@ -428,8 +435,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
-  await button(page, "Messages and logs").click();
-  await button(page, "Numbers").click();
+  await menu(page, /^Numbers/);
   const panel = page.getByRole("region", { name: "Numbers" });
   const row = async (name) => (await panel.getByRole("row", { name: new RegExp(`^${name}`) }).getByRole("cell").allTextContents());
   // Four requests for votes, and the answers that have come.
@@ -515,8 +521,8 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   let isSaid = false;
   for (let i = 0; i < 400 && !isSaid; i += 1) { await stepEvent(page); isSaid = /but of an old term/.test(await headline(page)); }
   assert.ok(isSaid);
-  await button(page, "Messages and logs").click();
-  await page.getByRole("table", { name: "Logs" }).getByRole("row").first().getByRole("button").nth(1).click();
+  await button(page, "Protocol").click();
+  await page.getByRole("table", { name: "Logs" }).getByRole("row").nth(1).getByRole("button").nth(1).click();
   // The details stay open and follow the run: the leader still has to hear who has it.
   const why = page.locator(".details .says");
   for (let i = 0; i < 300 && !/older term/.test(await why.textContent()); i += 1) await stepEvent(page);
@@ -537,15 +543,15 @@ test("KRaft speaks of epochs, observers and fetches; a leader hands over when it
   await it.done();
 });
 
-test("the choices are kept: dark, still, and messages and logs", async () => {
+test("the choices are kept: dark, still, and the view", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await menu(page, /^Light or dark/);
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
-  await page.getByRole("button", { name: /^Messages and logs/ }).first().click();
-  await page.reload();
+  await button(page, "Protocol").click();
+  await page.goto(server.address);
   await ready(page);
-  await page.locator(".lanes").waitFor();
+  await page.locator(".diagram").waitFor();
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
   await it.done();
 });

@@ -172,7 +172,7 @@ test("B09 hostile text is text: on the page, in its title, in errors and in ever
     const { page } = it;
     page.on("dialog", () => it.faults.push("a dialog"));
     assert.equal((await names(page)).length, 3);
-    await button(page, "Messages and logs").click();
+    await button(page, "Protocol").click();
     await page.locator(".nodes .node").first().click();
     await page.keyboard.press("a");
     const fits = () => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);

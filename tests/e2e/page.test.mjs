@@ -109,7 +109,7 @@ test("why a write is not done, at the write itself", async () => {
   await ask(page, "play");
   await until(page, "the write waits", async () => /is on two nodes\. It needs three/.test(await headline(page)));
   await ask(page, "pause");
-  await button(page, "Messages and logs").click();
+  await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).getByRole("button").last().click();
   const details = page.getByRole("region", { name: /^Entry 1/i });
   assert.match(await details.locator(".says").textContent(), /It takes 3 voters to commit entry 1/);
@@ -236,11 +236,10 @@ test("Escape closes a panel and gives the focus back, and ends the view for a pr
     await page.keyboard.press("Escape");
     await until(page, `the focus on ${name}`, async () => await focused() === name);
   }
-  // Messages and logs take the place of their button, and give it back.
-  await button(page, "Messages and logs").press("Enter");
-  await until(page, "the focus on messages and logs", () => page.evaluate(() => document.activeElement.matches(".closer")));
-  await page.locator(".closer").getByRole("button", { name: "Close" }).press("Enter");
-  await until(page, "the focus on their button", async () => await focused() === "Messages and logs");
+  for (const name of ["Protocol", "Simple"]) {
+    await button(page, name).press("Enter");
+    assert.equal(await focused(), name);
+  }
   // With nothing open, the focus stays where it is.
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("Escape");

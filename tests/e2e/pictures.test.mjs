@@ -65,10 +65,10 @@ const moments = {
   "elected": [{}, elect],
   "crashed": [{}, async (page) => { await act(page, await elect(page), /^Crash/); }],
   "cut": [{ colorScheme: "dark" }, async (page) => { await act(page, await elect(page), /^Cut off/); }],
-  "messages-and-logs": [{ viewport: { width: 1440, height: 900 } }, async (page) => {
+  "protocol": [{ viewport: { width: 1440, height: 900 } }, async (page) => {
     await act(page, await elect(page), /^Write here/);
     for (let i = 0; i < 6; i += 1) await ask(page, "step");
-    await button(page, "Messages and logs").click();
+    await button(page, "Protocol").click();
   }],
   "inside": [{}, async (page) => { await act(page, await elect(page), /^All details/); }],
   "phone": [{ viewport: { width: 390, height: 844 } }, async (page) => { await elect(page); await node(page, 1).click(); }],

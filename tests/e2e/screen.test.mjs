@@ -25,7 +25,7 @@ const states = {
   "safety": (page) => menu(page, /^Safety/),
   "a hunt": (page) => menu(page, /^Find a run/),
   "share": async (page) => { await button(page, "Share").click(); await page.locator(".takes summary").last().click(); },
-  "messages and logs": async (page) => { await menu(page, /^Messages and logs/); await page.keyboard.press("Escape"); },
+  "the protocol view": async (page) => { await page.keyboard.press("Escape"); await button(page, "Protocol").click(); },
   "a cut, with two runs": async (page) => {
     await act(page, 2, /^Cut off/);
     await menu(page, /^The same run in KRaft/);
@@ -54,7 +54,7 @@ const overflows = (page) => page.evaluate(() => {
   const wide = document.documentElement.scrollWidth - innerWidth;
   const cut = [...document.querySelectorAll("main button")].filter((it) => {
     const { left, right, width } = it.getBoundingClientRect();
-    return width > 0 && getComputedStyle(it).visibility === "visible" && (left < -1 || right > innerWidth + 1) && it.closest(".closer") === null;
+    return width > 0 && getComputedStyle(it).visibility === "visible" && (left < -1 || right > innerWidth + 1) && it.closest(".logs, .variables") === null;
   });
   return [wide > 0 ? `${wide} px too wide` : "", ...cut.map((it) => `${it.textContent || it.ariaLabel} is cut`)].filter(Boolean);
 });
@@ -188,8 +188,8 @@ test("B22 with reduced motion nothing flies, and all that happens is still seen"
   const it = await open(browser, server.address);
   const { page } = it;
   await ask(page, "play");
-  await until(page, "a message", async () => await page.locator(".heads .message").count() > 0);
-  const places = () => page.locator(".heads .message").first().getAttribute("transform");
+  await until(page, "a message", async () => await page.locator(".arrows .message").count() > 0);
+  const places = () => page.locator(".heads .arrowhead").first().getAttribute("d");
   const before = await places();
   await pass(page, 32);
   assert.equal(await places(), before);
@@ -223,12 +223,12 @@ test("D05 D52 B26 the headline speaks, politely, and heartbeats are silent", asy
 test("D11 every part of the page shows the same moment", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await button(page, "Messages and logs").click();
+  await button(page, "Protocol").click();
   await ask(page, "play");
   for (let i = 0; i < 20; i += 1) {
     await pass(page, 500);
     const { now_us: now } = await ask(page, "state");
-    const first = Number(await page.locator(".list time").first().textContent()) * 1_000;
+    const first = parseFloat(await page.locator(".next-events time").first().textContent()) * 1_000;
     assert.ok(first >= Math.floor(Number(now) / 1_000) - 1, `what comes next came at ${first} ms, and it is ${now / 1_000} ms`);
   }
   await it.done();
@@ -287,14 +287,14 @@ test("D09 a message is one target, and D28 what was done to it can be seen", asy
   const it = await open(browser, server.address, { reducedMotion: "no-preference" });
   const { page } = it;
   await ask(page, "play");
-  const message = page.locator(".heads .ask").first();
+  const message = page.locator(".message-label.ask .target").first();
   const box = async () => (await message.count() > 0 ? message.boundingBox() : { width: 0 });
   await until(page, "a request flies", async () => (await box()).width >= 40);
   await ask(page, "pause");
   assert.ok((await box()).height >= 40, "44 px on touch");
-  await message.click();
+  await page.locator(".message-label.ask .pill").first().click();
   await page.getByRole("menuitem", { name: /^Hold/ }).click();
-  await page.locator(".heads .bars").waitFor();
+  await page.locator(".message-label.yours", { hasText: "held" }).waitFor();
   await it.done();
 });
 

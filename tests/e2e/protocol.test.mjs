@@ -1,0 +1,245 @@
+// Teaching tasks in the protocol view. Motion is on, as it is for most users.
+
+import { after, before, test } from "node:test";
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { button, headline, launch, load, menu, open, pass, position, serve, until } from "./browser.mjs";
+
+let server;
+let browser;
+before(async () => { server = await serve(); browser = await launch(); });
+after(async () => { await browser?.close(); await server?.close(); });
+
+const motion = { reducedMotion: "no-preference" };
+const start = (query = "?view=protocol", options = {}) => open(browser, server.address + query, { ...motion, ...options });
+const click = (page, name) => page.getByRole("button", { name }).first().click();
+const fire = (page, id) => click(page, new RegExp(`^Fire: Node ${id}: election timeout`));
+const deliver = (page, from, to) => click(page, new RegExp(`^Deliver: .* from node ${from} to node ${to}$`));
+const texts = (page, selector) => page.locator(selector).allTextContents();
+const variable = async (page, name) => (await texts(page, `.variables tr:has(th:text-is("${name}")) td`)).map((text) => text.replace(/\s/g, " "));
+const logs = (page) => page.locator(".logs tbody tr").evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll(".entry")].map((entry) => entry.firstChild.textContent).join(" ")));
+
+/** The labels of the arrows, after checking that each arrow is drawn and that nothing covers or clips its label. */
+async function visibleArrows(page) {
+  const lengths = await page.locator(".arrows .trail").evaluateAll((paths) => paths.map((path) => path.getTotalLength()));
+  assert.ok(lengths.every((length) => length > 12), String(lengths));
+  const labels = await page.locator(".message-label").evaluateAll((all) => all.map((label) => {
+    const box = label.querySelector(".pill").getBoundingClientRect();
+    const lines = [...label.querySelectorAll("text")];
+    const fits = lines.every((line) => line.getBoundingClientRect().width <= box.width);
+    const isOnTop = [0.1, 0.5, 0.9].every((part) => label.contains(document.elementFromPoint(box.x + part * box.width, box.y + box.height / 2)));
+    return fits && isOnTop ? lines.map((line) => line.textContent).join(" ") : "unreadable";
+  }));
+  assert.equal(labels.length, lengths.length);
+  assert.ok(!labels.includes("unreadable"), String(labels));
+  return labels.sort();
+}
+
+/** Asserts that the elements exist, and that no scrolling is needed to see all of them. */
+async function assertInView(page, selector) {
+  const ratios = await page.locator(selector).evaluateAll((all) => all.length === 0 ? [0] : new Promise((resolve) => {
+    const observer = new IntersectionObserver((entries) => resolve(entries.map((entry) => entry.intersectionRatio)));
+    for (const element of all) observer.observe(element);
+  }));
+  assert.ok(Math.min(...ratios) > 0.95, `${selector}: ${ratios}`);
+}
+
+test("a split vote is stepped by hand, seen, and shared", async () => {
+  const { page, done } = await start("");
+  await menu(page, /^New cluster/);
+  await page.locator(".words .number input").first().fill("4");
+  await button(page, "Start").click();
+  await button(page, "Protocol").click();
+  await fire(page, 1);
+  await fire(page, 3);
+  await pass(page, 600);
+  assert.deepEqual(await visibleArrows(page), ["1→2", "1→3", "1→4", "3→1", "3→2", "3→4"].map((link) => `RequestVote t1 ${link}`));
+  assert.match(await page.locator(".arguments").first().textContent(), /term\s1, candidateId\s[13], lastLogTerm\s0, lastLogIndex\s0/);
+
+  await deliver(page, 3, 2);
+  const travelled = () => page.locator(".arriving .trail").evaluate((path) => path.getTotalLength());
+  const atFirst = await travelled();
+  await pass(page, 150);
+  assert.ok(await travelled() > atFirst + 10, "a manual delivery is animated");
+  await pass(page, 450);
+  assert.equal(await page.locator(".arriving:visible").count(), 0);
+  assert.deepEqual(await variable(page, "votedFor"), ["1", "none → 3", "3", "none"]);
+
+  await page.locator(".message-label", { hasText: "1→4" }).locator(".pill").click();
+  await page.getByRole("menuitem", { name: /^Deliver/ }).click();
+  await deliver(page, 1, 2);
+  await pass(page, 600);
+  assert.ok((await visibleArrows(page)).includes("RequestVote t1 2→1 ✗ rejected"));
+  assert.match(await page.locator(".rule-list .failed").textContent(), /voted for another node.*§5\.2.*votedFor 3, candidateId 1/);
+
+  await page.locator(".message-label", { hasText: "2→1" }).locator(".pill").click();
+  const screen = (it) => texts(it, ".headline, .says, .message-label.chosen, .pending, .inspector, .diagram, .menu");
+  const sent = await screen(page);
+  await button(page, "Share").click();
+  const copy = await open(browser, await page.locator(".words input[readonly]").first().inputValue(), motion);
+  assert.deepEqual(await screen(copy.page), sent);
+  await copy.done();
+  await page.keyboard.press("Escape");
+
+  await button(page, "Until idle").click();
+  assert.match(await headline(page), /split vote/i);
+  assert.deepEqual(await variable(page, "votedFor"), ["1", "3", "3", "1"]);
+  assert.equal(await page.locator(".call .arrowhead").count(), 12);
+  await button(page, "Event 3: RequestVote t1, from node 3 to node 2").press("Enter");
+  assert.equal(await position(page), 3);
+  await done();
+});
+
+test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (context) => {
+  const { page, done } = await start("", { script: () => addEventListener("click", () => { globalThis.actions = (globalThis.actions ?? 0) + 1; }, true) });
+  const press = async (...names) => { for (const name of names) await button(page, name).click(); };
+  const onNode = async (id, action) => {
+    await page.locator(`.node[data-node="${id}"] .body`).click({ force: true });
+    await page.getByRole("menuitem", { name: action }).first().click();
+  };
+  await press("Protocol");
+  await fire(page, 2);
+  await press("Until idle");
+  await onNode(2, /^Write here/);
+  await press("Until idle");
+
+  await fire(page, 1);
+  await press("Until idle");
+  await onNode(1, /^Write here/);
+  await deliver(page, 1, 2);
+  await press("Drop all");
+  assert.deepEqual(await logs(page), ["1 2", "1 2", "1", "1", "1"], "(a)");
+
+  await onNode(1, /^Crash/);
+  await fire(page, 5);
+  await press("Until idle");
+  await onNode(5, /^Write here/);
+  await press("Drop all");
+  assert.deepEqual(await logs(page), ["1 2", "1 2", "1", "1", "1 3"], "(b)");
+
+  await onNode(5, /^Crash/);
+  await onNode(1, /^Start/);
+  await fire(page, 1);
+  await fire(page, 1);
+  await press("Deliver all", "Deliver all");
+  await click(page, /^Drop: AppendEntries.* to node 4$/);
+  await press("Until idle");
+  await onNode(1, /^Write here/);
+  assert.deepEqual(await logs(page), ["1 2 4", "1 2", "1 2", "1", "1 3"], "(c)");
+
+  await press("Drop all");
+  await onNode(5, /^Start/);
+  await fire(page, 5);
+  await fire(page, 5);
+  await press("Until idle");
+  assert.deepEqual(await logs(page), Array(5).fill("1 3"), "(d)");
+  const actions = await page.evaluate(() => globalThis.actions);
+  context.diagnostic(`${actions} actions`);
+  assert.ok(actions <= 40, `${actions} actions`);
+  await done();
+});
+
+test("a KRaft election is stepped task by task, in both executor modes", async () => {
+  const { page, done } = await start();
+  await button(page, "KRaft").click();
+  await button(page, "Drop all").click();
+  await fire(page, 1);
+  await pass(page, 600);
+  assert.deepEqual(await visibleArrows(page), [2, 3, 4, 5].map((to) => `PreVote e0 1→${to}`));
+  await button(page, "Executor").click();
+  await button(page, "Run one task").click();
+  assert.deepEqual(await texts(page, ".current .task, .ready .task"), ["poll-state", "inbound-message from 1"]);
+  await button(page, "Run one task").click();
+  assert.deepEqual(await texts(page, ".current .task"), ["inbound-message from 1"]);
+  await assertInView(page, ".current .task");
+  assert.match((await texts(page, ".scheduled .task")).join(), /election timeout · \d\.\d+ s/);
+  await button(page, "Compare modes").click();
+  await until(page, "a leader", async () => {
+    await page.keyboard.press("ArrowRight");
+    return (await variable(page, "state"))[0].endsWith("leader");
+  });
+  assert.match((await texts(page, ".cancelled .task")).join(), /election timeout/);
+  const [, separate, poll] = (await texts(page, ".executors th")).join().match(/^Separate events · (\d+) tasks run,One self-rescheduling poll · (\d+)/);
+  assert.ok(Number(separate) > Number(poll), `${separate} and ${poll}`);
+  assert.equal(await page.locator(".analysis [role=status]").count(), 0, "both modes are in the same state");
+  await done();
+});
+
+for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"], [1920, 1080, "&projector"], [390, 844, ""]]) {
+  test(`two candidates of five are readable at ${width}x${height}${query}`, async () => {
+    const { page, done } = await start(`?view=protocol${query}`, { viewport: { width, height } });
+    await fire(page, 1);
+    await fire(page, 3);
+    await deliver(page, 3, 2);
+    await pass(page, 600);
+    assert.equal((await visibleArrows(page)).length, 8);
+    const panels = width > 1000 ? ", .variables td, .rule-list li, .next-events li:nth-child(-n+3), .diagram svg" : "";
+    await assertInView(page, `.stage, .says, .moves${panels}`);
+    await done();
+  });
+}
+
+test("Figure 7 fits whole", async () => {
+  const { page, done } = await start(`?view=protocol#${readFileSync(new URL("../../scenarios/figure-7.link", import.meta.url), "utf8")}`);
+  assert.equal((await logs(page))[4], "1 1 1 4 4 5 5 6 6 6 7 7");
+  await assertInView(page, ".entry, .variables td");
+  await done();
+});
+
+for (const view of ["simple", "protocol"]) {
+  test(`a step in the ${view} view happens at once and is at rest after 0.6 s`, async () => {
+    const { page, done } = await start(`?view=${view}`);
+    for (let press = 0; press < 10; press += 1) {
+      const previous = await position(page);
+      await button(page, "Step").click();
+      assert.ok(await position(page) > previous);
+    }
+    if (view === "protocol") assert.equal(await position(page), 10);
+    await pass(page, 600);
+    const drawing = await page.locator(".stage").innerHTML();
+    await pass(page, 500);
+    assert.equal(await page.locator(".stage").innerHTML(), drawing);
+    await done();
+  });
+}
+
+test("messages, bulk actions and rules work by keyboard", async () => {
+  const { page, done } = await start();
+  await page.getByRole("button", { name: /^Fire: Node 1/ }).focus();
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Enter");
+  assert.equal(await position(page), 2, "the focus moves on to the next event");
+  await button(page, "By node").press("Enter");
+  await button(page, "Deliver all from 1").press("Enter");
+  assert.equal(await position(page), 5);
+  await button(page, "Drop all from 2").press("Enter");
+  assert.equal(await page.locator(".arrows [role=button]").count(), 3);
+  await button(page, "All rules").press("Enter");
+  const rule = (text) => page.locator(".rule-list li", { hasText: text });
+  await rule("A new leader sets").locator("summary").press("Enter");
+  await button(rule("A new leader sets"), "Run until it applies").press("Enter");
+  await until(page, "the breakpoint", async () => await rule("A new leader sets").getAttribute("aria-current") === "true");
+  assert.equal((await variable(page, "state"))[0], "candidate → leader");
+  await rule("voted for another node").locator("summary").press("Enter");
+  await button(rule("voted for another node"), "What breaks without it?").press("Enter");
+  await rule("voted for another node").getByText("This rule is disabled.").waitFor();
+  await done();
+});
+
+for (const [colorScheme, width, height, tabs] of [
+  ["light", 1280, 720, ["By node", "All rules", "Who can win", "Executor", "Compare modes", "History"]],
+  ["dark", 390, 844, ["Next", "State", "Rules", "Sequence", "Executor"]],
+]) {
+  test(`axe finds nothing in any panel, ${colorScheme} at ${width}x${height}`, async () => {
+    const { page, done } = await start("?view=protocol", { colorScheme, viewport: { width, height }, real: true });
+    await fire(page, 1);
+    await deliver(page, 1, 2);
+    await page.evaluate(load("axe-core").source);
+    for (const tab of tabs) {
+      await button(page, tab).click();
+      const found = await page.evaluate(async () => (await globalThis.axe.run()).violations.map((it) => `${it.id}: ${it.nodes.map((node) => node.target)}`));
+      assert.deepEqual(found, [], tab);
+    }
+    await done();
+  });
+}

@@ -1,0 +1,10 @@
+//! The protocol view shows what the engine does.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod arrows;
+mod executors;
+mod locales;
+mod page;
+mod panels;
+mod rules;
+mod runs;

@@ -14,7 +14,6 @@ mod marks;
 mod notice;
 mod page;
 mod sentence;
-mod traces;
 mod words;
 mod zh;
 

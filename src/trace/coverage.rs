@@ -4,10 +4,9 @@ use super::import::Trace;
 use super::judge::Judge;
 use super::line::{Event, Kind, What};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
-use serde::{Deserialize, Serialize};
 
 /// A group of rules that need the same information.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Check {
     OneLeader,
@@ -72,7 +71,7 @@ impl Check {
 }
 
 /// What could not be checked in a trace.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Coverage {
     pub impossible: Vec<Check>,

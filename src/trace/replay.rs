@@ -55,6 +55,7 @@ pub struct Replay {
     own_events: Vec<(Vec<usize>, Vec<usize>)>,
     /// For each node, the position from which it is part of the cluster.
     joins: Vec<usize>,
+    /// Whether the log shows replication, and not only elections.
     shows_replication: bool,
     /// The events at which a leader counts other voters than before.
     changes: Vec<usize>,
@@ -165,19 +166,6 @@ impl Replay {
         let stated = self.latest(&self.own_events[id.index()].1);
         let is_current = self.leadership().is_none() && stated >= self.outage().and_then(|it| it.cause_event);
         self.minds()[id.index()].last.is_some() && (self.shows_replication || is_current)
-    }
-
-    /// Whether the log shows replication, and not only elections.
-    #[must_use]
-    pub const fn shows_replication(&self) -> bool {
-        self.shows_replication
-    }
-
-    /// Whether a line shows that the message arrived. Otherwise its arrival is only the end of an animation.
-    #[must_use]
-    pub fn shows_arrival(&self, flying: &Flying) -> bool {
-        let arrival = flying.arrives.map(|event| &self.trace.events[event]);
-        arrival.is_some_and(|it| it.node == flying.message.to && it.what.peer() == Some(&flying.message.from))
     }
 
     /// False for a member that is added later.

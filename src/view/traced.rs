@@ -8,9 +8,11 @@ use super::scene::{LOG_PLACES, Node, Place, Scene, Strip};
 use crate::executor::in_order;
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
-use crate::text::{Sentence, Words, capital, fluent, log_event};
+use crate::text::{Sentence, Words, capital, log_event};
 use crate::trace::{Cause, Clock, Election, Flying, Format, Kind, Mind, Replay, Trace};
 use crate::{label, tr};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The timeline has at most this many marks of each kind, however long the log is.
@@ -57,8 +59,10 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
     Some(if is_lower_bound { label!("trace-at-least", duration = text) } else { text })
 }
 
-pub(super) fn silent() -> &'static str {
-    fluent::constant(language().code(), "trace-silent")
+/// The word for a silent node. A scene needs a static string, so one is kept for each language.
+fn silent() -> &'static str {
+    thread_local!(static WORDS: RefCell<BTreeMap<&'static str, &'static str>> = RefCell::default());
+    WORDS.with_borrow_mut(|words| *words.entry(language().code()).or_insert_with(|| label!("trace-silent").leak()))
 }
 
 /// Up to four characters that tell a node from the others: `1` for `etcd-1.example.org:2380`.
@@ -244,7 +248,7 @@ pub fn narration(replay: &Replay) -> Narration {
     };
     let brief = replay.last().map(|event| match replay.new_voters() {
         Some(voters) if !voters.is_empty() => language().new_voters(event.node, voters),
-        _ => log_event::describe(language(), words(replay).epoch, event),
+        _ => log_event::describe(language(), words(replay).epoch, event).unwrap_or_else(|| language().happened(event)),
     });
     Narration { headline, brief: brief.unwrap_or_default(), ..Narration::default() }
 }

@@ -49,7 +49,7 @@ impl Session {
 
     fn fork(&mut self, line: Rc<Branch>, step: u64, at_us: u64, command: Command) {
         let from = self.head.id;
-        self.others.push(line);
+        self.others.insert(self.others.partition_point(|branch| branch.head.id < from), line);
         self.head = Head { id: self.branched, name: String::new(), fork: Some(Fork { from, step, at_us, command }) };
         self.branched += 1;
     }

@@ -1,5 +1,6 @@
 // Shared setup and gestures for tests that use the page with motion enabled.
 
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before } from "node:test";
 import { button, launch, open, serve } from "./browser.mjs";
@@ -11,7 +12,11 @@ export function setUp() {
   after(async () => { await browser?.close(); await server?.close(); });
   return async (t, url = "", options = {}) => {
     const visit = await open(browser, new URL(url, server.address).href, { reducedMotion: "no-preference", ...options });
-    t.after(() => (options.before ? visit.context.close() : visit.done()));
+    t.after(async () => {
+      await visit.context.close();
+      // A visit with `before` provokes errors. After a reload, Chromium reports fonts from its memory cache as unused preloads.
+      if (!options.before) assert.deepEqual(visit.faults.filter((fault) => !fault.includes("was preloaded")), []);
+    });
     return visit.page;
   };
 }

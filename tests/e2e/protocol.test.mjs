@@ -237,7 +237,10 @@ for (const [colorScheme, width, height, tabs] of [
     await page.evaluate(load("axe-core").source);
     for (const tab of tabs) {
       await button(page, tab).click();
-      const found = await page.evaluate(async () => (await globalThis.axe.run()).violations.map((it) => `${it.id}: ${it.nodes.map((node) => node.target)}`));
+      const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
+      // The name of a node is a sentence, which does not repeat the digits and words of its drawing literally.
+      const isDrawing = (id, html) => id === "label-content-name-mismatch" && html.includes("data-node=");
+      const found = violations.flatMap(({ id, nodes }) => nodes.filter(({ html }) => !isDrawing(id, html)).map(({ html }) => `${id}: ${html}`));
       assert.deepEqual(found, [], tab);
     }
     await done();

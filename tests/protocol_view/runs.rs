@@ -34,6 +34,10 @@ pub fn random_schedules(mut check: impl FnMut(&Session, &str)) {
         let mut session = Session::open(record).unwrap();
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         let mut below = |bound: usize| scale(stream.draw(), u32::try_from(bound).unwrap()) as usize;
+        if seed >= 6 {
+            time_out(&mut session, 1);
+            bulk(&mut session, Bulk::DeliverUntilIdle);
+        }
         for turn in 0..100 {
             let replica = session.sim().ids().nth(below(session.sim().replicas().into())).unwrap();
             session.forget_others();
@@ -47,7 +51,8 @@ pub fn random_schedules(mut check: impl FnMut(&Session, &str)) {
                     session.act(Command::Append { replica, key: 0, value: turn, count: 1 }).unwrap();
                 }
                 3 => session.step_back(),
-                4 | 5 => bulk(&mut session, Bulk::Deliver(Scope::All)),
+                4 => bulk(&mut session, Bulk::DeliverUntilIdle),
+                5 => bulk(&mut session, Bulk::Deliver(Scope::All)),
                 6 => bulk(&mut session, Bulk::Drop(Scope::To(replica))),
                 7..12 => assert!(session.step()),
                 _ => {

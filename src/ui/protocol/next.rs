@@ -1,6 +1,6 @@
 //! The next events and the actions on them.
 
-use super::controls::send;
+use super::controls::{reveal, send};
 use crate::ui::browser;
 use raftwerk::label;
 use raftwerk::page::Msg;
@@ -105,8 +105,13 @@ pub fn NextEvents(NextProps { events, selected, on }: &NextProps) -> Html {
         }
     });
     let (events, more) = &**events;
+    let list = use_node_ref();
+    use_effect_with(events.first().map(|event| event.name), {
+        let list = list.clone();
+        move |_| reveal(&list, "li")
+    });
     html! {
-        <div class="next-events scrolls">
+        <div class="next-events scrolls" ref={list}>
             <ol>{ for events.iter().map(|event| row(event, *selected, on)) }</ol>
             if events.is_empty() {
                 <p class="hint">{ label!("next-empty") }</p>

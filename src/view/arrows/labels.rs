@@ -4,7 +4,7 @@ use super::arrow::{Arrow, Label, Rect};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::view::draw::text_width;
-use crate::view::layout::Floor;
+use crate::view::layout::{Floor, Spot};
 use crate::view::place::{Point, client_half};
 use crate::view::say::language;
 use crate::view::scene::{Manner, Scene};
@@ -19,6 +19,8 @@ const ENTRIES_MAX: usize = 4;
 pub const ENTRY_WIDTH: f64 = 1.45;
 /// The cost of covering an arrowhead, in pixels of distance between a label and its route.
 const HEAD_COST: f64 = 400.0;
+/// A label that costs less than this does not look for a better place.
+const GOOD_ENOUGH: f64 = 90.0;
 
 struct Obstacles {
     size: Point,
@@ -32,7 +34,9 @@ impl Obstacles {
     fn new(arrows: &[Arrow], scene: &Scene, floor: &Floor, at_us: u64) -> Self {
         let ground = floor.ground();
         let rem = ground.rem;
-        let mut rects = Vec::new();
+        let term =
+            |spot: &Spot| Rect { centre: (spot.at.0, spot.at.1 + spot.measures.ring), half: (1.4 * rem, 0.5 * rem) };
+        let mut rects: Vec<Rect> = floor.spots.iter().map(term).collect();
         for (spot, node) in floor.spots.iter().zip(&scene.nodes).filter(|(_, node)| !node.log.places.is_empty()) {
             let it = spot.measures;
             let extra = node.log.news.as_ref().map_or(0.0, |_| rem);
@@ -46,8 +50,11 @@ impl Obstacles {
         rects.extend(floor.mend.map(|(_, centre)| Rect { centre, half: (3.5 * rem, rem) }));
         let mut points = Vec::new();
         for arrow in arrows.iter().filter(|_| arrows.len() <= CROWD) {
-            points.push((arrow.route.at(arrow.progress(at_us)), HEAD_COST));
-            points.extend((0..=10).map(|tenth| (arrow.route.at(f64::from(tenth) / 10.0), 7.0)));
+            let progress = arrow.progress(at_us);
+            let (tip, (x, y)) = (arrow.route.at(progress), arrow.route.direction(progress));
+            points.extend([0.0, 0.7 * rem].map(|back| ((tip.0 - back * x, tip.1 - back * y), HEAD_COST)));
+            let parts = (0..=10).map(|tenth| f64::from(tenth) / 10.0);
+            points.extend(parts.map(|part| (arrow.route.at(part), if part < progress { 45.0 } else { 6.0 })));
         }
         let circles = floor.spots.iter().map(|spot| (spot.at, spot.measures.outer)).collect();
         Self { size: (ground.width, ground.height), circles, rects, points }
@@ -85,16 +92,19 @@ impl Obstacles {
             )
         });
         let near = self.best(beside);
-        if !may_stray || near.is_some_and(|(.., cost)| cost < HEAD_COST) {
+        if !may_stray || near.is_some_and(|(.., cost)| cost < GOOD_ENOUGH) {
             return near;
         }
-        let anchor = arrow.route.at(0.25);
+        let tied = |rect: Rect| {
+            let anchors = [0.25, 0.55, 0.85].map(|part| arrow.route.at(part)).into_iter();
+            anchors.map(|anchor| (rect, anchor, 30.0 + 2.0 * rect.distance(anchor))).min_by(|a, b| a.2.total_cmp(&b.2))
+        };
         let steps = |size: f64, half: f64| {
             (0..=24).map(move |step| half + 2.0 + (size - 2.0 * half - 4.0) * f64::from(step) / 24.0)
         };
         let grid = steps(self.size.0, half.0)
             .flat_map(|x| steps(self.size.1, half.1).map(move |y| Rect { centre: (x, y), half }));
-        self.best(grid.map(|rect| (rect, anchor, rect.distance(anchor)))).or(near)
+        near.into_iter().chain(self.best(grid.filter_map(tied))).min_by(|a, b| a.2.total_cmp(&b.2))
     }
 }
 
@@ -138,7 +148,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
         }
         let label = compose(arrow, scene, font_size);
         let kept = previous.filter(|it| {
-            it.rect.half == label.rect.half && obstacles.cost(&it.rect).is_some_and(|cost| cost < HEAD_COST)
+            it.rect.half == label.rect.half && obstacles.cost(&it.rect).is_some_and(|cost| cost < GOOD_ENOUGH)
         });
         let found = kept
             .map(|it| (it.rect, it.anchor, 0.0))

@@ -22,5 +22,4 @@ export const unchecked = [
   "www/early.js",
   "www/hunter.js",
   "www/offline.js",
-  "www/outside.js",
 ];

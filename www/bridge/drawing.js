@@ -70,14 +70,14 @@ function flatten(node) {
 }
 
 /**
- * Breaks text into lines at spaces and before Chinese characters.
+ * Breaks text into lines at spaces and before Chinese characters. A number stays with the word before it.
  * @param {string} text
  * @param {(line: string) => boolean} fits
  */
 function wrap(text, fits) {
   const lines = [];
   let line = "";
-  for (const word of text.split(/(?=[ \p{Script=Han}])/u)) {
+  for (const word of text.split(/(?= \D|\p{Script=Han})/u)) {
     if (line && !fits(line + word)) {
       lines.push(line);
       line = word.trimStart();

@@ -1,16 +1,14 @@
 //! The cluster at a moment, as plain data, and acts that take many commands.
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, Peer, State};
-use super::{LIST_MAX, Simulation, StateValue, Whole, error, node, read, write};
+use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
 use crate::raft::{Log, PeerView, Probe, Replica, ReplicaId};
 use crate::scenario::{Code, v1};
+use crate::session::{ActError, Session};
 use crate::sim::{ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};
 use crate::view::inspect;
 use crate::view::say::{self, language};
 use wasm_bindgen::prelude::*;
-
-/// The most messages that `settle` delivers.
-const SETTLE_MAX: u32 = 100_000;
 
 #[wasm_bindgen]
 extern "C" {
@@ -34,7 +32,7 @@ extern "C" {
 /// A log as runs of records of one epoch.
 fn runs(log: &Log) -> Vec<(u32, u32)> {
     let mut runs: Vec<(u32, u32)> = Vec::new();
-    for entry in (0..).map_while(|offset| log.get(offset)) {
+    for entry in (log.start().end_offset..).map_while(|offset| log.get(offset)) {
         match runs.last_mut() {
             Some((epoch, count)) if *epoch == entry.epoch => *count += 1,
             _ => runs.push((entry.epoch, 1)),
@@ -71,11 +69,31 @@ fn request(request: &ClientRequest, first: u64) -> Asking {
     }
 }
 
+/// Delivers the messages in flight between `ends`, and returns their number.
+fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
+    let fits = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::shown(id));
+    let keys =
+        session.sim().flights().map(|(key, _)| key).filter(|key| fits(ends.from, key.from) && fits(ends.to, key.to));
+    let flying: Vec<EventName> = keys.map(|key| EventName::from((key.from, key.to, key.number, key.is_copy))).collect();
+    let mut delivered = 0;
+    for event in flying {
+        match session.act_without_undo(Command::RunNow { event }) {
+            Ok(()) => delivered += 1,
+            // The receiver is paused.
+            Err(ActError::Command(_)) => {}
+            Err(problem) => return Err(act_error(session, &problem)),
+        }
+    }
+    Ok(delivered)
+}
+
 #[wasm_bindgen]
 impl Simulation {
     fn node(&self, id: ReplicaId) -> Option<Node> {
         let (sim, words) = (self.0.sim(), say::words(&self.0));
         let (status, replica) = (sim.status(id)?, sim.replica(id));
+        let log = sim.log(id).or_else(|| sim.disk_log(id))?;
+        let values = replica.into_iter().flat_map(|it| it.listener().map());
         Some(Node {
             node: id.0 + 1,
             name: say::node(&self.0, id),
@@ -85,7 +103,9 @@ impl Simulation {
             epoch: status.epoch,
             leader: status.leader.map(|id| id.0 + 1),
             voted: status.voted.map(|id| id.0 + 1),
-            log: sim.log(id).or_else(|| sim.disk_log(id)).map_or_else(Vec::new, runs),
+            log: runs(log),
+            log_start: v1::Big(words.number(log.start().end_offset)),
+            state_machine: values.map(|&(key, value)| (key.to_string(), v1::Big(value))).collect(),
             committed: status.committed.map(v1::Big),
             peers: replica
                 .and_then(Replica::peers)
@@ -189,20 +209,7 @@ impl Simulation {
     #[wasm_bindgen(js_name = deliverAll)]
     pub fn deliver_all(&mut self, ends: Option<EndsValue>) -> Result<u32, JsValue> {
         let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| read("ends", &ends))?;
-        let fits = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::shown(id));
-        let flying: Vec<EventName> = self
-            .0
-            .sim()
-            .flights()
-            .filter(|(key, _)| fits(ends.from, key.from) && fits(ends.to, key.to))
-            .map(|(key, _)| EventName::from((key.from, key.to, key.number, key.is_copy)))
-            .collect();
-        let mut delivered = 0;
-        for event in flying {
-            // Who waits, or is down, gets nothing.
-            delivered += u32::from(self.act(Command::RunNow { event }).is_ok());
-        }
-        Ok(delivered)
+        self.0.transaction(|session| deliver(session, &ends))
     }
 
     /// Lets messages arrive until none is on its way. No time passes. Gives how many.
@@ -210,17 +217,19 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if they never end.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
-        let mut delivered = 0;
-        loop {
-            let more = self.deliver_all(None)?;
-            delivered += more;
-            if more == 0 {
-                return Ok(delivered);
+        self.0.transaction(|session| {
+            let mut delivered = 0;
+            loop {
+                // Delivery fails only when the run is full, which bounds this loop.
+                match deliver(session, &Ends::default()) {
+                    Ok(0) => return Ok(delivered),
+                    Ok(more) => delivered += more,
+                    Err(_) => {
+                        return Err(error(Code::TooMuch.name(), "", "the messages do not end before the run is full"));
+                    }
+                }
             }
-            if delivered > SETTLE_MAX {
-                return Err(error(Code::TooMuch.name(), "", "the messages never end"));
-            }
-        }
+        })
     }
 
     /// Cuts all links between nodes but these, each a sender and a receiver.
@@ -235,14 +244,16 @@ impl Simulation {
         let kept =
             links.into_iter().map(|(from, to)| Ok((end(from)?, end(to)?))).collect::<Result<Vec<_>, JsValue>>()?;
         let ids: Vec<ReplicaId> = self.0.sim().ids().collect();
+        let mut commands = Vec::new();
         for (from, to) in
             ids.iter().flat_map(|&from| ids.iter().map(move |&to| (from, to))).filter(|(from, to)| from != to)
         {
             let is_cut = !kept.contains(&(from, to));
             if self.0.sim().is_cut(from, to) != is_cut {
-                self.act(Command::SetCut { from, to, is_cut })?;
+                commands.push(Command::SetCut { from, to, is_cut });
             }
         }
-        Ok(())
+        self.0.forget_others();
+        self.0.act_all(&commands).map_err(|problem| act_error(&self.0, &problem))
     }
 }

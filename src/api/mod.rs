@@ -7,6 +7,7 @@ mod cluster;
 mod errors;
 mod hunting;
 mod log_shapes;
+mod preview;
 mod reasons;
 mod shapes;
 mod tracing;
@@ -15,7 +16,7 @@ use crate::executor::NEVER;
 use crate::explain::{Question, explain};
 use crate::raft::ReplicaId;
 use crate::scenario::v1;
-use crate::scenario::{Code, Record, command_to_wire, into_command, into_record, link, read_json, to_wire};
+use crate::scenario::{Code, Record, command_to_wire, into_command, link, read_json, read_scenario, to_wire};
 use crate::session::{Condition, Difference, Search, Session};
 use crate::sim::{Command, EventName};
 use crate::view::costs::costs;
@@ -94,6 +95,10 @@ extern "C" {
 /// Reads plain data. It goes through JSON text, a `bigint` as decimal text: so the one reader of the house, with its limits,
 /// finds what is too deep, too long, misspelt or goes round in a circle.
 fn read<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, JsValue> {
+    read_json(what, &json_text(what, value)?).map_err(|problem| input_error(&problem))
+}
+
+fn json_text(what: &str, value: &JsValue) -> Result<String, JsValue> {
     let mut replace = |_, value: JsValue| {
         // JSON would make nothing of it.
         if value.as_f64().is_some_and(|number| !number.is_finite()) {
@@ -103,14 +108,16 @@ fn read<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, JsValue> 
         Ok(Some(text.map_or(value, Into::into)))
     };
     let text = JSON::stringify_with_replacer_func(value, &mut replace, None).ok().and_then(|text| text.as_string());
-    let text = text.ok_or_else(|| error(Code::Shape.name(), what, "it is not plain data"))?;
-    read_json(what, &text).map_err(|problem| input_error(&problem))
+    text.ok_or_else(|| error(Code::Shape.name(), what, "it is not plain data"))
 }
 
 /// Writes plain data: objects, arrays, text, numbers that JavaScript does not round.
 fn write<T: Serialize, V: JsCast>(value: &T) -> Result<V, JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
-    Ok(value.serialize(&serializer).map_err(JsValue::from)?.unchecked_into())
+    Ok(value
+        .serialize(&serializer)
+        .map_err(|problem| error(Code::Range.name(), "", &problem.to_string()))?
+        .unchecked_into())
 }
 
 /// What is wrong with entry 0 where the first one is 1.
@@ -137,7 +144,7 @@ impl Simulation {
     pub fn new(scenario: Option<ScenarioValue>) -> Result<Self, JsValue> {
         let given = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
         let Some(value) = given else { return Ok(Self(Session::newcomer())) };
-        let record = into_record(read::<v1::Scenario>("scenario", &value)?).map_err(|error| input_error(&error))?;
+        let record = read_scenario("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?;
         Session::open(record).map(Self).map_err(|error| input_error(&error))
     }
 
@@ -270,11 +277,13 @@ impl Simulation {
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
         let id = node("node", of, self.0.sim().replicas())?;
         self.0.forget_others();
-        if self.0.elect(id) {
-            return Ok(());
-        }
-        let why = say::answer(&self.0, Question::WhyNotElected { replica: id });
-        Err(error(Code::CannotBeDone.name(), "node", &say::plain(&self.0, &why)))
+        self.0.transaction(|session| {
+            if session.elect(id) {
+                return Ok(());
+            }
+            let why = say::plain(session, &say::answer(session, Question::WhyNotElected { replica: id }));
+            Err(error(Code::CannotBeDone.name(), "node", &format!("it did not win this election. {why}")))
+        })
     }
 
     /// Goes to a position, back or forward, as far as the run is known.
@@ -450,7 +459,7 @@ impl Simulation {
         let last = read::<Number>("to", to)?.0;
         let first = match from.as_f64().filter(|number| *number < 0.0 && number.fract() == 0.0) {
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number above 0")]
-            Some(back) => (last + 1).saturating_sub(-back as u64),
+            Some(back) => last.saturating_add(1).saturating_sub(-back as u64),
             None => read::<Number>("from", from)?.0,
         };
         if last.saturating_sub(first) >= LIST_MAX as u64 {

@@ -62,7 +62,8 @@ pub struct Options {
     #[tsify(optional)]
     pub max_events: Option<u32>,
     /// When this is so.
-    #[tsify(optional)]
+    #[serde(deserialize_with = "super::preview::condition")]
+    #[tsify(optional, type = "Condition | PreviewCondition")]
     pub condition: Option<Condition>,
 }
 
@@ -186,8 +187,14 @@ pub struct Node {
     pub epoch: u32,
     pub leader: Option<u8>,
     pub voted: Option<u8>,
-    /// Its log, as runs: an epoch or term, and how many records have it.
+    /// The entries that it retains, as runs: an epoch or term, and how many records have it.
     pub log: Vec<(u32, u32)>,
+    /// The index or offset at which `log` starts. A snapshot covers the entries before it.
+    #[tsify(type = "Big")]
+    pub log_start: Big,
+    /// The values of its state machine, by the numeric keys of commands; empty while it is down.
+    #[tsify(type = "Record<string, Big>")]
+    pub state_machine: BTreeMap<String, Big>,
     /// Up to where it knows records to be committed.
     #[tsify(type = "Big | null")]
     pub committed: Option<Big>,

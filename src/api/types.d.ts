@@ -4,6 +4,9 @@ export type Big = string;
 /** A whole number below 2^64: a bigint, a number below 2^53, or decimal text. */
 export type Whole = bigint | number | string;
 
+/** Condition names of the preview release, which `run` still accepts. */
+export type PreviewCondition = "two_leaders" | "election" | "role_change" | "commit" | "timer" | "delivery";
+
 /** What the package throws. */
 export interface RaftwerkError extends Error {
   name: "RaftwerkError";

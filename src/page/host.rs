@@ -5,7 +5,7 @@ use super::Page;
 use super::outside::Outside;
 use super::time::TimeMsg;
 use crate::scenario::link::LinkError;
-use crate::scenario::{Code, InputError, Record, command_from_json, into_record, link, read_json};
+use crate::scenario::{Code, InputError, Record, command_from_json, link, read_scenario};
 use crate::session::{ActError, Opening};
 use crate::view::say;
 use serde_json::{Value, json};
@@ -81,7 +81,7 @@ impl Page {
                 Err(error) => Err(Refusal::Cannot(error.code(), error.to_string())),
             },
             ("scenario", scenario) => {
-                let record = read_json("scenario", &scenario.to_string()).and_then(into_record)?;
+                let record = read_scenario("scenario", &scenario.to_string())?;
                 self.open_for_host(record, outside)
             }
             ("state", Value::Null) => Ok(()),

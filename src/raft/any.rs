@@ -99,6 +99,24 @@ impl ProtocolSettings {
         }
     }
 
+    /// These settings for a replay of a preview record; `None` if they use anything that the preview release lacked.
+    pub(crate) fn for_preview(&self) -> Option<Self> {
+        let preview = match self {
+            Self::KRaft(it)
+                if it.behaviour == kraft::Behaviour::V1 && !self.changes_voters() && it.snapshot_every == 0 =>
+            {
+                Self::KRaft(KRaftSettings { behaviour: kraft::Behaviour::Preview, ..it.clone() })
+            }
+            Self::Classic(it)
+                if it.newcomers.is_empty() && it.snapshot_every == 0 && it.reads == classic::Reads::Index =>
+            {
+                self.clone()
+            }
+            Self::KRaft(_) | Self::Classic(_) => return None,
+        };
+        self.switched_off().is_empty().then_some(preview)
+    }
+
     /// Whether a leader can be asked to resign.
     #[must_use]
     pub const fn has_resignation(&self) -> bool {

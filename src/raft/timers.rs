@@ -44,6 +44,8 @@ pub enum TimerKind {
 
 /// How many timers a replica has once; those kept for each peer follow them in dense tables.
 const ONCE: usize = 12;
+/// The lines that the table of the preview release did not have.
+const AFTER_PREVIEW: std::ops::Range<usize> = 8..ONCE;
 
 /// One timer of a replica: its kind and, for those kept per peer, the peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -72,6 +74,10 @@ impl Timer {
     /// Writes it for a digest. Unlike its place in a table, this stays as it is when new kinds come.
     #[inline]
     pub fn encode(self, out: &mut Encoder) {
+        if out.is_preview {
+            let index = self.index() - if self.peer.is_some() { AFTER_PREVIEW.len() } else { 0 };
+            return out.u32(u32::try_from(index).unwrap_or(u32::MAX));
+        }
         out.u8(self.kind as u8);
         out.u8(self.peer.map_or(u8::MAX, |id| id.0));
     }
@@ -264,6 +270,13 @@ impl TimerTable {
     /// no digest of a run that does without them.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
+        if out.is_preview {
+            for line in self.lines[..AFTER_PREVIEW.start].iter().chain(&self.lines[AFTER_PREVIEW.end..]) {
+                out.u64(line.at_us);
+                out.u32(line.number);
+            }
+            return;
+        }
         for (index, line) in self.lines.iter().enumerate().filter(|(_, line)| line.number > 0) {
             Timer::at_index(index).encode(out);
             out.u64(line.at_us);

@@ -19,7 +19,17 @@ const SAYS_SHOWN: usize = 600;
 /// # Errors
 /// [`InputError`] if it is not JSON, misses a field, has one too many, or says something that cannot be.
 pub fn from_json(text: &str) -> Result<Record, InputError> {
-    into_record(read_json("file", text)?)
+    read_scenario("file", text)
+}
+
+/// Like [`from_json`]. Errors that belong to no field carry the name `what`.
+///
+/// # Errors
+/// As with [`from_json`].
+pub fn read_scenario(what: &str, text: &str) -> Result<Record, InputError> {
+    into_record(
+        read_json(what, text).or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
+    )
 }
 
 /// Reads a command. Whether its cluster has whom it names, whoever carries it out says.

@@ -14,7 +14,10 @@ mod record;
 pub mod v1;
 mod validate;
 
-pub use json::{command_from_json, command_to_wire, from_json, into_command, into_record, read_json, to_json, to_wire};
+pub use json::{
+    command_from_json, command_to_wire, from_json, into_command, into_record, read_json, read_scenario, to_json,
+    to_wire,
+};
 pub use plain::{plain, plain_names};
 pub use record::{Chapter, Record, Start};
 pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};

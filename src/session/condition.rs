@@ -4,8 +4,9 @@
 use super::{Jump, Session};
 use crate::explain::{Because, Question, ask, has_quorum, reach};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Theme, Voters};
+use crate::scenario::v1::Big;
 use crate::sim::{CallFate, Mark, Marked, TraceEvent, What, fate};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,7 +15,7 @@ use serde::{Deserialize, Serialize};
 pub enum Condition {
     /// A node has a role.
     Role {
-        #[serde(default)]
+        #[serde(default, deserialize_with = "node_or_null")]
         node: u8,
         #[serde(with = "RoleWord")]
         #[cfg_attr(feature = "api", tsify(type = "RoleWord"))]
@@ -35,20 +36,31 @@ pub enum Condition {
     Committed {
         #[serde(default)]
         node: u8,
+        #[serde(deserialize_with = "whole")]
+        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
         offset: u64,
     },
     /// Exactly so many logs have an entry at an offset.
-    Copies { offset: u64, count: u32 },
+    Copies {
+        #[serde(deserialize_with = "whole")]
+        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        offset: u64,
+        count: u32,
+    },
     /// The log of a node has exactly so many entries.
     Entries {
         #[serde(default)]
         node: u8,
+        #[serde(deserialize_with = "whole")]
+        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
         count: u64,
     },
     /// The entry of a node at an offset is from a term.
     EntryTerm {
         #[serde(default)]
         node: u8,
+        #[serde(deserialize_with = "whole")]
+        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
         offset: u64,
         term: u32,
     },
@@ -58,6 +70,8 @@ pub enum Condition {
     Value {
         #[serde(default)]
         node: u8,
+        #[serde(deserialize_with = "whole")]
+        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
         x: u64,
     },
     /// The term of a node is at least `from`.
@@ -70,6 +84,8 @@ pub enum Condition {
     /// Before the last election, the cluster had no leader for at least `from_ms`.
     Gap {
         /// The shortest time for which this holds, in milliseconds.
+        #[serde(deserialize_with = "whole")]
+        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
         from_ms: u64,
     },
     /// A safety property is broken.
@@ -84,6 +100,22 @@ pub enum Condition {
     Next(Jump),
     /// At most heartbeats remain: no node will change its role, term, log or commit index by itself.
     Idle,
+}
+
+/// Reads a 64-bit number that is given as a number or as decimal text.
+fn whole<'de, D: Deserializer<'de>>(source: D) -> Result<u64, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged, expecting = "expected a whole number below 2^64, as a number or as text")]
+    enum Whole {
+        Number(u64),
+        Text(Big),
+    }
+    let (Whole::Number(number) | Whole::Text(Big(number))) = Whole::deserialize(source)?;
+    Ok(number)
+}
+
+fn node_or_null<'de, D: Deserializer<'de>>(source: D) -> Result<u8, D::Error> {
+    Option::deserialize(source).map(Option::unwrap_or_default)
 }
 
 /// The names of roles in files and in the package.

@@ -7,6 +7,7 @@
 //! | file | holds |
 //! | --- | --- |
 //! | `opening` | replaying a record, in pieces |
+//! | `preview` | migrating a run of the preview release |
 //! | `branches` | acting in the past, undo and redo, switching |
 //! | `saved` | branches as records, for storage |
 //! | `condition` | what can be true at a moment |
@@ -17,6 +18,7 @@ mod branch;
 mod branches;
 mod condition;
 mod opening;
+mod preview;
 mod recent;
 mod saved;
 mod until;

@@ -2,7 +2,9 @@
 //!
 //! All commands are carried out once, also those after the moment at which the record opens. The digests in the record
 //! are compared with those of the replay: one byte after each command, and half of the state's digest at the moment.
+//! A record that fails this comparison may come from the preview release, and is then migrated and replayed again.
 
+use super::preview::Migration;
 use super::{Session, sim_settings};
 use crate::scenario::{Code, InputError, Record, validate};
 use crate::sim::{CommandError, History};
@@ -24,6 +26,19 @@ pub struct Opening {
     history: History,
     /// The position after the last command.
     last: u64,
+    phase: Phase,
+}
+
+#[derive(Clone, Debug)]
+enum Phase {
+    /// The record is replayed as it is.
+    Replaying,
+    /// That replay ended with this difference or error.
+    Migrating(Box<Migration>, Result<Difference, InputError>),
+    /// The migrated record is replayed.
+    Migrated(Option<Difference>),
+    /// The run is at the record's moment.
+    Done(Option<Difference>),
 }
 
 impl Opening {
@@ -35,7 +50,7 @@ impl Opening {
         validate(&record)?;
         let history = History::new(sim_settings(&record), record.commands.clone(), record.plans.clone());
         let last = record.commands.last().map_or(0, |placed| placed.step + 1);
-        Ok(Self { record, history, last })
+        Ok(Self { record, history, last, phase: Phase::Replaying })
     }
 
     /// Also replays the future that was known, up to the position `length`.
@@ -46,7 +61,12 @@ impl Opening {
     /// How many steps have been replayed, and how many there are to replay in all.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {
-        (self.history.now().steps(), self.last.max(self.record.position))
+        let total = self.last.max(self.record.position);
+        match &self.phase {
+            Phase::Replaying | Phase::Migrated(_) => (self.history.now().steps(), total),
+            Phase::Migrating(migration, _) => (migration.steps().min(total), total),
+            Phase::Done(_) => (total, total),
+        }
     }
 
     /// Replays at most `most` more steps. Returns true once all steps have been replayed.
@@ -54,6 +74,65 @@ impl Opening {
     /// # Errors
     /// [`InputError`] if a command cannot be carried out at its position, or the run ends before the moment.
     pub fn go_on(&mut self, most: u64) -> Result<bool, InputError> {
+        match &mut self.phase {
+            Phase::Replaying => {
+                let outcome = match self.replay(most) {
+                    Ok(false) => return Ok(false),
+                    Ok(true) => self.difference().map(Ok),
+                    Err(error) => Some(Err(error)),
+                };
+                let migration = outcome.as_ref().and_then(|_| Migration::new(&self.record, sim_settings(&self.record)));
+                self.phase = match (migration, outcome) {
+                    (Some(migration), Some(outcome)) => Phase::Migrating(Box::new(migration), outcome),
+                    (_, outcome) => Phase::Done(outcome.transpose()?),
+                };
+            }
+            Phase::Migrating(migration, outcome) => {
+                if (0..most).all(|_| migration.step()) {
+                    return Ok(false);
+                }
+                let (migration, outcome) = (Migration::clone(migration), outcome.clone());
+                self.choose(migration, outcome)?;
+            }
+            &mut Phase::Migrated(difference) => {
+                if !self.replay(most)? {
+                    return Ok(false);
+                }
+                self.phase = Phase::Done(difference);
+            }
+            Phase::Done(_) => return Ok(true),
+        }
+        // Each phase has its own budget, so a short record still opens in one call.
+        self.go_on(most)
+    }
+
+    /// Continues with the migrated record if the recorded digests fit the preview release better than this one.
+    fn choose(&mut self, migration: Migration, outcome: Result<Difference, InputError>) -> Result<(), InputError> {
+        let count = self.record.commands.len();
+        let reached = self.record.commands.partition_point(|placed| placed.step < self.history.end());
+        let mismatch = self.first_mismatch();
+        let (as_current, as_preview) = (mismatch.unwrap_or(reached), migration.diverges_at.unwrap_or(count));
+        // A run that diverges before its first distinguishing digest is migrated only if it would not open otherwise.
+        let mut lacks_event =
+            || matches!(self.history.step(), Err(CommandError::WrongTime { .. } | CommandError::NoSuchEvent));
+        let is_undecided = as_preview == as_current
+            && outcome.is_err()
+            && self.record.digest.is_some()
+            && (mismatch.is_some() || lacks_event());
+        if migration.is_moment_verified || as_preview > as_current || is_undecided {
+            // The check byte of a command covers everything before it.
+            let is_verified = migration.is_moment_verified || self.record.position < self.last;
+            let moment = self.record.digest.filter(|_| !is_verified).map(|_| Difference::Moment);
+            let difference = migration.diverges_at.map(Difference::Command).or(moment);
+            *self = Self { phase: Phase::Migrated(difference), ..Self::new(migration.into_record())? };
+        } else {
+            self.phase = Phase::Done(Some(outcome?));
+        }
+        Ok(())
+    }
+
+    /// Replays at most `most` steps. After the last one it goes to the record's moment and returns true.
+    fn replay(&mut self, most: u64) -> Result<bool, InputError> {
         let (here, furthest) = self.progress();
         let next = furthest.min(here.saturating_add(most));
         self.seek(next, 0)?;
@@ -64,7 +143,14 @@ impl Opening {
             }
             return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before it"));
         }
-        Ok(now == furthest)
+        if now < furthest {
+            return Ok(false);
+        }
+        self.seek(self.record.position, self.record.tasks)?;
+        if self.history.now().tasks_into() < self.record.tasks {
+            return Err(InputError::new(Code::CannotBeDone, "view.tasks", "the step at that position has fewer"));
+        }
+        Ok(true)
     }
 
     /// Replays what is left, and opens the session at the record's moment.
@@ -73,23 +159,24 @@ impl Opening {
     /// As with [`go_on`](Self::go_on).
     pub fn finish(mut self) -> Result<Session, InputError> {
         while !self.go_on(u64::MAX)? {}
-        self.seek(self.record.position, self.record.tasks)?;
-        if self.history.now().tasks_into() < self.record.tasks {
-            return Err(InputError::new(Code::CannotBeDone, "view.tasks", "the step at that position has fewer"));
-        }
-        let difference = self.difference();
         let mut session = Session::at(self.record, self.history);
-        session.difference = difference;
+        if let Phase::Done(difference) = self.phase {
+            session.difference = difference;
+        }
         Ok(session)
     }
 
-    fn difference(&self) -> Option<Difference> {
+    /// The first command whose check byte differs from that of the replay.
+    fn first_mismatch(&self) -> Option<usize> {
         let both = self.record.commands.iter().zip(self.history.commands());
         let differs = |said: Option<u8>, is: Option<u8>| said.is_some() && said != is;
-        let command = both.into_iter().position(|(said, is)| differs(said.check, is.check));
+        both.into_iter().position(|(said, is)| differs(said.check, is.check))
+    }
+
+    fn difference(&self) -> Option<Difference> {
         let said = self.record.digest;
         let moment = said.filter(|&said| said != self.history.now().short_digest()).map(|_| Difference::Moment);
-        command.map(Difference::Command).or(moment)
+        self.first_mismatch().map(Difference::Command).or(moment)
     }
 
     fn seek(&mut self, step: u64, tasks: u32) -> Result<(), InputError> {

@@ -255,3 +255,46 @@ test("64-bit seeds, hostile names and a run of a million events", async () => {
   assert.deepEqual(run.run({ maxEvents: 1_000_000 }), { reason: "events", events: "1000000" });
   assert.deepEqual(run.violations(), []);
 });
+
+test("large values, snapshots and offsets as text are handled, and calls that throw are rolled back", async () => {
+  const { Simulation } = await importFile(pkg, "node.js");
+  const run = new Simulation({ format: 1, protocol: { classic: {} }, replicas: 1 });
+  const append = (value, count) => run.apply({ append: { replica: 1, key: 0, value, count } });
+  run.elect(1);
+  append("1", 4);
+  run.apply({ take_snapshot: { replica: 1 } });
+  append("9007199254740990", 4);
+  const [node] = run.state().nodes;
+  assert.deepEqual([node.log, node.log_start, node.state_machine], [[[1, 4]], "5", { 0: "9007199254740993" }]);
+  for (const { notes } of [run.apply({ read: { replica: 1, key: 0 } }), run.explain(run.position()), ...run.trace(-1, run.position())]) {
+    assert.match(JSON.stringify(notes.map(({ args }) => args)), /"9007199254740993"/);
+  }
+  for (const offset of [node.committed, 2n, 2]) assert.equal(run.run({ condition: { committed: { offset } } }).reason, "condition");
+
+  const kraft = new Simulation({ format: 1, protocol: { kraft: { voters_from: "log" } }, replicas: 3 });
+  const rollsBack = (call, code) => {
+    const before = [kraft.link(), kraft.length()];
+    assert.throws(call, { name: "RaftwerkError", code });
+    assert.deepEqual([kraft.link(), kraft.length()], before);
+  };
+  rollsBack(() => kraft.settle(), "too_much");
+  kraft.run({ until: 5_000_000 });
+  rollsBack(() => kraft.elect(1), "cannot_be_done");
+});
+
+test("the scenarios, condition names and client numbers of the preview release are accepted", async () => {
+  const { Simulation } = await importFile(pkg, "node.js");
+  const play = (condition, client) => {
+    const run = new Simulation({ format: 1, protocol: { classic: {} }, view: { selection: null, panel: null } });
+    run.run({ condition: { role: { node: null, role: "leader" } } });
+    run.apply({ add_client: { timeout_ms: 500, backoff_ms: 100, attempts: 50 } });
+    run.apply({ client_request: { client, key: 0, value: "1" } });
+    run.apply({ partition: { groups: [[run.state().leader]] } });
+    assert.equal(run.run({ condition }).reason, "condition");
+    return run.link();
+  };
+  const renamed = [["two_leaders", { leaders: 2 }], ["delivery", { next: "message" }]];
+  for (const [old, current] of [...renamed, ...["election", "role_change", "commit", "timer"].map((next) => [next, { next }])]) {
+    assert.equal(play(old, 1), play(current, 101), old);
+  }
+});

@@ -4,6 +4,7 @@
 mod answers;
 mod claims;
 mod kraft_behaviour;
+mod preview;
 mod random;
 mod recovery;
 mod script;

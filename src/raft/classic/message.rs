@@ -207,7 +207,9 @@ impl ClassicMessage {
             Self::Vote { term, asked, granted, pre_vote } => {
                 out.u8(1);
                 out.u32(*term);
-                out.u32(*asked);
+                if !out.is_preview {
+                    out.u32(*asked);
+                }
                 out.bool(*granted);
                 out.bool(*pre_vote);
             }

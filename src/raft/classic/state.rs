@@ -111,7 +111,9 @@ impl Role {
                 out.u64(*first);
                 out.u32(heard.0);
                 for (id, it) in progress.iter() {
-                    out.u8(id.0);
+                    if !out.is_preview {
+                        out.u8(id.0);
+                    }
                     out.u64(it.next);
                     out.u64(it.matched);
                     out.bool(it.is_streaming);

@@ -270,7 +270,7 @@ impl KRaftReplica {
         let Role::Leader { followers, .. } = &self.role else { return true };
         let is_caught_up = followers.get(from).is_some_and(|follower| {
             let seen_us = match self.behaviour {
-                Behaviour::V1 => follower.caught_up_us,
+                Behaviour::Preview | Behaviour::V1 => follower.caught_up_us,
                 Behaviour::V2 => follower.caught_up_us.and(follower.last_fetch_us),
             };
             follower.directory == directory

@@ -66,13 +66,15 @@ impl Connections {
 
     #[inline]
     pub(super) fn encode(&self, out: &mut Encoder) {
-        out.u32(self.waiting.0);
+        // The preview release gave up an overdue request at once.
+        let waiting = if out.is_preview { self.waiting.without(self.overdue) } else { self.waiting };
+        out.u32(waiting.0);
         out.u32(self.backing_off.0);
         out.u32(self.next_correlation);
-        for peer in self.waiting.iter() {
+        for peer in waiting.iter() {
             out.u32(self.in_flight[peer.index()]);
         }
-        if !self.overdue.is_empty() {
+        if !self.overdue.is_empty() && !out.is_preview {
             out.u32(self.overdue.0);
         }
     }

@@ -170,7 +170,7 @@ impl KRaftReplica {
         fetched.insert(from);
         if voters.is_majority(fetched.union(ReplicaSet::only(me))) {
             *fetched = ReplicaSet::default();
-            if cx.settings.rules.check_quorum && (voters.all().len() > 1 || self.behaviour == Behaviour::V1) {
+            if cx.settings.rules.check_quorum && (voters.all().len() > 1 || self.behaviour < Behaviour::V2) {
                 cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
             }
         }

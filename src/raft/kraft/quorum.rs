@@ -105,7 +105,7 @@ impl KRaftReplica {
         let mut silent = ReplicaSet::default();
         for peer in self.voters.others(self.id).iter() {
             // Fetches from a new disk do not count for the voter's old key.
-            let counts = |it: &&Follower| self.behaviour == Behaviour::V1 || self.is_voter_key(peer, it.directory);
+            let counts = |it: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, it.directory);
             let last_fetch_us = followers.get(peer).filter(counts).and_then(|follower| follower.last_fetch_us);
             let is_silent = last_fetch_us.is_none_or(|at| cx.now_us.saturating_sub(at) >= period_us);
             if is_silent {

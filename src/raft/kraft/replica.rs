@@ -220,7 +220,7 @@ impl KRaftReplica {
 
     /// Starts or stops a leader's check-quorum timer after the voters changed. It never expires with one voter (KAFKA-16144).
     pub(super) fn update_check_quorum(&mut self, cx: &mut Cx<'_>) {
-        if self.behaviour == Behaviour::V1 || !matches!(self.role, Role::Leader { .. }) {
+        if self.behaviour < Behaviour::V2 || !matches!(self.role, Role::Leader { .. }) {
             return;
         }
         if self.voters.all().len() == 1 {
@@ -413,7 +413,7 @@ impl KRaftReplica {
     /// A Prospective that cannot win goes back to what it knows (spec 3.3).
     pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         let is_reachable = |leader| match self.behaviour {
-            Behaviour::V1 => self.voters.contains(leader),
+            Behaviour::Preview | Behaviour::V1 => self.voters.contains(leader),
             Behaviour::V2 => !self.lacks_leader_endpoints(),
         };
         match self.leader() {
@@ -812,7 +812,9 @@ impl Replica for KRaftReplica {
             me.arm_election(cx);
         }
         me.persist(cx);
-        cx.notify();
+        if me.behaviour != Behaviour::Preview {
+            cx.notify();
+        }
         cx.note(Note::Became {
             from: None,
             to: me.role.kind(),
@@ -1120,7 +1122,7 @@ impl Replica for KRaftReplica {
         self.log.encode(out);
         out.u64(self.flushed);
         out.option(self.high_watermark);
-        if self.high_watermark != Some(self.committed) {
+        if self.high_watermark != Some(self.committed) && !out.is_preview {
             out.u64(self.committed);
         }
         self.listener.encode(out);

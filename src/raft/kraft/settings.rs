@@ -29,6 +29,9 @@ pub enum VoterSource {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Behaviour {
+    /// `V1` with the task numbers of the preview release. It is used only while a record is migrated, and is never stored.
+    #[doc(hidden)]
+    Preview = 0,
     /// The rules of release 1.0. `docs/kraft.md` lists where they differ from Kafka.
     V1 = 1,
     /// The current rules.

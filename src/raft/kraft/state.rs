@@ -142,7 +142,9 @@ impl Role {
                 out.u32(granting.0);
                 out.u32(fetched.0);
                 for (id, follower) in followers.iter() {
-                    out.u8(id.0);
+                    if !out.is_preview {
+                        out.u8(id.0);
+                    }
                     out.option(follower.end_offset);
                     out.option(follower.last_fetch_us);
                     out.option(follower.caught_up_us);

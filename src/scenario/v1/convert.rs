@@ -98,7 +98,9 @@ fn end_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
 
 fn client_in(path: &str, shown: u8) -> Result<u8, InputError> {
     let says = || format!("clients are numbered from {CLIENTS_FROM}");
-    shown.checked_sub(CLIENTS_FROM).ok_or_else(|| InputError::new(Code::NoSuch, path, says()))
+    // The preview release numbered clients from 1.
+    let first = if shown <= CLIENTS_MAX { 1 } else { CLIENTS_FROM };
+    shown.checked_sub(first).ok_or_else(|| InputError::new(Code::NoSuch, path, says()))
 }
 
 const fn timer_out(kind: TimerKind) -> wire::TimerKind {

@@ -7,6 +7,7 @@
 
 use super::bounds::at_most;
 use super::convert::is_known;
+use super::preview::upgrade_link;
 use super::wire::{self, Big};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
@@ -465,9 +466,10 @@ pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, Unreadable> {
     if !is_known(format, behaviour) {
         return Err(Unreadable::Unknown);
     }
-    let (layout, rest) = postcard::take_from_bytes::<Layout>(plain).map_err(|_| Unreadable::Senseless)?;
-    if !rest.is_empty() {
-        return Err(Unreadable::Senseless);
-    }
-    into_record(layout).ok_or(Unreadable::Senseless)
+    parse(plain).or_else(|| parse(&upgrade_link::<Protocol, Section>(plain)?)).ok_or(Unreadable::Senseless)
+}
+
+fn parse(plain: &[u8]) -> Option<wire::Scenario> {
+    let (layout, _) = postcard::take_from_bytes::<Layout>(plain).ok().filter(|(_, rest)| rest.is_empty())?;
+    into_record(layout)
 }

@@ -5,6 +5,7 @@
 //! | `wire` | the types, as JSON and the JavaScript package have them |
 //! | `layout` | how they lie in a link |
 //! | `convert` | from and to the simulation's own types |
+//! | `preview` | links and files of the preview release |
 //! | `bounds` | how long lists may be |
 //!
 //! What may still grow, and how: an option of a protocol is a variant at the end of its list in `layout` and a field with a
@@ -14,6 +15,7 @@
 mod bounds;
 mod convert;
 mod layout;
+mod preview;
 #[cfg(test)]
 mod schema;
 mod wire;
@@ -21,4 +23,5 @@ mod wire;
 pub use convert::shown;
 pub(super) use convert::{command_in, command_out, into_record, out};
 pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};
+pub(super) use preview::upgrade_file;
 pub use wire::*;

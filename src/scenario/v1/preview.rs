@@ -1,0 +1,125 @@
+//! Rewrites the links and files of the preview release in the layout of format 1.
+//!
+//! The preview also stored the selection and the open panel of its page, which are discarded, and its `add_client` command had
+//! no `writes`. `session::preview` migrates the run itself.
+
+use super::wire;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+#[derive(Deserialize)]
+#[expect(dead_code, reason = "it is parsed only to find its end")]
+enum Selection {
+    Node(u8),
+    Message(wire::Flight),
+    Link(u8, u8),
+}
+
+/// The selection and the number of the open panel.
+type PageState = (Option<Selection>, Option<u8>);
+
+// Variant numbers, as in `docs/link-format.md`.
+const COMMANDS: u8 = 5;
+const PLANS: u8 = 6;
+const CHAPTERS: u8 = 7;
+const PAGE_STATE: u8 = 9;
+const ADD_CLIENT: u8 = 25;
+
+struct Rewriter<'a> {
+    input: &'a [u8],
+    output: Vec<u8>,
+}
+
+impl Rewriter<'_> {
+    fn skip<T: DeserializeOwned>(&mut self) -> Option<T> {
+        let value;
+        (value, self.input) = postcard::take_from_bytes(self.input).ok()?;
+        Some(value)
+    }
+
+    fn copy<T: DeserializeOwned>(&mut self) -> Option<T> {
+        let before = self.input;
+        let value = self.skip()?;
+        self.output.extend(&before[..before.len() - self.input.len()]);
+        Some(value)
+    }
+
+    fn copy_list<T: DeserializeOwned>(&mut self) -> Option<()> {
+        (0..self.copy::<u32>()?).try_for_each(|_| self.copy::<T>().map(drop))
+    }
+
+    fn timed_commands(&mut self) -> Option<()> {
+        self.copy_list::<u64>()?;
+        for _ in 0..self.copy::<u32>()? {
+            if self.input.first() == Some(&ADD_CLIENT) {
+                self.copy::<(u8, u32, u32, u8)>()?;
+                self.output.push(wire::Writes::Set as u8);
+            } else {
+                self.copy::<wire::Command>()?;
+            }
+        }
+        Some(())
+    }
+}
+
+/// Rewrites the bytes of a link. `Protocol` and `Section` parse the parts whose layout did not change.
+pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned>(input: &[u8]) -> Option<Vec<u8>> {
+    let mut it = Rewriter { input, output: Vec::new() };
+    it.copy::<(u16, u16)>().filter(|&versions| versions == (1, 1))?;
+    it.copy::<(Protocol, u8, u64)>()?;
+    for _ in 0..it.copy::<u32>()? {
+        match *it.input.first()? {
+            COMMANDS => {
+                it.copy::<u8>()?;
+                it.copy_list::<u64>()?;
+                it.timed_commands()?;
+                it.copy_list::<(u32, u32)>()?;
+                it.copy_list::<u32>()?;
+                it.copy_list::<u32>()?;
+                it.copy_list::<u8>()?;
+            }
+            PLANS => {
+                it.copy::<u8>()?;
+                it.timed_commands()?;
+            }
+            CHAPTERS => {
+                it.copy::<u8>()?;
+                for _ in 0..it.copy::<u32>()? {
+                    it.copy::<(u64, String)>()?;
+                    it.skip::<PageState>()?;
+                    // No choices.
+                    it.output.push(0);
+                }
+            }
+            PAGE_STATE => {
+                it.copy::<u8>()?;
+                it.skip::<PageState>()?;
+                // This section now lists the right answers: none.
+                it.output.push(0);
+            }
+            _ => drop(it.copy::<Section>()?),
+        }
+    }
+    it.input.is_empty().then_some(it.output)
+}
+
+const PAGE_FIELDS: [&str; 2] = ["selection", "panel"];
+
+/// Rewrites a scenario file that was rejected at `path`, if that is a field of the preview.
+pub(in crate::scenario) fn upgrade_file(text: &str, path: &str) -> Option<String> {
+    path.rsplit_once('.').filter(|(_, field)| PAGE_FIELDS.contains(field))?;
+    let mut file: Value = serde_json::from_str(text).ok()?;
+    let strip = |part: &mut Value| {
+        if let Value::Object(fields) = part {
+            fields.retain(|name, _| !PAGE_FIELDS.contains(&name.as_str()));
+        }
+    };
+    file.get_mut("view").into_iter().for_each(strip);
+    file.get_mut("chapters").and_then(Value::as_array_mut).into_iter().flatten().for_each(strip);
+    // The preview's bundled scenarios open at the start, but carry the digest of a later moment.
+    if file["view"]["position"] == "0" {
+        file["view"]["digest"] = Value::Null;
+    }
+    Some(file.to_string())
+}

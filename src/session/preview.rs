@@ -1,0 +1,136 @@
+//! Migrates a run that the preview release recorded.
+//!
+//! Its records carry the same version numbers as those of 1.0, but its digests have another layout, and its timer and task
+//! numbers start again when a node restarts. The run is replayed twice in lockstep: with the preview's names and digests, to
+//! verify it, and with the current ones, to rename its commands. Both replays follow the corrected rules. Once these make the
+//! run diverge, commands keep their times, and a command that is impossible becomes a skipped plan.
+
+use crate::scenario::{POSITION_MAX, Record};
+use crate::sim::{Command, EventName, Placed, Plan, Sim, SimSettings};
+
+/// How many more events than recorded may be replayed to reach the time of a command.
+const DRIFT_MAX: u64 = 100_000;
+
+#[derive(Clone, Debug)]
+pub(super) struct Migration {
+    source: Record,
+    preview: Sim,
+    current: Sim,
+    commands: Vec<Placed>,
+    skipped: Vec<Plan>,
+    /// The position after each command so far: as recorded, and in the replay.
+    positions: Vec<(u64, u64)>,
+    /// The first command that does not replay as recorded.
+    pub(super) diverges_at: Option<usize>,
+    /// Whether the state at the record's moment has the recorded digest.
+    pub(super) is_moment_verified: bool,
+}
+
+impl Migration {
+    /// `None` if the preview release cannot have written the record.
+    pub(super) fn new(source: &Record, settings: SimSettings) -> Option<Self> {
+        if source.commands.iter().any(|placed| placed.check.is_none()) {
+            return None;
+        }
+        Some(Self {
+            preview: Sim::with_preview_names(settings.clone())?,
+            current: Sim::new(settings),
+            source: source.clone(),
+            commands: Vec::new(),
+            skipped: Vec::new(),
+            positions: Vec::new(),
+            diverges_at: None,
+            is_moment_verified: false,
+        })
+    }
+
+    pub(super) const fn steps(&self) -> u64 {
+        self.current.steps()
+    }
+
+    /// The position in the replay that corresponds to a recorded one.
+    fn position(&self, recorded: u64) -> u64 {
+        let (before, after) = self.positions.split_at(self.positions.partition_point(|&(old, _)| old <= recorded));
+        let (old, new) = before.last().copied().unwrap_or_default();
+        (new + (recorded - old)).min(after.first().map_or(POSITION_MAX, |&(_, next)| next))
+    }
+
+    /// Replays one event or command; false at the end.
+    pub(super) fn step(&mut self) -> bool {
+        if self.steps() == self.source.position && self.diverges_at.is_none() {
+            let mut moment = self.preview.clone();
+            for _ in 0..self.source.tasks {
+                moment.step_task();
+            }
+            self.is_moment_verified = self.source.digest == Some(moment.short_digest());
+        }
+        let Some(&placed) = self.source.commands.get(self.positions.len()) else {
+            return self.steps() < self.position(self.source.position) && self.preview.step() && self.current.step();
+        };
+        let is_event_first = (self.current.next_due_us(), self.steps()) < (placed.at_us, self.position(placed.step));
+        if is_event_first && self.steps() < placed.step + DRIFT_MAX {
+            return self.preview.step() && self.current.step();
+        }
+        self.apply(placed);
+        true
+    }
+
+    fn apply(&mut self, recorded: Placed) {
+        for _ in 0..recorded.tasks {
+            if self.current.next_due_us() <= recorded.at_us {
+                self.preview.step_task();
+                self.current.step_task();
+            }
+        }
+        let old = Placed { step: self.steps(), tasks: self.current.tasks_into(), ..recorded };
+        let new = Placed { command: self.rename(old.command).unwrap_or(old.command), check: None, ..old };
+        let is_applied = self.preview.apply(old).is_ok() && self.current.apply(new).is_ok();
+        if is_applied {
+            self.commands.push(new);
+        } else {
+            self.skipped.push(Plan { at_us: new.at_us, command: new.command });
+        }
+        if !is_applied || old != recorded || recorded.check != Some(self.preview.check_byte()) {
+            self.diverges_at.get_or_insert(self.positions.len());
+        }
+        self.positions.push((recorded.step + 1, self.steps()));
+    }
+
+    /// The command with the current number of the timer or task that it names.
+    fn rename(&self, mut command: Command) -> Option<Command> {
+        match &mut command {
+            Command::RunNow { event: EventName::Timer { replica, timer, number } }
+            | Command::PushBack { event: EventName::Timer { replica, timer, number }, .. } => {
+                let armed = |sim: &Sim| Some(sim.timers(*replica)?.0.get(*timer).number);
+                *number = number.checked_add(armed(&self.current)?.checked_sub(armed(&self.preview)?)?)?;
+            }
+            Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
+                let submitted = |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
+                let queue = |sim: &Sim| Some(sim.raft_client(*replica)?.queue());
+                *number = match queue(&self.preview)?.iter().position(|task| task.1 == u64::from(*number)) {
+                    Some(place) => u32::try_from(queue(&self.current)?.get(place)?.1).ok()?,
+                    // The task does not exist, and its old number must not name another one.
+                    None => submitted(&self.current)?.saturating_add(*number),
+                };
+            }
+            _ => {}
+        }
+        Some(command)
+    }
+
+    /// The record with current names and positions, and without digests.
+    pub(super) fn into_record(self) -> Record {
+        let mut record = Record {
+            position: self.position(self.source.position).min(self.steps()),
+            tasks: if self.is_moment_verified { self.source.tasks } else { 0 },
+            digest: None,
+            ..self.source.clone()
+        };
+        for chapter in &mut record.chapters {
+            chapter.position = self.position(chapter.position);
+        }
+        record.commands = self.commands;
+        record.plans.extend(self.skipped);
+        record
+    }
+}

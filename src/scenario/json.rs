@@ -7,6 +7,7 @@ use super::validate::{Code, InputError, validate};
 use crate::sim::Command;
 use serde::de::DeserializeOwned;
 use serde_json::error::Category;
+use serde_path_to_error::Track;
 
 /// The longest text that is read, in bytes.
 const TEXT_MAX: usize = 8_000_000;
@@ -48,7 +49,10 @@ pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, Input
     if text.len() > TEXT_MAX {
         return Err(InputError::new(Code::TooMuch, what, format!("it is longer than {TEXT_MAX} bytes")));
     }
-    serde_json::from_str(text).map_err(|error| {
+    let mut reader = serde_json::Deserializer::from_str(text);
+    let mut track = Track::new();
+    let value = T::deserialize(serde_path_to_error::Deserializer::new(&mut reader, &mut track));
+    value.and_then(|value| reader.end().map(|()| value)).map_err(|error| {
         let mut says = error.to_string();
         if error.classify() != Category::Data {
             return InputError::new(Code::Shape, what, format!("it is no JSON: {says}"));
@@ -57,68 +61,24 @@ pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, Input
         says.truncate(says.rfind(" at line ").unwrap_or(says.len()));
         // The parser's list of all fields says nothing to whoever mistyped one.
         says.truncate(says.find(", expected one of").unwrap_or(says.len()));
-        let path = path_at(text, &error);
+        let mut path = track.path().to_string();
+        if path == "." {
+            path.clear();
+        }
+        if let Some(key) = unknown_key(text, &says, &error) {
+            path = if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") };
+        }
         let path = if path.is_empty() { what } else { &path };
         // It quotes what it was given.
         InputError::new(Code::Shape, plain(path, PATH_SHOWN), plain(&says, SAYS_SHOWN))
     })
 }
 
-/// One step of a path: a key, once it has been read, or a place in a list.
-enum Step {
-    Key(Option<String>),
-    Place(usize),
-}
-
-/// The path of the field at which reading stopped, as `commands[2].at_us`.
-///
-/// Reading with a wrapper that keeps the path all the time makes the page 18 kB larger, gzipped: each type is then read by code of
-/// its own. So the text is looked through once more when there is an error.
-fn path_at(text: &str, error: &serde_json::Error) -> String {
-    let before: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
-    let read = text.get(..before + error.column()).unwrap_or(text);
-    // A bad value at the end of an object is told of behind the object, as a missing field is.
-    let is_missing = error.to_string().starts_with("missing field");
-    let read = if is_missing { read } else { read.strip_suffix(['}', ']']).unwrap_or(read) };
-    let mut path: Vec<Step> = Vec::new();
-    let mut rest = read;
-    while let Some(first) = rest.chars().next() {
-        let mut used = first.len_utf8();
-        match first {
-            '{' => path.push(Step::Key(None)),
-            '[' => path.push(Step::Place(0)),
-            '}' | ']' => drop(path.pop()),
-            ',' => match path.last_mut() {
-                Some(Step::Key(key)) => *key = None,
-                Some(Step::Place(place)) => *place += 1,
-                None => {}
-            },
-            '"' => {
-                let mut is_escaped = false;
-                let end = rest[1..].find(|letter| {
-                    let is_end = letter == '"' && !is_escaped;
-                    is_escaped = letter == '\\' && !is_escaped;
-                    is_end
-                });
-                used = end.map_or(rest.len(), |end| end + 2);
-                if let Some(Step::Key(key @ None)) = path.last_mut() {
-                    *key = serde_json::from_str(&rest[..used]).ok();
-                }
-            }
-            _ => {}
-        }
-        rest = &rest[used..];
-    }
-    let mut said = String::new();
-    for step in path {
-        match step {
-            Step::Key(Some(key)) if said.is_empty() => said = key,
-            Step::Key(Some(key)) => said += &format!(".{key}"),
-            Step::Key(None) => {}
-            Step::Place(place) => said += &format!("[{place}]"),
-        }
-    }
-    said
+/// The name of an unknown variant if it is an object's key, such as a misspelt command. The tracked path ends before it.
+fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> Option<&'a str> {
+    let (name, _) = message.strip_prefix("unknown variant `")?.split_once('`')?;
+    let rest = text.lines().nth(error.line().checked_sub(1)?)?.get(error.column()..)?;
+    rest.trim_start().starts_with(':').then_some(name)
 }
 
 /// Reads a record from the types that JSON and the JavaScript package have.
@@ -174,6 +134,9 @@ mod tests {
             (r#"{"format":1,"protocol":{"classic":{}},"names":["a","b\"]}",3]}"#, "names[2]"),
             ("{\"format\":1,\n\"protocol\":{\"kraft\":{}},\n\"commands\":[{\"step\":\"1\"}]}", "commands[0]"),
             (r#"{"format":1,"protocol":{"classic":{}},"nodes":3}"#, "nodes"),
+            (r#"{"format":1,"protocol":{"paxos":{}}}"#, "protocol.paxos"),
+            (r#"{"format":1,"protocol":{"classic":{"reads":"fast"}}}"#, "protocol.classic.reads"),
+            (r#"{"format":1,"protocol":{"classic":{}}} x"#, "file"),
             (r#"{"format":1,"protocol":{"classic":{}},"seed":"18446744073709551616"}"#, "seed"),
         ] {
             assert_eq!(from_json(text).map_err(|error| error.path).err().as_deref(), Some(path), "{text}");

@@ -4,6 +4,15 @@ use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use std::fmt;
 use std::marker::PhantomData;
 
+/// Rejects the first element beyond the limit, so that the error's path names that element.
+struct Excess<const N: usize>;
+
+impl<'de, const N: usize> Deserialize<'de> for Excess<N> {
+    fn deserialize<D: Deserializer<'de>>(_: D) -> Result<Self, D::Error> {
+        Err(D::Error::custom(format_args!("there are more than {N}")))
+    }
+}
+
 struct AtMost<T, const N: usize>(PhantomData<T>);
 
 impl<'de, T: Deserialize<'de>, const N: usize> Visitor<'de> for AtMost<T, N> {
@@ -15,12 +24,11 @@ impl<'de, T: Deserialize<'de>, const N: usize> Visitor<'de> for AtMost<T, N> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut seq: A) -> Result<Vec<T>, A::Error> {
         let mut all = Vec::new();
-        while let Some(next) = seq.next_element()? {
-            if all.len() == N {
-                return Err(A::Error::custom(format_args!("there are more than {N}")));
-            }
+        while all.len() < N {
+            let Some(next) = seq.next_element()? else { return Ok(all) };
             all.push(next);
         }
+        seq.next_element::<Excess<N>>()?;
         Ok(all)
     }
 }

@@ -58,7 +58,7 @@ fn all_links_open_and_only_those_that_meet_a_corrected_rule_differ() {
         ("run-1020", Command(1)),
         ("run-1024", Command(25)),
         ("commands-62", Command(11)),
-        // All messages are the same, but executor tasks or listener state differ.
+        // All messages are the same, but executor tasks or internal state differ.
         ("commands-0", Command(6)),
         ("commands-72", Moment),
         ("run-1012", Moment),

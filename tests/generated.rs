@@ -22,7 +22,7 @@ fn the_links_on_file_are_their_scenarios() {
     }
 }
 
-/// D02: whatever is shipped is the run that it says.
+/// Bundled scenarios and links replay with matching digests.
 #[test]
 fn every_scenario_and_link_on_file_opens_without_a_warning() {
     use raftwerk::scenario::{from_json, link};

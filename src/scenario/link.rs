@@ -7,7 +7,7 @@
 //! not known any more.
 //!
 //! The loader ignores what chats and mails add behind an address, and takes back what an address bar or a relay
-//! escapes (B03).
+//! escapes.
 
 use super::record::Record;
 use super::v1;

@@ -1,7 +1,4 @@
-//! The push-protocol cases P01, P02, P05, P06, P08, P10, P12, P19 and P22, each under its number.
-//!
-//! P13, P15, P17 and P18 take time and links, and stand in `tests/partial_connectivity.rs` for both protocols. P24, P26,
-//! P28, P30, P32 and P34 need transfer, membership change, snapshots and reads, which come later.
+//! Election and replication edge cases. Cases that need time and links are in `tests/partial_connectivity/`.
 
 use super::lab::{Lab, append, disk, is_yes, log, pre_vote, request_vote, settings};
 use raftwerk::raft::classic::{

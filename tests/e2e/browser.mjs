@@ -72,7 +72,8 @@ export async function open(browser, address, { script, before, real = false, les
   if (!lessons) await page.addInitScript(() => { try { if (window === top && !location.search.includes("embed")) localStorage.setItem("raftwerk.lessons.1", localStorage.getItem("raftwerk.lessons.1") ?? ""); } catch { /* It keeps nothing. */ } });
   if (script) await page.addInitScript(script);
   const faults = [];
-  page.on("console", (message) => { if (["error", "warning"].includes(message.type()) && !/^Service Worker registration blocked/.test(message.text())) faults.push(message.text()); });
+  // A few seconds after a reload, Chromium reports the fonts as unused preloads.
+  page.on("console", (message) => { if (["error", "warning"].includes(message.type()) && !/^Service Worker registration blocked|\.woff2 was preloaded/.test(message.text())) faults.push(message.text()); });
   page.on("pageerror", (error) => faults.push(String(error)));
   page.on("request", (request) => {
     // What the page itself has made is no request to anybody.

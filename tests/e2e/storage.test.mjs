@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, ask, button, moment, ready, until } from "./browser.mjs";
-import { download, openScenario, scenario, setUp } from "./visitor.mjs";
+import { download, dropFile, openScenario, scenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const reload = async (page) => { await page.reload(); await ready(page); };
 
-test("W01 W18 each tab reloads its own run; saved runs are listed by title and can be deleted", async (t) => {
+test("W01 W18 each tab reloads its own run; saved runs are listed by title and can be deleted and restored", async (t) => {
   const page = await visit(t);
   await openScenario(page, { title: "Left" });
   const other = await page.context().newPage();
@@ -21,10 +21,12 @@ test("W01 W18 each tab reloads its own run; saved runs are listed by title and c
   assert.equal(await moment(page), before);
   await button(page, "Lessons").click();
   assert.equal(await page.locator(".saved-runs li").count(), 1);
-  assert.equal((await download(page, "Download: Right")).name, "right.json");
+  const backup = await download(page, "Download: Right");
   await button(page, "Delete: Right").click();
   await button(page, "Delete permanently: Right").click();
   assert.equal(await page.locator(".saved-runs li").count(), 0);
+  await dropFile(page, String(backup.bytes));
+  await page.waitForFunction(() => document.title.startsWith("Right"));
 });
 
 test("W03 full storage stays unchanged, and the run is offered as a file", async (t) => {

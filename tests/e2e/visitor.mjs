@@ -14,8 +14,8 @@ export function setUp() {
     const visit = await open(browser, new URL(url, server.address).href, { reducedMotion: "no-preference", ...options });
     t.after(async () => {
       await visit.context.close();
-      // A visit with `before` provokes errors. After a reload, Chromium reports fonts from its memory cache as unused preloads.
-      if (!options.before) assert.deepEqual(visit.faults.filter((fault) => !fault.includes("was preloaded")), []);
+      // A visit with `before` provokes errors.
+      if (!options.before) assert.deepEqual(visit.faults, []);
     });
     return visit.page;
   };

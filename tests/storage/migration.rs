@@ -5,6 +5,7 @@ use raftwerk::page::choices::{ChoicesMsg, Wish};
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::{Msg, store};
 use raftwerk::scenario::{Record, link};
+use raftwerk::session::Session;
 use raftwerk::text::Notice;
 use std::cell::RefCell;
 
@@ -74,4 +75,23 @@ fn preview_preferences_apply_until_they_are_changed() {
     tab.send(Msg::Choices(ChoicesMsg::NextTheme));
     tab.reload();
     assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_still), (Wish::No, Wish::No));
+}
+
+#[test]
+fn preview_runs_open_and_are_saved_again() {
+    let golden = include_str!("../golden/preview/links.txt").lines().filter(|line| !line.starts_with('#'));
+    for fragment in golden.filter_map(|line| line.split(' ').nth(1)) {
+        let original = link::decode(fragment).unwrap().unwrap();
+        let mut tab = Tab::new(&storage(&[("run.1", fragment)]));
+        tab.settle();
+        assert_eq!(tab.session().record(), Session::open(original.clone()).unwrap().record());
+        let differs = tab.session().difference().is_some();
+        assert_eq!(tab.page.notice.is_some(), differs);
+
+        tab.send(Msg::Title("edited".into()));
+        let edited = tab.branches();
+        tab.reload();
+        assert_eq!((tab.branches(), &tab.page.notice), (edited, &None));
+        assert_eq!(tab.saved().iter().any(|run| run.record.as_ref() == Some(&original)), differs);
+    }
 }

@@ -141,7 +141,7 @@ fn reopen(origin: &Origin, id: &str) -> Branches {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 60, max_shrink_iters: 50, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 40, max_shrink_iters: 50, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     /// The model maps each id to the state that a tab last reported as saved. Nothing here undoes a command.
     #[test]

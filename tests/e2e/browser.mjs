@@ -47,7 +47,7 @@ export async function serve(root = site, { prelude } = {}) {
     } catch { response.writeHead(404).end(); }
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));
-  return { address: `http://127.0.0.1:${server.address().port}/course/raft/`, sent: () => sent, close: () => new Promise((done) => server.close(done)) };
+  return { address: `http://127.0.0.1:${server.address().port}/course/raft/`, sent: () => sent, close: () => new Promise((done) => { server.close(done); server.closeAllConnections(); }) };
 }
 
 /** Browser sandboxes do not work as root. Other environments without them, such as some containers, set RAFTWERK_NO_SANDBOX=1. */
@@ -65,7 +65,8 @@ export const launch = () => load("playwright-core").chromium.launch({ ...chrome(
 export async function open(browser, address, { script, before, real = false, lessons = false, ...options } = {}) {
   // Tests see what the server sends, unless they are about visits without one.
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce", serviceWorkers: "block", ...options });
-  context.setDefaultTimeout(10_000);
+  // Test files run in parallel, so a page may have to wait for a core.
+  context.setDefaultTimeout(20_000);
   const page = await context.newPage();
   if (!real) await page.clock.install({ time: 0 });
   // A first visit begins with a lesson; most tests are of somebody who comes again.

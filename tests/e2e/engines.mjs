@@ -14,10 +14,15 @@ export const recordErrors = `for (const type of ["error", "unhandledrejection"])
   sessionStorage.testErrors = JSON.stringify([...JSON.parse(sessionStorage.testErrors ?? "[]"), String(event.message ?? event.reason)]);
 })`;
 
+/** Browsers start slowly, so each is started once and every test gets a context with its own storage. */
+const running = {};
+export const closeBrowsers = () => Promise.all(Object.values(running).map((engine) => engine.close()));
+
 /** Chromium and Firefox speak WebDriver BiDi, for which there is a library. */
 async function bidi(browser, { executablePath, args }) {
-  const engine = await load("puppeteer-core").launch({ browser, executablePath, args, headless: true, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
-  const page = await engine.newPage();
+  running[browser] ??= await load("puppeteer-core").launch({ browser, executablePath, args, headless: true, timeout: 90_000, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
+  const context = await running[browser].createBrowserContext();
+  const page = await context.newPage();
   const faults = [];
   page.on("pageerror", (error) => faults.push(String(error)));
   return {
@@ -26,7 +31,7 @@ async function bidi(browser, { executablePath, args }) {
     run: (script, ...given) => page.evaluate(`(${script})(...${JSON.stringify(given)})`),
     press: (x, y) => page.mouse.click(x, y),
     type: (key) => page.keyboard.press(key),
-    close: () => engine.close(),
+    close: () => context.close(),
   };
 }
 

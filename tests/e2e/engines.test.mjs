@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { serve, site } from "./browser.mjs";
-import { ask, engines, has, press, recordErrors, text, wait } from "./engines.mjs";
+import { ask, closeBrowsers, engines, has, press, recordErrors, text, wait } from "./engines.mjs";
 
 /** What stands on the page, language by language. */
 const languages = {
@@ -26,7 +26,7 @@ const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "ut
 
 let server;
 before(async () => { server = await serve(site, { prelude: recordErrors }); });
-after(async () => { await server?.close(); });
+after(async () => { await closeBrowsers(); await server?.close(); });
 
 const headline = (page) => text(page, ".headline");
 const seen = (page, what) => wait(what, () => page.run("(what) => document.body.innerText.includes(what)", what));

@@ -57,6 +57,8 @@ fn separate_workspace(directory: &str) -> Result<()> {
         run(cargo()
             .args(["check", "--quiet", "--locked", "--manifest-path", &format!("{directory}/Cargo.toml")])
             .env("CARGO_TARGET_DIR", target_dir())
+            // Nothing is linked, so libFuzzer's C++ sources need not be compiled.
+            .env("CUSTOM_LIBFUZZER_PATH", target_dir().join("libunused.a"))
             .env("CARGO_PROFILE_DEV_DEBUG", "false"))
     })
 }

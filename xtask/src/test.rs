@@ -73,6 +73,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
 }
 
 fn everything(options: &Options) -> Result<()> {
+    eprintln!("On two cores, expect about 25 minutes on the first run and 10 when everything is built.");
     // Anything that may ask a question comes before the long steps.
     let mut node = e2e_command(options)?;
     CHROMEDRIVER.require()?;
@@ -108,7 +109,7 @@ fn web() -> Result<()> {
     let mut cargo = Toolchain::new(&[wasm_bindgen()?])?.command("cargo", true);
     cargo.args(["test", "--quiet", "--target", TARGET, "--test", "web"]);
     // These tests take seconds; optimising the library for them would take a minute.
-    cargo.args(["--config", "profile.dev.package.raftwerk.opt-level=0", "--config", "profile.dev.debug=false"]);
+    cargo.args(["--config", "profile.dev.package.raftwerk.opt-level=0"]);
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner");
     cargo.env("CHROMEDRIVER", CHROMEDRIVER.require()?).env("WASM_BINDGEN_TEST_TIMEOUT", "180");
     step("wasm tests in Chromium", || run(&mut cargo))

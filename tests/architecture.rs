@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use syn::visit::Visit;
 
 /// Room, and the rooms it may look at.
-const ALLOWED: [(&str, &[&str]); 15] = [
+const ALLOWED: [(&str, &[&str]); 16] = [
     ("executor", &[]),
     ("raft", &["executor"]),
     ("sim", &["raft", "executor"]),
@@ -28,6 +28,7 @@ const ALLOWED: [(&str, &[&str]); 15] = [
     ("api", &["trace", "hunt", "session", "view", "explain", "text", "scenario", "sim", "raft", "executor"]),
     ("ui", &["trace", "page", "lesson", "session", "view", "explain", "text", "scenario", "sim", "raft", "executor"]),
     ("main", &["ui"]),
+    ("log_worker", &["page"]),
 ];
 
 /// Words that belong above `view` only.
@@ -248,7 +249,7 @@ fn faults(room: &str, here: &[&str], source: &str) -> Vec<String> {
         if is_room && name != room && is_public {
             faults.push(format!("{room} re-exports {name}"));
         }
-        if WEB.contains(&name.as_str()) && !matches!(room, "ui" | "api" | "main") && !is_real_time {
+        if WEB.contains(&name.as_str()) && !matches!(room, "ui" | "api" | "main" | "log_worker") && !is_real_time {
             faults.push(format!("{room} may not know of {name}"));
         }
     }

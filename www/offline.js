@@ -40,7 +40,16 @@ async function answer(request) {
   const short = request.url.replace(/index\.html(?=[?#]|$)/, "");
   // A tab that runs an older version finds its program in that version's cache.
   const where = isHashed(short) ? {} : { cacheName: ours + version };
-  return (await caches.match(short, { ...where, ignoreSearch: true }).catch(() => undefined)) ?? fetch(request);
+  return (await caches.match(short, { ...where, ignoreSearch: true }).catch(() => undefined)) ?? fetchMissing(request);
+}
+
+// The log readers are not part of a first visit. They are cached when they are first used.
+async function fetchMissing(request) {
+  const response = await fetch(request);
+  if (response.ok && files.length > 1 && /\/raftwerk-logs(\.js|_bg\.wasm)\?/.test(request.url)) {
+    await caches.open(ours + version).then((cache) => cache.put(request, response.clone())).catch(() => {});
+  }
+  return response;
 }
 
 addEventListener("install", (event) => event.waitUntil(keep()));

@@ -1,6 +1,5 @@
 ### Saved runs, files and exports.
 
-failure-file-too-large = Cannot open { $detail }: the limit is 20 MB. Nothing has changed.
 failure-file-unreadable = Cannot read { $detail }. Nothing has changed.
 failure-picture = The image could not be exported ({ $detail }).
 failure-video = The video could not be exported ({ $detail }).

@@ -43,6 +43,7 @@ trace-no-leader = There is no leader.
 trace-leader-unknown = The log shows no leader yet.
 trace-outage = No leader for { $duration }
 trace-silent = silent
+trace-stopped = stopped
 
 ## Election table
 
@@ -112,3 +113,124 @@ trace-unchecked-majority = Majority in { $count } of { $total ->
     }: the votes or the voters are not logged.
 trace-unchecked-nodes = Nodes without lines of their own: { $nodes }.
 trace-evidence = Evidence
+trace-line = Line { $number }
+trace-counts = Events: { $events }. Nodes: { $nodes }. Other lines: { $others }.
+
+## Messages and other events
+
+trace-term = term
+trace-event-start = { $node } starts.
+trace-event-stop = { $node } stops.
+trace-event-apply = { $node } applies entry { $index }.
+trace-event-state = { $node } reports its state.
+trace-event-pre-vote = { $node } starts a pre-vote.
+trace-event-sends = { $node } sends { $rpc } to { $peer }.
+trace-event-votes = { $node } votes for { $peer }.
+trace-event-accepts = { $node } accepts { $rpc } from { $peer }.
+trace-event-rejects = { $node } rejects { $rpc } from { $peer }.
+trace-event-replies = { $node } replies to { $rpc } from { $peer }.
+trace-event-receives = { $node } receives { $rpc } from { $peer }.
+trace-event-receives-reply = { $node } receives the reply to { $rpc } from { $peer }.
+trace-event-new-voters = { $node } has a new configuration: { $voters }.
+trace-note-timeout = timeout
+trace-note-start = start
+trace-note-stop = shutdown
+trace-note-transfer = transfer
+trace-note-unreachable = lost { $peer }
+
+## Violations
+
+trace-fault-voted-twice = { $node } votes for { $second } in term { $term }, but has already voted for { $first }.
+trace-fault-older-log = { $node } votes for { $peer }, whose log is less up-to-date than its own.
+trace-fault-kept-vote = { $node } rejects { $peer } in term { $term }, although it has not voted and the candidate’s log is up-to-date.
+trace-fault-no-majority = { $node } becomes leader of term { $term } with { $have } of the { $need } votes required.
+trace-fault-second-leader = { $node } becomes leader of term { $term }, which { $peer } already won.
+trace-fault-term-fell = { $node } goes back from term { $from } to term { $to }.
+trace-fault-ignored-term = { $node } received term { $told }, but stays in term { $term }.
+trace-fault-old-leader = { $node } is in term { $term }, but accepts entries from the leader of term { $old }.
+trace-fault-no-match = { $node } accepts entries after index { $index }, where its log does not match.
+trace-fault-cut-log = { $node } truncates its log from index { $from } to { $to } without a conflict.
+trace-fault-commit-too-far = { $node } commits index { $index }, but its log is known to match the leader’s only up to index { $agrees }.
+trace-fault-commit-old-term = { $node } commits index { $index }, from an earlier term, before an entry of its own term.
+trace-fault-commit-no-majority = { $node } commits index { $index }, which is on { $have } of the { $need } nodes required.
+trace-fault-commit-other = { $node } commits an entry at index { $index }, where a different entry was committed.
+trace-fault-forgot-term = { $node } was in term { $from } before its restart, but is now in term { $to }.
+trace-fault-forgot-vote = { $node } lost its vote for term { $term } in a restart.
+trace-fault-forgot-log = { $node } acknowledged entries up to index { $from }, but its log now ends at index { $to }.
+trace-fault-apply-order = { $node } applies index { $index } instead of { $next }.
+trace-fault-apply-early = { $node } applies index { $index }, but its commit index is { $commit }.
+trace-rule-one-vote = Raft §5.2: one vote per term
+trace-rule-up-to-date = Raft §5.4.1: election restriction
+trace-rule-new-vote = Raft Figure 2: a new term resets votedFor
+trace-rule-majority = Raft §5.2: a leader needs a majority of the votes in its term
+trace-rule-one-leader = Raft §5.2: at most one leader per term
+trace-rule-monotonic = Raft §5.1: terms never decrease
+trace-rule-adopt = Raft §5.1: a node adopts a higher term
+trace-rule-stale = Raft §5.1: requests with a stale term are rejected
+trace-rule-consistency = Raft §5.3: consistency check
+trace-rule-conflict = Raft Figure 2: only a conflict truncates a log
+trace-rule-follower-commit = Raft Figure 2: a follower commits at most up to the last new entry
+trace-rule-current-term = Raft §5.4.2: only entries of the current term are committed by counting replicas
+trace-rule-commit = Raft §5.3: committing requires a majority
+trace-rule-durable = Raft §5.4: committed entries never change
+trace-rule-persist = Raft Figure 2: term, vote and log are persisted before a response
+trace-rule-apply-order = Raft §5.3: entries are applied in log order
+trace-rule-apply-committed = Raft §5.3: only committed entries are applied
+
+## Page
+
+trace-open = Import logs
+trace-about = See each election with its cause, replay the cluster, and find the lines that prove a violation. The files stay in your browser.
+trace-kind-systems = etcd, Kafka, Consul, Vault, Nomad and TiKV
+trace-kind-own = Your own Raft: JSON lines, or any text with patterns
+trace-kind-files = Select all nodes’ files together, plain or gzip
+trace-choose = Choose files
+trace-example = Show an example
+trace-title = Imported logs
+trace-violations = Violations
+trace-no-violation = The log proves no violation.
+trace-violation-count = { $count ->
+        [one] 1 violation
+       *[other] { $count } violations
+    }
+trace-simulate = Simulate from here
+trace-patterns = Patterns
+trace-patterns-help = Copy one line of each kind. Replace its variable parts with {"{node}"}, {"{term}"} or {"{to}"}, and add => and a meaning: follower, candidate, leader, grants, refuses, got vote, start, stop or applies. Example: {"S{node} Granting Vote to S{to} at T{term} => grants"}
+trace-unknown-format = Unknown log format
+trace-reading = Reading logs
+trace-cancel = Cancel
+trace-replay = Replay from the start
+trace-report = Back to the report
+trace-close = Close the logs
+trace-select-section = Test run or Raft group
+trace-more-sections = Only the first { $count } are listed, starting with those that have violations. The raftwerk trace command reports all.
+trace-show-election = Show this election: { $row }
+trace-rows = { $first }–{ $last } of { $count }
+trace-earlier = Earlier
+trace-later = Later
+trace-more-violations = Only the first { $count } violations are listed.
+trace-rejected-lines = Rejected lines
+trace-search = Search the logs
+trace-no-match = No line matches.
+trace-more-matches = Only the first { $count } matches are listed.
+trace-partial-search = From { $line } on, only lines about Raft are searched.
+trace-unknown-legend = A question mark means that the log does not show the value. In the diagram, a message stays in flight if its arrival is not logged.
+trace-position = Event { $number }
+
+## Errors
+
+trace-error = The logs were not imported. { $detail }
+trace-error-worker = The log reader failed to load or ran out of memory. Reload the page, or import a shorter excerpt.
+trace-pasted = The text
+trace-error-empty = { $file } is empty.
+trace-error-binary = { $file } is a binary file, not a text log.
+trace-error-archive = { $file } is a { $kind } archive. Extract it first.
+trace-error-unreadable = { $file } cannot be read ({ $reason }).
+trace-error-folder = { $detail } is a folder. Select the log files in it.
+trace-error-nodes = One Raft group has more than { $max } nodes.
+trace-error-limit = { $file } exceeds the limit of { $limit }. Import a shorter excerpt.
+trace-limit-bytes = { $max } MB after decompression
+trace-limit-lines = { $max } lines
+trace-limit-line-length = { $max } MB per line
+trace-limit-events = { $max } Raft events
+trace-limit-sections = { $max } test runs or Raft groups

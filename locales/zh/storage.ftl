@@ -1,6 +1,5 @@
 ### Saved runs, files and exports.
 
-failure-file-too-large = 无法打开 { $detail }：大小上限为 20 MB。当前内容未改变。
 failure-file-unreadable = 无法读取 { $detail }。当前内容未改变。
 failure-picture = 图片导出失败（{ $detail }）。
 failure-video = 视频导出失败（{ $detail }）。

@@ -34,6 +34,7 @@ trace-no-leader = 没有领导者。
 trace-leader-unknown = 日志中还没有出现领导者。
 trace-outage = 无领导者 { $duration }
 trace-silent = 无响应
+trace-stopped = 已停止
 
 ## Election table
 
@@ -85,3 +86,121 @@ trace-unchecked-apply = 应用顺序：没有记录启动或已应用的条目�
 trace-unchecked-majority = { $total } 次选举中有 { $count } 次的多数票：没有记录选票或投票者。
 trace-unchecked-nodes = 没有自己日志的节点：{ $nodes }。
 trace-evidence = 证据
+trace-line = 第 { $number } 行
+trace-counts = { $nodes } 个节点的 { $events } 个事件，另有 { $others } 行。
+
+## Messages and other events
+
+trace-term = 任期
+trace-event-start = { $node } 启动。
+trace-event-stop = { $node } 停止。
+trace-event-apply = { $node } 应用条目 { $index }。
+trace-event-state = { $node } 报告自己的状态。
+trace-event-pre-vote = { $node } 发起预投票。
+trace-event-sends = { $node } 向 { $peer } 发送 { $rpc }。
+trace-event-votes = { $node } 投票给 { $peer }。
+trace-event-accepts = { $node } 接受 { $peer } 的 { $rpc }。
+trace-event-rejects = { $node } 拒绝 { $peer } 的 { $rpc }。
+trace-event-replies = { $node } 响应 { $peer } 的 { $rpc }。
+trace-event-receives = { $node } 收到 { $peer } 的 { $rpc }。
+trace-event-receives-reply = { $node } 收到 { $peer } 对 { $rpc } 的响应。
+trace-event-new-voters = { $node } 的配置变为：{ $voters }。
+trace-note-timeout = 超时
+trace-note-start = 启动
+trace-note-stop = 关闭
+trace-note-transfer = 转移
+trace-note-unreachable = 连不上 { $peer }
+
+## Violations
+
+trace-fault-voted-twice = { $node } 在任期 { $term } 投票给 { $second }，而此前已投给 { $first }。
+trace-fault-older-log = { $node } 投票给 { $peer }，而对方的日志比自己的旧。
+trace-fault-kept-vote = { $node } 在任期 { $term } 拒绝了 { $peer }，而它还没投过票，对方的日志也至少一样新。
+trace-fault-no-majority = { $node } 成为任期 { $term } 的领导者，但只得到 { $have } 票，需要 { $need } 票。
+trace-fault-second-leader = { $node } 成为任期 { $term } 的领导者，而 { $peer } 已在该任期当选。
+trace-fault-term-fell = { $node } 从任期 { $from } 退回任期 { $to }。
+trace-fault-ignored-term = { $node } 已收到任期 { $told }，却留在任期 { $term }。
+trace-fault-old-leader = { $node } 在任期 { $term }，却接受任期 { $old } 的领导者发来的条目。
+trace-fault-no-match = { $node } 的日志在索引 { $index } 处不匹配，却接受了其后的条目。
+trace-fault-cut-log = { $node } 在没有冲突时把日志从索引 { $from } 截断到 { $to }。
+trace-fault-commit-too-far = { $node } 提交了索引 { $index }，但只确知到索引 { $agrees } 为止与领导者一致。
+trace-fault-commit-old-term = { $node } 在提交本任期的条目之前，提交了旧任期的索引 { $index }。
+trace-fault-commit-no-majority = { $node } 提交了索引 { $index }，但只有 { $have } 个节点有它，需要 { $need } 个。
+trace-fault-commit-other = { $node } 在索引 { $index } 提交条目，而该处已提交过另一个条目。
+trace-fault-forgot-term = { $node } 重启前在任期 { $from }，现在却在任期 { $to }。
+trace-fault-forgot-vote = { $node } 重启后丢失了任期 { $term } 的投票记录。
+trace-fault-forgot-log = { $node } 确认过到索引 { $from } 为止的条目，但日志现在只到索引 { $to }。
+trace-fault-apply-order = { $node } 应用了索引 { $index }，而下一个应是 { $next }。
+trace-fault-apply-early = { $node } 应用了索引 { $index }，而提交索引只有 { $commit }。
+trace-rule-one-vote = Raft §5.2：每个任期只投一票
+trace-rule-up-to-date = Raft §5.4.1：选举限制
+trace-rule-new-vote = Raft 图 2：新任期会重置 votedFor
+trace-rule-majority = Raft §5.2：领导者须在本任期得到多数票
+trace-rule-one-leader = Raft §5.2：每个任期最多一个领导者
+trace-rule-monotonic = Raft §5.1：任期从不减小
+trace-rule-adopt = Raft §5.1：节点须采用更高的任期
+trace-rule-stale = Raft §5.1：拒绝任期过时的请求
+trace-rule-consistency = Raft §5.3：一致性检查
+trace-rule-conflict = Raft 图 2：只有冲突才截断日志
+trace-rule-follower-commit = Raft 图 2：跟随者最多提交到最后一个新条目
+trace-rule-current-term = Raft §5.4.2：只有当前任期的条目靠计数提交
+trace-rule-commit = Raft §5.3：提交需要多数节点
+trace-rule-durable = Raft §5.4：已提交的条目不再改变
+trace-rule-persist = Raft 图 2：任期、投票和日志须先持久化再响应
+trace-rule-apply-order = Raft §5.3：按日志顺序应用条目
+trace-rule-apply-committed = Raft §5.3：只应用已提交的条目
+
+## Page
+
+trace-open = 导入日志
+trace-about = 查看每次选举及其原因，回放集群，并找出能证明违规的行。文件只留在你的浏览器里。
+trace-kind-systems = etcd、Kafka、Consul、Vault、Nomad 和 TiKV
+trace-kind-own = 你自己的 Raft：JSON 行，或配合模式的任意文本
+trace-kind-files = 请一起选择所有节点的文件，文本或 gzip 均可
+trace-choose = 选择文件
+trace-example = 查看示例
+trace-title = 导入的日志
+trace-violations = 违规
+trace-no-violation = 日志不能证明任何违规。
+trace-violation-count = { $count } 处违规
+trace-simulate = 从这里开始模拟
+trace-patterns = 模式
+trace-patterns-help = 每种行复制一行，把会变的部分换成 {"{node}"}、{"{term}"} 或 {"{to}"}，再加上 => 和含义：follower、candidate、leader、grants、refuses、got vote、start、stop 或 applies。例如：{"S{node} Granting Vote to S{to} at T{term} => grants"}
+trace-unknown-format = 未知的日志格式
+trace-reading = 正在读取日志
+trace-cancel = 取消
+trace-replay = 从头回放
+trace-report = 返回报告
+trace-close = 关闭日志
+trace-select-section = 测试运行或 Raft 组
+trace-more-sections = 只列出前 { $count } 个，有违规的在前。raftwerk trace 命令会报告全部。
+trace-show-election = 查看这次选举：{ $row }
+trace-rows = 第 { $first }–{ $last } 行，共 { $count } 行
+trace-earlier = 更早
+trace-later = 更晚
+trace-more-violations = 只列出前 { $count } 处违规。
+trace-rejected-lines = 被拒绝的行
+trace-search = 搜索日志
+trace-no-match = 没有匹配的行。
+trace-more-matches = 只列出前 { $count } 个匹配。
+trace-partial-search = 从 { $line } 起只搜索与 Raft 有关的行。
+trace-unknown-legend = 问号表示日志中没有该值。图中，没有到达记录的消息会一直显示为在途。
+trace-position = 事件 { $number }
+
+## Errors
+
+trace-error = 日志未导入。{ $detail }
+trace-error-worker = 日志读取程序加载失败或内存不足。请刷新页面，或导入较短的片段。
+trace-pasted = 这段文本
+trace-error-empty = { $file } 是空的。
+trace-error-binary = { $file } 是二进制文件，不是文本日志。
+trace-error-archive = { $file } 是 { $kind } 压缩包，请先解压。
+trace-error-unreadable = 无法读取 { $file }（{ $reason }）。
+trace-error-folder = { $detail } 是文件夹，请选择其中的日志文件。
+trace-error-nodes = 一个 Raft 组的节点超过 { $max } 个。
+trace-error-limit = { $file } 超出上限（{ $limit }）。请导入较短的片段。
+trace-limit-bytes = 解压后 { $max } MB
+trace-limit-lines = { $max } 行
+trace-limit-line-length = 每行 { $max } MB
+trace-limit-events = { $max } 个 Raft 事件
+trace-limit-sections = { $max } 个测试运行或 Raft 组

@@ -8,8 +8,10 @@ use std::io::Write;
 use std::path::Path;
 use walkdir::WalkDir;
 
-/// Files that the service worker does not cache by name. `index.html` is cached as `./`.
-const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "index.html"];
+/// Files that the service worker does not cache by name. `index.html` is cached as `./`, and the log
+/// readers when they are first used.
+const ONLINE_ONLY: [&str; 6] =
+    ["raftwerk-logs.js", "raftwerk-logs_bg.wasm", "offline.js", "embed.html", "picture.png", "index.html"];
 
 /// The files of a site.
 #[derive(Clone, Debug, Default)]

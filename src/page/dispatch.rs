@@ -8,7 +8,6 @@ use super::outside::Outside;
 use super::runs::RunsMsg;
 use super::school::SchoolMsg;
 use super::time::{Pace, TimeMsg};
-use super::traced::TraceMsg;
 use super::{Draws, Msg, Page};
 use crate::session::Session;
 use crate::text::{Failure, Notice};
@@ -82,7 +81,7 @@ impl Page {
                 self.learn(msg);
             }
             Msg::Hunt(msg) => self.hunt(msg, outside),
-            Msg::Trace(_) => {}
+            Msg::Trace(msg) => self.trace(msg, outside),
             Msg::Record(first, last) => self.start_recording(first, last, outside),
             Msg::Recorded => self.return_from_recording(outside),
             Msg::Choices(msg) => self.choices.update(msg, outside),
@@ -122,6 +121,7 @@ impl Page {
             Msg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
             Msg::Leave => return self.leave(outside),
             Msg::Tell(notice) => self.notice = Some(notice),
+            Msg::Look(LookMsg::Closer) => self.look.update(LookMsg::Closer),
             Msg::Look(_)
             | Msg::Act(_)
             | Msg::Do(_)
@@ -138,25 +138,6 @@ impl Page {
             | Msg::Hunt(_) => return Draws::Nothing,
         }
         self.finish_update(outside)
-    }
-
-    fn trace(&mut self, msg: TraceMsg, outside: &mut dyn Outside) {
-        let Some(traced) = &mut self.traced else { return };
-        match msg {
-            TraceMsg::Go(position) => traced.move_time(TimeMsg::GoToStep(position as u64)),
-            TraceMsg::Patterns(patterns) => traced.explain(patterns),
-            TraceMsg::Find(text) => traced.wanted = text,
-            TraceMsg::TakeOver => match traced.take_over() {
-                Ok(Some(session)) => {
-                    self.traced = None;
-                    self.runs.begin(session, outside);
-                    self.notice = self.runs.warning().or(Some(Notice::Replaced));
-                }
-                Ok(None) => {}
-                Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),
-            },
-            TraceMsg::Close => self.traced = None,
-        }
     }
 
     fn set_hidden(&mut self, is_hidden: bool, outside: &mut dyn Outside) {

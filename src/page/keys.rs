@@ -29,6 +29,8 @@ impl Page {
             Shortcut::Page(true) => Msg::Time(TimeMsg::Step { is_event: false }),
             Shortcut::Page(false) => Msg::Time(TimeMsg::Back { is_event: false }),
             Shortcut::Digit(index) => Msg::School(self.numbered_answer(index)?),
+            Shortcut::Escape if self.import_percent.is_some() => Msg::Trace(TraceMsg::Cancel),
+            Shortcut::Escape if self.traced.as_ref().is_some_and(|it| !it.shows_report) => Msg::Trace(TraceMsg::Report),
             Shortcut::Escape if self.traced.is_some() => Msg::Trace(TraceMsg::Close),
             Shortcut::Escape if self.look.chosen.is_some() => Msg::Look(LookMsg::Choose(None)),
             Shortcut::Escape if self.look.panel == Panel::Narration && self.choices.is_projector => {

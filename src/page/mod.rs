@@ -37,7 +37,9 @@ pub mod host;
 pub mod hunting;
 #[doc(hidden)]
 pub mod keys;
+pub mod log_import;
 mod log_start;
+mod log_update;
 pub mod look;
 pub mod outside;
 mod progress;
@@ -175,6 +177,8 @@ pub struct Page {
     pub hunting: Hunting,
     /// What a real cluster has printed, while that is on the stage.
     pub traced: Option<Box<Traced>>,
+    /// The progress of the worker, while it imports logs.
+    pub import_percent: Option<u8>,
     /// Another run at the same time.
     pub beside: Option<Beside>,
     /// When what is done next is to happen, if not at once.
@@ -218,6 +222,7 @@ impl Page {
             school: School::default(),
             hunting: Hunting::default(),
             traced: None,
+            import_percent: None,
             beside: None,
             later_us: None,
             preview: None,
@@ -330,18 +335,24 @@ impl Page {
         Draws::Motion
     }
 
-    fn open(&mut self, msg: RunsMsg, outside: &mut dyn Outside) {
+    fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn Outside) {
         // What is neither a run nor a link may be what a real cluster has printed.
-        let traced = match &msg {
-            RunsMsg::Given(text) if !runs::is_run(text) => Traced::new(text).map(Box::new),
-            _ => None,
-        };
+        if let RunsMsg::Given(text) = &mut msg
+            && !runs::is_run(text)
+        {
+            match log_import::embedded_scenario(text) {
+                Some(scenario) => *text = scenario.to_owned(),
+                None if log_import::may_be_log(text) => return self.import_text(text, outside),
+                None => {}
+            }
+        }
         let (generation, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
-        self.notice = if traced.is_none() { self.runs.update(msg, outside) } else { None };
+        self.notice = self.runs.update(msg, outside);
         // Rejected input leaves the lesson, the log and the open panel as they are.
-        if traced.is_some() || is_navigation || self.runs.generation() != generation {
+        if is_navigation || self.runs.generation() != generation {
             self.reset_view();
-            self.traced = traced;
+            self.cancel_import(outside);
+            self.traced = None;
         }
     }
 

@@ -5,6 +5,8 @@
 
 use crate::lesson::LessonStart;
 
+use super::log_import::{Imported, LogRequest};
+
 /// Something that is kept between visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slot {
@@ -31,6 +33,12 @@ pub trait Outside {
 
     /// Gives the worker something to do, as JSON; an empty text ends its work.
     fn hunt(&mut self, task: &str);
+
+    /// Imports logs. By default this happens at once; a browser returns `None` and sends the result as a message.
+    fn import_logs(&mut self, request: LogRequest<'_>) -> Option<Imported> {
+        let LogRequest::Read { text, patterns } = request else { return None };
+        Some(Imported::from_text(text, patterns))
+    }
 
     /// Hands the run over to whoever shows it if the page breaks down.
     fn hand_over(&mut self, fragment: &str);

@@ -1,20 +1,28 @@
-//! What a real cluster has printed, on the stage: it is played, stepped, judged, and taken over.
+//! Imported logs on the page: the report, and the replay of the selected test run or Raft group.
 
+use super::log_import::{Imported, LogRequest, may_be_log};
 use super::log_start::simulate;
 use super::time::TimeMsg;
+use crate::label;
 use crate::scenario::InputError;
 use crate::session::Session;
-use crate::trace::{ReadError, Replay, read};
+use crate::trace::{Clock, Coverage, Excerpts, Import, ReadError, Replay, Trace};
+use crate::view::log_panels::{Axis, axis, state_table};
+use crate::view::log_report::{self, ElectionRow, Finding};
+use crate::view::protocol::state::StateTable;
 use crate::view::reigns::Reigns;
 use crate::view::traced::reigns;
 use std::rc::Rc;
 
 /// How long an event is looked at, in milliseconds: one that changes something, and any other.
 const LOOK_MS: [f64; 2] = [450.0, 30.0];
-/// So many lines are listed of those that were searched for.
-const FOUND_MAX: usize = 30;
-/// The longest line that is shown, in letters.
-const LINE_MAX: usize = 500;
+/// The most search results that are listed.
+pub const FOUND_MAX: usize = 30;
+/// The most violations that are listed.
+pub const FINDINGS_MAX: usize = 50;
+/// Rows per page of the election table.
+pub const ROWS: usize = 50;
+const SECTIONS_MAX: usize = 2_000;
 
 /// The log of a cluster in which a node votes for another whose log is behind, for people without one at hand.
 pub const EXAMPLE: &str = include_str!("example.log");
@@ -32,22 +40,50 @@ pub enum TraceMsg {
     TakeOver,
     /// Back to the run.
     Close,
+    /// From the replay back to the report.
+    Report,
+    /// Selects a test run or Raft group.
+    Section(usize),
+    /// Shows the election table from this row on.
+    FirstRow(usize),
+    /// The worker has read this percentage of the files.
+    Progress(u8),
+    /// The worker has read new files.
+    Imported(Box<Imported>),
+    /// The worker has read the same files with new patterns.
+    Reread(Box<Imported>),
+    /// The worker did not start, or crashed.
+    Failed,
+    /// Stops the worker.
+    Cancel,
 }
 
 /// A trace on the page.
 #[derive(Clone, Debug)]
 pub struct Traced {
-    text: String,
-    /// Where each line begins.
-    lines: Vec<usize>,
+    /// The input, unless the browser holds it.
+    text: Option<String>,
+    /// The events of the selected section are moved to `read`.
+    import: Import,
+    excerpts: Excerpts,
+    checks: Vec<(usize, Coverage)>,
+    section: usize,
     /// What explains its lines, if they are prints.
     pub patterns: String,
+    /// Whether no line was understood without patterns.
+    pub needs_patterns: bool,
     /// What is searched for.
     pub wanted: String,
-    /// What was understood.
+    /// The selected section.
     pub read: Result<Box<Replay>, ReadError>,
-    /// Its line of time.
+    pub findings: Vec<Finding>,
+    /// The timeline, and its labels.
     pub reigns: Rc<Reigns>,
+    pub axis: Rc<Axis>,
+    pub state: Rc<StateTable>,
+    pub first_row: usize,
+    /// Whether the report is shown instead of the replay.
+    pub shows_report: bool,
     is_going: bool,
     looked_ms: f64,
 }
@@ -56,24 +92,76 @@ impl Traced {
     /// A text that is a trace, or may become one by patterns; `None` if it is something else.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
-        let read = read(text, "").map(|trace| Box::new(Replay::new(trace)));
-        // A damaged run or link is told as what it is. Links have no spaces, and runs are one object, not one in each line.
-        let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let may_be_prints = match lines.next() {
-            Some(first) if first.starts_with('{') => first.ends_with('}') && lines.next().is_some(),
-            Some(first) => first.contains(' ') || lines.any(|line| line.contains(' ')),
-            None => false,
-        };
-        (read.is_ok() || may_be_prints).then(|| Self {
-            text: text.to_owned(),
-            lines: std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect(),
+        may_be_log(text).then(|| Self::from_import(Imported::from_text(text, ""), Some(text.to_owned())))
+    }
+
+    pub(super) fn from_import(imported: Imported, text: Option<String>) -> Self {
+        let mut traced = Self {
+            text,
+            import: Import::default(),
+            excerpts: Excerpts::default(),
+            checks: Vec::new(),
+            section: 0,
             patterns: String::new(),
+            needs_patterns: imported.import.is_err(),
             wanted: String::new(),
-            reigns: line_of(&read),
-            read,
+            read: Err(ReadError::Nothing),
+            findings: Vec::new(),
+            reigns: Rc::default(),
+            axis: Rc::default(),
+            state: Rc::default(),
+            first_row: 0,
+            shows_report: true,
             is_going: false,
             looked_ms: 0.0,
-        })
+        };
+        traced.load(imported);
+        traced
+    }
+
+    pub(super) fn load(&mut self, Imported { import, excerpts, checks }: Imported) {
+        self.show_report();
+        // An invalid pattern ends an import before any line is read.
+        if excerpts.iter().next().is_some() {
+            self.excerpts = excerpts;
+        }
+        self.read = Err(import.as_ref().err().cloned().unwrap_or(ReadError::Nothing));
+        (self.import, self.checks) = (import.unwrap_or_default(), checks);
+        self.select(self.import.main_section());
+    }
+
+    pub(super) fn select(&mut self, section: usize) {
+        if section >= self.import.sections.len() {
+            return;
+        }
+        if let Ok(replay) = std::mem::replace(&mut self.read, Err(ReadError::Nothing)) {
+            self.import.sections[self.section].trace = replay.trace;
+        }
+        let trace = &mut self.import.sections[section].trace;
+        let replay = Replay::new(Trace { events: std::mem::take(&mut trace.events), ..trace.clone() });
+        (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(reigns(&replay)));
+        self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
+        let faults = replay.faults.iter().take(FINDINGS_MAX);
+        self.findings = faults.map(|fault| Finding::new(&self.import, &replay.trace, fault)).collect();
+        self.read = Ok(Box::new(replay));
+        self.go_to(0);
+    }
+
+    pub(super) const fn show_report(&mut self) {
+        (self.shows_report, self.is_going) = (true, false);
+    }
+
+    pub(super) fn reread_request(&self) -> LogRequest<'_> {
+        let patterns = &self.patterns;
+        self.text.as_ref().map_or(LogRequest::Reread { patterns }, |text| LogRequest::Read { text, patterns })
+    }
+
+    /// Reads the text given to [`Traced::new`] with other patterns.
+    pub fn explain(&mut self, patterns: String) {
+        if let Some(text) = &self.text {
+            self.load(Imported::from_text(text, &patterns));
+        }
+        self.patterns = patterns;
     }
 
     /// Whether it plays.
@@ -82,44 +170,120 @@ impl Traced {
         self.is_going
     }
 
-    /// The first lines that nobody has explained yet.
+    /// The index of the selected section.
+    #[must_use]
+    pub const fn section(&self) -> usize {
+        self.section
+    }
+
+    /// The sections on offer with their labels, and whether these are all.
+    #[must_use]
+    pub fn sections(&self) -> (Vec<(usize, String)>, bool) {
+        let all = 0..self.checks.len();
+        let is_complete = all.len() <= SECTIONS_MAX;
+        let (first, rest): (Vec<_>, Vec<_>) =
+            all.partition(|&it| is_complete || it == self.section || self.checks[it].0 > 0);
+        let label = |section: usize| match (log_report::title(&self.import, section), self.checks[section].0) {
+            (title, 0) => (section, title),
+            (title, count) => (section, format!("{title} · {}", label!("trace-violation-count", count = count))),
+        };
+        (first.into_iter().chain(rest).take(SECTIONS_MAX).map(label).collect(), is_complete)
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        self.import.sections.get(self.section)?.clock
+    }
+
+    /// The current time of day, or the position if the log has no times.
+    #[must_use]
+    pub fn now(&self) -> String {
+        let Ok(replay) = &self.read else { return String::new() };
+        self.clock().map_or_else(|| label!("trace-position", number = replay.position()), |it| it.time(replay.now_us()))
+    }
+
+    /// The current page of the election table.
+    #[must_use]
+    pub fn rows(&self) -> Vec<ElectionRow> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let elections = replay.elections.iter().skip(self.first_row).take(ROWS);
+        elections.map(|election| ElectionRow::new(&self.import, &replay.trace, self.clock(), election)).collect()
+    }
+
+    /// The line counts and the caveats about the selected section.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        let notes = self.import.sections.get(self.section).map(log_report::notes).unwrap_or_default();
+        [vec![log_report::summary(&self.import)], notes].concat().join(" ")
+    }
+
+    #[must_use]
+    pub fn unchecked(&self) -> Vec<String> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let unchecked = log_report::unchecked(&replay.trace, &self.checks[self.section].1, &replay.elections);
+        unchecked.into_iter().map(|check| check.text).collect()
+    }
+
+    #[must_use]
+    pub fn rejections(&self) -> Vec<String> {
+        self.import.rejections().map(|unread| format!("{}: {}", self.place(unread.line), unread.why)).collect()
+    }
+
+    /// The first lines that were not understood.
     #[must_use]
     pub fn sample(&self) -> String {
-        let unread = self.read.as_ref().ok().map(|replay| &replay.trace.unread.1);
-        let is_open = |number: u32| unread.is_none_or(|unread| unread.iter().any(|it| it.line == number));
-        let lines = (1..).zip(self.text.lines()).filter(|&(number, line)| !line.trim().is_empty() && is_open(number));
-        lines.take(6).map(|(_, line)| cut(line)).collect::<Vec<_>>().join("\n")
+        let lines: Vec<_> = match self.read {
+            Ok(_) => self.import.unread.iter().filter_map(|unread| self.excerpts.get(unread.line)).take(6).collect(),
+            Err(_) => self.excerpts.iter().map(|(_, text)| text).take(6).collect(),
+        };
+        lines.join("\n")
     }
 
-    fn whole(&self, number: u32) -> &str {
-        let start = self.lines.get(number.saturating_sub(1) as usize);
-        start.and_then(|&start| self.text[start..].lines().next()).unwrap_or_default()
-    }
-
-    /// A line of the file, counted from 1.
+    /// The text of a line, counted from 1 across all files.
     #[must_use]
     pub fn line(&self, number: u32) -> String {
-        cut(self.whole(number))
+        self.excerpts.get(number).unwrap_or_default().to_owned()
     }
 
-    /// The first events in whose lines the wanted text stands, in small or large letters: their places and lines.
+    /// The file and number of a line.
+    #[must_use]
+    pub fn place(&self, number: u32) -> String {
+        let location = self.import.locate(number);
+        log_report::place(location.file, location.line)
+    }
+
+    /// From this line on, only lines that were understood can be searched.
+    #[must_use]
+    pub const fn first_omitted_line(&self) -> Option<u32> {
+        self.excerpts.first_omitted
+    }
+
+    /// The first lines that contain the search text in any case, each with its event in the selected section.
+    #[must_use]
+    pub fn matches(&self) -> Vec<(Option<usize>, u32)> {
+        let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
+        let wanted = self.wanted.to_lowercase();
+        let lines = self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&wanted)).take(FOUND_MAX);
+        lines.map(|(line, _)| (replay.trace.events.iter().position(|event| event.line == line), line)).collect()
+    }
+
+    /// The [matches](Self::matches) that are events.
     #[must_use]
     pub fn found(&self) -> Vec<(usize, u32)> {
-        let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
-        let events = replay.trace.events.iter().map(|event| event.line).enumerate();
-        let wanted = self.wanted.to_ascii_lowercase();
-        events.filter(|&(_, line)| self.whole(line).to_ascii_lowercase().contains(&wanted)).take(FOUND_MAX).collect()
+        self.matches().into_iter().filter_map(|(event, line)| Some((event?, line))).collect()
     }
 
-    /// Reads the file by other patterns.
-    pub fn explain(&mut self, patterns: String) {
-        self.read = read(&self.text, &patterns).map(|trace| Box::new(Replay::new(trace)));
-        (self.reigns, self.patterns, self.is_going) = (line_of(&self.read), patterns, false);
+    fn go_to(&mut self, position: usize) {
+        let Ok(replay) = &mut self.read else { return };
+        replay.go_to(position.min(replay.trace.events.len()).saturating_sub(1));
+        let before = state_table(replay, &StateTable::default());
+        replay.go_to(position);
+        self.state = Rc::new(state_table(replay, &before));
     }
 
     /// Moves time.
     pub fn move_time(&mut self, msg: TimeMsg) {
         let Ok(replay) = &mut self.read else { return };
+        self.shows_report = false;
         let (here, end) = (replay.position(), replay.trace.events.len());
         let there = match msg {
             TimeMsg::PlayPause => {
@@ -141,7 +305,7 @@ impl Traced {
             | TimeMsg::Pace(_) => return,
         };
         self.is_going = false;
-        replay.go_to(there);
+        self.go_to(there);
     }
 
     /// Lets some real time pass. True if something has happened.
@@ -156,8 +320,8 @@ impl Traced {
             return false;
         }
         self.looked_ms = 0.0;
-        replay.go_to(here + 1);
-        self.is_going = replay.position() < replay.trace.events.len();
+        self.is_going = here + 1 < replay.trace.events.len();
+        self.go_to(here + 1);
         true
     }
 
@@ -168,12 +332,4 @@ impl Traced {
     pub fn take_over(&self) -> Result<Option<Session>, InputError> {
         self.read.as_deref().ok().map(simulate).transpose()
     }
-}
-
-fn line_of(read: &Result<Box<Replay>, ReadError>) -> Rc<Reigns> {
-    Rc::new(read.as_ref().map(|replay| reigns(replay)).unwrap_or_default())
-}
-
-fn cut(line: &str) -> String {
-    line.chars().take(LINE_MAX).collect()
 }

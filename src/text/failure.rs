@@ -9,8 +9,10 @@ use serde::Deserialize;
 #[serde(tag = "reason", content = "detail", rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Failure {
-    /// The named files exceed the size limit.
-    FileTooLarge(String),
+    /// Logs were not imported, for this reason.
+    Import(String),
+    /// The named item is a folder.
+    Folder(String),
     /// The named files could not be read.
     FileUnreadable(String),
     /// An image export failed with this browser error.
@@ -43,7 +45,8 @@ impl Failure {
     /// The message in the language `code`.
     pub(super) fn text(&self, code: &str) -> String {
         let (id, detail): (_, &str) = match self {
-            Self::FileTooLarge(names) => ("failure-file-too-large", names),
+            Self::Import(reason) => ("trace-error", reason),
+            Self::Folder(name) => ("trace-error-folder", name),
             Self::FileUnreadable(names) => ("failure-file-unreadable", names),
             Self::Picture(error) => ("failure-picture", error),
             Self::Video(error) => ("failure-video", error),

@@ -6,7 +6,8 @@
 
 use super::sentence::{Part, Sentence};
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource};
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
 
 macro_rules! locale {
     ($code:literal) => {
@@ -99,6 +100,12 @@ fn resolve(locale: usize, id: &str, arguments: &FluentArgs<'_>) -> Option<String
         debug_assert!(errors.is_empty(), "message {id}: {errors:?}");
         Some(text.into_owned())
     })
+}
+
+/// A message without arguments, for interfaces that need a static string. Each is formatted once and kept.
+pub(crate) fn constant(code: &'static str, id: &'static str) -> &'static str {
+    thread_local!(static KEPT: RefCell<BTreeMap<[&'static str; 2], &'static str>> = RefCell::default());
+    KEPT.with_borrow_mut(|kept| *kept.entry([code, id]).or_insert_with(|| format(code, id, &[]).plain(&[]).leak()))
 }
 
 /// Formats the message `id` in the language `code`.

@@ -11,14 +11,14 @@ pub(crate) fn node(id: ReplicaId) -> Sentence {
     Part::Thing(Thing::Nodes(ReplicaSet::only(id)), id.to_string().into()).into()
 }
 
-/// Describes notes and changes of state. `term_word` is the protocol's word for a term.
-pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) -> Option<Sentence> {
+/// Describes an event. `term_word` is the protocol's word for a term.
+pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) -> Sentence {
     macro_rules! event {
-        ($id:literal $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
+        ($id:tt $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
     }
     let named = |term: u32| format!("{term_word} {term}");
     let now = &event.now;
-    Some(match event.what {
+    match event.what {
         What::Note(note) => match note {
             Note::Timeout { .. } => event!("trace-event-timeout"),
             Note::LostLeader(peer) if peer == event.node => event!("trace-event-steps-down"),
@@ -47,12 +47,41 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             (Some(RoleKind::Leader), None, _) => event!("trace-event-is-leader"),
             (Some(RoleKind::Candidate), Some(term), _) => event!("trace-event-campaigns", term = named(term)),
             (Some(RoleKind::Resigned), ..) => event!("trace-event-steps-down"),
-            (Some(RoleKind::Prospective), ..) => return None,
+            (Some(RoleKind::Prospective), ..) => event!("trace-event-pre-vote"),
             (_, _, Some(leader)) if leader == event.node => event!("trace-event-is-leader"),
             (_, _, Some(leader)) => event!("trace-event-follows", peer = node(leader)),
             (_, Some(term), _) => event!("trace-event-in-term", term = named(term)),
-            _ => event!("trace-event-configuration", count = now.voters.filter(|it| !it.is_empty())?.len()),
+            _ => match now.voters.map_or(0, ReplicaSet::len) {
+                0 => event!("trace-event-state"),
+                count => event!("trace-event-configuration", count = count),
+            },
         },
-        _ => return None,
-    })
+        What::Start => event!("trace-event-start"),
+        What::Stop => event!("trace-event-stop"),
+        What::Apply(index) => event!("trace-event-apply", index = index),
+        What::Send(ref message) => {
+            let id = match (message.is_answer, message.ok) {
+                (false, _) => "trace-event-sends",
+                (true, Some(true)) if message.kind == Kind::Vote => "trace-event-votes",
+                (true, Some(true)) => "trace-event-accepts",
+                (true, Some(false)) => "trace-event-rejects",
+                (true, None) => "trace-event-replies",
+            };
+            event!(id, rpc = rpc_name(message.kind), peer = node(message.to))
+        }
+        What::Receive(ref message) => {
+            let id = if message.is_answer { "trace-event-receives-reply" } else { "trace-event-receives" };
+            event!(id, rpc = rpc_name(message.kind), peer = node(message.from))
+        }
+    }
+}
+
+pub(crate) const fn rpc_name(kind: Kind) -> &'static str {
+    match kind {
+        Kind::PreVote => "PreVote",
+        Kind::Vote => "RequestVote",
+        Kind::Append => "AppendEntries",
+        Kind::Heartbeat => "Heartbeat",
+        Kind::Snapshot => "InstallSnapshot",
+    }
 }

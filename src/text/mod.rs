@@ -14,6 +14,7 @@ mod marks;
 mod notice;
 mod page;
 mod sentence;
+mod traces;
 mod words;
 mod zh;
 

@@ -4,9 +4,10 @@ use super::import::Trace;
 use super::judge::Judge;
 use super::line::{Event, Kind, What};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use serde::{Deserialize, Serialize};
 
 /// A group of rules that need the same information.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Check {
     OneLeader,
@@ -71,13 +72,14 @@ impl Check {
 }
 
 /// What could not be checked in a trace.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Coverage {
     pub impossible: Vec<Check>,
     /// The number of elections whose votes and voters are in the log, so that the majority was checked.
     pub counted_elections: usize,
     /// Nodes that others mention, but that have no lines of their own.
+    #[serde(serialize_with = "super::line::members")]
     pub nodes_without_lines: ReplicaSet,
 }
 

@@ -114,8 +114,8 @@ impl<'a> Lines<'a> {
         let bytes = &self.buffer[self.start..self.start + length];
         self.start += length + usize::from(is_terminated);
         let text = match str::from_utf8(bytes) {
-            Ok(text) => without_colours(text),
-            Err(_) => without_colours(&String::from_utf8_lossy(bytes)).into_owned().into(),
+            Ok(text) => clean(text),
+            Err(_) => clean(&String::from_utf8_lossy(bytes)).into_owned().into(),
         };
         Ok(Some(Line { text, is_terminated }))
     }
@@ -125,9 +125,14 @@ fn is_binary_header(head: &[u8]) -> bool {
     head.iter().take(512).any(|byte| !matches!(byte, 9..=126))
 }
 
-/// Removes terminal escape sequences, and leading byte order marks and NULs.
-pub(super) fn without_colours(text: &str) -> Cow<'_, str> {
+/// Removes terminal escape sequences, and leading byte order marks and NULs. Restores the spaces that a web
+/// page or a mail program has turned into no-break spaces.
+pub(super) fn clean(text: &str) -> Cow<'_, str> {
     static ESCAPE: Expression = Expression::new(r"\x1b\[[0-9;?]*[A-Za-z]");
     let text = text.trim_start_matches(['\u{feff}', '\0']);
-    if text.contains('\x1b') { ESCAPE.replace_all(text, "") } else { text.into() }
+    // 0xc2 is the first byte of a no-break space.
+    match memchr::memchr2(0x1b, 0xc2, text.as_bytes()) {
+        Some(_) => ESCAPE.replace_all(text, "").replace('\u{a0}', " ").into(),
+        None => text.into(),
+    }
 }

@@ -163,7 +163,7 @@ impl Analysis<'_> {
                 }
                 What::Note(Note::Transfer | Note::QuorumLost) => signs.leader = signs.leader.or(Some(event.node)),
                 What::Start | What::Note(Note::NewServer) => signs.has_startup = true,
-                _ => {}
+                _ => signs.has_startup |= event.now.term == Some(0),
             }
             // A lagging node may still be reacting to the leadership before this one.
             if event.now.term.is_some() && event.now.term < term && event.what != What::Start {
@@ -248,9 +248,15 @@ impl Analysis<'_> {
         let by_majority = first_signs.iter().nth(needed.saturating_sub(1)).copied();
         let over = by_majority.into_iter().chain(abdication).min().or(first_signs.last().copied()).unwrap_or(event);
         let over = if signs.leader.is_none() { 0 } else { over };
-        let recent = || witnesses().filter(|it| it.first_sign().is_some_and(|sign| self.is_near(sign, over)));
-        let gave_up = recent().filter_map(|it| it.gave_up).min();
         let transfer = signs.transfer.filter(|&place| self.is_near(place, over));
+        // A leader that gives way while a majority still follows it was in office until then.
+        let gave_way =
+            signs.abdication.filter(|it| matches!(it.1, Cause::Shutdown | Cause::HigherTerm(_))).map(|it| it.0);
+        let gave_way =
+            gave_way.into_iter().chain(transfer).min().filter(|&it| by_majority.is_none_or(|lost| it < lost));
+        let is_recent = |sign: usize| self.is_near(sign, over) && Some(sign) > gave_way;
+        let recent = || witnesses().filter(|it| it.first_sign().is_some_and(is_recent));
+        let gave_up = recent().filter_map(|it| it.gave_up).min();
 
         if victory.is_none() && signs.abdication.is_none() {
             let followers = signs.leader.map_or(self.authors, |it| self.authors.without(ReplicaSet::only(it)));

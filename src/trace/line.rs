@@ -1,7 +1,7 @@
 //! The format that anybody can print, a JSON object a line, and the events that all formats are turned into.
 
-use crate::raft::{ReplicaId, RoleKind};
-use serde::{Deserialize, Serialize};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use serde::{Deserialize, Serialize, Serializer};
 
 /// The canonical form of a JSON line, from which the schema is generated. The reader also accepts common variations.
 pub mod wire {
@@ -195,7 +195,17 @@ pub struct Known {
     pub last: Option<u64>,
     pub last_term: Option<u32>,
     pub log: Option<Vec<u32>>,
-    pub voters: Option<crate::raft::ReplicaSet>,
+    #[serde(serialize_with = "optional_members")]
+    pub voters: Option<ReplicaSet>,
+}
+
+/// Serializes a set with its length first, as postcard requires.
+pub(super) fn members<S: Serializer>(set: &ReplicaSet, to: S) -> Result<S::Ok, S::Error> {
+    set.iter().collect::<Vec<_>>().serialize(to)
+}
+
+fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, to: S) -> Result<S::Ok, S::Error> {
+    set.map(|set| set.iter().collect::<Vec<_>>()).serialize(to)
 }
 
 /// A statement that explains an election or the state of a node.

@@ -55,7 +55,6 @@ pub struct Replay {
     own_events: Vec<(Vec<usize>, Vec<usize>)>,
     /// For each node, the position from which it is part of the cluster.
     joins: Vec<usize>,
-    /// Whether the log shows replication, and not only elections.
     shows_replication: bool,
     /// The events at which a leader counts other voters than before.
     changes: Vec<usize>,
@@ -164,8 +163,23 @@ impl Replay {
     #[must_use]
     pub fn knows_log(&self, id: ReplicaId) -> bool {
         let stated = self.latest(&self.own_events[id.index()].1);
-        let is_current = self.leadership().is_none() && stated >= self.outage().and_then(|it| it.cause_event);
+        let just_won = self.leadership().filter(|it| it.event + 1 == self.position);
+        let since = self.outage().or(just_won).and_then(|it| it.cause_event);
+        let is_current = self.leadership() == just_won && stated >= since;
         self.minds()[id.index()].last.is_some() && (self.shows_replication || is_current)
+    }
+
+    /// Whether the log shows replication, and not only elections.
+    #[must_use]
+    pub const fn shows_replication(&self) -> bool {
+        self.shows_replication
+    }
+
+    /// Whether a line shows that the message arrived. Otherwise its arrival is only the end of an animation.
+    #[must_use]
+    pub fn shows_arrival(&self, flying: &Flying) -> bool {
+        let arrival = flying.arrives.map(|event| &self.trace.events[event]);
+        arrival.is_some_and(|it| it.node == flying.message.to && it.what.peer() == Some(&flying.message.from))
     }
 
     /// False for a member that is added later.

@@ -35,6 +35,13 @@ pub(super) fn join(
         (time(stretch[0]), time(stretch[stretch.len() - 1]), terms().next(), terms().next_back())
     };
     files.retain(|file| !file.is_empty());
+    // `journalctl -r` and log search tools list the newest line first.
+    for file in &mut files {
+        let has_many_times = file.chunk_by(|&one, &next| time(one) == time(next)).nth(2).is_some();
+        if has_many_times && file.iter().rev().is_sorted_by_key(|&event| time(event)) {
+            file.reverse();
+        }
+    }
     files.sort_by_cached_key(|file| rank(file));
 
     let (mut entries, mut ranks) = (Vec::new(), Vec::new());

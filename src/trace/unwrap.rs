@@ -3,7 +3,7 @@
 //! Readers search within a line, so a text prefix stays in place and only identifies the process. A JSON envelope
 //! escapes the line, so it is rewritten as such a prefix.
 
-use super::decode::without_colours;
+use super::decode::clean;
 use super::expression::Expression;
 use serde_json::Value;
 use std::borrow::Cow;
@@ -32,7 +32,7 @@ fn open_envelope(line: &str) -> Option<String> {
     };
     let time = envelope["time"].as_str().map(str::to_owned).or_else(journal_time).unwrap_or_default();
     let host = envelope["_HOSTNAME"].as_str().map(|host| format!("{host} | ")).unwrap_or_default();
-    Some(format!("{host}{time} {}", without_colours(message.trim_end())))
+    Some(format!("{host}{time} {}", clean(message.trim_end())))
 }
 
 /// The pod, container, host or file that the line's prefix names; empty if there is none.

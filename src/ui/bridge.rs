@@ -10,6 +10,9 @@ pub enum Bridge {
     Open,
     Failed,
     Hunted,
+    LogsProgress,
+    LogsImported,
+    LogsReread,
     Filmed,
     Newer,
     Host,
@@ -18,6 +21,7 @@ pub enum Bridge {
     Choose,
     FilmEnd,
     Hunt,
+    Logs,
     Renew,
     Record,
     Panic,
@@ -33,6 +37,10 @@ impl Bridge {
             Self::Open => "raftwerk:open",
             Self::Failed => "raftwerk:failed",
             Self::Hunted => "raftwerk:hunted",
+            Self::LogsProgress => "raftwerk:logs-progress",
+            Self::LogsImported => "raftwerk:logs-imported",
+            Self::LogsReread => "raftwerk:logs-reread",
+            Self::Logs => "raftwerk:logs",
             Self::Filmed => "raftwerk:filmed",
             Self::Newer => "raftwerk:newer",
             Self::Host => "raftwerk:host",
@@ -62,6 +70,11 @@ impl Bridge {
 /// The payload of a received event.
 pub fn payload(event: &web_sys::Event) -> String {
     event.dyn_ref::<web_sys::CustomEvent>().and_then(|event| event.detail().as_string()).unwrap_or_default()
+}
+
+/// The payload of a received event that carries bytes.
+pub fn bytes(event: &web_sys::Event) -> Option<Vec<u8>> {
+    Some(event.dyn_ref::<web_sys::CustomEvent>()?.detail().dyn_ref::<js_sys::Uint8Array>()?.to_vec())
 }
 
 /// Offers a text file for download.

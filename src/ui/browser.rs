@@ -4,6 +4,7 @@ use super::address;
 use super::bridge::Bridge;
 use gloo_utils::{document, window};
 use raftwerk::lesson::LessonStart;
+use raftwerk::page::log_import::{Imported, LogRequest};
 use raftwerk::page::outside::{Outside, Slot};
 use raftwerk::page::settings::broken_runs;
 use raftwerk::raft::Family;
@@ -84,6 +85,11 @@ impl Outside for Browser {
 
     fn hunt(&mut self, task: &str) {
         Bridge::Hunt.send(task);
+    }
+
+    fn import_logs(&mut self, request: LogRequest<'_>) -> Option<Imported> {
+        Bridge::Logs.send(&serde_json::to_string(&request).ok()?);
+        None
     }
 
     fn hand_over(&mut self, fragment: &str) {

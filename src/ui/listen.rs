@@ -1,6 +1,6 @@
 //! What the page listens to beyond its own elements: keys, the tab, the address, the system's wishes, files, and a host page.
 
-use super::bridge::{Bridge, payload};
+use super::bridge::{Bridge, bytes, payload};
 use super::keys;
 use super::msg::Msg;
 use super::{address, browser};
@@ -8,10 +8,16 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use raftwerk::page::Msg as PageMsg;
 use raftwerk::page::hunting::HuntMsg;
+use raftwerk::page::log_import::Imported;
 use raftwerk::page::runs::RunsMsg;
+use raftwerk::page::traced::TraceMsg;
 use raftwerk::text::Notice;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
+
+fn imported(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<Msg> {
+    Some(Msg::Page(PageMsg::Trace(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg))))
+}
 
 /// Listens. Dropping the listeners ends that.
 pub fn listen(tell: &Callback<Msg>) -> Vec<EventListener> {
@@ -38,6 +44,11 @@ pub fn listen(tell: &Callback<Msg>) -> Vec<EventListener> {
         on(&document(), Bridge::Hunted.name(), |event| {
             Some(Msg::Page(PageMsg::Hunt(HuntMsg::News(payload(event), browser::now_ms()))))
         }),
+        on(&document(), Bridge::LogsProgress.name(), |event| {
+            Some(Msg::Page(PageMsg::Trace(TraceMsg::Progress(payload(event).parse().ok()?))))
+        }),
+        on(&document(), Bridge::LogsImported.name(), |event| imported(event, TraceMsg::Imported)),
+        on(&document(), Bridge::LogsReread.name(), |event| imported(event, TraceMsg::Reread)),
         on(&document(), Bridge::Filmed.name(), |_| Some(Msg::Filmed)),
         on(&document(), Bridge::Newer.name(), |_| Some(Msg::Page(PageMsg::Tell(Notice::Newer)))),
         on(&document(), Bridge::Host.name(), |event| Some(Msg::Host(payload(event)))),

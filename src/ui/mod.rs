@@ -23,6 +23,7 @@ mod hunter;
 mod keys;
 mod lessons;
 mod listen;
+mod log_report;
 mod marks;
 mod motion;
 mod msg;

@@ -7,7 +7,6 @@ use raftwerk::view::MessageId;
 use raftwerk::view::arrows::{Arrow, Arrows, Key};
 use raftwerk::view::draw::{fuse, moved, on};
 use raftwerk::view::layout::Floor;
-use raftwerk::view::say::language;
 use raftwerk::view::scene::Scene;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -173,9 +172,9 @@ impl Motion {
     }
 
     /// Shows a time: on the clock, and at `x` on the timeline.
-    pub fn draw_time(&self, at_us: u64, x: f64) {
+    pub fn draw_time(&self, time: &str, x: f64) {
         if let Some(clock) = self.clock.cast::<web_sys::Element>() {
-            clock.set_text_content(Some(&language().time(at_us)));
+            clock.set_text_content(Some(time));
         }
         set(&self.now, "transform", &moved((x, 0.0)));
         set(&self.past, "width", &x.max(0.0).to_string());

@@ -5,7 +5,7 @@ use super::traced::{duration, node_name, plain, trace_words};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
-use crate::trace::{Cause, Coverage, Election, Fault, Import, Section, Trace, elections, evidence, judge};
+use crate::trace::{Cause, Clock, Coverage, Election, Fault, Import, Section, Trace, elections, evidence, judge};
 use serde::Serialize;
 use std::fmt;
 
@@ -103,8 +103,7 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
 
 impl ElectionRow {
     #[must_use]
-    pub fn new(import: &Import, section: &Section, election: &Election) -> Self {
-        let (trace, clock) = (&section.trace, section.clock);
+    pub fn new(import: &Import, trace: &Trace, clock: Option<Clock>, election: &Election) -> Self {
         let at_us = trace.events[election.event].at_us;
         let date_at = |at_us| clock?.date(at_us);
         let (date, time) = (date_at(at_us), clock.map(|clock| clock.time(at_us)));
@@ -243,7 +242,7 @@ pub fn report(import: &Import) -> Vec<SectionReport> {
         SectionReport {
             title: title(import, place),
             nodes: trace.names.clone(),
-            elections: elections.iter().map(|it| ElectionRow::new(import, section, it)).collect(),
+            elections: elections.iter().map(|it| ElectionRow::new(import, trace, section.clock, it)).collect(),
             faults: judge(trace.names.len(), &trace.events).iter().map(|it| Finding::new(import, trace, it)).collect(),
             unchecked: unchecked(trace, &Coverage::of(trace), &elections),
             notes: notes(section),

@@ -30,6 +30,7 @@ pub mod islands;
 mod kinds;
 pub mod lanes;
 pub mod layout;
+pub mod log_panels;
 pub mod log_report;
 mod logs;
 pub mod narration;

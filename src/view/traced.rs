@@ -3,20 +3,21 @@
 use super::flights::{Flight, Manner};
 use super::narration::Narration;
 use super::reigns::{Campaign, Reign, Reigns};
+use super::rpc::Rpc;
 use super::say::{labels, language};
 use super::scene::{LOG_PLACES, Node, Place, Scene, Strip};
 use crate::executor::in_order;
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
-use crate::text::{Sentence, Words, capital, log_event};
-use crate::trace::{Cause, Clock, Election, Flying, Format, Kind, Mind, Replay, Trace};
+use crate::text::{Sentence, Words, capital, fluent, log_event};
+use crate::trace::{Cause, Clock, Election, Flying, Format, Kind, Message, Mind, Replay, Trace};
 use crate::{label, tr};
-use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The timeline has at most this many marks of each kind, however long the log is.
 const MARKS: u64 = 400;
+/// The scale divides the timeline into this many parts, each of whole seconds.
+const SCALE_PARTS: u64 = 6;
 
 /// The words of the protocol that wrote a trace.
 #[must_use]
@@ -59,14 +60,12 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
     Some(if is_lower_bound { label!("trace-at-least", duration = text) } else { text })
 }
 
-/// The word for a silent node. A scene needs a static string, so one is kept for each language.
-fn silent() -> &'static str {
-    thread_local!(static WORDS: RefCell<BTreeMap<&'static str, &'static str>> = RefCell::default());
-    WORDS.with_borrow_mut(|words| *words.entry(language().code()).or_insert_with(|| label!("trace-silent").leak()))
+pub(super) fn silent() -> &'static str {
+    fluent::constant(language().code(), "trace-silent")
 }
 
 /// Up to four characters that tell a node from the others: `1` for `etcd-1.example.org:2380`.
-fn short_name(names: &[String], name: &str) -> String {
+pub(super) fn short_name(names: &[String], name: &str) -> String {
     if names.iter().all(|name| name.chars().count() <= 4) {
         return name.to_owned();
     }
@@ -84,7 +83,7 @@ pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
     if says.starts_with(labels().details.node) { capital(&says) } else { says }
 }
 
-fn ids(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &Mind)> {
+pub(super) fn ids(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &Mind)> {
     (0..).map(ReplicaId).zip(replay.minds()).filter(|&(id, _)| replay.has_joined(id))
 }
 
@@ -189,10 +188,32 @@ pub fn scene(replay: &Replay) -> Scene {
     }
 }
 
+pub(super) fn rpc(trace: &Trace, message: &Message) -> Rpc {
+    let is_kafka = trace.format == Format::Kafka;
+    let name = if is_kafka && message.kind == Kind::Vote { "Vote" } else { log_event::rpc_name(message.kind) };
+    let prefix = if is_kafka { 'e' } else { 't' };
+    // Systems log the node's own term with a pre-vote, not the term in the message.
+    let term = message.term.filter(|_| message.kind != Kind::PreVote || !trace.format.is_known_system());
+    let outcome = message.is_answer.then(|| match (message.ok, message.kind) {
+        (None, _) => label!("rpc-unknown"),
+        (Some(false), _) => label!("rpc-rejected"),
+        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
+        (Some(true), _) => label!("rpc-success"),
+    });
+    Rpc { name: name.into(), title: term.map_or_else(|| name.into(), |term| format!("{name} {prefix}{term}")), outcome }
+}
+
+/// The accessible name of a message.
+pub(super) fn describe(trace: &Trace, message: &Message) -> String {
+    let (from, to) = (node_name(trace, message.from), node_name(trace, message.to));
+    label!("rpc-from-to", rpc = rpc(trace, message).line(), from = from, to = to)
+}
+
 fn flight(replay: &Replay, flying: &Flying) -> Flight {
     let message = &flying.message;
-    let says = language().on_message(message);
-    let manner = match (message.is_answer, says.is_empty() && message.entries.unwrap_or(0) == 0) {
+    let Rpc { title, outcome, .. } = rpc(&replay.trace, message);
+    let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
+    let manner = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
         (false, true) => Manner::Beat,
         (false, false) => Manner::Ask,
         (true, true) => Manner::Heard,
@@ -213,11 +234,8 @@ fn flight(replay: &Replay, flying: &Flying) -> Flight {
         to: message.to,
         number: u32::try_from(flying.sent).unwrap_or(u32::MAX),
         manner,
-        says: says.to_owned(),
-        label: plain(
-            &replay.trace,
-            &language().flight_name(message.from, message.to, message.is_answer, says, entries.len()),
-        ),
+        says: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
+        label: describe(&replay.trace, message),
         is_touched: false,
         entries,
         term,
@@ -248,7 +266,7 @@ pub fn narration(replay: &Replay) -> Narration {
     };
     let brief = replay.last().map(|event| match replay.new_voters() {
         Some(voters) if !voters.is_empty() => language().new_voters(event.node, voters),
-        _ => log_event::describe(language(), words(replay).epoch, event).unwrap_or_else(|| language().happened(event)),
+        _ => log_event::describe(language(), words(replay).epoch, event),
     });
     Narration { headline, brief: brief.unwrap_or_default(), ..Narration::default() }
 }
@@ -258,7 +276,8 @@ pub fn narration(replay: &Replay) -> Narration {
 pub fn reigns(replay: &Replay) -> Reigns {
     let at = |event: usize| replay.trace.events[event].at_us;
     let ends_us = replay.trace.events.last().map_or(0, |event| event.at_us);
-    let mut line = Reigns { known_us: ends_us, ..Reigns::default() }.with_scale(ends_us);
+    let every_us = ends_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
+    let mut line = Reigns { known_us: ends_us, every_us, until_us: every_us * SCALE_PARTS, ..Reigns::default() };
     let grain_us = ends_us / MARKS + 1;
     for (place, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };

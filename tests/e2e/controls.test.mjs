@@ -480,38 +480,6 @@ test("a hunt finds a run that breaks a promise, makes it small, opens it, and st
   await it.done();
 });
 
-test("what a real cluster has printed is played, judged line by line, and taken over", async () => {
-  const it = await open(browser, server.address);
-  const { page } = it;
-  const give = (text) => page.evaluate((text) => document.dispatchEvent(new CustomEvent("raftwerk:open", { detail: text })), text);
-  await give(readFileSync(new URL("../trace/tikv.ndjson", import.meta.url), "utf8"));
-  await page.getByText("Nothing in it is certainly wrong.").waitFor();
-  await button(page, "Step").click();
-  assert.match(await page.locator(".raw").textContent(), /^Line \d+\{/);
-  const line = page.locator(".raw span");
-  const before = await line.textContent();
-  await button(page, "Play").click();
-  await pass(page, 2_000);
-  await button(page, "Pause").click();
-  assert.notEqual(await line.textContent(), before);
-  for (let i = 0; i < 200 && !/leads term/.test(await headline(page)); i += 1) await page.keyboard.press("ArrowRight");
-  assert.match(await headline(page), /^Node \d leads term \d/);
-  // Without a log at hand, there is an example with a mistake in it.
-  await button(page, "Back to the run").click();
-  await menu(page, /^Open your own cluster/);
-  await button(page, "Show me an example").click();
-  assert.match(await page.locator(".needs li").textContent(), /^Line 13n2 votes for n3, whose log is behind/);
-  // Prints need a pattern; the second vote is then found in its line.
-  await give("Test (2A) ...\nVOTE S4 Granting Vote to S1 at T1\nVOTE S4 Granting Vote to S2 at T1\n... Passed");
-  await page.getByRole("textbox").fill("VOTE S{node} Granting Vote to S{to} at T{term} => grants");
-  await button(page, "Line 3").click();
-  assert.match(await page.locator(".needs li").textContent(), /Node 4 votes for node 2 in term 1, and has voted for node 1 already\. Raft §5\.2/);
-  await button(page, "Take over from here").click();
-  await button(page, "Go back to it").waitFor();
-  assert.equal((await names(page)).length, 3);
-  await it.done();
-});
-
 test("figure 7 has the paper's names, and figure 8 says why an entry that three have is not committed", async () => {
   const it = await open(browser, scenario("figure-7"));
   assert.deepEqual((await names(it.page)).map((name) => name.split(",")[0]).sort(), ["L", "a", "b", "c", "d", "e", "f"]);

@@ -31,13 +31,17 @@ const states = {
     await menu(page, /^The same run in KRaft/);
     await page.keyboard.press("Escape");
   },
-  "which logs can be opened": (page) => menu(page, /^Open your own cluster/),
+  "which logs can be opened": (page) => menu(page, /^Import logs/),
   "the log of a real cluster": async (page) => {
     const text = readFileSync(new URL("../trace/tikv.ndjson", import.meta.url), "utf8");
     await page.evaluate((text) => document.dispatchEvent(new CustomEvent("raftwerk:open", { detail: text })), text);
-    for (let i = 0; i < 30; i += 1) await page.keyboard.press("ArrowRight");
+    await page.locator(".elections").waitFor();
   },
-  "back from it": async (page) => { await button(page, "Back to the run").click(); },
+  "an election in that log": (page) => page.locator(".elections button").first().click(),
+  "back from it": async (page) => {
+    await button(page, "Back to the report").click();
+    await button(page, "Close the logs").click();
+  },
   "words, marks and keys": (page) => menu(page, /^Words, marks and keys/),
 };
 

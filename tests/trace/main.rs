@@ -56,7 +56,7 @@ fn a_leader_says_who_votes_and_the_page_says_when_that_changes() {
     replay.go_to(replay.moment(true));
     assert_eq!(replay.position(), 4, "it is worth a stop");
     let told = plain(&replay.trace, &narration(&replay).brief);
-    assert_eq!(told, "Node 2 counts other voters now: node 2, node 3.");
+    assert_eq!(told, "Node 2 has a new configuration: node 2, node 3.");
     let scene = scene(&replay);
     let apart: Vec<_> = scene.nodes.iter().filter(|node| node.is_observer).map(|node| node.id).collect();
     assert_eq!(apart, [ReplicaId(0)]);

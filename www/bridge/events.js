@@ -8,7 +8,7 @@
  * @param {ToPage[Name]} payload
  */
 export function send(name, payload) {
-  const detail = typeof payload === "string" ? payload : JSON.stringify(payload);
+  const detail = typeof payload === "string" || payload instanceof Uint8Array ? payload : JSON.stringify(payload);
   document.dispatchEvent(new CustomEvent(`raftwerk:${name}`, { detail }));
 }
 

@@ -1,7 +1,9 @@
 // Opens files and text that are picked, dropped or pasted. The Rust code validates the content.
 
 import { onText, send } from "./events.js";
+import { importLogs, offer } from "./logs.js";
 
+/** A larger file cannot be a scenario or a link. */
 const MAX_BYTES = 20_000_000;
 
 /**
@@ -10,29 +12,28 @@ const MAX_BYTES = 20_000_000;
  */
 async function readText(file) {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8").decode(bytes);
+  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
+  return new TextDecoder(encoding).decode(bytes);
 }
 
 /**
- * Opens files as one text, because each node of a cluster writes its own log.
+ * A single text file may be a scenario, a link or a log. Everything else goes to the log importer.
  * @param {File[]} files
  */
 async function openFiles(files) {
-  const detail = files.map((file) => file.name).join(", ");
-  if (files.reduce((sum, file) => sum + file.size, 0) > MAX_BYTES) {
-    send("failed", { reason: "file-too-large", detail });
-    return;
-  }
+  const [file] = files;
   try {
-    send("open", (await Promise.all(files.map(readText))).join("\n"));
+    const text = files.length === 1 && file.size <= MAX_BYTES ? await readText(file) : "";
+    if (text.trim() && !text.includes("\0")) offer(file, text);
+    else importLogs(files);
   } catch {
-    send("failed", { reason: "file-unreadable", detail });
+    send("failed", { reason: "file-unreadable", detail: file.name });
   }
 }
 
 function pickFiles() {
-  const accept = ".json,.jsonl,.ndjson,.log,.txt,application/json,text/plain";
-  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, accept });
+  // No filter: rotated logs end in numbers and dates.
+  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
   input.addEventListener("change", () => {
     if (input.files?.length) openFiles([...input.files]);
   });
@@ -43,7 +44,9 @@ function pickFiles() {
 function openTransfer(transfer) {
   if (!transfer) return;
   const text = transfer.getData("text/plain");
-  if (transfer.files.length > 0) openFiles([...transfer.files]);
+  const folder = [...transfer.items].map((item) => item.webkitGetAsEntry()).find((entry) => entry?.isDirectory);
+  if (folder) send("failed", { reason: "folder", detail: folder.name });
+  else if (transfer.files.length > 0) openFiles([...transfer.files]);
   else if (text.trim()) send("open", text);
 }
 

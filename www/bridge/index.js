@@ -4,6 +4,7 @@ import { connectDownloads } from "./download.js";
 import { connectHost } from "./embed.js";
 import { connectFiles } from "./files.js";
 import { guardLessonInput } from "./lesson-input.js";
+import { connectLogs } from "./logs.js";
 import { connectPictures } from "./pictures.js";
 import { tolerateTranslation } from "./translation.js";
 import { connectUpdates } from "./updates.js";
@@ -15,6 +16,7 @@ export function connect(program) {
   tolerateTranslation(root);
   guardLessonInput(root);
   connectDownloads();
+  connectLogs(program);
   connectPictures();
   connectWorker(program);
   if (new URLSearchParams(location.search).has("embed")) {

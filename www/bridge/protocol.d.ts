@@ -1,9 +1,9 @@
 // The events that the scripts and the Rust code exchange on `document`, each prefixed with "raftwerk:".
-// `src/ui/bridge.rs` has the same list. A string payload is sent as it is; any other payload is sent as JSON.
+// `src/ui/bridge.rs` has the same list. Strings and bytes are sent as they are; any other payload is sent as JSON.
 
 /** An operation that failed. See `src/text/failure.rs`. */
 export interface Failure {
-  reason: "file-too-large" | "file-unreadable" | "picture" | "video" | "video-unsupported" | "worker-blocked";
+  reason: "folder" | "file-unreadable" | "picture" | "video" | "video-unsupported" | "worker-blocked";
   /** The file names, the policy directive, or the browser's error text. */
   detail?: string;
 }
@@ -15,6 +15,11 @@ export interface ToPage {
   "failed": Failure;
   /** Progress of the search worker; empty if it crashed. */
   "hunted": string;
+  /** The percentage of the logs that has been read. */
+  "logs-progress": number;
+  /** The log worker's result for new files, or for new patterns; empty if it failed. */
+  "logs-imported": Uint8Array;
+  "logs-reread": Uint8Array;
   "filmed": "";
   /** A new version is ready. */
   "newer": "";
@@ -39,6 +44,8 @@ export interface TextFromPage {
 
 /** Events with a JSON payload that the Rust code sends. */
 export interface DataFromPage {
+  /** See `LogRequest` in `src/page/log_import.rs`. */
+  "logs": { action: "read"; text: string } | { action: "reread"; patterns: string } | { action: "retain" | "cancel" };
   "save": { name: string; type: string; text: string };
   "picture": { name: string; format: "svg" | "png"; title: string; caption: string };
   "film": { name: string; title: string };

@@ -13,7 +13,6 @@ mod kraft;
 mod labels;
 mod marks;
 mod page;
-mod trace;
 
 use super::{Art, Language, Part, Sentence, Thing, Words};
 use crate::raft::{AnyKind, AnyNote, Either, Family, MessageSummary, ReplicaId, ReplicaSet, Verdict};

@@ -912,7 +912,7 @@ static LABELS: PageLabels = PageLabels {
         count_from: ["Count from here", "Count from the start"],
     },
     trace: TraceLabels {
-        open: "Open your own cluster’s log",
+        open: "Import logs",
         about: "See it on the stage, step by step, with each line that proves a mistake. The files stay in your browser.",
         kinds: [
             "etcd: its log, of one node or of all",

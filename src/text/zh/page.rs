@@ -824,7 +824,7 @@ static LABELS: PageLabels = PageLabels {
         count_from: ["从此刻开始统计", "从开头开始统计"],
     },
     trace: TraceLabels {
-        open: "打开你的集群的日志",
+        open: "导入日志",
         about: "在舞台上逐步播放，并指出能证明错误的每一行。文件只留在你的浏览器里。",
         kinds: [
             "etcd：一个或所有节点的日志",

@@ -48,7 +48,7 @@ const STATEMENTS: &[Statement] = &[
 ];
 
 fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
-    let is_cut = found.line.contains("[raft_id=") && !found.line.trim_end().ends_with(']');
+    let is_cut = found.line.contains("[raft_id=") && found.line.rfind('[') > found.line.rfind(']');
     field(found.line, "raft_id").filter(|_| !is_cut)
 }
 

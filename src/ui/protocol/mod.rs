@@ -10,6 +10,8 @@ mod state;
 
 pub use controls::toggle;
 pub use logs::LogGrid;
+pub use sequence::SequenceDiagram;
+pub use state::Variables;
 
 use controls::tab;
 use raftwerk::label;
@@ -64,7 +66,7 @@ pub fn panels(
             </section>
             <div class="inspector">
                 <section class="state" tabindex="0" aria-label={label!("state")}>
-                    <state::Variables table={panels.state.clone()} on={on.clone()} />
+                    <Variables table={panels.state.clone()} on={on.clone()} />
                     <LogGrid logs={panels.logs.clone()} on={on.clone()} />
                 </section>
                 <section class="analysis" aria-label={label!("tab-rules")}>
@@ -86,7 +88,7 @@ pub fn panels(
                 </section>
             </div>
             <section class="sequence" aria-label={label!("sequence")}>
-                <sequence::SequenceDiagram sequence={panels.sequence.clone()} spacing={page.protocol.spacing} size={diagram} {rem}
+                <SequenceDiagram sequence={panels.sequence.clone()} spacing={page.protocol.spacing} size={diagram} {rem}
                     on={on.clone()} />
                 { sequence::tools(page, &panels.sequence, page.session().map_or(0, |session| session.length()), on) }
             </section>

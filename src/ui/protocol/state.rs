@@ -13,6 +13,9 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct VariablesProps {
     pub table: Rc<StateTable>,
+    /// Whether a node's heading opens its details.
+    #[prop_or(true)]
+    pub has_details: bool,
     pub on: Callback<Msg>,
 }
 
@@ -26,8 +29,11 @@ fn cell(cell: &StateCell) -> Html {
 }
 
 #[component]
-pub fn Variables(VariablesProps { table, on }: &VariablesProps) -> Html {
+pub fn Variables(VariablesProps { table, has_details, on }: &VariablesProps) -> Html {
     let heading = |(id, name): &(ReplicaId, String)| {
+        if !has_details {
+            return html! { <th scope="col">{ name.clone() }</th> };
+        }
         let onclick = send(Msg::Look(LookMsg::Show(Panel::Details(Chosen::Node(*id)))), on);
         html! { <th scope="col"><button type="button" {onclick}>{ name.clone() }</button></th> }
     };

@@ -7,6 +7,7 @@ mod draw;
 mod hear;
 mod traced;
 
+use super::log_report;
 use crate::ui::address;
 use crate::ui::bridge::Bridge;
 use crate::ui::browser::{self, Browser};
@@ -216,6 +217,31 @@ impl Component for Root {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let progress = |percent| log_report::progress(percent, &self.on_page.reform(PageMsg::Trace));
+        html! { <>{ self.page.import_percent.map(progress).unwrap_or_default() }{ self.content(ctx) }</> }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+        if let Some(selector) = self.wants_focus.take() {
+            browser::focus_first(selector);
+        }
+        if let Some(left) = self.left.take() {
+            self.focus_back(left);
+        }
+        if let Some(panel) = self.closed.take() {
+            Self::focus_opener(panel);
+        }
+        self.animate(ctx, browser::now_ms());
+        // To read sizes now makes the browser lay the page out once more. While only time goes on, the next frame reads them for
+        // nothing.
+        if !(self.is_tick && self.frame.is_some()) && self.measure() {
+            ctx.link().send_message(Msg::Resized);
+        }
+    }
+}
+
+impl Root {
+    fn content(&self, ctx: &Context<Self>) -> Html {
         let tells = ctx.link().callback(Msg::Tells);
         if self.awaits_lesson {
             return html! { <main class="page"><p class="name">{ labels().name }</p>{ self.nav(ctx) }</main> };
@@ -268,31 +294,16 @@ impl Component for Root {
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        if let Some(selector) = self.wants_focus.take() {
-            browser::focus_first(selector);
-        }
-        if let Some(left) = self.left.take() {
-            self.focus_back(left);
-        }
-        if let Some(panel) = self.closed.take() {
-            Self::focus_opener(panel);
-        }
-        self.animate(ctx, browser::now_ms());
-        // To read sizes now makes the browser lay the page out once more. While only time goes on, the next frame reads them for
-        // nothing.
-        if !(self.is_tick && self.frame.is_some()) && self.measure() {
-            ctx.link().send_message(Msg::Resized);
-        }
-    }
-}
-
-impl Root {
     /// Gives the model a message.
     fn tell(&mut self, msg: PageMsg) -> Draws {
         let count = |text: String| text.split(' ').count();
         let words = count(self.narration.headline.plain(&[])) + count(self.narration.full.plain(&[]));
+        let log_view = |page: &Page| page.traced.as_ref().map(|traced| traced.shows_report);
+        let before = log_view(&self.page);
         let draws = self.page.update(msg, words, &mut Browser);
+        if log_view(&self.page) != before {
+            self.wants_focus = Some(".headline[tabindex]");
+        }
         if draws == Draws::All {
             self.look();
         }
@@ -403,7 +414,8 @@ impl Root {
         if let (Some(at_us), Some(scene), Some(floor)) = (self.page.playhead_us(), &self.page.scene, &self.main.floor) {
             let shown_us = self.main.motion.glide(at_us, now_ms, !is_still && !goes_on);
             goes_on |= self.main.motion.draw(scene, floor, shown_us, now_ms, is_still) || shown_us != at_us;
-            self.main.motion.draw_time(at_us, time::at(&self.reigns, self.line.0, self.line.1, shown_us));
+            let now = self.page.traced.as_ref().map_or_else(|| language().time(at_us), |traced| traced.now());
+            self.main.motion.draw_time(&now, time::at(&self.reigns, self.line.0, self.line.1, shown_us));
         }
         if let (Some(beside), Some(floor)) = (&self.page.beside, &self.beside.floor) {
             goes_on |= self.beside.motion.draw(beside.scene(), floor, beside.session().playhead_us(), now_ms, is_still);

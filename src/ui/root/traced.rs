@@ -1,41 +1,61 @@
-//! The page while it shows what a real cluster has printed: the same three places, without anything that can be done to a run.
+//! The page while it shows imported logs: the report, or the replay in the simple or the protocol view.
 
 use super::Root;
+use crate::ui::header::header;
 use crate::ui::msg::Msg;
+use crate::ui::protocol::{SequenceDiagram, Variables};
 use crate::ui::stage::Stage;
 use crate::ui::time::{TimeLine, Transport};
-use crate::ui::words;
+use crate::ui::{log_report, words};
+use raftwerk::label;
 use raftwerk::page::Msg as PageMsg;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::Traced;
-use raftwerk::scenario::plain_names;
+use raftwerk::view::log_panels::sequence;
+use raftwerk::view::protocol::diagram::Spacing;
 use raftwerk::view::say::labels;
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Root {
     pub(super) fn traced(&self, ctx: &Context<Self>, traced: &Traced) -> Html {
-        let page = ctx.link().callback(Msg::Page);
-        let on = page.reform(PageMsg::Time);
-        let names = traced.read.as_ref().map(|replay| plain_names(&replay.trace.names)).unwrap_or_default();
+        let (on_time, on_trace) = (self.on_page.reform(PageMsg::Time), self.on_page.reform(PageMsg::Trace));
+        let notice =
+            self.page.notice.as_ref().map(|it| words::notice(it, &ctx.link().callback(Msg::Tells))).unwrap_or_default();
+        let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
+            return html! {
+                <main class="log-report"><p class="name">{ labels().name }</p>{ log_report::report(traced, notice, &on_trace) }</main>
+            };
+        };
         let stage = match (&self.page.scene, &self.main.floor) {
             (Some(scene), Some(floor)) => html! {
-                <Stage names={Rc::from(names)} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
+                <Stage scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
                     is_asking=false on_press={Callback::noop()} />
             },
             _ => html! { <svg class="stage" ref={self.main.motion.stage()} /> },
         };
-        let notice = self.page.notice.as_ref().map(|it| words::notice(it, &ctx.link().callback(Msg::Tells)));
+        let (is_protocol, (width, rem)) = (self.page.look.is_close, self.line);
+        // A log has about two lines for each event of a simulation.
+        let events = 2 * self.page.protocol.event_count(self.chart.0 / rem);
         html! {
-            <main class="page">
-                <p class="name">{ labels().name }</p>
-                { words::traced(traced, &self.narration, notice.unwrap_or_default(), &page.reform(PageMsg::Trace)) }
+            <main class={classes!("page", "log-replay", is_protocol.then_some("protocol show-state show-sequence"))}>
+                { header(&self.page, &self.on_page) }
+                { words::traced(traced, replay, &self.narration, notice, &on_trace) }
                 { stage }
-                if let Ok(replay) = &traced.read {
-                    <Transport is_playing={traced.is_going()} is_next=false can_search=false pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on.clone()} />
-                    <TimeLine reigns={self.reigns.clone()} now_us={replay.now_us()} width={self.line.0} rem={self.line.1}
-                        now={self.main.motion.now()} past={self.main.motion.past()} on_go={on.reform(TimeMsg::GoTo)} />
+                <Transport is_playing={traced.is_going()} is_next=false can_search=false pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on_time.clone()} />
+                if is_protocol {
+                    <div class="inspector">
+                        <section class="state" tabindex="0" aria-label={label!("state")}>
+                            <Variables table={traced.state.clone()} has_details=false on={self.on_page.clone()} />
+                            <p class="hint">{ label!("trace-unknown-legend") }</p>
+                        </section>
+                    </div>
+                    <section class="sequence" aria-label={label!("sequence")}>
+                        <SequenceDiagram sequence={Rc::new(sequence(replay, events))} spacing={Spacing::ByEvent} size={self.chart} {rem} on={self.on_page.clone()} />
+                    </section>
                 }
+                <TimeLine reigns={self.reigns.clone()} axis={traced.axis.clone()} now_us={replay.now_us()} {width} {rem}
+                    now={self.main.motion.now()} past={self.main.motion.past()} on_go={on_time.reform(TimeMsg::GoTo)} />
             </main>
         }
     }

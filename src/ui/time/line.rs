@@ -2,6 +2,7 @@
 
 use crate::ui::stage::{hue, px};
 use raftwerk::view::draw::{long, moved, shape};
+use raftwerk::view::log_panels::Axis;
 use raftwerk::view::reigns::Reigns;
 use raftwerk::view::say::labels;
 use std::rc::Rc;
@@ -13,6 +14,9 @@ const MARGINS: (f64, f64) = (12.0, 36.0);
 #[derive(Clone, PartialEq, Properties)]
 pub struct TimeLineProps {
     pub reigns: Rc<Reigns>,
+    /// The labels for an imported log.
+    #[prop_or_default]
+    pub axis: Option<Rc<Axis>>,
     /// The present, in global microseconds.
     pub now_us: u64,
     pub width: f64,
@@ -46,7 +50,7 @@ fn time_at(reigns: &Reigns, width: f64, rem: f64, x: f64) -> u64 {
 
 #[component]
 pub fn TimeLine(props: &TimeLineProps) -> Html {
-    let TimeLineProps { reigns, now_us, width, rem, now, past, on_go } = props;
+    let TimeLineProps { reigns, axis, now_us, width, rem, now, past, on_go } = props;
     let s = rem / 16.0;
     let x = |us: u64| at(reigns, *width, *rem, us);
     let foot = 64.0 * s;
@@ -65,16 +69,27 @@ pub fn TimeLine(props: &TimeLineProps) -> Html {
         })
     };
     let marks = (0..).map(|mark| mark * reigns.every_us).take_while(|&us| us <= reigns.until_us);
+    let tick = |mark: usize, us: u64| match axis {
+        // Times of day are long, so a narrow line labels fewer marks.
+        Some(_) if x(reigns.every_us) - x(0) < 72.0 * s && mark % 3 != 1 => String::new(),
+        Some(axis) => axis.ticks.get(mark).cloned().unwrap_or_default(),
+        None => format!("{} s", us / 1_000_000),
+    };
+    let outages = axis.iter().flat_map(|axis| &axis.outages).filter_map(|&((from, to), ref texts)| {
+        let text = texts.iter().find(|text| long(text) * 6.5 * s < x(to) - x(from))?;
+        Some(html! { <text class="outage" x={px(x(from.midpoint(to)))} y={px(row(1, s) + 12.0 * s)}>{ text.clone() }</text> })
+    });
     html! {
         <svg class="time" ref={line} role="img" aria-label={labels().time} onpointerdown={go.clone()} onpointermove={go}>
             <path class="axis" d={format!("M{} {}H{}", px(x(0)), px(foot), px(x(reigns.until_us)))} />
-            { for marks.map(|us| html! {
+            { for marks.enumerate().map(|(mark, us)| html! {
                 <>
                     <path class="axis" d={format!("M{} {}v{}", px(x(us)), px(foot), px(-4.0 * s))} />
-                    <text x={px(x(us))} y={px(foot + 16.0 * s)}>{ format!("{} s", us / 1_000_000) }</text>
+                    <text x={px(x(us))} y={px(foot + 16.0 * s)}>{ tick(mark, us) }</text>
                 </>
             }) }
             <g aria-hidden="true">{ for reigns.reigns.iter().map(|it| bar(props, it, "ahead")) }</g>
+            <g>{ for outages }</g>
             <clipPath id="past"><rect ref={past.clone()} height={px(foot)} /></clipPath>
             <g clip-path="url(#past)">{ for reigns.reigns.iter().map(|it| bar(props, it, "")) }</g>
             { for reigns.campaigns.iter().map(|it| html! {

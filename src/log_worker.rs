@@ -1,0 +1,38 @@
+//! The worker that imports logs; `www/log-worker.js` runs it. It is a separate program, so that the page starts without
+//! loading the log readers.
+
+#[cfg(target_arch = "wasm32")]
+mod worker {
+    use raftwerk::page::log_import::Imported;
+    use std::io::{self, BufReader, Read};
+    use wasm_bindgen::prelude::*;
+
+    /// Each read is a round trip to the browser's file service.
+    const BUFFER_BYTES: usize = 4 << 20;
+
+    #[wasm_bindgen]
+    extern "C" {
+        pub type Source;
+
+        #[wasm_bindgen(method, getter)]
+        fn name(this: &Source) -> String;
+
+        #[wasm_bindgen(method, catch)]
+        fn fill(this: &Source, buffer: &mut [u8]) -> Result<usize, JsValue>;
+    }
+
+    impl Read for Source {
+        fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+            let reason = |error: JsValue| String::from(error.unchecked_into::<js_sys::Error>().name());
+            self.fill(buffer).map_err(|error| io::Error::other(reason(error)))
+        }
+    }
+
+    #[wasm_bindgen(js_name = importLogs)]
+    pub fn import_logs(sources: Vec<Source>, patterns: &str) -> Vec<u8> {
+        let files = sources.into_iter().map(|source| (source.name(), BufReader::with_capacity(BUFFER_BYTES, source)));
+        Imported::read(files, patterns).to_bytes()
+    }
+}
+
+fn main() {}

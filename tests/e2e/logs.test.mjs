@@ -1,0 +1,114 @@
+// Importing logs in the browser, with real time and motion.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { button, headline, isQuick, launch, menu, names, open, ready, serve } from "./browser.mjs";
+
+const [browser, server] = await Promise.all([launch(), serve()]);
+after(() => Promise.all([browser.close(), server.close()]));
+
+const data = (name) => readFileSync(new URL(`../trace/data/${name}`, import.meta.url));
+const visit = () => open(browser, server.address, { real: true, reducedMotion: "no-preference" });
+
+/** Drops files, given as contents by name. `repeat` multiplies each content in the browser. */
+function drop(page, files, repeat = 1) {
+  const contents = Object.entries(files).map(([name, content]) => [name, Buffer.from(content).toString("base64")]);
+  return page.evaluate(([contents, repeat]) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, base64] of contents) {
+      const blob = new Blob([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))]);
+      dataTransfer.items.add(new File(Array(repeat).fill(blob), name));
+    }
+    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, [contents, repeat]);
+}
+
+test("L17 logs open on the election table, and a row leads to the protocol view and a simulation", async () => {
+  const { page, done } = await visit();
+  const log = (node) => data(`etcd-json/n${node}.log`);
+  await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });
+  await page.getByText("The log proves no violation.").waitFor();
+  assert.equal(await page.locator(".elections tbody tr").count(), 6);
+  await page.getByRole("searchbox").fill("TRANSFER FINISHED");
+  await page.locator(".log-lines").getByText(/^n1\.log:\d+$/).waitFor();
+  await page.getByRole("row", { name: /12\.5 s.*no quorum/ }).getByRole("button").press("Enter");
+  await page.locator(".diagram .call").first().waitFor({ state: "attached" });
+  assert.equal(await page.locator(".headline:focus").textContent(), "n1 leads term 6.");
+  assert.match(await page.locator(".clock").textContent(), /23:01:31\.187/);
+  assert.match(await page.locator(".time .outage").first().textContent(), /12\.5 s/);
+  await page.keyboard.press("ArrowLeft");
+  assert.equal(await headline(page), "There is no leader.");
+  await button(page, "Play").click();
+  await page.getByRole("heading", { name: "n1 leads term 6." }).waitFor();
+  await button(page, "Pause").click();
+  await button(page, "Simulate from here").click();
+  await page.locator(".log-replay").waitFor({ state: "detached" });
+  assert.match((await names(page))[0], /^n1, leader/);
+  await done();
+});
+
+test("L05 L18 a test run can be selected, and a violation quotes its evidence", async () => {
+  const { page, done } = await visit();
+  await menu(page, /^Import logs/);
+  await button(page, "Show an example").click();
+  await button(page, "Line 13").waitFor();
+  await drop(page, { "out.log": data("cases/L05-several-tests.log") });
+  await button(page, "out.log:10").waitFor();
+  await button(page, "out.log:12").click();
+  assert.match(await page.locator(".violation").textContent(), /^Node 3 becomes leader of term 2/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("combobox").selectOption({ index: 0 });
+  await page.getByText("The log proves no violation.").waitFor();
+  await done();
+});
+
+test("W15 L20 a refused file is named and loses nothing, patterns apply, and a fenced scenario is not a log", async () => {
+  const { page, done } = await visit();
+  await drop(page, { "out.txt": "S4 votes for S1 at T1\rS4 votes for S2 at T1" });
+  await page.getByText("Unknown log format").waitFor();
+  await drop(page, { "empty.log": "" });
+  await page.getByText("empty.log is empty").waitFor();
+  await drop(page, { "a.png": readFileSync(new URL("../../docs/picture.png", import.meta.url)) });
+  await page.getByText("a.png is a binary file").waitFor();
+  await page.getByRole("textbox").pressSequentially("S{nod");
+  await page.getByText("pattern 1:").waitFor();
+  await page.keyboard.type("e} votes for S{to} at T{term} => grants");
+  await page.locator(".needs").getByText("out.txt:2").waitFor();
+  assert.equal(await page.locator("textarea:focus").count(), 1);
+  const scenario = readFileSync(new URL("../../scenarios/figure-7.json", import.meta.url), "utf8");
+  await drop(page, { "notes.md": `Try this:\n\`\`\`json\n${scenario}\n\`\`\`\n` });
+  await page.locator(".stage .node").nth(6).waitFor();
+  await done();
+});
+
+test("L21 a large import shows progress and can be cancelled", async () => {
+  const { page, done } = await visit();
+  const before = await headline(page);
+  await drop(page, { "big.log.gz": gzipSync(`${"unrelated ".repeat(20)}\n`.repeat(10_000)) }, 900);
+  await page.getByRole("progressbar").waitFor();
+  await button(page, "Cancel").click();
+  await page.getByRole("progressbar").waitFor({ state: "detached" });
+  assert.equal(await headline(page), before);
+  await drop(page, { "big.log": `${"unrelated ".repeat(10_000)}\na became leader at term 2\n` }, 250);
+  await page.getByText("Understood 250 of 500 lines.").waitFor();
+  await done();
+});
+
+test("the log readers load on first use, and then work offline", { skip: isQuick }, async () => {
+  const own = await serve();
+  const { page, context } = await open(browser, own.address, { real: true, serviceWorkers: "allow" });
+  try {
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    assert.ok(await page.evaluate(async () => !await caches.match("raftwerk-logs_bg.wasm", { ignoreSearch: true })));
+    await page.reload();
+    await ready(page);
+    await drop(page, { "online.log": "a became leader at term 2" });
+    await page.getByText("online.log:1").waitFor();
+  } finally {
+    await own.close();
+  }
+  await drop(page, { "offline.log": "a became leader at term 2" });
+  await page.getByText("offline.log:1").waitFor();
+  await context.close();
+});

@@ -1,0 +1,85 @@
+// Imports logs in a worker. Cancelling terminates the worker.
+
+import { onData, send } from "./events.js";
+
+/** Patterns are applied once typing has paused for this long. */
+const TYPING_MS = 250;
+
+/** @type {Worker | undefined} */
+let worker;
+let typing = 0;
+let build = "";
+/** @type {File[]} The files of the last import. */
+let latest = [];
+/** @type {File[]} The files that the page is showing. */
+let retained = [];
+/** @type {{ file: File, text: string } | undefined} */
+let offered;
+
+function cancel() {
+  clearTimeout(typing);
+  worker?.terminate();
+  worker = undefined;
+}
+
+/**
+ * @param {File[]} files
+ * @param {string} patterns
+ * @param {"logs-imported" | "logs-reread"} event
+ */
+function start(files, patterns, event) {
+  cancel();
+  /** @param {Uint8Array | null} result */
+  const finish = (result) => {
+    cancel();
+    send(event, result ?? new Uint8Array());
+  };
+  try {
+    worker = new Worker(new URL("log-worker.js", document.baseURI), { type: "module" });
+  } catch {
+    finish(null);
+    return;
+  }
+  worker.addEventListener("message", ({ data, target }) => {
+    if (target !== worker) return;
+    if (typeof data === "number") send("logs-progress", data);
+    else finish(data);
+  });
+  worker.addEventListener("error", () => finish(null));
+  worker.postMessage({ files, patterns, build });
+  send("logs-progress", 0);
+}
+
+/** @param {File[]} files */
+export function importLogs(files) {
+  latest = files;
+  start(files, "", "logs-imported");
+}
+
+/**
+ * Lets the page decide what a file is. If the page asks to import its text, the file is imported under its name.
+ * @param {File} file
+ * @param {string} text
+ */
+export function offer(file, text) {
+  offered = { file, text };
+  send("open", text);
+}
+
+/** @param {{ wasm: string }} program The URL of the page's program, which identifies the build. */
+export function connectLogs(program) {
+  build = program.wasm.split("/").at(-1) ?? "";
+  onData("logs", (request) => {
+    if (request.action === "read") {
+      importLogs([offered?.text === request.text ? offered.file : new File([request.text], "")]);
+      offered = undefined;
+    } else if (request.action === "retain") {
+      retained = latest;
+    } else {
+      cancel();
+      if (request.action === "reread") {
+        typing = setTimeout(() => start(retained, request.patterns, "logs-reread"), TYPING_MS);
+      }
+    }
+  });
+}

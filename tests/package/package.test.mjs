@@ -298,3 +298,19 @@ test("the scenarios, condition names and client numbers of the preview release a
     assert.equal(play(old, 1), play(current, 101), old);
   }
 });
+
+test("judgeTrace reads named files and bytes, and lists their elections", async () => {
+  const { judgeTrace } = await importFile(pkg, "node.js");
+  const data = (name) => readFileSync(new URL(`../trace/data/${name}`, import.meta.url));
+  const files = ["n1.log", "n2.log", "n3.log", "n4.log"].map((name) => ({ name, data: data(`etcd-json/${name}`) }));
+  const { elections, faults, rejected } = judgeTrace(files);
+  assert.deepEqual([faults, rejected, elections[0].at, elections[0].leaderless_ms], [[], 0, { file: "n2.log", line: 69 }, null]);
+  assert.deepEqual([elections[4].leader, elections[4].cause, elections[4].since_detection_ms], ["n1", "no_quorum", 11_321]);
+  assert.deepEqual(judgeTrace(data("cases/L20-two-leaders.log.gz")).faults[0].evidence.map(({ line }) => line), [1, 2]);
+  for (const [name, expected] of Object.entries(JSON.parse(data("cases/expected.json")))) {
+    const result = judgeTrace(String(data(`cases/${name}`)), expected.patterns && String(data(`cases/${expected.patterns}`)));
+    assert.deepEqual(result.faults.map(({ line }) => line), expected.faults, name);
+  }
+  assert.throws(() => judgeTrace([null]), { path: "text[0]" });
+  assert.throws(() => judgeTrace(7), { path: "text" });
+});

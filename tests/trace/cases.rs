@@ -1,6 +1,7 @@
 //! Small logs in the forms that people and systems produce. Most contain one true fault.
 
 use crate::files::{case, fault_lines, import, path, table, text, try_import};
+use raftwerk::page::log_import::Imported;
 use raftwerk::page::traced::EXAMPLE;
 use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay};
 use raftwerk::view::log_report::report;
@@ -112,6 +113,12 @@ fn an_isolated_follower_is_not_an_outage() {
     ];
     assert_eq!(table(&timed(&lines[..4])).len(), 1);
     assert_eq!(table(&timed(&lines))[1], "3 | b | 10:00:50.500 | at least 500 ms | timeout waiting for a");
+    let rejoins = [
+        "09.0 a [term: 2] received a MsgVote message with higher term from c [term: 5]",
+        "10.0 a became leader at term 6",
+    ];
+    let disrupted = table(&timed(&[&lines[..4], &rejoins].concat()));
+    assert_eq!(disrupted[1], "6 | a | 10:00:10.000 | 1.0 s | a stepped down: c had a higher term");
 }
 
 #[test]
@@ -263,10 +270,17 @@ fn l20_w15_encodings_are_read_and_other_files_are_named() {
     for bytes in [members, log.replace("\r\n", "\n").replace('\n', "\r").into_bytes(), log.into_bytes()] {
         assert_eq!(fault_lines(&text(bytes)), [70_013]);
     }
+    assert_eq!(fault_lines(&text(EXAMPLE.replace(' ', "\u{a0}"))), [13]);
     assert_eq!(error(""), "a.log: the file is empty");
     assert_eq!(error(b"\x89PNG\r\n\x1a\n"), "a.log: this is a binary file, not a text log");
     assert_eq!(error(b"PK\x03\x04"), "a.log: this is a zip archive; extract it first");
     assert!(error(&gzip(EXAMPLE.as_bytes())[..90]).starts_with("a.log: the file cannot be read"));
+}
+
+#[test]
+fn an_import_survives_the_transfer_from_the_worker() {
+    let imported = Imported::from_text(&case("L01-member-replaced.log"), "");
+    assert_eq!(format!("{:?}", Imported::from_bytes(&imported.to_bytes())), format!("{:?}", Some(imported)));
 }
 
 #[test]

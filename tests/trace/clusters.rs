@@ -1,6 +1,6 @@
 //! Logs of real, correct clusters. `truth.txt` beside each says what was done to it.
 
-use crate::files::{Files, cluster, fault_lines, import, table, text, try_import};
+use crate::files::{Files, cluster, fault_lines, import, path, table, text, try_import};
 use crate::student::Cluster;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::Traced;
@@ -11,7 +11,7 @@ use raftwerk::view::log_report::report;
 use raftwerk::view::traced::{narration, plain, reigns, scene};
 use regex::{Captures, Regex};
 
-const CLUSTERS: [&str; 3] = ["etcd-json", "etcd-text", "consul"];
+const CLUSTERS: [&str; 6] = ["etcd-json", "etcd-text", "consul", "etcd-3.1", "etcd-3.3", "etcd-3.4"];
 
 fn joined(name: &str) -> String {
     cluster(name).into_iter().map(|(_, text)| text).collect()
@@ -63,6 +63,19 @@ fn l10_consul_has_the_known_elections() {
     assert_eq!(table(&import(&cluster("consul"))), expected);
 }
 
+/// These logs were written by `real-etcd.mjs`.
+#[test]
+fn the_table_agrees_with_the_leaders_that_etcd_reported() {
+    for name in &CLUSTERS[3..] {
+        let truth = std::fs::read_to_string(path(name).join("truth.txt")).expect(name);
+        let reported: Vec<_> = truth.lines().filter_map(|line| Some(line.split_once("status: ")?.1)).collect();
+        let rows = report(&import(&cluster(name))).remove(0).elections;
+        let found: Vec<_> = rows.iter().map(|row| format!("{} leads term {}", row.cells[1], row.cells[0])).collect();
+        assert_eq!(found, reported, "{name}");
+        assert!(rows.iter().map(|row| row.cause).eq(["startup", "unreachable", "shutdown_transfer"]), "{name}");
+    }
+}
+
 #[test]
 fn the_report_does_not_depend_on_how_the_lines_are_packaged() {
     for name in CLUSTERS {
@@ -77,7 +90,11 @@ fn the_report_does_not_depend_on_how_the_lines_are_packaged() {
             lines.sort_by_key(|&(number, _)| number);
             vec![(String::new(), lines.into_iter().map(|(_, line)| line).collect())]
         };
-        let forms: [(&str, Files); 8] = [
+        let forms: [(&str, Files); 9] = [
+            (
+                "newest line first",
+                files.iter().map(|(name, text)| (name.clone(), text.split_inclusive('\n').rev().collect())).collect(),
+            ),
             ("reversed", files.iter().rev().cloned().collect()),
             ("twice", [files.clone(), files.clone()].concat()),
             ("concatenated", vec![(String::new(), joined(name))]),
@@ -116,7 +133,10 @@ fn l02_l16_the_cluster_view_shows_outages_and_nothing_false() {
         let leaders = scene.nodes.iter().filter(|node| node.role == Some(RoleKind::Leader)).count();
         assert!(leaders == usize::from(replay.leadership().is_some()), "at {position}");
         assert!(scene.flights.iter().all(|flight| flight.lost.is_none()));
-        assert!(replay.leadership().is_none() || scene.nodes.iter().all(|node| node.log.places.is_empty()));
+        assert!(
+            replay.leadership().is_none_or(|it| it.event + 1 == position)
+                || scene.nodes.iter().all(|node| node.log.places.is_empty())
+        );
         let says = plain(&replay.trace, &narration.headline.and(narration.brief));
         assert!(!says.contains("one votes") && !(says.contains("n1 receives") && says.ends_with("from n1.")), "{says}");
     }

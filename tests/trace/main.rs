@@ -5,6 +5,7 @@ mod cases;
 mod clusters;
 mod files;
 mod formats;
+mod mutations;
 mod student;
 mod tikv;
 

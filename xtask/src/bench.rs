@@ -27,6 +27,8 @@ enum Part {
     Speed,
     /// Waiting time and frame cost
     Page,
+    /// Importing large logs, natively and in the page
+    Logs,
     /// Time to find a violation for each disabled rule; takes half an hour and runs only by name
     Hunt,
 }
@@ -54,6 +56,10 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     if wants(Part::Page) {
         step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs")))?;
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs")))?;
+    }
+    if wants(Part::Logs) {
+        step("native log import", || run(cargo().args(["bench", "--bench", "logs"])))?;
+        step("log import in Chromium", || run(node()?.arg("tests/e2e/bench-logs.mjs")))?;
     }
     if options.part == Some(Part::Hunt) {
         step("hunts in Chromium", || run(node()?.arg("tests/e2e/bench-hunt.mjs")))?;

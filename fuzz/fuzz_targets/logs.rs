@@ -1,0 +1,10 @@
+//! The log readers. `tests/trace/data/cases` makes a good seed corpus.
+
+#![no_main]
+
+#[path = "../import.rs"]
+mod import;
+
+libfuzzer_sys::fuzz_target!(|data: &[u8]| {
+    import::import(data, "");
+});

@@ -1,0 +1,31 @@
+//! Runs arbitrary logs and patterns through the importer and everything that displays its result. Shared by the fuzz
+//! targets and `tests/trace/mutations.rs`.
+
+use raftwerk::trace::{Importer, Replay};
+use raftwerk::view::{log_panels, log_report, traced};
+
+/// A form feed separates files. Returns whether anything was imported.
+pub fn import(logs: &[u8], patterns: &str) -> bool {
+    let import = Importer::new(patterns).and_then(|mut importer| {
+        for (number, mut file) in logs.splitn(4, |&byte| byte == 0x0c).enumerate() {
+            importer.add(&format!("{number}.log"), &mut file)?;
+        }
+        importer.finish()
+    });
+    let Ok(import) = import else { return false };
+    assert!(import.understood + import.rejected <= import.lines);
+    for section in log_report::report(&import) {
+        assert!(section.faults.iter().all(|finding| finding.evidence.last() == Some(&finding.at)));
+    }
+    for section in import.sections {
+        assert!(section.trace.events.is_sorted_by_key(|event| event.at_us));
+        let (end, mut replay) = (section.trace.events.len(), Replay::new(section.trace));
+        drop(log_panels::axis(&replay, section.clock, &traced::reigns(&replay)));
+        for position in [end, end / 2, 0] {
+            replay.go_to(position);
+            assert!(!traced::scene(&replay).nodes.is_empty());
+            drop((traced::narration(&replay), log_panels::sequence(&replay, 12)));
+        }
+    }
+    true
+}

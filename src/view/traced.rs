@@ -56,7 +56,7 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
         120..7200 => format!("{} min {} s", seconds / 60, seconds % 60),
         _ => format!("{} h {} min", seconds / 3600, seconds / 60 % 60),
     };
-    let text = if is_coarse { label!("trace-about", duration = text) } else { text };
+    let text = if is_coarse { label!("trace-roughly", duration = text) } else { text };
     Some(if is_lower_bound { label!("trace-at-least", duration = text) } else { text })
 }
 

@@ -232,7 +232,7 @@ impl Simulation {
             if self.0.position() - begin >= most {
                 break "events";
             }
-            if self.0.next_due_us() > until_us {
+            if until_us != NEVER && self.0.next_due_us() > until_us {
                 self.0.set_playhead(until_us.max(self.0.playhead_us()));
                 break "time";
             }

@@ -1,6 +1,6 @@
 //! A priority queue whose entries can be taken out from the middle.
 //!
-//! A binary heap of slot numbers over a slab of entries; each slot knows its place in the heap, so that taking out any
+//! A binary heap of keys and slot numbers over a slab of entries; each slot knows its place in the heap, so that taking out any
 //! entry costs O(log n), like adding one. Once the queue has held n entries, holding n again allocates nothing. Two
 //! entries with equal keys come out in an unspecified (but deterministic) order: callers put a sequence number into
 //! the key.
@@ -18,18 +18,18 @@ impl Handle {
 }
 
 #[derive(Clone, Debug)]
-struct Slot<K, T> {
+struct Slot<T> {
     generation: u32,
     /// Place in the heap while occupied.
     place: u32,
-    entry: Option<(K, T)>,
+    entry: Option<T>,
 }
 
 /// Entries ordered by key, least first.
 #[derive(Clone, Debug)]
 pub struct OrderedQueue<K, T> {
-    heap: Vec<u32>,
-    slots: Vec<Slot<K, T>>,
+    heap: Vec<(K, u32)>,
+    slots: Vec<Slot<T>>,
     free: Vec<u32>,
 }
 
@@ -59,21 +59,21 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
     ///
     /// # Panics
     /// If it would hold more than 2^32 entries.
-    #[inline]
+    #[inline(always)]
     pub fn push(&mut self, key: K, value: T) -> Handle {
         let place = u32::try_from(self.heap.len()).expect("a queue holds fewer than 2^32 entries");
         let slot = if let Some(slot) = self.free.pop() {
             let s = &mut self.slots[slot as usize];
             s.place = place;
-            s.entry = Some((key, value));
+            s.entry = Some(value);
             slot
         } else {
             let slot = u32::try_from(self.slots.len()).expect("a queue holds fewer than 2^32 entries");
-            self.slots.push(Slot { generation: 0, place, entry: Some((key, value)) });
+            self.slots.push(Slot { generation: 0, place, entry: Some(value) });
             slot
         };
-        self.heap.push(slot);
-        self.sift_up(place as usize);
+        self.heap.push((key, slot));
+        self.sift_up(place as usize, (key, slot));
         Handle { slot, generation: self.slots[slot as usize].generation }
     }
 
@@ -81,16 +81,15 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
     #[inline]
     #[must_use]
     pub fn first_key(&self) -> Option<K> {
-        let slot = *self.heap.first()?;
-        self.slots[slot as usize].entry.as_ref().map(|(key, _)| *key)
+        self.heap.first().map(|&(key, _)| key)
     }
 
     /// The least key and its value.
     #[must_use]
     #[inline]
     pub fn first(&self) -> Option<(K, &T)> {
-        let slot = *self.heap.first()?;
-        self.slots[slot as usize].entry.as_ref().map(|(k, v)| (*k, v))
+        let &(key, slot) = self.heap.first()?;
+        Some((key, self.slots[slot as usize].entry.as_ref()?))
     }
 
     /// Takes out the entry with the least key.
@@ -107,7 +106,7 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         if slot.generation != handle.generation {
             return None;
         }
-        slot.entry.as_ref().map(|(k, v)| (*k, v))
+        slot.entry.as_ref().map(|value| (self.heap[slot.place as usize].0, value))
     }
 
     /// The value of the entry that `handle` names, if it is still here.
@@ -117,7 +116,7 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         if slot.generation != handle.generation {
             return None;
         }
-        slot.entry.as_mut().map(|(_, value)| value)
+        slot.entry.as_mut()
     }
 
     /// Takes out the entry that `handle` names, if it is still here.
@@ -134,76 +133,64 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         let slot = &mut self.slots[handle.slot as usize];
         assert_eq!(slot.generation, handle.generation, "the entry is still here");
         slot.generation = slot.generation.wrapping_add(1);
-        slot.entry = Some((key, value));
+        slot.entry = Some(value);
         let (generation, place) = (slot.generation, slot.place as usize);
-        self.sift_down(place);
-        self.sift_up(self.slots[handle.slot as usize].place as usize);
+        self.sift(place, (key, handle.slot));
         Handle { slot: handle.slot, generation }
     }
 
     /// All entries, in no particular order.
     #[inline]
     pub fn iter(&self) -> impl Iterator<Item = (Handle, K, &T)> {
-        self.heap.iter().filter_map(|&slot| {
+        self.heap.iter().filter_map(|&(key, slot)| {
             let s = &self.slots[slot as usize];
-            s.entry.as_ref().map(|(k, v)| (Handle { slot, generation: s.generation }, *k, v))
+            s.entry.as_ref().map(|value| (Handle { slot, generation: s.generation }, key, value))
         })
     }
 
-    #[inline]
+    #[inline(always)]
     fn take_place(&mut self, place: usize) -> (K, T) {
-        let slot = self.heap.swap_remove(place);
-        if place < self.heap.len() {
-            let moved = self.heap[place];
-            self.slots[moved as usize].place = index(place);
-            self.sift_down(place);
-            self.sift_up(self.slots[moved as usize].place as usize);
+        let (key, slot) = self.heap.swap_remove(place);
+        if let Some(&moved) = self.heap.get(place) {
+            self.sift(place, moved);
         }
         let s = &mut self.slots[slot as usize];
         s.generation = s.generation.wrapping_add(1);
         self.free.push(slot);
-        s.entry.take().expect("a slot in the heap is occupied")
+        (key, s.entry.take().expect("a slot in the heap is occupied"))
     }
 
     #[inline]
-    fn key(&self, place: usize) -> K {
-        self.slots[self.heap[place] as usize].entry.as_ref().expect("a slot in the heap is occupied").0
+    fn put(&mut self, place: usize, node: (K, u32)) {
+        self.heap[place] = node;
+        self.slots[node.1 as usize].place = index(place);
     }
 
-    #[inline]
-    fn swap(&mut self, a: usize, b: usize) {
-        self.heap.swap(a, b);
-        self.slots[self.heap[a] as usize].place = index(a);
-        self.slots[self.heap[b] as usize].place = index(b);
-    }
-
-    #[inline]
-    fn sift_up(&mut self, mut place: usize) {
-        while place > 0 {
+    /// Fills the hole at `place` with `node`, which belongs there or above.
+    #[inline(always)]
+    fn sift_up(&mut self, mut place: usize, node: (K, u32)) {
+        while place > 0 && node.0 < self.heap[(place - 1) / 2].0 {
             let parent = (place - 1) / 2;
-            if self.key(place) >= self.key(parent) {
-                break;
-            }
-            self.swap(place, parent);
+            self.put(place, self.heap[parent]);
             place = parent;
         }
+        self.put(place, node);
     }
 
+    /// Fills the hole at `start` with `node`, which may belong above or below it.
     #[inline]
-    fn sift_down(&mut self, mut place: usize) {
-        loop {
-            let left = 2 * place + 1;
-            if left >= self.heap.len() {
+    fn sift(&mut self, start: usize, node: (K, u32)) {
+        let mut place = start;
+        while let Some(left) = self.heap.get(2 * place + 1) {
+            let is_right = self.heap.get(2 * place + 2).is_some_and(|right| right.0 < left.0);
+            let child = 2 * place + 1 + usize::from(is_right);
+            if self.heap[child].0 >= node.0 {
                 break;
             }
-            let right = left + 1;
-            let child = if right < self.heap.len() && self.key(right) < self.key(left) { right } else { left };
-            if self.key(child) >= self.key(place) {
-                break;
-            }
-            self.swap(place, child);
+            self.put(place, self.heap[child]);
             place = child;
         }
+        if place == start { self.sift_up(place, node) } else { self.put(place, node) }
     }
 }
 

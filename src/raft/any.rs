@@ -359,7 +359,7 @@ impl Replica for AnyReplica {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn poll_state(&mut self, cx: &mut Context<'_, ProtocolSettings>) -> bool {
         drive!(self, cx, it => it.poll_state(cx))
     }

@@ -183,17 +183,26 @@ impl<T: Clone> ById<T> {
 }
 
 impl<T> ById<T> {
+    #[inline]
+    fn position(&self, id: ReplicaId) -> Option<usize> {
+        // Unless a replica is missing, the id is the position.
+        if self.0.get(id.index()).is_some_and(|(other, _)| *other == id) {
+            return Some(id.index());
+        }
+        self.0.iter().position(|(other, _)| *other == id)
+    }
+
     /// What is known of `id`, if it is one of them.
     #[must_use]
     #[inline]
     pub fn get(&self, id: ReplicaId) -> Option<&T> {
-        self.0.iter().find(|(other, _)| *other == id).map(|(_, value)| value)
+        self.position(id).map(|place| &self.0[place].1)
     }
 
     /// What is known of `id`, to be changed.
     #[inline]
     pub fn get_mut(&mut self, id: ReplicaId) -> Option<&mut T> {
-        self.0.iter_mut().find(|(other, _)| *other == id).map(|(_, value)| value)
+        self.position(id).map(|place| &mut self.0[place].1)
     }
 
     /// All of them, in the order of their ids.

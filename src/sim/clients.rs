@@ -210,6 +210,7 @@ impl Reply {
 impl Mail {
     /// What is drawn of it.
     #[must_use]
+    #[inline(always)]
     pub fn summary(&self) -> MessageSummary<AnyKind> {
         match self {
             Self::Peer(message) => message.summary(),

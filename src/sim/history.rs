@@ -174,9 +174,17 @@ impl History {
         due.find(|plan| refusal(&self.now, plan).is_none()).copied()
     }
 
+    /// Whether no recorded command and no plan is still to come.
+    fn is_unscripted(&self) -> bool {
+        self.done == self.commands.len() && self.plans.is_empty()
+    }
+
     /// When the next step is, in global microseconds.
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
+        if self.is_unscripted() {
+            return self.now.next_due_us();
+        }
         match (self.next_command(), self.next_plan()) {
             (Some(placed), _) => placed.at_us,
             (None, Some(plan)) => plan.at_us.max(self.now.now_us()),
@@ -450,12 +458,25 @@ impl History {
     }
 
     /// Keeps the marks of the last step, if it is the furthest yet.
+    #[inline(always)]
     fn mark(&mut self) {
         let step = self.now.steps();
         if step <= self.marked {
             return;
         }
         self.marked = step;
+        let is_routine = |event: &TraceEvent| match &event.what {
+            What::Note(note) => note.role_change().is_none() && note.commit().is_none_or(|end| end <= self.committed),
+            What::Failed(..) | What::Ended(_) | What::Command(_) => false,
+            _ => true,
+        };
+        if !self.now.last_step().iter().all(is_routine) || !self.now.violations().is_empty() {
+            self.add_marks(step);
+        }
+    }
+
+    #[inline(never)]
+    fn add_marks(&mut self, step: u64) {
         let marks = self.marks_of(step);
         for mark in &marks {
             if let Marked::Committed { end } = mark.what {

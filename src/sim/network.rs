@@ -197,7 +197,7 @@ impl Network {
     #[must_use]
     #[inline]
     pub fn first(&self) -> Option<DeliveryKey> {
-        self.flights.first().map(|(key, _)| key).filter(|key| key.at_us != NEVER)
+        self.flights.first_key().filter(|key| key.at_us != NEVER)
     }
 
     /// Takes what arrives first.

@@ -236,10 +236,14 @@ impl KRaftReplica {
     }
 
     /// The wait of some fetches is over: they get the answer computed when they came.
+    #[inline]
     pub(super) fn expire_parked(&mut self, cx: &mut Cx<'_>) {
-        if !self.timers.is_expired(LONG_POLL, cx.now_us) {
-            return;
+        if self.timers.is_expired(LONG_POLL, cx.now_us) {
+            self.answer_expired(cx);
         }
+    }
+
+    fn answer_expired(&mut self, cx: &mut Cx<'_>) {
         // A timer fired by hand ends the wait of the first fetch early.
         let hurried_us = self.parked.iter().map(|fetch| fetch.until_us).min().unwrap_or(cx.now_us).max(cx.now_us);
         let mut place = 0;

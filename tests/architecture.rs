@@ -41,7 +41,7 @@ const EXACT: [&str; 6] = ["executor", "raft", "sim", "scenario", "explain", "ses
 /// The only files that may name a protocol, with all below them: its own folder, the two lists of protocols, and what is written
 /// anew for each: its part of the record, its section of the catalogue, its settings in the form. Everybody else handles what
 /// those lists put together.
-const NAMES_PROTOCOLS: [&[&str]; 14] = [
+const NAMES_PROTOCOLS: [&[&str]; 12] = [
     &["raft", "kraft"],
     &["raft", "classic"],
     &["raft", "any"],
@@ -51,15 +51,13 @@ const NAMES_PROTOCOLS: [&[&str]; 14] = [
     &["scenario", "validate"],
     &["scenario", "record"],
     &["hunt", "draw"],
-    &["text", "en", "kraft"],
-    &["text", "en", "classic"],
-    &["text", "zh", "kraft"],
-    &["text", "zh", "classic"],
+    &["text", "catalogue", "kraft"],
+    &["text", "catalogue", "classic"],
     &["page", "settings"],
 ];
 
 /// Files that say where those are.
-const DECLARES_PROTOCOLS: [&[&str]; 3] = [&["raft"], &["text", "en"], &["text", "zh"]];
+const DECLARES_PROTOCOLS: [&[&str]; 2] = [&["raft"], &["text", "catalogue"]];
 
 fn is_protocol(name: &str) -> bool {
     matches!(name, "kraft" | "classic") || name.starts_with("KRaft") || name.starts_with("Classic")

@@ -146,10 +146,10 @@ fn figure_7_one_leader_and_six_different_logs() {
     let said = step_through(&mut session, &SEVEN, |session| is_repaired(session) && commit(session, 0) == 11);
     assert!(leads(&session, 0, 8));
     let votes = |word: &str| said.iter().filter(|sentence| sentence.contains(word)).count();
-    assert_eq!((votes("grants its vote to L"), votes("refuses L its vote")), (4, 2));
+    assert_eq!((votes("grants its vote to L"), votes("rejects L’s vote request")), (4, 2));
     // One refusal for each step back: no heartbeat comes in between.
     let refusals = |name: &str| {
-        let refuses = format!("{name} refuses: ");
+        let refuses = format!("{name} rejects AppendEntries. ");
         said.iter().filter(|said| said.starts_with(&refuses) || said.contains(&format!(" {refuses}"))).count()
     };
     assert_eq!(["a", "b", "c", "d", "e", "f"].map(refusals), [1, 6, 0, 0, 5, 7]);
@@ -205,7 +205,8 @@ fn figure_8_d_an_entry_on_a_majority_is_overwritten() {
     assert_eq!(because, Because::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 });
     let says = say::answer(&session, question);
     assert!(
-        says.plain(session.names()).contains("S1 leads since index 3") && says.reference.contains("§5.4.2"),
+        says.plain(session.names()).contains("S1 must commit the first entry of its own term, at index 3")
+            && says.reference.contains("§5.4.2"),
         "{says:?}"
     );
     act(&mut session, Command::Crash { replica: ReplicaId(0), keep_unflushed: true });
@@ -223,15 +224,13 @@ fn figure_8_d_an_entry_on_a_majority_is_overwritten() {
     let mut session = kept("figure-8d.json", &session);
     let is_done = |session: &Session| (0..5).all(|id| terms(session, id) == [1, 3, 5] && commit(session, id) == 3);
     let said = step_through(&mut session, &FIVE, is_done);
-    assert!(
-        said.iter().any(|sentence| sentence.contains("by counting, a leader commits only entries of its own term"))
-    );
-    assert!(said.iter().any(|sentence| sentence.contains("contradicts the leader’s")));
+    assert!(said.iter().any(|sentence| sentence.contains("must first replicate an entry from term 4")));
+    assert!(said.iter().any(|sentence| sentence.contains("conflicts with the leader’s")));
 }
 
 #[test]
 fn figure_8_e_an_entry_of_its_own_term_commits_both() {
-    let mut session = figure_8("Figure 8 (e): an entry of its own term commits both");
+    let mut session = figure_8("Figure 8 (e): a current-term entry commits earlier entries");
     append(&mut session, 0, 4);
     until(&mut session, "both are committed at once", |session| commit(session, 0) > 0);
     assert_eq!(commit(&session, 0), 3);
@@ -250,7 +249,7 @@ fn figure_8_e_an_entry_of_its_own_term_commits_both() {
     });
     assert_ne!(session.sim().status(ReplicaId(4)).map(|it| it.role), Some(RoleKind::Leader));
     for name in ["S2", "S3"] {
-        assert!(said.iter().any(|sentence| sentence.contains(&format!("{name} refuses S5 its vote"))), "{name}");
+        assert!(said.iter().any(|sentence| sentence.contains(&format!("{name} rejects S5’s vote request"))), "{name}");
     }
     assert_eq!((terms(&session, 1), terms(&session, 2)), (vec![1, 2, 4], vec![1, 2, 4]));
     let value = log(&session, 1).get(2).map(|entry| entry.payload);

@@ -359,8 +359,8 @@ fn after_a_cut_is_mended_the_old_leader_says_what_it_throws_away() {
         move |page: &Page| page.session().is_some_and(|session| brief(session) == says)
     };
     let [old, new] = [old, new].map(|id| id.0 + 1);
-    until(&mut page, &mut outside, "who is deposed", told(&format!("Node {old} leads no more. It is in term 2 now.")));
-    let loss = format!("Node {old} throws away what node {new}, its leader, does not have.");
+    until(&mut page, &mut outside, "who is deposed", told(&format!("Node {old} steps down and is now in term 2.")));
+    let loss = format!("Node {old} deletes entries that conflict with its leader, node {new}.");
     until(&mut page, &mut outside, "what is lost", told(&loss));
 }
 
@@ -412,9 +412,9 @@ fn what_the_stage_shows_of_a_node_is_said_too() {
     page.update(Msg::Runs(RunsMsg::Begin(Box::new(record))), 0, &mut outside);
     let hint = |page: &Page, place: usize| page.scene.as_ref().expect("a stage").nodes[place].hint.clone();
     let patience = hint(&page, 0);
-    assert!(patience.starts_with("patience until ") && patience.ends_with(" s"), "{patience}");
+    assert!(patience.starts_with("times out at ") && patience.ends_with(" s"), "{patience}");
     let alone = Act::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
     page.update(Msg::Act(alone), 0, &mut outside);
-    assert_eq!(hint(&page, 0), format!("{patience}, on an island: Ada"));
-    assert!(hint(&page, 1).ends_with(", on an island: Bo, Cy"), "{}", hint(&page, 1));
+    assert_eq!(hint(&page, 0), format!("{patience}, partition side: Ada"));
+    assert!(hint(&page, 1).ends_with(", partition side: Bo, Cy"), "{}", hint(&page, 1));
 }

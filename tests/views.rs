@@ -88,7 +88,11 @@ fn nothing_that_is_hidden_by_kind_is_drawn() {
         let rest = all.clone().without(Kinds::default().toggled(0));
         votes += all.flights.len() - rest.flights.len();
         others += rest.flights.len();
-        assert!(rest.flights.iter().all(|flight| !["vote?", "yes", "no"].contains(&flight.says.as_str())));
+        assert!(
+            rest.flights
+                .iter()
+                .all(|flight| !["Vote", "PreVote", "granted", "rejected"].contains(&flight.says.as_str()))
+        );
     }
     assert!(votes > 50 && others > 50, "{votes} {others}");
 }
@@ -193,15 +197,18 @@ fn what_a_run_has_cost_is_what_its_trace_says() {
 fn what_a_switched_off_rule_allows_and_breaks_is_said() {
     for runs in [include_str!("../lessons/rules/raft.json"), include_str!("../lessons/rules/kraft.json")] {
         let runs: BTreeMap<String, String> = serde_json::from_str(runs).expect("a run for each rule");
-        for (rule, says) in [("one_vote", "though it has voted for"), ("compare_logs", "is behind its own")] {
+        for (rule, says) in [("one_vote", "although it already voted for"), ("compare_logs", "is behind its own")] {
             let record = link::decode(&runs[rule]).expect("a good link").expect("a link");
             let mut session = Session::open(record).expect("it opens");
             while session.sim().violations().is_empty() && session.step() {}
             let lines = lines(&session, 1, session.position());
             assert!(lines.iter().any(|line| line.text.contains(says)), "{rule}");
             let headline = narration(&session, false).headline.plain(session.names());
-            let broken =
-                if rule == "one_vote" { "has two leaders." } else { "x = 1 was done, but the new leader lacks it." };
+            let broken = if rule == "one_vote" {
+                "has two leaders."
+            } else {
+                "x = 1 was committed, but the new leader lacks it."
+            };
             assert!(headline.contains(broken), "{rule}: {headline}");
         }
     }

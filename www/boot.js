@@ -8,20 +8,20 @@ const SAYS = {
   en: {
     again: "Start again",
     figure: "This is an interactive Raftwerk figure. Open it at",
-    link: "The run, as a link",
-    broken: ["Raftwerk stopped: a mistake in this page", "Your run is kept, up to what you did last."],
-    missing: ["Raftwerk did not load", "A part of the page did not come, or came damaged. Perhaps the connection was lost."],
+    link: "Link to this run",
+    broken: ["Raftwerk stopped because of an internal error", "Your run is saved up to your last action."],
+    missing: ["Raftwerk did not load", "A file failed to load. Check your connection and reload the page."],
     policy: ["This site blocks Raftwerk", "Its Content Security Policy forbids WebAssembly. The site’s administrator must add 'wasm-unsafe-eval' to script-src."],
-    old: ["This browser cannot run Raftwerk", "The page needs WebAssembly, which is missing or switched off here."],
+    old: ["This browser cannot run Raftwerk", "The page needs WebAssembly, which is unavailable or disabled in this browser."],
   },
   zh: {
     again: "重新开始",
     figure: "这是 Raftwerk 交互图，可在此打开：",
     link: "这次模拟的链接",
-    broken: ["Raftwerk 停了：这个页面出了错", "你的模拟还在，一直到你最后做的那一步。"],
-    missing: ["Raftwerk 没有加载成功", "页面的一部分没有传到，或者已损坏。也许网络断了。"],
+    broken: ["Raftwerk 因内部错误而停止", "模拟已保存到你的最后一次操作。"],
+    missing: ["Raftwerk 没有加载成功", "文件加载失败。请检查网络后刷新页面。"],
     policy: ["本站禁止运行 Raftwerk", "本站的内容安全策略（CSP）禁止了 WebAssembly。网站管理员需要在 script-src 中加入 'wasm-unsafe-eval'。"],
-    old: ["这个浏览器无法运行 Raftwerk", "页面需要 WebAssembly，而这里没有它，或者它被关闭了。"],
+    old: ["这个浏览器无法运行 Raftwerk", "页面需要 WebAssembly，但此浏览器不支持或已将其禁用。"],
   },
 };
 
@@ -44,13 +44,13 @@ function language() {
 
 // Only the drawing for English stands in the page itself; those for other languages wait beside it.
 document.documentElement.lang = language();
-const says = SAYS[document.documentElement.lang];
+const says = () => SAYS[document.documentElement.lang];
 const first = document.querySelector(`template[lang=${document.documentElement.lang}]`);
 if (first) document.getElementById("page").replaceChildren(first.content);
 
 // A host page that is printed loads its lazy frames, but does not wait for them to start.
 if (parameters.has("embed")) {
-  document.getElementById("page").prepend(Object.assign(make("p", `${says.figure} ${location.href}`), { className: "print-fallback" }));
+  document.getElementById("page").prepend(Object.assign(make("p", `${says().figure} ${location.href}`), { className: "print-fallback" }));
 }
 
 const tag = document.querySelector("script[data-wasm]");
@@ -141,11 +141,11 @@ function show(heading, text, detail) {
   const box = document.getElementById("panic");
   if (!box.hidden) return;
   document.getElementById("page").replaceChildren();
-  const button = Object.assign(make("button", says.again), { type: "button" });
+  const button = Object.assign(make("button", says().again), { type: "button" });
   button.addEventListener("click", again);
   box.replaceChildren(make("h1", heading), make("p", text));
   if (fragment) {
-    const link = Object.assign(make("a", says.link), { href: `#${fragment}` });
+    const link = Object.assign(make("a", says().link), { href: `#${fragment}` });
     const line = make("p", "");
     line.append(link);
     box.append(line);
@@ -164,15 +164,15 @@ function again() {
 }
 
 const isTrap = (error) => error instanceof WebAssembly.RuntimeError;
-const broken = (error) => show(...says.broken, message || String(error));
+const broken = (error) => show(...says().broken, message || String(error));
 addEventListener("error", (event) => { if (isTrap(event.error)) { event.preventDefault(); broken(event.error); } });
 addEventListener("unhandledrejection", (event) => { if (isTrap(event.reason)) { event.preventDefault(); broken(event.reason); } });
 
 if (typeof WebAssembly === "object") {
   start().catch((error) => {
     if (isTrap(error)) broken(error);
-    else show(...(isForbidden() ? says.policy : says.missing), String(error));
+    else show(...(isForbidden() ? says().policy : says().missing), String(error));
   });
 } else {
-  show(...says.old, "");
+  show(...says().old, "");
 }

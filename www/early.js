@@ -25,8 +25,8 @@ if (self.origin === "null") addEventListener("DOMContentLoaded", () => {
     document.getElementById("page").replaceChildren();
     const box = document.getElementById("panic");
     const says = location.protocol === "file:"
-      ? "Raftwerk cannot run from a file. Put this folder behind a web server: any will do."
-      : "Raftwerk cannot run in this frame. Whoever made the page around it can add allow-same-origin to the frame’s sandbox.";
+      ? "Raftwerk cannot run from a file. Serve this folder with any web server."
+      : "Raftwerk cannot run in this frame. The embedding page must add allow-same-origin to the frame’s sandbox.";
     box.textContent = says;
     box.hidden = false;
   });

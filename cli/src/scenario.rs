@@ -202,7 +202,7 @@ impl Violation {
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
     let (language, words) = (say::language(), say::words(session));
     let all = session.sim().violations().iter().map(|violation| Violation {
-        property: language.property(words, violation.property).0.to_string(),
+        property: raftwerk::text::STABLE.property(words, violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
         text: say::plain(session, &language.violation(words, violation)),

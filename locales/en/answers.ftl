@@ -4,7 +4,7 @@
 
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
 note-change-uncommitted = { $node } stops waiting for the voter change and reports an error. The record stays in its log: the change is in force, but not committed.
-note-fetch-to-self = { $node } sent this Fetch to itself: to find the leader it asks a random bootstrap server, and it is one of them. The response is NOT_LEADER_OR_FOLLOWER.
+note-fetch-to-self = { $node } sent this Fetch to itself because leader discovery picks a random bootstrap server. The response is NOT_LEADER_OR_FOLLOWER.
 
 ## Fragments
 
@@ -22,24 +22,24 @@ answer-unknown = No cause is known.
 
 headline-split-vote = Split vote: no candidate can win { $term }.
 headline-pre-vote = { $count ->
-        [one] { $nodes } asks for pre-votes. It has { $votes }, and needs { $need }.
-       *[other] { $nodes } ask for pre-votes.
+        [one] { $nodes } has { $votes } of { $need } required pre-votes.
+       *[other] { $nodes } are requesting pre-votes.
     }
-brief-pre-vote-starts = { $node } timed out. It asks for pre-votes and stays in { $term }.
-brief-pre-vote-won = { $node } won the pre-vote. It now asks for votes in { $term }.
+brief-pre-vote-starts = { $node } timed out. It requests pre-votes and stays in { $term }.
+brief-pre-vote-won = { $node } won the pre-vote. It now requests votes in { $term }.
 brief-pre-vote-granted = { $voter } grants { $node } a pre-vote, which is not binding.
-brief-pre-vote-rejected = { $voter } rejects the pre-vote request of { $node }.
+brief-pre-vote-rejected = { $voter } rejects { $node }’s pre-vote request.
 brief-pre-vote-counted = { $node } receives a pre-vote from { $voter }.
 brief-pre-vote-denied = { $node } learns that { $voter } rejected its pre-vote request.
-brief-elected-jointly = Majorities of the old and of the new voters elected { $nodes }.
+brief-elected-jointly = Majorities of both the old and the new voters elected { $nodes }.
 brief-paused = { $nodes } is paused.
 brief-wiped = { $nodes } restarted with an empty disk.
 
 ## Elections
 
-reason-pre-votes = It asks for pre-votes before it starts an election: { $votes } of { $need }.
-reason-new-disk = It is an observer: its new disk has a directory ID that the voter set does not list.
-reason-lacks-majority = It leads, but cannot reach a majority of { $nodes }.
+reason-pre-votes = This node has { $votes } of the { $need } pre-votes it needs to start an election.
+reason-new-disk = This node is an observer because its new directory ID is not in the voter set.
+reason-lacks-majority = This leader cannot reach a majority of { $nodes }.
 answer-can-win = It can win with the { $count ->
         [one] vote
        *[other] votes
@@ -70,4 +70,4 @@ answer-entry-superseded = It can never be committed, because it conflicts with t
 answer-entry-differs = The leader, { $nodes }, does not have it and may overwrite it. Nothing that conflicts with it is committed yet.
 answer-entry-no-leader = There is no leader to commit it.
 answer-entry-at-risk = It is not safe: { $nodes } can win an election without it and overwrite it.
-answer-entry-on-winners = Every node that can win an election now has it.
+answer-entry-on-winners = Every node that can currently win an election has it.

@@ -52,7 +52,6 @@ state-log-differs = Dashed: not in the leader’s log.
 state-log-doomed = Crossed out: conflicts with the committed log.
 state-log-first = First entry shown
 state-snapshot = In the snapshot
-value-none = none
 
 ## Next events
 
@@ -69,9 +68,6 @@ next-receiver-down = receiver is down
 next-receiver-paused = receiver is paused
 next-duplicate = duplicate
 action-deliver = Deliver
-action-hold = Hold
-action-release = Release
-action-drop = Drop
 action-duplicate = Duplicate
 action-fire = Fire
 action-delay = Delay

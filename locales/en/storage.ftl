@@ -10,7 +10,7 @@ failure-export-empty = Nothing was exported: there are no events in this time ra
 failure-export-too-far = Nothing was exported: the range starts more than 100,000 events ahead. Play the run further first.
 failure-export-too-long = Nothing was exported: the limit is 100,000 events. End the range at second { $detail } and export the rest separately.
 failure-answers-not-saved = Your answers could not be saved in this browser.
-failure-not-deleted = The browser refused to delete this run.
+failure-not-deleted = The browser could not delete this run.
 failure-log-not-kept = Imported logs are not stored. Open your log again to continue with it.
 
 saved-summary = { $branches ->

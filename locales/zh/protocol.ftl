@@ -44,7 +44,6 @@ state-log-differs = 虚线表示不在领导者的日志中。
 state-log-doomed = 划掉表示与已提交的日志冲突。
 state-log-first = 显示的第一个条目
 state-snapshot = 已包含在快照中
-value-none = 无
 
 ## Next events
 
@@ -57,9 +56,6 @@ next-receiver-down = 接收方已停机
 next-receiver-paused = 接收方已暂停
 next-duplicate = 重复消息
 action-deliver = 送达
-action-hold = 暂扣
-action-release = 放行
-action-drop = 丢弃
 action-duplicate = 复制
 action-fire = 触发
 action-delay = 推迟

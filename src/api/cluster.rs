@@ -6,8 +6,9 @@ use crate::raft::{Log, PeerView, Probe, Replica, ReplicaId};
 use crate::scenario::{Code, v1};
 use crate::session::{ActError, Session};
 use crate::sim::{ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};
+use crate::text::STABLE;
 use crate::view::inspect;
-use crate::view::say::{self, language};
+use crate::view::say;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -62,7 +63,7 @@ fn request(request: &ClientRequest, first: u64) -> Asking {
     };
     Asking {
         number: request.number,
-        text: language().write(request.key, request.value),
+        text: STABLE.write(request.key, request.value),
         attempts: request.attempts,
         outcome,
         offset,
@@ -113,13 +114,16 @@ impl Simulation {
                 .iter()
                 .map(|it| peer(it, id, words.first))
                 .collect(),
-            fields: inspect::replica(&self.0, sim, id).into_iter().map(|row| (row.name, row.value)).collect(),
+            fields: inspect::replica_in(STABLE, &self.0, sim, id)
+                .into_iter()
+                .map(|row| (row.name, row.value))
+                .collect(),
         })
     }
 
     fn message(&self, sim: &Sim, (key, flight): (DeliveryKey, &Flight)) -> Message {
         let name = EventName::from((key.from, key.to, key.number, key.is_copy));
-        let rows = inspect::in_flight(&self.0, sim, &name).map(|message| message.rows).unwrap_or_default();
+        let rows = inspect::in_flight_in(STABLE, &self.0, sim, &name).map(|message| message.rows).unwrap_or_default();
         Message {
             name: name.to_string(),
             from: v1::shown(key.from),
@@ -127,7 +131,7 @@ impl Simulation {
             number: key.number,
             is_copy: key.is_copy,
             at_us: flight.held.is_none().then_some(v1::Big(key.at_us)),
-            text: language().message(&flight.message.summary()),
+            text: STABLE.message(&flight.message.summary()),
             is_held: flight.held.is_some(),
             fields: rows.into_iter().map(|row| (row.name, row.value)).collect(),
         }
@@ -195,7 +199,7 @@ impl Simulation {
         let log = self.0.sim().log(id).or_else(|| self.0.sim().disk_log(id));
         let entry = |offset: u64| {
             let entry = log?.get(offset)?;
-            let text = say::plain(&self.0, &language().payload(entry.payload));
+            let text = say::plain(&self.0, &STABLE.payload(entry.payload));
             Some(Entry { offset: v1::Big(offset + counts_from), epoch: entry.epoch, text })
         };
         let start = log.map_or(0, |log| log.start().end_offset).max(first);
@@ -225,7 +229,11 @@ impl Simulation {
                     Ok(0) => return Ok(delivered),
                     Ok(more) => delivered += more,
                     Err(_) => {
-                        return Err(error(Code::TooMuch.name(), "", "the messages do not end before the run is full"));
+                        return Err(error(
+                            Code::TooMuch.name(),
+                            "",
+                            "the run reached its size limit before the network became idle",
+                        ));
                     }
                 }
             }

@@ -103,8 +103,13 @@ impl Shrinker {
             }
             None => Found::here(&run.0),
         };
-        let nothing =
-            || error(Code::CannotBeDone.name(), "run", "nothing is broken at this moment, and no condition holds");
+        let nothing = || {
+            error(
+                Code::CannotBeDone.name(),
+                "run",
+                "no safety property is violated and no condition holds at this moment",
+            )
+        };
         Ok(Self(Shrink::new(found.ok_or_else(nothing)?)))
     }
 

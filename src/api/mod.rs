@@ -102,13 +102,13 @@ fn json_text(what: &str, value: &JsValue) -> Result<String, JsValue> {
     let mut replace = |_, value: JsValue| {
         // JSON would make nothing of it.
         if value.as_f64().is_some_and(|number| !number.is_finite()) {
-            return Err(JsError::new("it is no number"));
+            return Err(JsError::new("expected a number"));
         }
         let text = value.dyn_ref::<BigInt>().and_then(|big| big.to_string(10).ok());
         Ok(Some(text.map_or(value, Into::into)))
     };
     let text = JSON::stringify_with_replacer_func(value, &mut replace, None).ok().and_then(|text| text.as_string());
-    text.ok_or_else(|| error(Code::Shape.name(), what, "it is not plain data"))
+    text.ok_or_else(|| error(Code::Shape.name(), what, "expected JSON-compatible data"))
 }
 
 /// Writes plain data: objects, arrays, text, numbers that JavaScript does not round.
@@ -122,7 +122,7 @@ fn write<T: Serialize, V: JsCast>(value: &T) -> Result<V, JsValue> {
 
 /// What is wrong with entry 0 where the first one is 1.
 fn no_entry() -> JsValue {
-    error(Code::Range.name(), "offset", "the first entry is 1")
+    error(Code::Range.name(), "offset", "log indexes start at 1")
 }
 
 fn node(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
@@ -155,8 +155,7 @@ impl Simulation {
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(address: &str) -> Result<Simulation, JsValue> {
         let record = link::decode(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
-        let record =
-            record.ok_or_else(|| error("empty", "", "there is no run in this address: nothing stands behind its #"))?;
+        let record = record.ok_or_else(|| error("empty", "", "the URL has no fragment, so it contains no run"))?;
         Session::open(record).map(Self).map_err(|error| input_error(&error))
     }
 
@@ -202,7 +201,7 @@ impl Simulation {
         let event: Option<EventName> =
             events.into_iter().map(|event| event.name).find(|event| event.to_string() == name);
         let event =
-            event.ok_or_else(|| error(Code::NoSuch.name(), "name", &format!("no event “{name}” is to come")))?;
+            event.ok_or_else(|| error(Code::NoSuch.name(), "name", &format!("no event “{name}” is pending")))?;
         self.act(Command::RunNow { event })?;
         Ok(true)
     }
@@ -342,7 +341,7 @@ impl Simulation {
                 });
             });
         }
-        let said = said.ok_or_else(|| error(Code::Range.name(), "position", "no step ends there"))?;
+        let said = said.ok_or_else(|| error(Code::Range.name(), "position", "no step ends at that position"))?;
         write(&said)
     }
 
@@ -393,7 +392,7 @@ impl Simulation {
             .violations()
             .iter()
             .map(|violation| Violated {
-                property: language().property(words, violation.property).0,
+                property: crate::text::STABLE.property(words, violation.property).0,
                 step: v1::Big(violation.step),
                 node: violation.replica.0 + 1,
                 text: say::plain(&self.0, &language().violation(words, violation)),
@@ -463,7 +462,11 @@ impl Simulation {
             None => read::<Number>("from", from)?.0,
         };
         if last.saturating_sub(first) >= LIST_MAX as u64 {
-            return Err(error(Code::TooMuch.name(), "to", &format!("at most {LIST_MAX} steps are given at once")));
+            return Err(error(
+                Code::TooMuch.name(),
+                "to",
+                &format!("at most {LIST_MAX} steps can be returned per call"),
+            ));
         }
         Ok((first, last))
     }

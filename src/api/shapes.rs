@@ -36,7 +36,7 @@ pub struct Whole(pub u64);
 impl<'de> Deserialize<'de> for Whole {
     fn deserialize<D: Deserializer<'de>>(source: D) -> Result<Self, D::Error> {
         const EXPECTED: &str =
-            "a whole number from 0 to 18446744073709551615 is needed; from 2^53 on as a bigint or as text";
+            "expected an integer from 0 to 18446744073709551615; use a bigint or a string for 2^53 and above";
         #[derive(Deserialize)]
         #[serde(untagged)]
         enum Form {

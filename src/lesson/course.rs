@@ -66,6 +66,13 @@ impl Course {
         })
     }
 
+    /// Replaces the text, unless the translation has a different number of chapters.
+    pub fn translate(&mut self, words: &Words) {
+        if words.chapters.len() == self.words.chapters.len() {
+            self.words.clone_from(words);
+        }
+    }
+
     /// The name of the lesson.
     #[must_use]
     pub fn name(&self) -> &str {

@@ -114,6 +114,21 @@ pub struct Words {
     pub chapters: Vec<ChapterWords>,
 }
 
+impl Words {
+    /// Whether the title, keywords and chapters contain every word of `query`, ignoring case. A number must follow the
+    /// word before it, as in "figure 2", because most lessons contain most digits.
+    #[must_use]
+    pub fn matches(&self, query: &str) -> bool {
+        let chapters = self.chapters.iter().flat_map(|it| [&it.says, &it.asks, &it.then]);
+        let texts: Vec<_> =
+            [&self.title, &self.found_by].into_iter().chain(chapters).map(|it| it.to_lowercase()).collect();
+        let query = query.to_lowercase();
+        let words: Vec<_> = query.split_whitespace().collect();
+        let mut phrases = words.chunk_by(|_, next| next.parse::<u32>().is_ok()).map(|phrase| phrase.join(" "));
+        phrases.all(|phrase| texts.iter().any(|text| text.contains(&phrase)))
+    }
+}
+
 /// The words of a chapter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

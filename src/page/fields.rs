@@ -35,7 +35,7 @@ pub(super) fn ascii_number(text: &str) -> String {
 /// # Errors
 /// [`InputError`] for the field at `path`.
 pub fn read(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
-    let bad = || InputError::new(Code::Shape, path, format!("“{}” is not a number that fits here", text.trim()));
+    let bad = || InputError::new(Code::Shape, path, format!("“{}” is not a valid number for this field", text.trim()));
     let text = ascii_number(text.trim());
     let (whole, rest) = text.split_once('.').unwrap_or((&text, "0"));
     let digits = unit.ilog10() as usize;

@@ -76,7 +76,7 @@ impl Page {
         match (word, what) {
             ("open", Value::String(text)) => match super::given::decode_link(text) {
                 Ok(Some(record)) => self.open_for_host(record, outside),
-                Ok(None) => Err(Refusal::Cannot("empty", "there is no run in it".into())),
+                Ok(None) => Err(Refusal::Cannot("empty", "the input contains no run".into())),
                 Err(LinkError::Invalid(error)) => Err(error.into()),
                 Err(error) => Err(Refusal::Cannot(error.code(), error.to_string())),
             },
@@ -109,7 +109,7 @@ impl Page {
             }
             ("step_back", Value::Null) => session.step_back(),
             ("seek", Value::String(step)) => {
-                let bad = || InputError::new(Code::Shape, "seek", "a position as text is needed, such as \"12\"");
+                let bad = || InputError::new(Code::Shape, "seek", "expected a position as a string, such as \"12\"");
                 let step: u64 = step.parse().map_err(|_| bad())?;
                 session.seek(step.min(session.length()));
             }
@@ -119,7 +119,7 @@ impl Page {
                 session.forget_others();
                 session.act(command).map_err(cannot)?;
             }
-            _ => return Err(InputError::new(Code::Shape, "do", "nothing of that name can be asked for").into()),
+            _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
         }
         Ok(())
     }
@@ -129,8 +129,9 @@ impl Page {
         let mut opening = Opening::new(record)?;
         let (_, steps) = opening.progress();
         if steps > STEPS_MAX {
-            let says =
-                format!("there are {steps} events to replay; above {STEPS_MAX} a run is opened by the frame’s address");
+            let says = format!(
+                "there are {steps} events to replay; open runs with more than {STEPS_MAX} events through the frame’s URL"
+            );
             return Err(InputError::new(Code::TooMuch, "view.position", says).into());
         }
         while !opening.go_on(STEPS_MAX)? {}

@@ -11,6 +11,11 @@ use crate::view::scene::{Scene, scene};
 use std::rc::Rc;
 
 impl Page {
+    /// Rebuilds the text of the scene after a change of language.
+    pub fn refresh_text(&mut self) {
+        self.project();
+    }
+
     pub(super) fn project(&mut self) {
         if let Some(traced) = &self.traced {
             self.scene = traced.read.as_ref().ok().map(|replay| crate::view::traced::scene(replay));

@@ -79,6 +79,15 @@ impl School {
         self.course.as_ref().is_some_and(Course::has_task)
     }
 
+    /// Replaces the text of the current or paused lesson with its text in `lessons`, and keeps the progress.
+    pub fn translate(&mut self, lessons: &[(Lesson, Words)]) {
+        for course in self.course.iter_mut().chain(&mut self.left) {
+            if let Some((_, words)) = lessons.iter().find(|(lesson, _)| lesson.name == course.name()) {
+                course.translate(words);
+            }
+        }
+    }
+
     /// Looks whether the task is done.
     pub fn watch(&mut self, session: &Session) -> bool {
         self.run.is_empty() && self.course.as_mut().is_some_and(|course| course.watch(session))

@@ -332,7 +332,7 @@ impl Draft {
     /// [`InputError`] that names the field.
     pub fn record(&self, base: &Record) -> Result<Record, InputError> {
         if base.protocol.family() != self.family {
-            return Err(InputError::new(Code::Contradiction, "protocol", "the run has another protocol by now"));
+            return Err(InputError::new(Code::Contradiction, "protocol", "the run now uses a different protocol"));
         }
         let mut record = base.clone();
         for (field, text) in fields(self.family).zip(&self.texts) {
@@ -363,7 +363,7 @@ fn seed(text: &str) -> Result<u64, InputError> {
         InputError::new(
             Code::Range,
             "seed",
-            "a seed is a whole number from 0 to 18446744073709551615, without leading zeros",
+            "the seed must be an integer from 0 to 18446744073709551615, without leading zeros",
         )
     })
 }

@@ -192,7 +192,7 @@ pub enum RequestError {
     #[error("it cannot append: {0}")]
     Append(#[from] AppendError),
     /// The voters stay as they are.
-    #[error("the voters stay as they are: {0}")]
+    #[error("the membership change failed: {0}")]
     Change(#[from] ChangeError),
     /// Its state machine has applied nothing since the last snapshot, or stands within a batch.
     #[error("there is nothing new to put into a snapshot")]
@@ -206,10 +206,10 @@ pub enum RequestError {
         current: u32,
     },
     /// It hands over to another replica, and takes nothing new until that is done.
-    #[error("it hands over to node {to}")]
+    #[error("it is transferring leadership to node {to}")]
     Transferring { to: ReplicaId },
     /// Only another voter can be handed over to.
-    #[error("it can only hand over to another voter")]
+    #[error("leadership can be transferred only to another voter")]
     NotATarget,
     /// Its protocol knows nothing like it.
     #[error("its protocol has no such request")]
@@ -242,13 +242,13 @@ pub enum AppendError {
     #[error("there is nothing to append")]
     Nothing,
     /// `RecordBatchTooLargeException`: more than a batch holds.
-    #[error("{count} records are more than a batch holds")]
+    #[error("a batch cannot hold {count} records")]
     TooLarge {
         /// How many were given.
         count: u8,
     },
     /// `IllegalStateException`: ten complete batches wait already.
-    #[error("too much waits to be written")]
+    #[error("its write buffer is full")]
     Full,
 }
 
@@ -257,7 +257,7 @@ pub enum AppendError {
 #[serde(rename_all = "snake_case")]
 pub enum ChangeError {
     /// Only a leader changes them.
-    #[error("it does not lead")]
+    #[error("it is not the leader")]
     NotLeader,
     /// The leader is shutting down.
     #[error("it is shutting down")]
@@ -275,10 +275,10 @@ pub enum ChangeError {
     #[error("the last change is not committed yet")]
     LastNotCommitted,
     /// The voters are configured (kraft.version 0).
-    #[error("the voters are configured, and not in the log")]
+    #[error("this cluster uses a static quorum")]
     Configured,
     /// It votes already.
-    #[error("it votes already")]
+    #[error("that node is already a voter")]
     IsVoter,
     /// It does not vote, or with another disk; or it is the only one.
     #[error("no such voter can be removed")]
@@ -290,7 +290,7 @@ pub enum ChangeError {
     #[error("the new voter has not caught up yet")]
     Behind,
     /// A voter has not said yet that it could do with the new version.
-    #[error("not every voter has said that it supports that")]
+    #[error("some voters have not reported support for kraft.version 1")]
     NotSupported,
     /// It took too long to commit.
     #[error("it was not committed in time")]

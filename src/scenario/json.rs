@@ -47,7 +47,7 @@ pub fn command_from_json(text: &str) -> Result<Command, InputError> {
 /// As with [`from_json`].
 pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, InputError> {
     if text.len() > TEXT_MAX {
-        return Err(InputError::new(Code::TooMuch, what, format!("it is longer than {TEXT_MAX} bytes")));
+        return Err(InputError::new(Code::TooMuch, what, format!("the text is longer than {TEXT_MAX} bytes")));
     }
     let mut reader = serde_json::Deserializer::from_str(text);
     let mut track = Track::new();
@@ -55,7 +55,7 @@ pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, Input
     value.and_then(|value| reader.end().map(|()| value)).map_err(|error| {
         let mut says = error.to_string();
         if error.classify() != Category::Data {
-            return InputError::new(Code::Shape, what, format!("it is no JSON: {says}"));
+            return InputError::new(Code::Shape, what, format!("invalid JSON: {says}"));
         }
         // Where a field is, its path says.
         says.truncate(says.rfind(" at line ").unwrap_or(says.len()));

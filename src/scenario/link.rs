@@ -31,10 +31,10 @@ pub enum LinkError {
     #[error("the link is incomplete or damaged")]
     Damaged,
     /// It is whole, but of a version this page does not know.
-    #[error("the link was made by a version of this page that is not known here (version {0})")]
+    #[error("link format version {0} is not supported")]
     Unknown(String),
     /// It is whole, but what it says cannot be.
-    #[error("the link says something that cannot be: {0}")]
+    #[error("the link contains an invalid scenario: {0}")]
     Invalid(#[from] InputError),
 }
 
@@ -80,7 +80,7 @@ pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
     }
     let text = &unescape(trim_tail(text));
     if text.len() > FRAGMENT_MAX {
-        let says = format!("it has more than {FRAGMENT_MAX} characters, the most that a link may have");
+        let says = format!("the link exceeds the limit of {FRAGMENT_MAX} characters");
         return Err(InputError::new(Code::TooMuch, "link", says).into());
     }
     if !text.is_ascii() {
@@ -103,10 +103,10 @@ pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
     let wire = v1::unpack(&bytes).map_err(|error| match error {
         v1::Unreadable::Unknown => LinkError::Unknown(version.to_owned()),
         v1::Unreadable::Senseless => {
-            InputError::new(Code::Shape, "record", "it has no meaning in this version of the page").into()
+            InputError::new(Code::Shape, "record", "this version of Raftwerk cannot decode the data").into()
         }
         v1::Unreadable::TooMuch => {
-            let says = format!("it is larger than a run may be: {} bytes", v1::UNPACKED_MAX);
+            let says = format!("the run exceeds the limit of {} bytes", v1::UNPACKED_MAX);
             InputError::new(Code::TooMuch, "record", says).into()
         }
     })?;

@@ -95,7 +95,7 @@ fn check_links(path: &str, c: &LinkConditions) -> Result<(), InputError> {
             Code::Contradiction,
             format!("{path}.latency_max_us"),
             format!(
-                "the longest latency must be at least {LATENCY_MAX_US_MIN} µs: with less, nodes that look for a leader would ask each other for ever at one instant"
+                "the maximum latency must be at least {LATENCY_MAX_US_MIN} µs, or leader discovery could loop without time advancing"
             ),
         ));
     }
@@ -104,7 +104,7 @@ fn check_links(path: &str, c: &LinkConditions) -> Result<(), InputError> {
         return Err(InputError::new(
             Code::Contradiction,
             format!("{path}.latency_min_us"),
-            format!("the shortest latency ({} µs) is above the longest ({} µs)", c.latency_min_us, c.latency_max_us),
+            format!("the minimum latency ({} µs) is above the maximum ({} µs)", c.latency_min_us, c.latency_max_us),
         ));
     }
     for (name, value) in [("loss_ppm", c.loss_ppm), ("duplicate_ppm", c.duplicate_ppm), ("reorder_ppm", c.reorder_ppm)]
@@ -222,7 +222,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
                 return Err(InputError::new(
                     Code::Contradiction,
                     format!("{path}.event"),
-                    "only timers are pushed back",
+                    "only timers can be postponed",
                 ));
             }
             later("by_us", *by_us)
@@ -286,7 +286,7 @@ fn check_classic(path: &str, c: &ClassicSettings) -> Result<(), InputError> {
         return Err(InputError::new(
             Code::Contradiction,
             format!("{path}.reads"),
-            "leases need the rule check_quorum: without it a server that has just heard a leader votes for another",
+            "lease reads require check_quorum, which stops followers from voting during the lease",
         ));
     }
     Ok(())
@@ -301,7 +301,7 @@ fn check_protocol(record: &Record) -> Result<(), InputError> {
                 return Err(InputError::new(
                     Code::Contradiction,
                     "protocol.kraft.observers",
-                    "somebody must be a voter",
+                    "at least one node must be a voter",
                 ));
             }
             for (field, nodes) in [("observers", kraft.observers), ("moved", kraft.moved)] {
@@ -319,14 +319,14 @@ fn check_protocol(record: &Record) -> Result<(), InputError> {
                 return Err(InputError::new(Code::NoSuch, "protocol.classic.newcomers", says));
             }
             if everybody.without(classic.newcomers).is_empty() {
-                let says = "somebody must belong to the cluster from the beginning";
+                let says = "the initial configuration needs at least one node";
                 return Err(InputError::new(Code::Contradiction, "protocol.classic.newcomers", says));
             }
             if let Some(index) = record.starts.iter().position(|start| start.leader.is_some()) {
                 return Err(InputError::new(
                     Code::Contradiction,
                     format!("starts[{index}].leader"),
-                    "the paper's Raft keeps no leader on disk: let a node be elected",
+                    "Raft does not persist the leader; run an election instead",
                 ));
             }
         }
@@ -340,17 +340,21 @@ fn check_names(record: &Record) -> Result<(), InputError> {
         return Ok(());
     }
     if record.names.len() != usize::from(record.replicas) {
-        let says = format!("there are {} for {} nodes", record.names.len(), record.replicas);
+        let says = format!("there are {} items for {} nodes", record.names.len(), record.replicas);
         return Err(InputError::new(Code::Contradiction, "names", says));
     }
     for (index, name) in record.names.iter().enumerate() {
         let path = || format!("names[{index}]");
         check_text(&path(), name)?;
         if name.trim() != name {
-            return Err(InputError::new(Code::Shape, path(), "a name has no space at its ends"));
+            return Err(InputError::new(Code::Shape, path(), "a name cannot start or end with a space"));
         }
         if !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit()) {
-            return Err(InputError::new(Code::Contradiction, path(), "a number would be taken for another node"));
+            return Err(InputError::new(
+                Code::Contradiction,
+                path(),
+                "a numeric name could be confused with another node",
+            ));
         }
         if !name.is_empty() && record.names[..index].contains(name) {
             return Err(InputError::new(Code::Contradiction, path(), "two nodes have this name"));
@@ -361,7 +365,7 @@ fn check_names(record: &Record) -> Result<(), InputError> {
 
 fn check_text(path: &str, text: &str) -> Result<(), InputError> {
     if text.len() > TEXT_MAX {
-        return Err(InputError::new(Code::TooMuch, path, format!("it is longer than {TEXT_MAX} bytes")));
+        return Err(InputError::new(Code::TooMuch, path, format!("the text is longer than {TEXT_MAX} bytes")));
     }
     Ok(())
 }
@@ -369,7 +373,7 @@ fn check_text(path: &str, text: &str) -> Result<(), InputError> {
 /// Checks the chapters.
 fn check_chapters(record: &Record) -> Result<(), InputError> {
     if record.chapters.len() > CHAPTERS_MAX {
-        return Err(InputError::new(Code::TooMuch, "chapters", format!("there are more than {CHAPTERS_MAX}")));
+        return Err(InputError::new(Code::TooMuch, "chapters", format!("there are more than {CHAPTERS_MAX} chapters")));
     }
     let mut before = 0;
     for (index, chapter) in record.chapters.iter().enumerate() {
@@ -378,7 +382,11 @@ fn check_chapters(record: &Record) -> Result<(), InputError> {
         before = chapter.position;
         check_text(&format!("{path}.text"), &chapter.text)?;
         if chapter.choices.len() == 1 {
-            return Err(InputError::new(Code::Contradiction, format!("{path}.choices"), "one is no choice"));
+            return Err(InputError::new(
+                Code::Contradiction,
+                format!("{path}.choices"),
+                "a question needs at least two choices",
+            ));
         }
         for (place, choice) in chapter.choices.iter().enumerate() {
             check_text(&format!("{path}.choices[{place}]"), choice)?;
@@ -397,7 +405,7 @@ fn check_starts(record: &Record) -> Result<(), InputError> {
         return Ok(());
     }
     if record.starts.len() != usize::from(record.replicas) {
-        let says = format!("there are {} for {} nodes", record.starts.len(), record.replicas);
+        let says = format!("there are {} items for {} nodes", record.starts.len(), record.replicas);
         return Err(InputError::new(Code::Contradiction, "starts", says));
     }
     for (id, start) in (0..record.replicas).map(ReplicaId).zip(&record.starts) {
@@ -423,7 +431,7 @@ fn check_starts(record: &Record) -> Result<(), InputError> {
             let shared = last.map_or(0, |last| last + 1);
             if start.log[..shared] != theirs.log[..shared] {
                 let says = format!(
-                    "it agrees with the log of node {} at place {shared} and differs before that, which no run brings about",
+                    "this log matches the log of node {} at position {shared} but differs earlier, which violates Log Matching",
                     other + 1
                 );
                 return Err(InputError::new(Code::Contradiction, format!("starts[{index}].log"), says));
@@ -440,7 +448,7 @@ fn check_starts(record: &Record) -> Result<(), InputError> {
     for (index, start) in record.starts.iter().enumerate() {
         let known = start.high_watermark.unwrap_or(0);
         if prefix(start, known) != prefix(source, known) {
-            let says = format!("the log differs below it from one that is committed up to {committed}");
+            let says = format!("this log conflicts with a log that is committed up to {committed}");
             return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), says));
         }
     }
@@ -459,15 +467,15 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
         return error("log", format!("there are more than {START_RECORDS_MAX} records"));
     }
     if start.log.first() == Some(&0) || start.log.windows(2).any(|pair| pair[0] > pair[1]) {
-        return error("log", "the first number is at least 1, and none is lower than the one before".into());
+        return error("log", "terms must be at least 1 and must not decrease".into());
     }
     let last = start.log.last().copied().unwrap_or(0);
     if start.epoch < last {
-        return error("epoch", format!("it is below epoch {last} of the last record"));
+        return error("epoch", format!("the epoch is lower than that of the last record ({last})"));
     }
     within(&format!("{path}.epoch"), start.epoch.into(), 0, EPOCH_MAX.into())?;
     if start.epoch == 0 && (start.leader.is_some() || start.voted.is_some()) {
-        return error("epoch", "nobody votes or leads in epoch 0".into());
+        return error("epoch", "epoch 0 cannot have a vote or a leader".into());
     }
     for (field, named) in [("voted", start.voted), ("leader", start.leader)] {
         if let Some(named) = named {
@@ -480,12 +488,15 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
         }
     }
     if start.voted == Some(id) && start.leader.is_some_and(|leader| leader != id) {
-        return error("voted", "a node that follows a leader did not vote for itself in that epoch, or lost".into());
+        return error("voted", "a follower cannot start with a vote for itself".into());
     }
     if let Some(high_watermark) = start.high_watermark {
         within(&format!("{path}.high_watermark"), high_watermark, 0, start.log.len() as u64)?;
         if start.leader == Some(id) {
-            return error("high_watermark", "a node that led starts resigned and knows of no high watermark".into());
+            return error(
+                "high_watermark",
+                "a former leader starts as resigned and cannot have a high watermark".into(),
+            );
         }
     }
     Ok(())
@@ -508,14 +519,14 @@ pub fn validate(record: &Record) -> Result<(), InputError> {
     within("view.playhead_us", record.playhead_us, 0, AT_US_MAX)?;
     within("view.tasks", record.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
     if record.commands.len() > COMMANDS_MAX {
-        return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX}")));
+        return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX} items")));
     }
     let mut before = (0, 0);
     for (index, placed) in record.commands.iter().enumerate() {
         let path = format!("commands[{index}]");
         let at_least = if index == 0 { 0 } else { before.0 + 1 };
         if placed.step < at_least || placed.at_us < before.1 {
-            return Err(InputError::new(Code::Contradiction, path, "it stands before the command that precedes it"));
+            return Err(InputError::new(Code::Contradiction, path, "commands must be in chronological order"));
         }
         within(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
         within(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
@@ -524,7 +535,7 @@ pub fn validate(record: &Record) -> Result<(), InputError> {
         validate_command(&format!("{path}.command"), &placed.command, record.replicas)?;
     }
     if record.plans.len() > COMMANDS_MAX {
-        return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX}")));
+        return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));
     }
     check_chapters(record)?;
     for (index, plan) in record.plans.iter().enumerate() {

@@ -20,7 +20,7 @@ pub enum ActError {
     #[error("{}", .0.says)]
     Input(#[from] InputError),
     /// The command would begin one branch too many.
-    #[error("there are {BRANCHES_MAX} branches, as many as are kept; remove one first")]
+    #[error("the limit of {BRANCHES_MAX} branches has been reached; remove one first")]
     TooManyBranches,
 }
 

@@ -150,7 +150,7 @@ impl Session {
         // Refuse a plan for this very instant: on replay it would run before events that have happened already.
         let is_over = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
         if is_over || self.is_open() {
-            return Err(InputError::new(Code::Contradiction, "at", "that time is over").into());
+            return Err(InputError::new(Code::Contradiction, "at", "that time is in the past").into());
         }
         let forks = self.history.end() > self.position();
         if forks && self.others.len() + 1 >= BRANCHES_MAX {

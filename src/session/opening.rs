@@ -141,14 +141,14 @@ impl Opening {
             if now < self.last {
                 return Err(self.cannot(CommandError::NoSuchEvent));
             }
-            return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before it"));
+            return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before that position"));
         }
         if now < furthest {
             return Ok(false);
         }
         self.seek(self.record.position, self.record.tasks)?;
         if self.history.now().tasks_into() < self.record.tasks {
-            return Err(InputError::new(Code::CannotBeDone, "view.tasks", "the step at that position has fewer"));
+            return Err(InputError::new(Code::CannotBeDone, "view.tasks", "the step at that position has fewer tasks"));
         }
         Ok(true)
     }

@@ -442,13 +442,13 @@ pub enum CommandError {
     #[error("there is no node {0}")]
     NoSuchReplica(ReplicaId),
     /// It is crashed already.
-    #[error("node {0} is crashed already")]
+    #[error("node {0} is down")]
     IsDown(ReplicaId),
     /// It is running.
     #[error("node {0} is running")]
     IsUp(ReplicaId),
     /// No such message is in flight, no such timer armed, or no such task waits.
-    #[error("that event is not to come any more")]
+    #[error("that event is no longer pending")]
     NoSuchEvent,
     /// The message is held.
     #[error("that message is held")]
@@ -457,7 +457,7 @@ pub enum CommandError {
     #[error("that message is not held")]
     IsNotHeld,
     /// One of the two messages does not fly, or they are one.
-    #[error("only two messages that fly can be swapped")]
+    #[error("only two in-flight messages can be swapped")]
     CannotSwap,
     /// It is paused.
     #[error("node {0} is paused")]
@@ -469,22 +469,22 @@ pub enum CommandError {
     #[error("there is no such client")]
     NoSuchClient,
     /// There are as many clients as there can be.
-    #[error("there are {CLIENTS_MAX} clients, and no more can join")]
+    #[error("the limit of {CLIENTS_MAX} clients has been reached")]
     TooManyClients,
     /// A client has so much to send that it takes no more.
-    #[error("client {0} has {WAITING_MAX} requests waiting and takes no more")]
+    #[error("client {0} has reached the limit of {WAITING_MAX} queued requests")]
     ClientIsFull(u8),
     /// Fewer than two voters wait for a timer to campaign on.
-    #[error("fewer than two nodes wait for a timeout on which they would seek votes")]
+    #[error("fewer than two election timers are running")]
     NothingToSpace,
     /// Only the paper's Raft has reads and sessions here.
-    #[error("only the paper's Raft has reads and sessions here")]
+    #[error("reads and client sessions are simulated only for Raft")]
     NotInThisProtocol,
     /// Nothing is cut.
-    #[error("nothing is cut")]
+    #[error("there is no partition or blocked link")]
     NothingToHeal,
     /// The message has a copy already.
-    #[error("that message has a copy already")]
+    #[error("that message has already been duplicated")]
     HasCopy,
     /// The time is before the last event or after the next one.
     #[error("the clock cannot be set to {at_us} µs: it shows {now_us} µs and the next event is due at {next_us} µs")]

@@ -4,28 +4,51 @@
 //! strings, so every argument except a number passes through it as a private-use marker and is substituted afterwards.
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
-use super::sentence::{Part, Sentence};
-use fluent_bundle::{FluentArgs, FluentBundle, FluentResource};
-use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeMap;
+use super::sentence::{Art, Part, Sentence, Thing};
+use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
-macro_rules! locale {
-    ($code:literal) => {
-        locale!($code: "answers", "protocol", "rules", "storage", "trace")
+/// The embedded files of a language.
+pub(super) struct Source {
+    pub code: &'static str,
+    pub name: &'static str,
+    files: &'static [&'static str],
+    first_lesson: &'static str,
+}
+
+macro_rules! language {
+    ($code:literal, $name:literal) => {
+        language!($code, $name: "answers", "controls", "events", "explanations", "help", "kraft", "names", "narration",
+            "notices", "page", "protocol", "raft", "rules", "settings", "storage", "trace")
     };
-    ($code:literal: $($file:literal),*) => {
-        ($code, &[$(include_str!(concat!("../../locales/", $code, "/", $file, ".ftl"))),*])
+    ($code:literal, $name:literal: $($file:literal),*) => {
+        Source {
+            code: $code,
+            name: $name,
+            files: &[$(include_str!(concat!("../../locales/", $code, "/", $file, ".ftl"))),*],
+            first_lesson: include_str!(concat!("../../locales/", $code, "/first-lesson.json")),
+        }
     };
 }
 
-/// The files of each language. The first language is the fallback.
-static LOCALES: [(&str, &[&str]); 2] = [locale!("en"), locale!("zh")];
+/// The languages of the page. The first is the fallback.
+pub(super) static LANGUAGES: &[Source] = &[language!("en", "English"), language!("zh", "中文")];
 
-const MARKERS: std::ops::RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
+/// The code of the pseudo-language whose wording is frozen in `package.ftl`.
+pub(super) const PACKAGE: &str = "package";
 
-thread_local! {
-    static BUNDLES: [OnceCell<FluentBundle<FluentResource>>; LOCALES.len()] = Default::default();
-}
+/// The number of bundles: one for each language, then the package's.
+pub(super) const COUNT: usize = LANGUAGES.len() + 1;
+
+/// The n-th marker represents the n-th argument.
+const MARKERS: RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
+
+/// Encloses the `key:text` of a glossary term.
+const GLOSSARY_MARKER: char = '\u{e100}';
 
 /// Formats a message as a [`Sentence`](crate::text::Sentence): `tr!("id", count = 3)` in the current language, or
 /// `tr!(in language, "id", count = 3)`.
@@ -83,29 +106,84 @@ impl From<&str> for Argument {
     }
 }
 
-fn parse((code, files): (&str, &[&str])) -> FluentBundle<FluentResource> {
-    let mut bundle = FluentBundle::new(code.parse().into_iter().collect());
+/// The position of a language's bundle, below [`COUNT`].
+pub(super) fn index(code: &str) -> usize {
+    if code == PACKAGE { LANGUAGES.len() } else { LANGUAGES.iter().position(|it| it.code == code).unwrap_or(0) }
+}
+
+pub(super) fn first_lesson(code: &str) -> &'static str {
+    LANGUAGES.get(index(code)).unwrap_or(&LANGUAGES[0]).first_lesson
+}
+
+fn glossary_term(key: &str) -> Option<Art> {
+    Some(match key {
+        "candidate" => Art::Candidate,
+        "committed" => Art::Committed,
+        "election-timeout" => Art::Patience,
+        "follower" => Art::Follower,
+        "high-watermark" => Art::HighWatermark,
+        "leader" => Art::Leader,
+        "log" => Art::Log,
+        "majority" => Art::Majority,
+        "vote" => Art::Vote,
+        _ => return None,
+    })
+}
+
+/// The Fluent function `GLOSSARY("vote", "votes")`, which links its text to a glossary entry.
+fn glossary<'a>(arguments: &[FluentValue<'a>], _: &FluentArgs<'_>) -> FluentValue<'a> {
+    match arguments {
+        [FluentValue::String(key), FluentValue::String(text)] if glossary_term(key).is_some() => {
+            format!("{GLOSSARY_MARKER}{key}:{text}{GLOSSARY_MARKER}").into()
+        }
+        _ => FluentValue::Error,
+    }
+}
+
+fn parse(code: &str, files: &[&str]) -> FluentBundle<FluentResource> {
+    let mut bundle = FluentBundle::new_concurrent(code.parse().into_iter().collect());
     bundle.set_use_isolating(false);
+    let added = bundle.add_function("GLOSSARY", glossary);
+    debug_assert!(added.is_ok());
     for &file in files {
         bundle.add_resource_overriding(FluentResource::try_new(file.to_owned()).unwrap_or_else(|(valid, _)| valid));
     }
     bundle
 }
 
-fn resolve(locale: usize, id: &str, arguments: &FluentArgs<'_>) -> Option<String> {
-    BUNDLES.with(|bundles| {
-        let bundle = bundles[locale].get_or_init(|| parse(LOCALES[locale]));
-        let mut errors = Vec::new();
-        let text = bundle.format_pattern(bundle.get_message(id)?.value()?, Some(arguments), &mut errors);
-        debug_assert!(errors.is_empty(), "message {id}: {errors:?}");
-        Some(text.into_owned())
+fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
+    static BUNDLES: [OnceLock<FluentBundle<FluentResource>>; COUNT] = [const { OnceLock::new() }; COUNT];
+    BUNDLES[index].get_or_init(|| match LANGUAGES.get(index) {
+        Some(language) => parse(language.code, language.files),
+        None => parse("en", &[include_str!("package.ftl")]),
     })
 }
 
-/// A message without arguments, for interfaces that need a static string. Each is formatted once and kept.
-pub(crate) fn constant(code: &'static str, id: &'static str) -> &'static str {
-    thread_local!(static KEPT: RefCell<BTreeMap<[&'static str; 2], &'static str>> = RefCell::default());
-    KEPT.with_borrow_mut(|kept| *kept.entry([code, id]).or_insert_with(|| format(code, id, &[]).plain(&[]).leak()))
+fn resolve(code: &str, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
+    let text = [index(code), 0].into_iter().map(bundle).find_map(|bundle| {
+        let mut errors = Vec::new();
+        let text = bundle.format_pattern(bundle.get_message(id)?.value()?, arguments, &mut errors);
+        debug_assert!(errors.is_empty(), "message {id}: {errors:?}");
+        Some(text)
+    });
+    debug_assert!(text.is_some(), "unknown message {id}");
+    text.unwrap_or_else(|| id.to_owned().into())
+}
+
+/// The message `id`, which has no arguments, in the language `code`.
+#[must_use]
+pub fn constant(code: &str, id: &str) -> &'static str {
+    // Fluent borrows a plain message from its file. Any other message is assembled, and stored here once.
+    static ASSEMBLED: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+    match resolve(code, id, None) {
+        Cow::Borrowed(text) => text,
+        Cow::Owned(text) => {
+            let mut assembled = ASSEMBLED.lock().unwrap_or_else(PoisonError::into_inner);
+            let text = assembled.get(text.as_str()).copied().unwrap_or_else(|| text.leak());
+            assembled.insert(text);
+            text
+        }
+    }
 }
 
 /// Formats the message `id` in the language `code`.
@@ -118,11 +196,20 @@ pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence 
             Argument::Text(_) => values.set(*name, marker.to_string()),
         }
     }
-    let locale = LOCALES.iter().position(|(known, _)| *known == code).unwrap_or(0);
-    let text = resolve(locale, id, &values).or_else(|| resolve(0, id, &values));
-    debug_assert!(text.is_some(), "unknown message {id}");
-    let text = text.unwrap_or_else(|| id.to_owned());
+    let text = resolve(code, id, Some(&values));
+    let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
+        Some((key, text))
+            if position % 2 == 1
+                && let Some(term) = glossary_term(key) =>
+        {
+            Part::Thing(Thing::Art(term), text.to_owned().into()).into()
+        }
+        _ => substitute(section, arguments),
+    });
+    sections.reduce(Sentence::and).unwrap_or_default()
+}
 
+fn substitute(text: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let (mut sentence, mut start) = (Sentence::default(), 0);
     for (at, marker) in text.char_indices().filter(|(_, letter)| MARKERS.contains(letter)) {
         if let Some((_, Argument::Text(argument))) = arguments.get(marker as usize - *MARKERS.start() as usize) {

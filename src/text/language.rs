@@ -1,7 +1,7 @@
-//! Everything that a language can say. The compiler reports what a new language lacks.
+//! Everything that a language can say.
 //!
-//! Each trait here is implemented in a file of its own in the language's folder. Callers use a `&dyn Language`, which
-//! has the methods of all of them.
+//! `catalogue` implements these traits once for all languages. Callers use a `&dyn Language`, which has the methods of
+//! all of them.
 
 use super::{Art, Marks, PageTexts, Sentence, Words};
 use crate::explain::{Because, Explanation, Question};

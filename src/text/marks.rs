@@ -44,4 +44,9 @@ pub trait Marks {
 
     /// A heading, and each key with what it does.
     fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]);
+
+    /// The glossary terms that have no [`Art`](crate::text::Art), each with its definition.
+    fn further_terms(&self) -> Vec<(&'static str, &'static str)> {
+        Vec::new()
+    }
 }

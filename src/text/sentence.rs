@@ -1,9 +1,8 @@
 //! Sentences as lists of words and things.
 //!
 //! A sentence can name things of the run: a node, an entry, a term, a message. Each thing is a part of its own, so that
-//! the page can show its name, make a button of it, and highlight it on the stage. The catalogue writes a sentence with
-//! [`says!`](crate::says), whose template has a `{}` for each thing. [`Sentence::plain`] gives a sentence as plain
-//! text.
+//! the page can show its name, make a button of it, and highlight it on the stage. [`Sentence::plain`] gives a sentence as
+//! plain text.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::FlightName;

@@ -1,11 +1,10 @@
 //! Implements [`Traces`] with the messages in `trace.ftl`.
 
-use super::en::English;
+use super::catalogue::Localized;
 use super::fluent;
 use super::language::{Language, Traces};
 use super::log_event::{describe, node, rpc_name};
 use super::sentence::{Part, Sentence, Thing};
-use super::zh::Chinese;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::{Event, Fault, Message, Trace, Wrong};
 use crate::{label, tr};
@@ -69,40 +68,35 @@ const fn rule(wrong: Wrong) -> &'static str {
     }
 }
 
-macro_rules! implement {
-    ($($language:ty),*) => {$(
-        impl Traces for $language {
-            fn wrong(&self, fault: &Fault) -> Sentence {
-                violation(self, fault)
-            }
+impl<L: Localized> Traces for L {
+    fn wrong(&self, fault: &Fault) -> Sentence {
+        violation(self, fault)
+    }
 
-            fn rule_broken(&self, wrong: Wrong) -> &'static str {
-                fluent::constant(self.code(), rule(wrong))
-            }
+    fn rule_broken(&self, wrong: Wrong) -> &'static str {
+        fluent::constant(self.code(), rule(wrong))
+    }
 
-            fn happened(&self, event: &Event) -> Sentence {
-                describe(self, &label!(in self, "trace-term"), event)
-            }
+    fn happened(&self, event: &Event) -> Sentence {
+        describe(self, &label!(in self, "trace-term"), event)
+    }
 
-            fn new_voters(&self, leader: ReplicaId, voters: ReplicaSet) -> Sentence {
-                let numbers: Vec<String> = voters.iter().map(|id| id.to_string()).collect();
-                let voters = Part::Thing(Thing::Nodes(voters), numbers.join(", ").into());
-                tr!(in self, "trace-event-new-voters", node = node(leader), voters = voters)
-            }
+    fn new_voters(&self, leader: ReplicaId, voters: ReplicaSet) -> Sentence {
+        let numbers: Vec<String> = voters.iter().map(|id| id.to_string()).collect();
+        let voters = Part::Thing(Thing::Nodes(voters), numbers.join(", ").into());
+        tr!(in self, "trace-event-new-voters", node = node(leader), voters = voters)
+    }
 
-            fn on_message(&self, message: &Message) -> &'static str {
-                rpc_name(message.kind)
-            }
+    fn on_message(&self, message: &Message) -> &'static str {
+        rpc_name(message.kind)
+    }
 
-            fn understood(&self, trace: &Trace) -> String {
-                let (events, nodes) = (trace.events.len(), trace.names.len());
-                label!(in self, "trace-counts", events = events, nodes = nodes, others = trace.unread.0)
-            }
+    fn understood(&self, trace: &Trace) -> String {
+        let (events, nodes) = (trace.events.len(), trace.names.len());
+        label!(in self, "trace-counts", events = events, nodes = nodes, others = trace.unread.0)
+    }
 
-            fn line(&self, number: u32) -> String {
-                label!(in self, "trace-line", number = number)
-            }
-        }
-    )*};
+    fn line(&self, number: u32) -> String {
+        label!(in self, "trace-line", number = number)
+    }
 }
-implement!(English, Chinese);

@@ -73,6 +73,10 @@ pub fn set_view(values: &[(&str, &str)]) {
     }));
 }
 
+pub fn set_language(code: &str) {
+    replace(&edited(|url| url.search_params().set("lang", code)));
+}
+
 /// The URL of the current view in another language.
 pub fn in_language(code: &str, lesson: Option<(&str, LessonStart)>) -> String {
     edited(|url| {

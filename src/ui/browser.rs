@@ -137,6 +137,16 @@ pub fn language() -> String {
     document().document_element().and_then(|root| root.get_attribute("lang")).unwrap_or_default()
 }
 
+/// Sets the document's language, and stores it where `www/boot.js` reads it on the next visit.
+pub fn set_language(code: &str) {
+    if let Some(root) = document().document_element() {
+        let _ = root.set_attribute("lang", code);
+    }
+    if let Some(storage) = storage(Window::local_storage) {
+        let _ = storage.set_item("raftwerk.language", code);
+    }
+}
+
 /// Whether the page is a figure in another page.
 pub fn is_embedded() -> bool {
     query("embed").is_some()

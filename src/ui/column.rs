@@ -127,7 +127,15 @@ impl Column<'_> {
                     MenuAct::Choose(choice) => PageMsg::Choices(choice),
                 });
                 let other = language().words(family).protocol;
-                menu(page.choices, &self.languages(), other, session.branches().len() - 1, &on_act, &on)
+                menu(
+                    page.choices,
+                    &self.languages(),
+                    other,
+                    session.branches().len() - 1,
+                    &on_act,
+                    &self.on.reform(Msg::Language),
+                    &on,
+                )
             }
             Panel::Share => {
                 let address = page.address_of_view(&browser::address());

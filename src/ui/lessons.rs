@@ -23,8 +23,14 @@ pub type All = Rc<[(Lesson, Words)]>;
 /// Loads all lessons. `None` if they cannot be had.
 pub async fn load() -> Option<All> {
     let lessons = browser::load("lessons/all.json").await?;
-    let words = browser::load(&format!("lessons/{}.json", tongue().code)).await?;
-    lesson::all(&lessons, &words).map(Rc::from)
+    loop {
+        let code = tongue().code;
+        let words = browser::load(&format!("lessons/{code}.json")).await?;
+        // The user may have changed the language during the download.
+        if code == tongue().code {
+            return lesson::all(&lessons, &words).map(Rc::from);
+        }
+    }
 }
 
 /// The size of a picture before it is made as small as its card, in pixels.
@@ -77,12 +83,6 @@ pub struct LessonsProps {
     pub on: Callback<Tells>,
 }
 
-/// Whether a lesson is found by all the words that somebody typed.
-fn has(words: &Words, search: &str) -> bool {
-    let all = format!("{} {}", words.title, words.found_by).to_lowercase();
-    search.to_lowercase().split_whitespace().all(|word| all.contains(word))
-}
-
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
     let LessonsProps { all, finished, earlier, on_earlier, is_learning, on } = props;
@@ -110,8 +110,9 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             </li>
         }
     };
-    let found =
-        |path: usize| all.iter().filter(move |(lesson, _)| lesson.path == path).filter(|(_, said)| has(said, &search));
+    let found = |path: usize| {
+        all.iter().filter(move |(lesson, _)| lesson.path == path).filter(|(_, said)| said.matches(&search))
+    };
     let path = |(place, (heading, note)): (usize, (&'static str, &'static str))| {
         html! {
             if found(place).next().is_some() {
@@ -140,7 +141,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                     { saved_runs(earlier, on_earlier) }
                 </section>
             }
-            if !all.is_empty() && !all.iter().any(|(_, said)| has(said, &search)) {
+            if !all.is_empty() && !all.iter().any(|(_, said)| said.matches(&search)) {
                 <p class="note" role="status">{ words.none_found }</p>
             }
         </main>

@@ -129,6 +129,7 @@ pub fn marks(on: &Callback<Tells>) -> Html {
             <h1 tabindex="-1">{ labels().panels.marks }</h1>
             { for language().signs().iter().map(group) }
             <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
+            { super::glossary::glossary() }
         </main>
     }
 }

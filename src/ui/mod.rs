@@ -18,6 +18,7 @@ mod beside;
 mod bridge;
 mod browser;
 mod column;
+mod glossary;
 mod header;
 mod hunter;
 mod keys;

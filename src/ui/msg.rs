@@ -31,6 +31,8 @@ pub enum Msg {
     Host(String),
     /// The list of all lessons has come.
     Lessons(All),
+    /// The user selected the language with this code.
+    Language(&'static str),
     /// The browser's back or forward button was pressed.
     Back,
     /// A test wants to see what happens when the page breaks down.

@@ -5,7 +5,7 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::{Payload, Replica, ReplicaId, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{EventName, Mail, Sim, TraceEvent, What};
-use crate::text::Field;
+use crate::text::{Field, Language};
 
 /// A field and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,37 +57,44 @@ pub fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Vec<Row> {
 /// The fields of a replica, running or not.
 #[must_use]
 pub fn replica(session: &Session, sim: &Sim, which: ReplicaId) -> Vec<Row> {
+    replica_in(language(), session, sim, which)
+}
+
+/// Like [`replica`], in the given language.
+#[doc(hidden)]
+#[must_use]
+pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, which: ReplicaId) -> Vec<Row> {
     let Some(status) = sim.status(which) else {
         return Vec::new();
     };
     let running = sim.replica(which);
-    let words = language().words_of(sim);
+    let words = language.words_of(sim);
     let [state, epoch, leader, voted, end, committed] = words.fields;
     let mut rows = vec![
-        row(state, language().condition(words, running.map(|_| status.role), sim.ended(which))),
+        row(state, language.condition(words, running.map(|_| status.role), sim.ended(which))),
         row(epoch, status.epoch.to_string()),
-        row(leader, value(session, Value::Node(status.leader))),
-        row(voted, value(session, Value::Node(status.voted))),
+        row(leader, value(language, session, Value::Node(status.leader))),
+        row(voted, value(language, session, Value::Node(status.voted))),
         row(end, status.end_offset.to_string()),
-        row(committed, language().offset(status.committed)),
+        row(committed, language.offset(status.committed)),
     ];
     if sim.is_paused(which) {
-        rows.push(own(Field::Paused, language().is_paused()));
+        rows.push(row(language.field(Field::Paused), language.is_paused()));
     }
     let rate_ppm = sim.clock(which).rate_ppm;
     if rate_ppm != 1_000_000 {
-        rows.push(own(Field::Clock, language().clock(rate_ppm)));
+        rows.push(row(language.field(Field::Clock), language.clock(rate_ppm)));
     }
     let Some(running) = running else {
         return rows;
     };
-    running.fields(&mut |name, it| rows.push(row(language().protocol_field(name), value(session, it))));
+    running.fields(&mut |name, it| rows.push(row(language.protocol_field(name), value(language, session, it))));
     rows
 }
 
 /// A value, as plain text.
-fn value(session: &Session, value: Value) -> String {
-    say::plain(session, &language().value(say::words(session), value))
+fn value(language: &dyn Language, session: &Session, value: Value) -> String {
+    say::plain(session, &language.value(language.words_of(session.sim()), value))
 }
 
 /// What a leader knows of another replica, in the order of [`crate::text::Words::peers`].
@@ -164,6 +171,13 @@ pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
 /// A message in flight in a cluster, which may be another than the one of the session.
 #[must_use]
 pub fn in_flight(session: &Session, sim: &Sim, name: &EventName) -> Option<MessageView> {
+    in_flight_in(language(), session, sim, name)
+}
+
+/// Like [`in_flight`], in the given language.
+#[doc(hidden)]
+#[must_use]
+pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name: &EventName) -> Option<MessageView> {
     let EventName::Delivery { from, to, number, is_copy } = *name else {
         return None;
     };
@@ -171,25 +185,32 @@ pub fn in_flight(session: &Session, sim: &Sim, name: &EventName) -> Option<Messa
     let wanted = (from, to, number, is_copy);
     let (_, flight) = flights.find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == wanted)?;
     let summary = flight.message.summary();
-    let words = language().words_of(sim);
+    let words = language.words_of(sim);
     let mut rows = match &flight.message {
         Mail::Peer(message) => {
             let mut rows = Vec::new();
-            message.fields(from, &mut |name, it| rows.push(row(language().protocol_field(name), value(session, it))));
-            rows.extend(summary.kind.sender_field().map(|name| row(name, value(session, Value::Node(Some(from))))));
+            message.fields(from, &mut |name, it| {
+                rows.push(row(language.protocol_field(name), value(language, session, it)))
+            });
+            rows.extend(
+                summary.kind.sender_field().map(|name| row(name, value(language, session, Value::Node(Some(from))))),
+            );
             rows
         }
         Mail::Ask(ask) => vec![
-            own(Field::Request, ask.number.to_string()),
-            own(Field::Attempt, (u16::from(ask.attempt) + 1).to_string()),
-            own(Field::Sets, say::plain(session, &language().payload(Payload::Set { key: ask.key, value: ask.value }))),
+            row(language.field(Field::Request), ask.number.to_string()),
+            row(language.field(Field::Attempt), (u16::from(ask.attempt) + 1).to_string()),
+            row(
+                language.field(Field::Sets),
+                say::plain(session, &language.payload(Payload::Set { key: ask.key, value: ask.value })),
+            ),
         ],
         Mail::Reply(reply) => vec![
-            own(Field::Request, reply.number.to_string()),
-            own(Field::Says, say::plain(session, &language().reply(words, reply.says))),
+            row(language.field(Field::Request), reply.number.to_string()),
+            row(language.field(Field::Says), say::plain(session, &language.reply(words, reply.says))),
         ],
     };
-    rows.push(own(Field::Name, name.to_string()));
+    rows.push(row(language.field(Field::Name), name.to_string()));
     let is_refusal = summary.verdict == Verdict::Refused;
-    Some(MessageView { line: say::plain(session, &language().pending(name, Some(&summary))), is_refusal, rows })
+    Some(MessageView { line: say::plain(session, &language.pending(name, Some(&summary))), is_refusal, rows })
 }

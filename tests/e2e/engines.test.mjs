@@ -9,16 +9,16 @@ import { ask, closeBrowsers, engines, has, press, recordErrors, text, wait } fro
 /** What stands on the page, language by language. */
 const languages = {
   en: {
-    begin: "See who will", leads: /^Node (\d) leads term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is done.",
-    cut: "Cut off", two: /^Two leaders/, mend: "Mend the cut",
-    question: "Whose runs out first?", guessed: "You said node 2. It was node 1.", next: ["See who answers", "What does a leader do?", "Crash the leader"],
-    second: "Who leads next?", right: "You said node 2, and so it was.", task: "Make sure that nobody can lead.", did: "You did it.", free: "Play freely",
+    begin: "Run the election", leads: /^Node (\d) leads term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
+    cut: "Isolate", two: /^Two leaders/, mend: "Heal partition",
+    question: "Which node will time out first?", guessed: "You said node 2. It was node 1.", next: ["Count the votes", "What does a leader do?", "Crash the leader"],
+    second: "Which node will be the next leader?", right: "You said node 2. Correct!", task: "Make it impossible to elect a leader.", did: "You did it.", free: "Sandbox",
   },
   zh: {
-    begin: "看看会是谁", leads: /^节点 (\d) 是任期 (\d) 的领导者。$/, crash: "崩溃", undo: "撤销崩溃", write: "向它写入", done: "x = 1 已完成。",
-    cut: "隔离", two: /^2 个领导者/, mend: "修复断开",
-    question: "谁的引线最先烧完？", guessed: "你猜节点 2，答案是节点 1。", next: ["看看谁答复", "领导者做什么？", "让领导者崩溃"],
-    second: "接下来谁领导？", right: "你猜节点 2，猜对了。", task: "想办法让任何节点都当不上领导者。", did: "你做到了。", free: "自由操作",
+    begin: "开始选举", leads: /^节点 (\d) 是任期 (\d) 的领导者。$/, crash: "崩溃", undo: "撤销崩溃", write: "在此写入", done: "x = 1 已提交。",
+    cut: "隔离", two: /^2 个领导者/, mend: "恢复网络",
+    question: "哪个节点最先超时？", guessed: "你选了节点 2，答案是节点 1。", next: ["统计选票", "领导者做什么？", "让领导者崩溃"],
+    second: "哪个节点会成为下一任领导者？", right: "你选了节点 2，答对了！", task: "让集群无法选出领导者。", did: "你做到了。", free: "沙盒",
   },
 };
 

@@ -32,10 +32,10 @@ test("W21 a policy that blocks WebAssembly or the worker is named", async (t) =>
   for (const policy of ["worker-src 'none'", "require-trusted-types-for 'script'"]) {
     const page = await visit(t, "", withPolicy(policy));
     await ready(page);
-    await menu(page, /^Find a run/);
-    await button(page, "Hunt").click();
+    await menu(page, /^Find a violation/);
+    await button(page, "Search").click();
     await page.locator(".notice", { hasText: policy.split(" ")[0] }).waitFor();
-    await button(page, "Hunt").waitFor();
+    await button(page, "Search").waitFor();
   }
 });
 
@@ -43,7 +43,7 @@ test("W21 a sandboxed embed shows its link and leaves the host's history alone",
   const body = `<iframe src="./?embed" width="640" height="460" sandbox="allow-scripts allow-same-origin"></iframe>`;
   const page = await visit(t, "host", { real: true, before: (it) => it.route("**/host", (route) => route.fulfill({ body, contentType: "text/html" })) });
   const frame = page.frameLocator("iframe");
-  const link = frame.getByRole("link", { name: /open in full/i });
+  const link = frame.getByRole("link", { name: /open in Raftwerk/i });
   await link.click();
   assert.match(await frame.getByLabel("Copy the link").inputValue(), /raft\/#1\./);
   const length = await page.evaluate(() => history.length);
@@ -117,7 +117,7 @@ test("W08 an update reloads only the tab that asks, and is offered to the first 
   await updater.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
   for (const tab of [updater, bystander, page]) {
     if (tab !== updater) assert.ok(await tab.evaluate(() => window.isOriginal));
-    await Promise.all([tab.waitForEvent("load"), button(tab, "Load it").click()]);
+    await Promise.all([tab.waitForEvent("load"), button(tab, "Reload").click()]);
     await ready(tab);
   }
 });

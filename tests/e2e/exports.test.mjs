@@ -14,9 +14,9 @@ test("W05 W17 W18 images from a phone are complete, named and independent of inj
   await ask(page, "step");
   const caption = await page.locator(".headline").textContent();
   await openShare(page);
-  const svg = await download(page, "Drawing (SVG)");
+  const svg = await download(page, "Image (SVG)");
   assert.equal(svg.name, "两个领导者.svg");
-  const png = load("pngjs").PNG.sync.read((await download(page, "Picture (PNG)")).bytes);
+  const png = load("pngjs").PNG.sync.read((await download(page, "Image (PNG)")).bytes);
   assert.ok(png.width > 1000 && new Set(png.data).size > 100);
 
   await page.emulateMedia({ colorScheme: "dark", forcedColors: "active" });
@@ -24,7 +24,7 @@ test("W05 W17 W18 images from a phone are complete, named and independent of inj
     document.adoptedStyleSheets = [new CSSStyleSheet()];
     document.adoptedStyleSheets[0].replaceSync("* { fill: red !important; color: red !important; background: #000 !important; --ink: red !important }");
   });
-  assert.ok((await download(page, "Drawing (SVG)")).bytes.equals(svg.bytes));
+  assert.ok((await download(page, "Image (SVG)")).bytes.equals(svg.bytes));
 
   const viewer = await page.context().newPage();
   await viewer.setContent(`<body dir="rtl">${svg.bytes}`);
@@ -39,7 +39,7 @@ test("W05 a video from a phone has content", async (t) => {
   const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 } });
   await ask(page, "step");
   await openShare(page);
-  assert.ok((await download(page, "Moving picture (video)")).bytes.length > 10_000);
+  assert.ok((await download(page, "Video")).bytes.length > 10_000);
 });
 
 test("W14 without a clipboard each button selects its own text", async (t) => {
@@ -47,7 +47,7 @@ test("W14 without a clipboard each button selects its own text", async (t) => {
   const page = await visit(t, "?lesson=two-leaders", { script });
   await page.locator(".lesson").waitFor();
   await openShare(page);
-  const expected = { "Copy the code for your page": /^<iframe/, "Copy the link to this chapter": /chapter=1/, "Copy my result": /Variant 1/ };
+  const expected = { "Copy embed code": /^<iframe/, "Copy chapter link": /chapter=1/, "Copy my result": /Variant 1/ };
   for (const [label, text] of Object.entries(expected)) {
     await button(page, label).click();
     assert.match(await page.locator(".manual-copy :focus").evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd)), text);

@@ -37,7 +37,7 @@ test("W19 the focus stays in the lesson", async (t) => {
 
 test("W19 W21 a field accepts input methods and dropped files", async (t) => {
   const page = await visit(t);
-  await menu(page, /^A situation/);
+  await menu(page, /^Custom initial state/);
   const field = page.locator(".node-form input").first();
   await field.fill("１\u3000１\u3000２");
   await field.dispatchEvent("keydown", { key: "Escape", keyCode: 229 });

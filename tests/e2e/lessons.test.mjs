@@ -20,31 +20,31 @@ const waits = (page) => until(page, "the lesson waits", async () => await solid(
 test("a newcomer guesses wrong, crashes the leader, and finds out who leads next", async () => {
   const it = await open(browser, server.address, { lessons: true });
   const { page } = it;
-  assert.equal(await headline(page), "Whose runs out first?");
-  await button(page, "patience").click();
-  await page.getByText("How long a node waits to hear of a leader").waitFor();
+  assert.equal(await headline(page), "Which node will time out first?");
+  await button(page, "election timeout").click();
+  await page.getByText("How long a node waits to hear from a leader").waitFor();
   await node(page, 2).click();
   await until(page, "the answer", async () => await page.getByText("You said node 2. It was node 1.").count() > 0);
-  await button(page, "See who answers").click();
+  await button(page, "Count the votes").click();
   for (const says of ["What does a leader do?", "Crash the leader"]) {
     await waits(page);
     await button(page, says).click();
   }
-  await until(page, "the second question", async () => await page.getByText("Who leads next?").count() > 0);
+  await until(page, "the second question", async () => await page.getByText("Which node will be the next leader?").count() > 0);
   await node(page, 2).focus();
   await page.keyboard.press("Enter");
-  await until(page, "the answer", async () => await page.getByText("You said node 2, and so it was.").count() > 0);
+  await until(page, "the answer", async () => await page.getByText("You said node 2. Correct!").count() > 0);
   assert.match(await headline(page), /^Node 2 leads term 2\.$/);
   await solid(page).click();
-  await page.getByText("Make sure that nobody can lead.").waitFor();
+  await page.getByText("Make it impossible to elect a leader.").waitFor();
   for (const number of [2, 3]) {
     await act(page, number, /^Crash/);
   }
   await until(page, "the task is done", async () => await page.getByText("You did it.").count() > 0);
-  await button(page, "Play freely").click();
-  await page.getByText("That was the lesson.").waitFor();
+  await button(page, "Sandbox").click();
+  await page.getByText("Lesson complete.").waitFor();
   await button(page, "Another lesson").click();
-  await page.getByRole("link", { name: /Who leads when nobody does\? 3 min · done/ }).waitFor();
+  await page.getByRole("link", { name: /How is a leader elected\? 3 min · completed/ }).waitFor();
   await it.done();
 });
 
@@ -57,12 +57,12 @@ for (const { name } of lessons) {
     let presses = 0;
     while (await page.locator(".lesson").count() > 0) {
       await waits(page);
-      const [show, end] = [button(page, "Just show me"), button(page, "Play freely")];
+      const [show, end] = [button(page, "Just show me"), button(page, "Sandbox")];
       await (await show.count() > 0 ? show : await end.count() > 0 ? end : solid(page)).click();
       presses += 1;
       assert.ok(presses < 20);
     }
-    await page.getByText("That was the lesson.").waitFor();
+    await page.getByText("Lesson complete.").waitFor();
     await it.done();
   });
 }
@@ -96,19 +96,19 @@ test("who comes again, or for a lesson, never sees the picture of the first one"
     const it = await open(browser, server.address + address, { lessons, real: true, script: seen });
     await it.page.waitForFunction(() => window.seen.size > 0);
     const all = await it.page.evaluate(() => [...window.seen]);
-    assert.ok(all.every((text) => !/Whose runs out first|Who leads when nobody does/.test(text)), String(all));
+    assert.ok(all.every((text) => !/Whose runs out first|How is a leader elected/.test(text)), String(all));
     await it.done();
   }
 });
 
 test("a link leads to a chapter and a variant; one that is damaged says so and offers all lessons", async () => {
   const it = await open(browser, `${server.address}?lesson=two-leaders&chapter=2&variant=4`);
-  await it.page.getByText("Which of them will be done?").waitFor();
+  await it.page.getByText("Which write will be committed?").waitFor();
   assert.ok(await position(it.page) > 0);
   await it.done();
   for (const query of ["lesson=no-such", "lesson=two-leaders&chapter=99", "lesson=two-leaders&variant=x", "lesson=../index.html"]) {
     const bad = await open(browser, `${server.address}?${query}`);
-    await bad.page.getByText("There is no such lesson").waitFor();
+    await bad.page.getByText("That lesson does not exist").waitFor();
     await button(bad.page, "All lessons").click();
     await bad.page.getByRole("link", { name: /Can there be two leaders/ }).waitFor();
     bad.faults.splice(0, bad.faults.length, ...bad.faults.filter((it) => !it.includes("404")));
@@ -124,7 +124,7 @@ test("lessons are found by the words of what one sees, and what is done by hand 
   await page.getByRole("searchbox", { name: "What do you want to know?" }).fill("split brain");
   assert.equal(await page.getByRole("link").count(), 1);
   await page.getByRole("link").click();
-  await page.getByText("How many nodes will call themselves leader?").waitFor();
+  await page.getByText("How many nodes will act as leader?").waitFor();
   await button(page, "two").click();
   await waits(page);
   await node(page, 5).click();
@@ -156,7 +156,7 @@ test("a class votes first, and the answers are printed on a page of their own", 
   await button(page, "one").click();
   await button(page, "two").click();
   await pass(page, 5_000);
-  assert.equal(await headline(page), "How many nodes will call themselves leader?", "time stands until somebody asks");
+  assert.equal(await headline(page), "How many nodes will act as leader?", "time stands until somebody asks");
   await button(page, "Show the answer").click();
   await until(page, "the answer", async () => await page.getByText("Two. Node 3 leads term 2").count() > 0);
   await button(page, "Share").click();
@@ -174,15 +174,15 @@ test("a class votes first, and the answers are printed on a page of their own", 
 test("a task is done by hand, undone, or shown, and nothing of the lesson happens by itself meanwhile", async () => {
   const it = await open(browser, `${server.address}?lesson=how-many-may-fail&chapter=3`);
   const { page } = it;
-  await page.getByText("Get the waiting write done.").waitFor();
+  await page.getByText("Get the pending write committed.").waitFor();
   await button(page, "Play").click();
   await pass(page, 20_000);
-  assert.equal(await page.getByText("Get the waiting write done.").count(), 1);
-  await act(page, 4, /^Start(?! with)/);
+  assert.equal(await page.getByText("Get the pending write committed.").count(), 1);
+  await act(page, 4, /^Restart(?! with)/);
   await until(page, "the task is done", async () => await page.getByText("You did it.").count() > 0);
   await button(page, "Back").click();
   await button(page, "Just show me").click();
-  await until(page, "the lesson's own way", async () => await page.getByText("One node more was enough.").count() > 0);
+  await until(page, "the lesson's own way", async () => await page.getByText("Restarting one node restored").count() > 0);
   assert.equal(await page.getByText("You did it.").count(), 0);
   await it.done();
 });

@@ -71,7 +71,7 @@ test("B01 whatever is cut off or changed, nothing but the error is shown, and th
   await goTo(page, good);
   await at(page, 30);
   await goTo(page, seal("9.AAAA"));
-  assert.equal(await says(page), "This link is of an unknown version");
+  assert.equal(await says(page), "This link uses an unknown version");
   await it.done();
 });
 
@@ -144,7 +144,7 @@ test("B08 keys that poison are refused as unknown fields; nodes of such names ar
   ];
   for (const text of bad) {
     await paste(page, text);
-    await notice(page, /That cannot be opened: .*unknown field/);
+    await notice(page, /The input cannot be opened: .*unknown field/);
     assert.equal(await moment(page), here);
     assert.deepEqual(await page.evaluate(() => [{}.polluted, Object.keys(Object.prototype), [].polluted]), [undefined, [], undefined]);
   }
@@ -183,7 +183,7 @@ test("B09 hostile text is text: on the page, in its title, in errors and in ever
     assert.equal(await page.locator("img, script:not([src])").count(), 0);
     await share(page);
     const take = (name) => download(page, () => button(page, name).click());
-    const svg = await take("Drawing (SVG)");
+    const svg = await take("Image (SVG)");
     assert.match(svg.name, /^[a-z0-9-]{1,60}\.svg$/);
     const viewer = await it.context.newPage();
     const parsed = await viewer.evaluate((it) => {
@@ -304,7 +304,7 @@ test("B19 seeds of 64 bits are shown, shared and reopened digit for digit; bad o
   const it = await open(browser, server.address);
   const { page } = it;
   const settings = async () => {
-    if (await page.getByRole("heading", { name: "A new cluster" }).count() === 0) await menu(page, "New cluster");
+    if (await page.getByRole("heading", { name: "New cluster" }).count() === 0) await menu(page, "New cluster");
     if (await button(page, "All settings").count() > 0) await button(page, "All settings").click();
     return page.getByRole("form", { name: "All settings" });
   };
@@ -324,7 +324,7 @@ test("B19 seeds of 64 bits are shown, shared and reopened digit for digit; bad o
   for (const seed of ["18446744073709551616", "-1", "1e3", "0x10", "1 000", "", "007"]) {
     await form.getByLabel("Seed").fill(seed);
     await form.getByRole("button", { name: "Start" }).click();
-    assert.match(await form.getByRole("alert").first().textContent(), /whole number/, seed);
+    assert.match(await form.getByRole("alert").first().textContent(), /integer/, seed);
     assert.equal(await moment(page), here, seed);
   }
   await it.done();
@@ -343,13 +343,13 @@ test("opening a link never destroys one's own run, and a bad one does not either
   await count(page, 3);
   // What is done in it is kept; one's own run is among the earlier ones.
   await act(page, 2, /^Crash/);
-  await menu(page, /^Other futures/);
+  await menu(page, /^Branches/);
   await page.locator(".rows").getByRole("button", { name: /^Raft/ }).first().click();
   await count(page, 5);
   assert.equal(await moment(page), own);
   await goTo(page, "1.AAAA");
   await page.getByRole("alert").waitFor();
-  await button(page, "Back to your own run").click();
+  await button(page, "Back to your run").click();
   await until(page, "one's own run", async () => await moment(page) === own);
   await it.done();
 });
@@ -366,7 +366,7 @@ test("another tab's work is not lost", async () => {
   await page.evaluate(() => dispatchEvent(new Event("pagehide")));
   await page.reload();
   await ready(page);
-  await menu(page, /^Other futures/);
+  await menu(page, /^Branches/);
   await page.locator(".rows").getByRole("button", { name: /^Raft/ }).first().click();
   await page.getByRole("button", { name: /^Node 2, crashed/ }).waitFor();
   await it.done();
@@ -377,7 +377,7 @@ test("where a bad link is shown, files and links can still be given, and errors 
   const { page } = it;
   await page.getByRole("alert").waitFor();
   await paste(page, "{");
-  await notice(page, "That cannot be opened");
+  await notice(page, "The input cannot be opened");
   await paste(page, fragment(classic({ seed: "4" }), 11));
   await at(page, 11);
   await it.done();
@@ -392,11 +392,11 @@ test("a long replay asks first, can be refused, and goes on when asked to", asyn
   const own = await moment(page);
   await goTo(page, link);
   await page.getByText("This run is long").waitFor();
-  await button(page, "Do not open it").click();
-  await notice(page, "Not opened. Nothing has changed.");
+  await button(page, "Cancel").click();
+  await notice(page, "The run was not opened. Nothing has changed.");
   assert.equal(await moment(page), own);
   await goTo(page, link);
-  await button(page, "Go on").click();
+  await button(page, "Continue").click();
   await page.getByRole("progressbar").waitFor();
   await page.locator(".clock").waitFor({ timeout: 60_000 });
   await page.getByRole("progressbar").waitFor({ state: "detached", timeout: 60_000 });
@@ -419,11 +419,11 @@ test("a replay that differs from what was shared says between which commands, an
   await at(page, Number(run.position()));
   assert.equal(await page.getByText("This is not the run that was shared").count(), 0);
   await paste(page, JSON.stringify(change(1)));
-  await notice(page, /This is not the run that was shared: it differs between command 1 and command 2/);
+  await notice(page, /This is not the run that was shared\. The replay diverges between command 1 and command 2/);
   await paste(page, JSON.stringify(change(0)));
-  await notice(page, /differs between the start and command 1/);
+  await notice(page, /diverges between the start and command 1/);
   await paste(page, JSON.stringify({ ...scenario, view: { ...scenario.view, digest: scenario.view.digest === 0 ? 1 : scenario.view.digest - 1 } }));
-  await notice(page, /differs between command 2 and the moment that was shared/);
+  await notice(page, /diverges between command 2 and the shared moment/);
   await it.done();
 });
 
@@ -437,13 +437,13 @@ test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong
   assert.equal(file.name, "raftwerk.json");
   assert.equal(new Simulation(JSON.parse(file.text)).link("").slice(1), seen);
   await page.keyboard.press("Escape");
-  const bad = [["{", "it is no JSON"], ["{\"format\":1}", "protocol"], [JSON.stringify(classic({ replicas: 99 })), "replicas"], [JSON.stringify(classic({ seed: 3 })), "seed"], ["hello", "damaged"]];
+  const bad = [["{", "invalid JSON"], ["{\"format\":1}", "protocol"], [JSON.stringify(classic({ replicas: 99 })), "replicas"], [JSON.stringify(classic({ seed: 3 })), "seed"], ["hello", "damaged"]];
   await stepEvent(page);
   const here = await moment(page);
   for (const [text, word] of bad) {
     for (const give of [() => paste(page, text), () => drop(page, "scenario.json", text)]) {
       await give();
-      await notice(page, new RegExp(`That cannot be opened: .*${word}.*Nothing has changed`));
+      await notice(page, new RegExp(`The input cannot be opened: .*${word}.*Nothing has changed`));
       assert.equal(await moment(page), here);
     }
   }
@@ -472,7 +472,7 @@ test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG"
   const said = await page.locator(".headline").textContent();
   await share(page);
   const [first, last] = [1, 60];
-  await page.getByLabel("From second").last().fill("0");
+  await page.getByLabel("Start time").last().fill("0");
   const take = (name) => download(page, () => button(page, name).click());
   const own = new Simulation();
   own.run({ maxEvents: last });
@@ -482,13 +482,13 @@ test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG"
   const text = (await take("Events as text")).text;
   for (const line of trace) assert.ok(text.includes(line.text), line.text);
   assert.equal((await take("Events as a sequence diagram")).text, own.mermaid(first, last));
-  const svg = await take("Drawing (SVG)");
+  const svg = await take("Image (SVG)");
   assert.equal(svg.name, "raftwerk.svg");
   for (let id = 1; id <= 5; id += 1) assert.ok(svg.text.includes(`>${id}<`), `node ${id}`);
   assert.ok(svg.text.includes(`>${said}<`), "the headline stands below the drawing");
   assert.doesNotMatch(svg.text, /Write x/, "there are no buttons on it");
   assert.doesNotMatch(svg.text, /https?:\/\/(?!www\.w3\.org)/);
-  const png = readFileSync((await take("Picture (PNG)")).path);
+  const png = readFileSync((await take("Image (PNG)")).path);
   assert.equal(png.toString("latin1", 1, 4), "PNG");
   assert.ok(png.readUInt32BE(16) >= 1_900, `${png.readUInt32BE(16)} wide`);
   assert.ok(png.length > 20_000, `${png.length} bytes`);
@@ -499,10 +499,10 @@ test("a span of time becomes a video, which begins and ends by itself", async ()
   const it = await open(browser, server.address, { real: true });
   const { page } = it;
   await button(page, "Share").click();
-  await page.getByText("For a slide").click();
-  await page.getByLabel("From second").first().fill("1.607");
-  await page.getByLabel("To second").first().fill("1.95");
-  const film = readFileSync((await download(page, () => button(page, "Moving picture (video)").click(), 60_000)).path);
+  await page.getByText("Image or video").click();
+  await page.getByLabel("Start time").first().fill("1.607");
+  await page.getByLabel("End time").first().fill("1.95");
+  const film = readFileSync((await download(page, () => button(page, "Video").click(), 60_000)).path);
   assert.equal(film.readUInt32BE(0), 0x1a45dfa3, "it is a WebM file");
   await until(page, "where one was before", async () => await page.locator(".clock").textContent() === "0.000 s");
   const viewer = await it.context.newPage();
@@ -561,7 +561,7 @@ test("embedded it takes no storage, no focus and no time, and opens in full", as
     assert.equal(await position(page), 20);
     await stepEvent(page);
     assert.deepEqual(await page.evaluate(() => [localStorage.length, sessionStorage.length, document.cookie]), [0, 0, ""]);
-    const opened = new URL(await page.getByRole("link", { name: /open in full/i }).getAttribute("href"), page.url());
+    const opened = new URL(await page.getByRole("link", { name: /open in Raftwerk/i }).getAttribute("href"), page.url());
     assert.ok(!opened.search.includes("embed"));
     const other = await open(browser, opened.href);
     assert.equal(await moment(other.page), await moment(page));
@@ -602,7 +602,7 @@ test("the example page has a figure in it and drives it", async () => {
 test("D45 a frame in whose sandbox no module loads says what is missing", async () => {
   const page = await browser.newPage();
   await page.setContent(`<iframe sandbox="allow-scripts" src="${server.address}?embed" title="A figure"></iframe>`);
-  await page.frameLocator("iframe").getByRole("alert").getByText("can add allow-same-origin").waitFor();
+  await page.frameLocator("iframe").getByRole("alert").getByText("must add allow-same-origin").waitFor();
   await page.close();
 });
 
@@ -681,17 +681,17 @@ test("a link can ask a question, and whoever opens it answers first", async () =
   const it = await open(browser, server.address);
   const { page } = it;
   await button(page, "Share").click();
-  await page.getByLabel("What should they look at?").fill("Who leads first? <b>");
-  await page.getByText("Answers to choose from").click();
-  await page.getByLabel("The right answer").fill("node 1, as the first");
-  await page.getByLabel("Up to three others").fill("nobody\nnode 2");
+  await page.getByLabel("Note or question").fill("Who leads first? <b>");
+  await page.getByText("Answer choices").click();
+  await page.getByLabel("Correct answer").fill("node 1, as the first");
+  await page.getByLabel("Up to three other answers").fill("nobody\nnode 2");
   const link = await page.getByLabel("Link to this moment").inputValue();
   await it.done();
   const theirs = await open(browser, link);
   assert.equal(await headline(theirs.page), "Who leads first? <b>");
   assert.deepEqual(await theirs.page.locator(".choices button").allTextContents(), ["nobody", "node 1, as the first", "node 2"]);
   await button(theirs.page, "nobody").click();
-  await theirs.page.getByText("You said “nobody”. Right is “node 1, as the first”.").waitFor();
+  await theirs.page.getByText("You said “nobody”. The answer is “node 1, as the first”.").waitFor();
   await until(theirs.page, "a leader", async () => /leads term 1/.test(await headline(theirs.page)));
   await theirs.page.getByText("You said “nobody”.").waitFor();
   await theirs.done();

@@ -28,18 +28,18 @@ async function stroke(page, ids) {
 test("D01 a newcomer sees an election and what causes it, and reads who leads and why", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  assert.equal(await headline(page), "Nobody leads.");
+  assert.equal(await headline(page), "There is no leader.");
   assert.equal(await page.locator(".node .fuse").count(), 5, "each follower shows its patience");
   assert.equal(await page.locator(".solid, .play.next").count(), 1, "one black button");
-  await button(page, "See who will").click();
+  await button(page, "Run the election").click();
   await until(page, "somebody asks", async () => /asks for votes/.test(await headline(page)));
-  assert.match(await says(page), /heard no leader/);
+  assert.match(await says(page), /election timeout expired/);
   await until(page, "a leader", async () => /^Node \d leads term 1\.$/.test(await headline(page)));
-  assert.match(await says(page), /Three of five voted for node \d/);
+  assert.match(await says(page), /Node \d won with 3 of 5 votes/);
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
   await node(page, leader.match(/\d/)[0]).click();
-  assert.match(await page.getByRole("menu").textContent(), /It leads: three of five voted for it/);
+  assert.match(await page.getByRole("menu").textContent(), /This leader can reach a majority/);
   await it.done();
 });
 
@@ -51,7 +51,7 @@ test("the leader crashes, and the next one is elected; undo brings it back", asy
   for (let i = 1; i < first; i += 1) await page.keyboard.press("Tab");
   for (const key of ["Enter", "c"]) await page.keyboard.press(key);
   await node(page, first).and(page.getByRole("button", { name: /crashed/ })).waitFor();
-  assert.match(await headline(page), /Nobody leads/);
+  assert.match(await headline(page), /There is no leader/);
   assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), new RegExp(`^Node ${first}, crashed`), "D25: the focus is on the node");
   const second = await elect(page);
   assert.notEqual(second, first);
@@ -85,16 +85,16 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   const first = await elect(page);
   // The leader and a neighbour on the ring.
   await stroke(page, [first, first % 5 + 1]);
-  await button(page, "Mend the cut").waitFor();
+  await button(page, "Heal partition").waitFor();
   await ask(page, "play");
   await until(page, "two leaders", async () => (await leaders(page)).length === 2);
   assert.match(await headline(page), /^Two leaders: node \d in term \d, node \d in term 1\.$/);
   await ask(page, "pause");
-  assert.equal(await page.getByRole("link", { name: "The lesson on this" }).getAttribute("href"), "?lesson=two-leaders");
+  assert.equal(await page.getByRole("link", { name: "Related lesson" }).getAttribute("href"), "?lesson=two-leaders");
   await node(page, first).click();
-  assert.match(await page.getByRole("menu").textContent(), /It (still )?leads/, "D19");
+  assert.match(await page.getByRole("menu").textContent(), /This leader/, "D19");
   await page.keyboard.press("Escape");
-  await button(page, "Mend the cut").click();
+  await button(page, "Heal partition").click();
   await ask(page, "play");
   await until(page, "one leader", async () => (await leaders(page)).length === 1);
   await it.done();
@@ -107,12 +107,12 @@ test("why a write is not done, at the write itself", async () => {
   await stroke(page, [first, first % 5 + 1]);
   await act(page, first, /^Write here/);
   await ask(page, "play");
-  await until(page, "the write waits", async () => /is on two nodes\. It needs three/.test(await headline(page)));
+  await until(page, "the write waits", async () => /is on 2 nodes\. Committing requires 3/.test(await headline(page)));
   await ask(page, "pause");
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).getByRole("button").last().click();
   const details = page.getByRole("region", { name: /^Entry 1/i });
-  assert.match(await details.locator(".says").textContent(), /It takes 3 voters to commit entry 1/);
+  assert.match(await details.locator(".says").textContent(), /Committing entry 1 requires 3 voters/);
   await it.done();
 });
 
@@ -125,18 +125,18 @@ test("go back and try another way: both futures stay, and lie side by side", asy
   await page.keyboard.press("ArrowLeft");
   assert.equal((await leaders(page)).length, 0);
   await act(page, first, /^Crash/);
-  await page.getByText("Your other future is kept.").waitFor();
+  await page.getByText("The previous branch is saved.").waitFor();
   await button(page, "Go there").click();
   await until(page, "the other future", async () => (await leaders(page)).length === 1 || (await ask(page, "state")).length > (await ask(page, "state")).position);
   await ask(page, { seek: String((await ask(page, "state")).length) });
   assert.equal((await leaders(page)).length, 1);
   assert.ok(end.length > 10);
   await button(page, "Menu").click();
-  await page.getByRole("button", { name: /^Other futures/ }).click();
+  await page.getByRole("button", { name: /^Branches/ }).click();
   await page.getByRole("button", { name: /^Compare: / }).click();
-  const beside = page.getByRole("region", { name: "Future 2" });
+  const beside = page.getByRole("region", { name: "Branch 2" });
   await beside.getByRole("button", { name: new RegExp(`^Node ${first}, crashed`) }).waitFor();
-  await button(page, "To the first difference").click();
+  await button(page, "Go to first difference").click();
   await beside.getByRole("button", { name: new RegExp(`^Node ${first}, crashed`) }).waitFor();
   await it.done();
 });
@@ -186,7 +186,7 @@ test("an election by keyboard alone, from the first button to the crash of the l
   await page.keyboard.press("Control+Shift+z");
   assert.equal((await leaders(page)).length, 0);
   await page.keyboard.press("?");
-  await page.getByRole("heading", { name: "Words, marks and keys" }).waitFor();
+  await page.getByRole("heading", { name: "Help" }).waitFor();
   await page.keyboard.press("Escape");
   await ready(page);
   // D24: letters do nothing elsewhere.
@@ -199,12 +199,12 @@ test("an election by keyboard alone, from the first button to the crash of the l
 test("by touch: an election, and a write", async () => {
   const it = await open(browser, server.address, { viewport: { width: 390, height: 844 }, hasTouch: true });
   const { page } = it;
-  await button(page, "See who will").tap();
+  await button(page, "Run the election").tap();
   await until(page, "a leader", async () => (await leaders(page)).length === 1);
   const [leader] = await leaders(page);
   await node(page, leader.match(/\d/)[0]).tap();
   await page.getByRole("menuitem", { name: "Write here" }).tap();
-  await until(page, "the write is done", async () => /^x = 1 is done\.$/.test(await headline(page)));
+  await until(page, "the write is done", async () => /^x = 1 is committed\.$/.test(await headline(page)));
   await it.done();
 });
 
@@ -245,7 +245,7 @@ test("Escape closes a panel and gives the focus back, and ends the view for a pr
   await page.keyboard.press("Escape");
   assert.notEqual(await focused(), "Menu");
   await button(page, "Menu").click();
-  await page.getByRole("button", { name: /^For a projector/ }).click();
+  await page.getByRole("button", { name: /^Presentation mode/ }).click();
   await button(page, "Menu").waitFor({ state: "hidden" });
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
@@ -289,8 +289,8 @@ test("D47 when the page breaks down it offers the run, and starting again works,
   await elect(page);
   const here = await moment(page);
   await page.evaluate(() => document.dispatchEvent(new CustomEvent("raftwerk:test-panic")));
-  await page.getByRole("alert").getByRole("heading", { name: /mistake in this page/ }).waitFor();
-  assert.match(await page.getByRole("link", { name: "The run, as a link" }).getAttribute("href"), /^#1\./);
+  await page.getByRole("alert").getByRole("heading", { name: /internal error/ }).waitFor();
+  assert.match(await page.getByRole("link", { name: "Link to this run" }).getAttribute("href"), /^#1\./);
   await button(page, "Start again").click();
   await ready(page);
   assert.equal(await moment(page), here);
@@ -315,7 +315,7 @@ test("B20 a hidden tab stands still and says so; the run is the same as without 
   await pass(page, 5_000);
   assert.equal(await position(page), here);
   await hide(false);
-  await page.getByText("Time stood still while you were away.").waitFor();
+  await page.getByText("The simulation was paused while this tab was hidden.").waitFor();
   await until(page, "a leader", async () => (await leaders(page)).length === 1);
   assert.equal((await names(page)).length, 5);
   await it.done();

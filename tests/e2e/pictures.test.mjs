@@ -64,7 +64,7 @@ const moments = {
   "asking": [{}, async (page) => { await elect(page); await to(page, 3); }],
   "elected": [{}, elect],
   "crashed": [{}, async (page) => { await act(page, await elect(page), /^Crash/); }],
-  "cut": [{ colorScheme: "dark" }, async (page) => { await act(page, await elect(page), /^Cut off/); }],
+  "cut": [{ colorScheme: "dark" }, async (page) => { await act(page, await elect(page), /^Isolate/); }],
   "protocol": [{ viewport: { width: 1440, height: 900 } }, async (page) => {
     await act(page, await elect(page), /^Write here/);
     for (let i = 0; i < 6; i += 1) await ask(page, "step");

@@ -118,7 +118,7 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   assert.deepEqual(await logs(page), ["1 2", "1 2", "1", "1", "1 3"], "(b)");
 
   await onNode(5, /^Crash/);
-  await onNode(1, /^Start/);
+  await onNode(1, /^Restart/);
   await fire(page, 1);
   await fire(page, 1);
   await press("Deliver all", "Deliver all");
@@ -128,7 +128,7 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   assert.deepEqual(await logs(page), ["1 2 4", "1 2", "1 2", "1", "1 3"], "(c)");
 
   await press("Drop all");
-  await onNode(5, /^Start/);
+  await onNode(5, /^Restart/);
   await fire(page, 5);
   await fire(page, 5);
   await press("Until idle");

@@ -20,15 +20,15 @@ const states = {
   "the page's menu": async (page) => { await button(page, "Menu").click(); },
   "a new cluster": async (page) => { await page.getByRole("button", { name: /^New cluster/ }).click(); },
   "all settings": async (page) => { await button(page, "All settings").click(); },
-  "connections": (page) => menu(page, /^Connections/),
-  "other futures": (page) => menu(page, /^Other futures/),
+  "connections": (page) => menu(page, /^Network and clients/),
+  "other futures": (page) => menu(page, /^Branches/),
   "safety": (page) => menu(page, /^Safety/),
-  "a hunt": (page) => menu(page, /^Find a run/),
+  "a hunt": (page) => menu(page, /^Find a violation/),
   "share": async (page) => { await button(page, "Share").click(); await page.locator(".takes summary").last().click(); },
   "the protocol view": async (page) => { await page.keyboard.press("Escape"); await button(page, "Protocol").click(); },
   "a cut, with two runs": async (page) => {
-    await act(page, 2, /^Cut off/);
-    await menu(page, /^The same run in KRaft/);
+    await act(page, 2, /^Isolate/);
+    await menu(page, /^Replay in KRaft/);
     await page.keyboard.press("Escape");
   },
   "which logs can be opened": (page) => menu(page, /^Import logs/),
@@ -42,7 +42,7 @@ const states = {
     await button(page, "Back to the report").click();
     await button(page, "Close the logs").click();
   },
-  "words, marks and keys": (page) => menu(page, /^Words, marks and keys/),
+  "words, marks and keys": (page) => menu(page, /^Help/),
 };
 
 async function walk(page, look) {
@@ -282,7 +282,7 @@ test("D08 a stroke ends wherever the pointer is let go, Escape drops it, and no 
   // Over the line of time.
   await page.mouse.move(one.x + one.width + 30, 700, { steps: 3 });
   await page.mouse.up();
-  await button(page, "Mend the cut").waitFor();
+  await button(page, "Heal partition").waitFor();
   assert.equal(await page.evaluate(() => getSelection().toString()), "");
   await it.done();
 });

@@ -70,7 +70,7 @@ test("D48 a browser without WebAssembly is told so", async () => {
 
 test("D50 without JavaScript the page says what it is, with its picture", async () => {
   const it = await open(browser, server.address, { real: true, javaScriptEnabled: false, before: () => {} });
-  await it.page.getByText(/lets you watch a Raft cluster elect a leader.*needs JavaScript/).waitFor();
+  await it.page.getByText(/lets you watch a Raft cluster elect a leader.*Enable JavaScript/).waitFor();
   assert.equal(await it.page.locator(".stage:visible .node").count(), 5);
   await it.done();
 });
@@ -90,15 +90,15 @@ test("D53 after the first visit the page works without a network, lessons and hu
   await page.locator(".lesson").waitFor();
   await page.goto(own.address);
   await ready(page);
-  await menu(page, /^Find a run/);
-  await button(page, "Hunt").click();
-  await page.getByText(/^Nothing yet in [1-9]/).waitFor();
+  await menu(page, /^Find a violation/);
+  await button(page, "Search").click();
+  await page.getByText(/^No match yet after [1-9]/).waitFor();
   await context.setOffline(false);
   const keeper = join(site, "offline.js");
   rmSync(`${keeper}.gz`, { force: true });
   writeFileSync(keeper, readFileSync(keeper, "utf8").replace(/version ?= ?"/, "$&1"));
   await page.reload();
-  await Promise.all([page.waitForEvent("load"), button(page, "Load it").click()]);
+  await Promise.all([page.waitForEvent("load"), button(page, "Reload").click()]);
   await ready(page);
   assert.equal((await page.evaluate(() => caches.keys())).length, 1);
   await it.done();

@@ -252,7 +252,7 @@ fn every_lesson_is_what_its_script_makes_and_its_claims_hold() {
         let own = words(tongue.code);
         translated(tongue.code, &own, &english);
         let first = serde_json::to_string_pretty(&own[&lessons[0].name]).expect("plain data");
-        check(&format!("src/text/{}/first.json", tongue.code), &(first + "\n"));
+        check(&format!("locales/{}/first-lesson.json", tongue.code), &(first + "\n"));
     }
 }
 

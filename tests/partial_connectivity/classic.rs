@@ -220,9 +220,9 @@ fn p18_one_way_links() {
 fn the_cases_stand_in_scenarios() {
     let mut session = led_by(3, settings(PLAIN), LINKS, 5, 0);
     only(&mut session, &[(1, 2), (1, 3), (2, 3), (4, 2), (5, 3)]);
-    check_scenario("raft-tails-on-a-triangle.json", "Two tails on a triangle, as in the paper", &session);
+    check_scenario("raft-tails-on-a-triangle.json", "A triangle with two leaf nodes (Raft)", &session);
     let mut session = led_by(3, settings(PLAIN), LINKS, 3, 0);
     only(&mut session, &[(1, 2), (2, 3)]);
-    check_scenario("raft-chain-of-three.json", "A chain of three, as in the paper", &session);
-    check_scenario("raft-constrained-election.json", "Nobody can be elected, as in the paper", &constrained(PLAIN));
+    check_scenario("raft-chain-of-three.json", "Three nodes linked in a chain (Raft)", &session);
+    check_scenario("raft-constrained-election.json", "No node can be elected (Raft)", &constrained(PLAIN));
 }

@@ -194,16 +194,16 @@ fn p18_one_way_links() {
 fn the_cases_stand_in_scenarios() {
     let mut session = led_by_3(Rules::default(), 5);
     only(&mut session, &[(1, 2), (1, 3), (2, 3), (4, 2), (5, 3)]);
-    check_scenario("tails-on-a-triangle.json", "Two tails on a triangle", &session);
+    check_scenario("tails-on-a-triangle.json", "A triangle with two leaf nodes", &session);
     let mut session = led_by_3(Rules::default(), 3);
     only(&mut session, &[(1, 2), (2, 3)]);
-    check_scenario("chain-of-three.json", "A chain of three", &session);
+    check_scenario("chain-of-three.json", "Three nodes linked in a chain", &session);
     let mut session = cluster(Rules::default(), 3, 1, &[5, 6, 6, 6, 6], 6);
     only(&mut session, &[(1, 2), (1, 4), (1, 5)]);
-    check_scenario("constrained-election.json", "Nobody can be elected", &session);
+    check_scenario("constrained-election.json", "No node can be elected", &session);
     for (name, title, is_out) in [
-        ("one-way-out.json", "What node 1 sends is lost", true),
-        ("one-way-in.json", "What is sent to node 1 is lost", false),
+        ("one-way-out.json", "Node 1’s outgoing messages are lost", true),
+        ("one-way-in.json", "Node 1’s incoming messages are lost", false),
     ] {
         let mut session = led_by_3(Rules::default(), 3);
         for other in [2, 3] {

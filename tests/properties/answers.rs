@@ -125,7 +125,7 @@ fn u07_the_selected_entry_is_described() {
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 of term 2 is on nodes 1, 3, 5.");
     assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
-    assert_has(&selected(1).reason.plain(&[]), "Every node that can win an election now has it");
+    assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has it");
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn u08_u17_figure_8_is_about_index_2_and_both_entries_can_survive() {
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
     assert_eq!(cell(4).state, CellState::Differs);
     assert_has(&headline(&run).replace(' ', ""), &cell(0).label.replace(' ', ""));
-    assert_has(&headline(&run), "on three nodes, but of an old term");
+    assert_has(&headline(&run), "on 3 nodes but is from an older term");
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn a_split_vote_is_announced_once_the_last_vote_is_cast() {
     let mut run = open_link(SPLIT_VOTE);
     assert_eq!(headline(&run), "Split vote: no candidate can win term 1.");
     run.seek(3);
-    assert_has(&headline(&run), "ask for votes");
+    assert_has(&headline(&run), "are candidates");
     run.step();
     assert_has(&headline(&run), "Split vote");
 }
@@ -183,7 +183,7 @@ fn u21_pre_votes_and_a_fetch_to_oneself_are_named() {
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");
-        assert_has(pre_vote, "asks for pre-votes. It has 1");
+        assert_has(pre_vote, "has 1 of ");
         assert_has(pre_vote, "not binding");
         assert!(!pre_vote.contains("its only vote") && vote.contains("its only vote"));
         assert_eq!(text.contains("sent this Fetch to itself"), protocol["kraft"].is_object());

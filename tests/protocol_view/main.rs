@@ -3,7 +3,6 @@
 
 mod arrows;
 mod executors;
-mod locales;
 mod page;
 mod panels;
 mod rules;

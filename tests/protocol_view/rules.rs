@@ -94,3 +94,14 @@ fn a_breakpoint_stops_at_the_first_event_that_applies_its_rule() {
     assert!(!time.is_going() && session.leader().is_some());
     assert_eq!(session.before().unwrap().leader(), None);
 }
+
+#[test]
+fn every_rule_has_its_wording() {
+    let mut expected: Vec<_> = Family::ALL.into_iter().flat_map(all_rules).map(|it| it.id).collect();
+    let lines = include_str!("../../locales/en/rules.ftl").lines();
+    let mut found: Vec<_> = lines.filter_map(|line| line.strip_prefix("rule-")?.split(' ').next()).collect();
+    expected.sort_unstable();
+    expected.dedup();
+    found.sort_unstable();
+    assert_eq!(found, expected);
+}

@@ -9,7 +9,7 @@ struct Excess<const N: usize>;
 
 impl<'de, const N: usize> Deserialize<'de> for Excess<N> {
     fn deserialize<D: Deserializer<'de>>(_: D) -> Result<Self, D::Error> {
-        Err(D::Error::custom(format_args!("there are more than {N}")))
+        Err(D::Error::custom(format_args!("there are more than {N} items")))
     }
 }
 

@@ -91,7 +91,7 @@ fn end_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
         Some(_) => Err(InputError::new(
             Code::NoSuch,
             path,
-            format!("clients are numbered from {CLIENTS_FROM}, at most {CLIENTS_MAX} of them"),
+            format!("clients are numbered from {CLIENTS_FROM}, and there are at most {CLIENTS_MAX}"),
         )),
     }
 }
@@ -142,7 +142,11 @@ fn timer_in(path: &str, kind: &wire::TimerKind, peer: Option<u8>) -> Result<Time
     let path = format!("{path}.peer");
     let peer = peer.map(|peer| id_in(&path, peer)).transpose()?;
     if peer.is_some() != needs_peer {
-        return Err(InputError::new(Code::Contradiction, path, "this timer is kept per peer, or it is not"));
+        return Err(InputError::new(
+            Code::Contradiction,
+            path,
+            "a peer is required for per-peer timers and not allowed for others",
+        ));
     }
     Ok(Timer { kind, peer })
 }
@@ -176,7 +180,7 @@ fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
         for &member in group {
             let id = end_in(path, member)?;
             if all.of(id) != 0 {
-                return Err(InputError::new(Code::Contradiction, path, "somebody is in two groups"));
+                return Err(InputError::new(Code::Contradiction, path, "a node or client is in two groups"));
             }
             all.put(id, number);
         }
@@ -672,7 +676,11 @@ pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
 pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, InputError> {
     if !is_known(wire.format, wire.behaviour) {
         let path = if wire.format == FORMAT { "behaviour" } else { "format" };
-        return Err(InputError::new(Code::Version, path, "it was made by another version of this page"));
+        return Err(InputError::new(
+            Code::Version,
+            path,
+            "the scenario was created by an unsupported version of Raftwerk",
+        ));
     }
     let plan = |(index, plan): (usize, &wire::Plan)| {
         Ok(Plan { at_us: plan.at_us.0, command: command_in(&format!("plans[{index}].command"), &plan.command)? })

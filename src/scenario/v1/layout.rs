@@ -220,7 +220,7 @@ fn once_each<'de, D: Deserializer<'de>>(source: D) -> Result<Vec<Section>, D::Er
             while let Some(section) = source.next_element::<Section>()? {
                 let bit = 1 << section.number();
                 if seen & bit != 0 {
-                    return Err(A::Error::custom("a section stands twice"));
+                    return Err(A::Error::custom("a section appears twice"));
                 }
                 seen |= bit;
                 all.push(section);

@@ -26,7 +26,7 @@ impl<'de> Deserialize<'de> for Big {
             let number = text.parse().ok().filter(|_| is_canonical);
             number
                 .map(Self)
-                .ok_or_else(|| serde::de::Error::custom("a whole number below 2^64 as text is needed, such as \"7\""))
+                .ok_or_else(|| serde::de::Error::custom("expected an integer below 2^64 as a string, such as \"7\""))
         } else {
             u64::deserialize(deserializer).map(Self)
         }

@@ -39,7 +39,7 @@ use raftwerk::scenario::plain;
 use raftwerk::text::Notice;
 use raftwerk::view::narration::Narration;
 use raftwerk::view::reigns::Reigns;
-use raftwerk::view::say::{labels, language};
+use raftwerk::view::say::{labels, language, speak};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -189,9 +189,11 @@ impl Component for Root {
                 self.again()
             }
             Msg::Lessons(all) => {
+                self.page.school.translate(&all);
                 self.lessons = all;
-                Draws::All
+                self.again()
             }
+            Msg::Language(code) => self.set_language(ctx, code),
             Msg::Back if covers(self.page.look.panel) => self.hear(Tells::Close),
             Msg::Back => Draws::Nothing,
             Msg::Panic => panic!("a deliberate panic"),
@@ -203,11 +205,7 @@ impl Component for Root {
             address::set_overlay(!covers(panel));
         }
         if self.page.look.panel == Panel::Lessons && panel != Panel::Lessons && self.lessons.is_empty() {
-            let link = ctx.link().clone();
-            spawn_local(async move {
-                let missing = Msg::Page(PageMsg::School(SchoolMsg::Missing));
-                link.send_message(lessons::load().await.map_or(missing, Msg::Lessons));
-            });
+            Self::load_lessons(ctx);
         }
         if self.page.look.panel != panel && self.page.look.panel != Panel::Narration {
             self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1']");
@@ -241,6 +239,27 @@ impl Component for Root {
 }
 
 impl Root {
+    fn load_lessons(ctx: &Context<Self>) {
+        let link = ctx.link().clone();
+        spawn_local(async move {
+            let missing = Msg::Page(PageMsg::School(SchoolMsg::Missing));
+            link.send_message(lessons::load().await.map_or(missing, Msg::Lessons));
+        });
+    }
+
+    fn set_language(&mut self, ctx: &Context<Self>, code: &str) -> Draws {
+        speak(code);
+        browser::set_language(code);
+        address::set_language(code);
+        self.lessons = Rc::default();
+        if self.page.school.course().is_some() || self.page.school.has_left() {
+            Self::load_lessons(ctx);
+        }
+        self.wants_focus = Some(".languages a");
+        self.page.refresh_text();
+        self.again()
+    }
+
     fn content(&self, ctx: &Context<Self>) -> Html {
         let tells = ctx.link().callback(Msg::Tells);
         if self.awaits_lesson {
@@ -279,7 +298,8 @@ impl Root {
             })
         });
         html! {
-            <main {class} onclick={on_aside}>
+            // Components cache their text, so a new language remounts them.
+            <main key={language().code()} {class} onclick={on_aside}>
                 { header(&self.page, &self.on_page) }
                 { self.column(ctx).draw() }
                 { self.nav(ctx) }

@@ -1,6 +1,7 @@
 //! The menu of the page.
 
 use super::{Tells, back};
+use raftwerk::label;
 use raftwerk::page::choices::{Choices, ChoicesMsg};
 use raftwerk::page::look::Panel;
 use raftwerk::text::Tongue;
@@ -26,6 +27,7 @@ pub fn menu(
     other: &str,
     futures: usize,
     on_act: &Callback<MenuAct>,
+    on_language: &Callback<&'static str>,
     on: &Callback<Tells>,
 ) -> Html {
     let row = |says: &str, value: &str, act: MenuAct| {
@@ -33,33 +35,48 @@ pub fn menu(
             <li><button type="button" onclick={on_act.reform(move |_: MouseEvent| act)}>{ says.to_owned() }<span>{ value.to_owned() }</span></button></li>
         }
     };
+    let group =
+        |heading: String, rows: Vec<Html>| html! { <><h2>{ heading }</h2><ul class="rows">{ for rows }</ul></> };
+    let language = |(tongue, address): &(&'static Tongue, String)| {
+        let (code, on_language) = (tongue.code, on_language.clone());
+        let onclick = move |event: MouseEvent| {
+            // With a modifier key, the link opens in another tab or window as usual.
+            if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+                event.prevent_default();
+                on_language.emit(code);
+            }
+        };
+        html! { <a class="quiet" href={address.clone()} lang={code} hreflang={code} {onclick}>{ tongue.name }</a> }
+    };
     let words = &labels().panels;
     let futures = if futures > 0 { futures.to_string() } else { String::new() };
     let projector = words.on_off[usize::from(!choices.is_projector)];
     html! {
-        <section aria-label={labels().menu}>
+        <section class="main-menu" aria-label={labels().menu}>
             { back(on) }
             <div class="languages">
                 <h1 class="headline" tabindex="-1">{ labels().menu }</h1>
-                { for languages.iter().map(|(tongue, address)| html! { <a class="quiet" href={address.clone()} lang={tongue.code} hreflang={tongue.code}>{ tongue.name }</a> }) }
+                { for languages.iter().map(language) }
             </div>
-            <ul class="rows">
-                { row(labels().new_cluster, "", MenuAct::Show(Panel::NewCluster)) }
-                { row(words.situation, "", MenuAct::Show(Panel::Situation)) }
-                { row(words.futures, &futures, MenuAct::Show(Panel::Futures)) }
-                { row(&format!("{} {other}", labels().same_run_in), "", MenuAct::OtherProtocol) }
-                { row(words.connections, "", MenuAct::Show(Panel::Network)) }
-                { row(words.safety, "", MenuAct::Show(Panel::Safety)) }
-                { row(labels().costs.numbers, "", MenuAct::Show(Panel::Costs)) }
-                { row(labels().hunt.heading, "", MenuAct::Show(Panel::Hunt)) }
-                { row(labels().trace.open, "", MenuAct::Show(Panel::Trace)) }
-            </ul>
-            <ul class="rows">
-                { row(labels().theme, labels().themes[choices.is_dark as usize], MenuAct::Choose(ChoicesMsg::NextTheme)) }
-                { row(labels().motion, labels().motions[choices.is_still as usize], MenuAct::Choose(ChoicesMsg::NextMotion)) }
-                { row(words.projector, projector, MenuAct::Choose(ChoicesMsg::Projector(!choices.is_projector))) }
-                { row(words.marks, "?", MenuAct::Show(Panel::Marks)) }
-            </ul>
+            { group(label!("menu-setup"), vec![
+                row(labels().new_cluster, "", MenuAct::Show(Panel::NewCluster)),
+                row(words.situation, "", MenuAct::Show(Panel::Situation)),
+                row(words.connections, "", MenuAct::Show(Panel::Network)),
+                row(labels().trace.open, "", MenuAct::Show(Panel::Trace)),
+            ]) }
+            { group(label!("menu-analysis"), vec![
+                row(words.safety, "", MenuAct::Show(Panel::Safety)),
+                row(labels().hunt.heading, "", MenuAct::Show(Panel::Hunt)),
+                row(words.futures, &futures, MenuAct::Show(Panel::Futures)),
+                row(&format!("{} {other}", labels().same_run_in), "", MenuAct::OtherProtocol),
+                row(labels().costs.numbers, "", MenuAct::Show(Panel::Costs)),
+            ]) }
+            { group(label!("menu-display"), vec![
+                row(labels().theme, labels().themes[choices.is_dark as usize], MenuAct::Choose(ChoicesMsg::NextTheme)),
+                row(labels().motion, labels().motions[choices.is_still as usize], MenuAct::Choose(ChoicesMsg::NextMotion)),
+                row(words.projector, projector, MenuAct::Choose(ChoicesMsg::Projector(!choices.is_projector))),
+                row(words.marks, "?", MenuAct::Show(Panel::Marks)),
+            ]) }
         </section>
     }
 }

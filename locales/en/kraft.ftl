@@ -1,0 +1,105 @@
+### Decisions of a KRaft node, and the rules behind them.
+
+kraft-fetch-timeout = { $node } could not fetch from { $leader } within the fetch timeout. It becomes prospective and requests pre-votes without leaving { $epoch }.
+kraft-named-successor = { $node }’s backoff after the leader’s resignation has expired. It becomes prospective and requests pre-votes without leaving { $epoch }.
+kraft-election-expired = { $node } was not elected in time. It becomes prospective again and requests pre-votes.
+kraft-pre-vote-starts = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired. It becomes prospective and requests pre-votes without leaving { $epoch }.
+kraft-no-pre-vote = PreVote is disabled, so { $node } immediately becomes a { GLOSSARY("candidate", "candidate") } in { $epoch }, votes for itself and requests { GLOSSARY("vote", "votes") }.
+kraft-elected = { $node } has votes from a { GLOSSARY("majority", "majority") }. It becomes the { GLOSSARY("leader", "leader") } of { $epoch } and sends BeginQuorumEpoch.
+kraft-restarts-resigned = { $node } was the leader of { $epoch } before it stopped. It starts in the resigned state because it may have lost unflushed records.
+kraft-resigns = { $node } resigns as the leader of { $epoch } and announces its preferred successors.
+kraft-shutting-down = { $node } is shutting down. It resigns as the leader of { $epoch } and announces its preferred successors.
+kraft-removed = { $node }’s removal from the voter set is committed. It resigns as the leader of { $epoch } and announces its preferred successors.
+kraft-quorum-lost = { $node } has not received Fetch requests from a { GLOSSARY("majority", "majority") } within 1.5 times the fetch timeout. It resigns as the leader of { $epoch }.
+kraft-restarts-as-follower = { $node } starts as a { GLOSSARY("follower", "follower") } of { $leader }, its last known leader in { $epoch }.
+kraft-follows-again = { $node } did not win the pre-vote. It resumes following { $leader } in { $epoch }.
+kraft-follows = { $node } learns that { $leader } is the leader of { $epoch } and starts fetching from it.
+kraft-higher-epoch = { $node } sees a higher epoch and adopts { $epoch }.
+kraft-pre-vote-lost = { $node } lost the pre-vote. It becomes unattached and stays in { $epoch }.
+kraft-resignation-ends = { $node } stops announcing its resignation and advances to { $epoch }.
+kraft-pre-vote-expired = { $node } did not receive pre-votes from a { GLOSSARY("majority", "majority") } in time. It becomes unattached and stays in { $epoch }.
+kraft-starts-unattached = { $node } starts unattached in { $epoch }, with no known { GLOSSARY("leader", "leader") }.
+kraft-log-end = { $epoch }, end offset { $end }
+kraft-pre-vote-granted = { $node } grants { $to } a non-binding pre-vote in { $epoch }. The requester’s { GLOSSARY("log", "log") } ({ $theirs }) is at least as up-to-date as its own.
+kraft-stale-response = { $node } ignores a response from { $from } because { $epoch } is stale.
+kraft-fenced = { $node } rejects { $from }’s request because { $epoch } is stale.
+kraft-redirect = The request between { $node } and { $from } fails. The response identifies { $leader } as the { GLOSSARY("leader", "leader") }.
+kraft-not-leader = The request between { $node } and { $from } fails with NOT_LEADER_OR_FOLLOWER. The receiver has no known { GLOSSARY("leader", "leader") }.
+kraft-served = { $node } sends { $records } to { $to }, starting at { $offset }. The Fetch acknowledges all earlier records.
+kraft-parked = { $from } is caught up at offset { $offset }, so { $node } holds its Fetch until new records arrive.
+kraft-diverging = { $node } tells { $to } to truncate its diverging { GLOSSARY("log", "log") }. In the leader’s log, { $epoch } ends at offset { $end_offset }.
+kraft-wait-over = No new records arrived in time, so { $node } sends { $to } an empty Fetch response.
+kraft-appended = { $node } appends { $records } from the leader. Its { GLOSSARY("log", "log") } end offset is now { $end_offset }.
+kraft-truncated = { $node } truncates its { GLOSSARY("log", "log") } to offset { $end_offset } and resumes fetching from there.
+kraft-up-to-date = { $node } is caught up with the leader. Its { GLOSSARY("log", "log") } end offset is { $end_offset }.
+kraft-leader-change-appended = { $node } appends a LeaderChange record at { $offset } and waits for a { GLOSSARY("majority", "majority") } to replicate it.
+kraft-high-watermark = { $node }’s { GLOSSARY("high-watermark", "high watermark") } advances to { $to }. All earlier records are { GLOSSARY("committed", "committed") }.
+kraft-high-watermark-waits = A { GLOSSARY("majority", "majority") } has reached offset { $majority }, but { $node } cannot commit until a majority has the first record of its epoch, at { $epoch_start }.
+kraft-fell-back = { $from } fetches from offset { $now }, although it had already reached offset { $before }. It has lost part of its log.
+kraft-high-watermark-stays = { $node }’s { GLOSSARY("high-watermark", "high watermark") } stays at { $at } because only { $have } of the { $need } required voters { $have ->
+        [one] has
+       *[other] have
+    } passed it.
+kraft-request-timed-out = { $node }’s request to { $peer } timed out and can be retried.
+kraft-backoff-over = { $node }’s retry backoff for { $peer } has expired.
+kraft-begin-quorum-skipped = { $node } skips BeginQuorumEpoch because all voters have fetched recently.
+kraft-begin-quorum-round = { $node } sends BeginQuorumEpoch to { $count } { $count ->
+        [one] voter that has
+       *[other] voters that have
+    } not fetched recently.
+kraft-heard-leader = { $node } already knows that { $leader } is the leader of { $epoch }.
+kraft-acknowledged = { $node } receives an acknowledgement from { $voter }.
+kraft-append-accepted = { $node } accepts { $records } from a client, up to { $offset }, and waits briefly to fill the batch.
+kraft-drained = { $node } writes a batch of { $records }, and its end offset becomes { $end_offset }. The batch is committed once a { GLOSSARY("majority", "majority") } has replicated it.
+kraft-voters-removed = { $node } removes { $removed } from its voter set. The change takes effect without waiting for a commit.
+kraft-voters-added = { $node } adds { $added } to its voter set. The change takes effect without waiting for a commit.
+kraft-change-rejected = { $node } rejects the membership change because { $reason }.
+kraft-change-committed = { $node } commits the membership change for { $voter } because a { GLOSSARY("majority", "majority") } of the new voters has the record.
+kraft-change-succeeded = { $node } learns that the leader accepted its membership request.
+kraft-change-failed = { $node }’s membership request failed and will be retried.
+kraft-snapshot-taken = { $node } takes a snapshot ending at { $end_offset }. Its { GLOSSARY("log", "log") } now starts at { $log_start }.
+kraft-snapshot-needed = { $node } needs records that the leader has discarded, so it fetches the snapshot ending at { $end_offset }.
+kraft-snapshot-offered = { $node } has discarded the records that { $to } needs and offers the snapshot ending at { $end_offset } instead.
+kraft-snapshot-served = { $node } sends { $to } a chunk of the snapshot ending at { $end_offset }.
+kraft-snapshot-chunk = { $node } has { $have } of the snapshot’s { $size } records and requests the next chunk.
+kraft-snapshot-gone = The leader now has a newer snapshot, so { $node } restarts the download.
+kraft-snapshot-loaded = { $node } replaces its { GLOSSARY("log", "log") } with the snapshot and resumes fetching at { $end_offset }.
+kraft-listener-notified = { $node } notifies its state machine that { $leader } is the leader of { $epoch }.
+kraft-listener-no-leader = { $node } notifies its state machine that { $epoch } has no known leader.
+kraft-resign-ignored = { $node } ignores the request to resign from { $epoch } because it is already in { $current }.
+kraft-resign-asked = { $node } will resign as the leader of { $epoch }.
+kraft-shutdown-asked = { $node } will stop when another node is the leader, or after { $timeout_ms } ms at the latest.
+kraft-shutdown-expired = { $node } stops because its graceful shutdown timed out.
+kraft-shutdown-ended = { $node } completes its shutdown because { $leader } is the leader.
+kraft-shutdown-alone = { $node } shuts down without waiting for a successor.
+kraft-first-successor = { $leader } resigned. As the first preferred successor, { $node } can start an election immediately.
+kraft-successor-wait = { $leader } resigned, and { $node } waits { $wait_ms } ms to give higher-ranked successors priority.
+
+kraft-why-election-restriction = A candidate’s log must be at least as up-to-date as the voter’s, compared by last epoch and then by end offset. A voter grants one vote per epoch, and none once it knows that epoch’s leader.
+kraft-why-leader-active = After a successful Fetch, a follower rejects PreVote requests until its fetch timeout expires. This prevents one disconnected node from disrupting a healthy leader.
+kraft-why-one-vote = A voter grants at most one vote per epoch, and a candidate votes for itself. The vote is persisted before the response is sent, so it survives a restart.
+kraft-why-majority = A candidate wins with votes from a majority of the voters, including itself. It loses once the rejections make a majority impossible.
+kraft-why-late-response = Responses are matched to requests by correlation ID. Late responses and responses from older epochs are ignored.
+kraft-why-fenced = A request from an older epoch is rejected. The response carries the current epoch, which the sender adopts.
+kraft-why-not-leader = Only the leader serves fetches and appends. Other nodes redirect the sender to the leader if they know it.
+kraft-why-fetch = The leader holds a Fetch until it has new data or the maximum wait time expires. Each Fetch acknowledges all records before its offset.
+kraft-why-truncated = A Fetch includes the follower’s last epoch and end offset. If the logs diverge, the leader returns the offset where that epoch ends in its own log. The follower truncates its log and fetches again.
+kraft-why-replication = A follower replicates the leader’s records in order and acknowledges them with its next Fetch.
+kraft-why-leader-change = A leader starts its epoch with a LeaderChange record and cannot commit until a majority has replicated it. Committing that record also commits all earlier records.
+kraft-why-high-watermark = The high watermark is the highest offset that a majority of the voters has reached. It advances only once that majority has a record from the leader’s epoch. All records below it are committed.
+kraft-why-retry = A node has at most one request in flight to each peer. It retries a request that fails or times out.
+kraft-why-begin-quorum = A new leader resends BeginQuorumEpoch to each voter until that voter responds.
+kraft-why-resignation = A resigning leader ranks its preferred successors by log end offset. The first starts an election immediately, while the others back off.
+kraft-why-membership = Each node uses the latest voter set in its log, committed or not. The leader changes one voter at a time, so the old and new majorities always overlap.
+kraft-why-snapshot = A snapshot replaces the committed records before its end offset. A follower that needs those records downloads the snapshot in chunks, then resumes fetching from that offset.
+kraft-why-batching = The leader briefly accumulates client records and writes them as one batch, which the followers then fetch.
+kraft-why-listener = The state machine is notified of leader changes and receives records once they are committed.
+kraft-why-timeout = A voter starts an election if it times out without hearing from a leader. With PreVote, it first becomes prospective and increments its epoch only after winning a majority of pre-votes.
+kraft-why-removed = A leader that removes itself resigns once a majority of the remaining voters has replicated the change.
+kraft-why-higher-epoch = Epochs never decrease. A node that sees a higher epoch adopts it and discards its previous role, leader and vote.
+kraft-why-leader-named = An epoch has at most one leader. A node follows that leader as soon as a request or response identifies it.
+kraft-why-pre-vote-lost = A pre-vote fails once the rejections make a majority impossible. The node has not incremented its epoch, so the cluster is not disrupted.
+kraft-why-majority-granted = A majority of pre-votes makes a node a candidate, and a majority of votes makes it the leader. Any two majorities overlap and each voter votes once, so an epoch has at most one leader.
+kraft-why-quorum-lost = A leader resigns unless a majority fetches from it within 1.5 times the fetch timeout. This keeps clients from waiting on an isolated leader.
+kraft-why-restart = A node persists its epoch, leader and vote before acting on them. A restarted leader never resumes leadership in the same epoch.
+kraft-why-only-voter = In a cluster with one voter, that voter alone is a majority.

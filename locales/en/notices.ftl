@@ -1,0 +1,49 @@
+### Notices and errors.
+
+input-shape = { $detail }
+input-range = { $detail }
+input-too-much = { $detail }
+input-no-such = { $detail }
+input-contradiction = { $detail }
+input-version = { $detail }
+input-cannot-be-done = { $detail }
+
+link-damaged = This link is incomplete or damaged
+link-damaged-help = Some characters are missing or have changed. Check that you copied the entire link.
+link-unknown = This link uses an unknown version
+link-unknown-help = This page cannot read link format { $version }. Try a newer version of Raftwerk.
+link-invalid = This link contains an invalid scenario
+link-invalid-help = Error in { $path }: { $error }.
+
+notice-cannot-open = The input cannot be opened: { $reason }. Nothing has changed.
+notice-field-error = { $path }: { $error }
+notice-damaged = the link is incomplete or damaged
+notice-unknown-version = link format version { $version } is not supported
+notice-lost-run = This version cannot open your last run, so a new one has started. The old run is still saved.
+notice-the-start = the start
+notice-command = command { $number }
+notice-the-shared-moment = the shared moment
+notice-differs = This is not the run that was shared. The replay diverges between { $from } and { $to }.
+notice-not-opened = The run was not opened. Nothing has changed.
+notice-replaced = Your previous run is saved.
+notice-no-lesson = That lesson does not exist or could not be loaded.
+notice-left-lesson = You are in the sandbox. The lesson is paused.
+notice-lesson-over = Lesson complete. Select a node or the client to keep experimenting.
+notice-not-saved = Your run could not be saved: browser storage is full or disabled.
+notice-action-failed = The action failed: { $reason }.
+notice-branched = The previous branch is saved.
+notice-scheduled = The action is scheduled for { $time }.
+notice-not-yet = The condition was not met within { $seconds } s of simulated time.
+notice-never = The condition cannot be met in the current state. Try a write or a fault first.
+notice-nothing-left = There are no more events.
+notice-full = This run has reached the maximum length. Rewind it or start a new one.
+notice-recording = Recording video. Pause to stop recording.
+notice-newer = A newer version of this page is available.
+notice-was-hidden = The simulation was paused while this tab was hidden.
+notice-download = Download
+notice-go-back-to-it = Go back to it
+notice-all-lessons = All lessons
+notice-another-lesson = Another lesson
+notice-go-there = Go there
+notice-keep-waiting = Keep waiting
+notice-reload = Reload

@@ -1,0 +1,97 @@
+### Short texts that depend on the run.
+
+view-millions = { $count } million
+view-two-sides = The partition separates { $first } from { $second }.
+view-many-sides = The network is partitioned into { $count } groups.
+view-route = From { $from } to { $to }.
+view-to-node = To { $node }
+view-connect = Connect to { $node }
+view-replace-voter = Replace with { $node }
+view-undo-the-crash = Undo the crash
+view-undo-the-restart = Undo the restart
+view-undo-the-write = Undo the write
+view-undo-the-writes = Undo the writes
+view-undo-the-partition = Undo the partition
+view-undo-the-block = Undo the block
+view-undo-the-repair = Undo the repair
+view-undo-the-timeout = Undo the timeout
+view-undo-the-delivery = Undo the delivery
+view-undo-the-drop = Undo the drop
+view-undo-the-hold = Undo the hold
+view-behind = { $count } behind
+view-new-voters = new voters: { $need } of { $voters }
+view-old-voters = old voters: { $need } of { $voters }
+view-timeout = times out at { $time }
+view-side = partition side: { $nodes }
+view-response = response
+view-heartbeat = heartbeat
+view-quoted = “{ $text }”
+view-message = { $message }, from { $from } to { $to }
+view-long-link = This link has { $length } characters. Some chat and email apps truncate long links, so consider sharing a file instead.
+view-link = link from { $from } to { $to }
+view-swap = Swap with { $other }
+view-on-nodes = On { $count } { $count ->
+        [one] node
+       *[other] nodes
+    }
+view-altered = not { $protocol }: { $count } { $count ->
+        [one] rule
+       *[other] rules
+    } disabled
+view-altered-rules = This is not { $protocol }. Disabled: { $rules }.
+view-scheduled = { $time }: { $command }
+view-original = Original
+view-branch = Branch { $number }
+view-branch-origin = Branched from “{ $parent }” at { $time }. { $command } The branch has { $count } { $count ->
+        [one] event
+       *[other] events
+    }.
+view-run = { $protocol }, event { $event }
+view-run-with-actions = { $protocol }, event { $event }, { $count } { $count ->
+        [one] action
+       *[other] actions
+    }
+
+client-idle = Client, no writes yet
+client-write-pending = Client, waiting for a response to { $write }
+client-write-committed = Client, { $write } is committed
+client-write-rejected = Client, { $write } was rejected
+client-write-unknown = Client, the outcome of { $write } is unknown
+client-assumed-leader = assumed leader
+client-committed = committed
+client-rejected = rejected
+client-unknown = unknown
+client-request-timeout = request timeout
+client-max-attempts = max attempts
+client-queued = queued
+client-no-response-yet = no response yet
+client-overwritten = overwritten
+client-lost = lost
+client-pending = pending
+client-outcome-at = { $outcome } at { $index }
+
+quiz-none-of-them = none of them
+quiz-node-correct = You said { $guess }. Correct!
+quiz-node-wrong = You said { $guess }. It was { $answer }.
+quiz-node-answer = It was { $answer }.
+quiz-shown = shown
+quiz-solved = solved
+quiz-chapter = chapter { $chapter }: { $answer }
+quiz-result = { $title } Variant { $variant }. { $answers }.
+quiz-answers = Answers for variant { $variant }
+quiz-guess = You said “{ $guess }”.
+quiz-correct = You said “{ $guess }”. Correct!
+quiz-wrong = You said “{ $guess }”. The answer is “{ $answer }”.
+quiz-answer = The answer is “{ $answer }”.
+quiz-minutes = { $minutes } min
+
+search-progress = No match yet after { $runs } runs and { $events } events ({ $rate } events per second).
+search-shrunk = The run has { $actions } { $actions ->
+        [one] action
+       *[other] actions
+    } and { $events } events.
+search-shrinking = Shrinking the run: { $actions } { $actions ->
+        [one] action
+       *[other] actions
+    } and { $events } events remain.
+search-without = Without this action: { $outcome }

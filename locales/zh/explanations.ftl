@@ -1,0 +1,54 @@
+### Answers to "why" questions, and the safety properties.
+
+because-is-committed = { $entry } { GLOSSARY("committed", "已提交") }，保存在{ $holders } 上。
+because-no-such-entry = 运行中的节点都没有{ $entry }。
+because-no-leader = { $entry } 在{ $holders } 上，但没有{ GLOSSARY("leader", "领导者") }来提交它。
+because-not-in-the-leaders-log = { GLOSSARY("leader", "领导者") }{ $leader } 没有{ $entry }。拥有它的跟随者可能在复制时将其删除。
+because-was-committed = { $entry } 之前已提交，是安全的。领导者{ $leader } 提交本{ $term_word }的首个{ $entry_word }（{ $start }）后才会得知这一点。
+because-older-term = { GLOSSARY("majority", "多数派") }已有{ $entry }，但它属于旧{ $term_word }，仅凭副本数不能证明它是安全的。{ $leader } 提交本{ $term_word }的首个{ $entry_word }（{ $start }）时才会一并提交它。
+because-too-few-fetched = 提交{ $entry } 需要 { $need } 个投票者。根据{ GLOSSARY("leader", "领导者") }看到的拉取偏移量，已有它的是：{ $holders }。
+because-too-few-matched = 提交{ $entry } 需要 { $need } 个投票者。根据{ GLOSSARY("leader", "领导者") }的 matchIndex，已有它的是：{ $holders }。
+because-leads = 它已是领导者。
+because-is-paused = 它已暂停。
+because-is-down = 它已宕机。
+because-no-winner = 没有节点能获得所需的 { $need } 票。
+because-no-other-winner = 其他节点都无法获得所需的 { $need } 票。
+because-possible-winners = { $nodes } 有可能获得所需的 { $need } 票。
+because-leaders = { $nodes } 是领导者。
+because-unreachable = { $nodes } 联系不上多数派。
+because-behind = { $nodes } 会被日志更新的投票者拒绝。
+because-rejected = { $nodes } 会被仍能联系到领导者的投票者拒绝。
+because-stopped = { $nodes } 已宕机或暂停。
+because-is-observer = 它不是投票者，不能发起选举。
+because-too-few-in-reach = 它需要 { $need } 张{ GLOSSARY("vote", "选票") }，但只能与{ $reach } 互通消息。
+because-log-behind = 它需要 { $need } 张{ GLOSSARY("vote", "选票") }，但{ $ahead } 的日志更新。只有{ $rest } 会投票给它。
+because-others-follow = { $voters } 最近收到过领导者{ $leader } 的消息，不会支持新的选举。
+because-votes-cast = 它需要 { $need } 票，但{ $voters } 在本{ $term_word }已投给其他节点。它可以赢得之后的选举。
+because-not-rejected = 请求未被拒绝。
+because-forgotten = 该事件发生得太早。请回退到那里再查询。
+because-can-win = 如果它最先超时且选票及时到达，就能当选。
+
+property-election-safety = 选举安全性（Election Safety）
+property-leader-append-only = 领导者只追加（Leader Append-Only）
+property-log-matching = 日志匹配（Log Matching）
+property-leader-completeness = 领导者完整性（Leader Completeness）
+property-state-machine-safety = 状态机安全性（State Machine Safety）
+property-monotonic-epoch = 任期单调性
+property-monotonic-commit = 提交索引单调性
+property-high-watermark-on-majority = 多数派提交
+property-leader-high-watermark = 领导者提交单调性
+property-linearizable-reads = 线性一致读
+property-exactly-once = 恰好一次
+
+guarantee-election-safety = 每个{ $term_word }最多选出一个领导者。
+guarantee-leader-append-only = 领导者从不删除或覆盖自己日志中的{ $entries_word }。
+guarantee-log-matching = 两份日志若在同一{ $index_word }处{ $term_word }相同，则直到该处都完全相同。
+guarantee-leader-completeness = 领导者的日志包含之前{ $term_word }提交的所有{ $entry_word }。
+guarantee-state-machine-safety = 任意两个节点不会在同一{ $index_word }应用不同的{ $entries_word }。
+guarantee-monotonic-epoch = 节点的{ $term_word }只增不减。
+guarantee-monotonic-commit = 运行中节点的提交位置（{ $commit_word }）只增不减。
+guarantee-high-watermark-on-majority = 多数派已将日志复制到领导者的提交位置（{ $commit_word }）。
+guarantee-leader-high-watermark = 领导者不会将提交位置（{ $commit_word }）设得低于之前的领导者。
+guarantee-linearizable-reads = 读操作能看到在它开始前完成的所有操作。
+guarantee-exactly-once = 客户端会话中的命令即使被重试，也最多应用一次。
+guarantee-violated = 事件 { $event } 违反了{ $property }：{ $details }。该性质要求：{ $meaning }

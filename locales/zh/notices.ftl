@@ -1,0 +1,49 @@
+### Notices and errors.
+
+input-shape = 格式错误（{ $detail }）
+input-range = 数值超出范围（{ $detail }）
+input-too-much = 超出上限（{ $detail }）
+input-no-such = 对象不存在（{ $detail }）
+input-contradiction = 内容冲突（{ $detail }）
+input-version = 版本未知（{ $detail }）
+input-cannot-be-done = 无法执行（{ $detail }）
+
+link-damaged = 链接不完整或已损坏
+link-damaged-help = 部分字符缺失或被改动。请确认复制了完整的链接。
+link-unknown = 链接的版本未知
+link-unknown-help = 本页面无法读取链接格式 { $version }。请使用新版 Raftwerk。
+link-invalid = 链接包含无效的场景
+link-invalid-help = { $path } 有误：{ $error }。
+
+notice-cannot-open = 无法打开：{ $reason }。当前模拟未改变。
+notice-field-error = { $path }：{ $error }
+notice-damaged = 链接不完整或已损坏
+notice-unknown-version = 不支持链接格式 { $version }
+notice-lost-run = 此版本无法打开你上次的模拟，已开始新的模拟。原模拟仍然保留。
+notice-the-start = 开头
+notice-command = 第 { $number } 条命令
+notice-the-shared-moment = 分享的时刻
+notice-differs = 这与分享的模拟不同。重放在{ $from }与{ $to }之间出现分歧。
+notice-not-opened = 已取消打开，当前模拟未改变。
+notice-replaced = 之前的模拟已保存。
+notice-no-lesson = 该课程不存在或加载失败。
+notice-left-lesson = 你已进入沙盒，课程已暂停。
+notice-lesson-over = 课程完成。选择节点或客户端继续实验。
+notice-not-saved = 无法保存模拟：浏览器存储已满或被禁用。
+notice-action-failed = 操作失败：{ $reason }。
+notice-branched = 原分支已保存。
+notice-scheduled = 操作将在 { $time } 执行。
+notice-not-yet = 在 { $seconds } 秒的模拟时间内未满足条件。
+notice-never = 当前状态下无法满足该条件。请先写入或注入故障。
+notice-nothing-left = 没有更多事件了。
+notice-full = 模拟已达最大长度。请回退或新建模拟。
+notice-recording = 正在录制视频，暂停即结束录制。
+notice-newer = 本页面有新版本可用。
+notice-was-hidden = 标签页隐藏期间模拟已暂停。
+notice-download = 下载
+notice-go-back-to-it = 返回该模拟
+notice-all-lessons = 全部课程
+notice-another-lesson = 其他课程
+notice-go-there = 前往
+notice-keep-waiting = 继续等待
+notice-reload = 重新加载

@@ -1,0 +1,160 @@
+//! Answers to questions about a moment, and the safety properties.
+
+use super::glossary;
+use super::locale::Localized;
+use crate::explain::{Because, Question};
+use crate::sim::{Property, Violation};
+use crate::text::{Answers, Art, Events, Phrases, Sentence, Words};
+
+impl<L: Localized> Answers for L {
+    fn because(&self, words: &Words, question: Question, because: &Because) -> Sentence {
+        let entry = match question {
+            Question::WhyNotCommitted { offset } => offset,
+            Question::WhyNotElected { .. } | Question::WhyNobodyElected | Question::WhyRefused { .. } => 0,
+        };
+        let cite = |kip, paper| if words.pulls { kip } else { paper };
+        let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
+        let phrases = Phrases(self, words);
+        match *because {
+            Because::IsCommitted { holders } => {
+                say!(self, "because-is-committed", entry = self.locale().entry(words, entry), holders).by(words.source)
+            }
+            Because::NoSuchEntry => say!(self, "because-no-such-entry", entry = self.locale().entry(words, entry)),
+            Because::NoLeader { holders } => {
+                say!(self, "because-no-leader", entry = self.locale().entry(words, entry), holders).by(words.source)
+            }
+            Because::NotInTheLeadersLog { leader } => {
+                say!(self, "because-not-in-the-leaders-log", leader, entry = self.locale().entry(words, entry))
+                    .by(replication)
+            }
+            Because::WasCommitted { leader, epoch_start: start } => say!(
+                self,
+                "because-was-committed",
+                entry = self.locale().entry(words, entry),
+                leader,
+                entry_word = words.entry,
+                term_word = words.epoch,
+                start = self.locale().index(words, start)
+            )
+            .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2")),
+            Because::OfAnOlderEpoch { leader, epoch_start: start } => say!(
+                self,
+                "because-older-term",
+                entry = self.locale().entry(words, entry),
+                term_word = words.epoch,
+                leader,
+                entry_word = words.entry,
+                start = self.locale().index(words, start)
+            )
+            .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2 · figure 8")),
+            Because::TooFewHaveIt { told: holders, need } if words.pulls => {
+                say!(self, "because-too-few-fetched", entry = self.locale().entry(words, entry), need, holders)
+                    .by(replication)
+            }
+            Because::TooFewHaveIt { told: holders, need } => {
+                say!(self, "because-too-few-matched", entry = self.locale().entry(words, entry), need, holders)
+                    .by(replication)
+            }
+            Because::Leads => say!(self, "because-leads"),
+            Because::IsPaused => say!(self, "because-is-paused"),
+            Because::IsDown => say!(self, "because-is-down"),
+            Because::Standings { leading, free, stopped, apart, behind, refused, need } => {
+                let outlook = match (free.is_empty(), leading.is_empty()) {
+                    (true, true) => say!(self, "because-no-winner", need),
+                    (true, false) => say!(self, "because-no-other-winner", need),
+                    (false, _) => say!(self, "because-possible-winners", nodes = free, need),
+                };
+                let sentences = [
+                    (!leading.is_empty())
+                        .then(|| say!(self, "because-leaders", nodes = leading, count = leading.len())),
+                    Some(outlook),
+                    (!apart.is_empty()).then(|| say!(self, "because-unreachable", nodes = apart)),
+                    (!behind.is_empty()).then(|| say!(self, "because-behind", nodes = behind)),
+                    (!refused.is_empty()).then(|| say!(self, "because-rejected", nodes = refused)),
+                    (!stopped.is_empty())
+                        .then(|| say!(self, "because-stopped", nodes = stopped, count = stopped.len())),
+                ];
+                self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by("Raft §5.2 · §5.4.1")
+            }
+            Because::IsObserver => say!(self, "because-is-observer").by(cite("KIP-595", "D §4.2.2")),
+            Because::TooFewInReach { reach, need } => {
+                say!(self, "because-too-few-in-reach", need, reach).by("Raft §5.2")
+            }
+            Because::LogBehind { ahead, rest, need } => {
+                say!(self, "because-log-behind", need, ahead, count = ahead.len(), rest).by("Raft §5.4.1")
+            }
+            Because::OthersFollow { refusing: voters, leader } => {
+                say!(self, "because-others-follow", voters, leader).by(cite("KIP-996 · KAFKA-17641", "D §9.6"))
+            }
+            Because::VotesAreGone { gone: voters, need } => {
+                say!(self, "because-votes-cast", need, voters, term_word = words.epoch).by("Raft §5.2")
+            }
+            Because::Refused { by, note } => self.note(by, &note),
+            Because::DisksReplaced { wiped, need } => phrases.disks_replaced(wiped, need),
+            Because::LeaseActive { refusing } => phrases.about("answer-lease-active", refusing).by("D §4.2.3"),
+            Because::TooSlow { round_trip_us, timeout_us } => phrases.too_slow(round_trip_us, timeout_us),
+            Because::Unknown => say!(self, "answer-unknown"),
+            Because::NotRefused => say!(self, "because-not-rejected"),
+            Because::Forgotten => say!(self, "because-forgotten"),
+            Because::Nothing => say!(self, "because-can-win"),
+        }
+        .capital()
+    }
+
+    fn property(&self, words: &Words, property: Property) -> (&'static str, String) {
+        let name = match property {
+            Property::ElectionSafety => self.label("property-election-safety"),
+            Property::LeaderAppendOnly => self.label("property-leader-append-only"),
+            Property::LogMatching => self.label("property-log-matching"),
+            Property::LeaderCompleteness => self.label("property-leader-completeness"),
+            Property::StateMachineSafety => self.label("property-state-machine-safety"),
+            Property::MonotonicEpoch => self.label("property-monotonic-epoch"),
+            Property::MonotonicCommit => self.label("property-monotonic-commit"),
+            Property::HighWatermarkOnMajority => self.label("property-high-watermark-on-majority"),
+            Property::LeaderHighWatermark => self.label("property-leader-high-watermark"),
+            Property::LinearizableReads => self.label("property-linearizable-reads"),
+            Property::ExactlyOnce => self.label("property-exactly-once"),
+        };
+        let meaning = match property {
+            Property::ElectionSafety => text!(self, "guarantee-election-safety", term_word = words.epoch),
+            Property::LeaderAppendOnly => text!(self, "guarantee-leader-append-only", entries_word = words.entries),
+            Property::LogMatching => {
+                text!(self, "guarantee-log-matching", term_word = words.epoch, index_word = words.place)
+            }
+            Property::LeaderCompleteness => {
+                text!(self, "guarantee-leader-completeness", entry_word = words.entry, term_word = words.epoch)
+            }
+            Property::StateMachineSafety => {
+                text!(self, "guarantee-state-machine-safety", entries_word = words.entries, index_word = words.place)
+            }
+            Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word = words.epoch),
+            Property::MonotonicCommit => text!(self, "guarantee-monotonic-commit", commit_word = words.committed.0),
+            Property::HighWatermarkOnMajority => {
+                text!(self, "guarantee-high-watermark-on-majority", commit_word = words.committed.0)
+            }
+            Property::LeaderHighWatermark => {
+                text!(self, "guarantee-leader-high-watermark", commit_word = words.committed.0)
+            }
+            Property::LinearizableReads => self.label("guarantee-linearizable-reads").into(),
+            Property::ExactlyOnce => self.label("guarantee-exactly-once").into(),
+        };
+        (name, meaning)
+    }
+
+    fn art(&self, words: &Words, art: Art) -> (&'static str, String) {
+        glossary::define(self.locale(), words, art)
+    }
+
+    fn with_arts(&self, _: &Words, before: &[&str], text: &str) -> Sentence {
+        glossary::link_terms(self.locale(), before, text)
+    }
+
+    fn violation(&self, words: &Words, violation: &Violation) -> Sentence {
+        let locale = self.locale();
+        let (property, meaning) = self.property(words, violation.property);
+        let nodes = [violation.replica].into_iter().chain(violation.other).map(|id| locale.node(id));
+        let entry = violation.offset.map(|offset| locale.entry(words, offset));
+        let details = locale.list(nodes.chain([locale.term(words, violation.epoch)]).chain(entry));
+        say!(self, "guarantee-violated", property, event = violation.step, details, meaning)
+    }
+}

@@ -1,0 +1,95 @@
+//! The vocabulary and message names of the paper's Raft.
+
+pub mod notes;
+pub mod rules;
+
+use super::locale::{Locale, Localized};
+use super::shared;
+use crate::raft::classic::MessageKind;
+use crate::raft::{MessageSummary, Verdict};
+use crate::text::Words;
+
+pub fn words(locale: Locale) -> Words {
+    Words {
+        protocol: "Raft",
+        epoch: locale.label("raft-term"),
+        entry: locale.label("raft-entry"),
+        entries: locale.label("raft-entries"),
+        place: locale.label("raft-index"),
+        first: 1,
+        pulls: false,
+        source: "Raft §5.3",
+        fields: [
+            locale.label("field-state"),
+            "currentTerm",
+            locale.label("field-leader"),
+            "votedFor",
+            locale.label("field-last-index"),
+            "commitIndex",
+        ],
+        committed: ("commitIndex", locale.label("raft-commit")),
+        role_names: [
+            locale.label("role-unattached"),
+            locale.label("role-pre-candidate"),
+            locale.label("role-candidate"),
+            locale.label("role-leader"),
+            locale.label("role-follower"),
+            locale.label("role-resigned"),
+        ],
+        observer: locale.label("raft-non-voter"),
+        peers: ["matchIndex", "nextIndex", locale.label("raft-last-contact"), "CheckQuorum"],
+        traffic: [
+            locale.label("traffic-votes"),
+            "",
+            "",
+            locale.label("traffic-entries-and-responses"),
+            locale.label("traffic-heartbeats"),
+            locale.label("traffic-client-requests"),
+        ],
+    }
+}
+
+/// The name of a message in lists.
+pub fn message(locale: Locale, words: &Words, summary: &MessageSummary<MessageKind>) -> String {
+    let term = summary.epoch;
+    match (summary.kind, summary.verdict) {
+        (MessageKind::PreVote, _) => format!("PreVote t{term}"),
+        (MessageKind::RequestVote, _) => format!("RequestVote t{term}"),
+        (MessageKind::Vote, Verdict::Granted) => locale.label("message-granted").into(),
+        (MessageKind::Vote, _) | (MessageKind::Appended, Verdict::Refused) => locale.label("message-rejected").into(),
+        (MessageKind::AppendEntries, _) => {
+            text!(locale, "message-append-entries", term, entries = locale.entries(words, summary.entries))
+        }
+        (MessageKind::Heartbeat, _) => text!(locale, "message-heartbeat", term),
+        (MessageKind::Appended, _) if summary.entries == 0 => locale.label("message-ack").into(),
+        (MessageKind::Appended, _) => locale.label("message-appended").into(),
+        (MessageKind::InstallSnapshot, _) => format!("InstallSnapshot t{term}"),
+        (MessageKind::Stored, _) => locale.label("message-chunk-stored").into(),
+        (MessageKind::TimeoutNow, _) => format!("TimeoutNow t{term}"),
+        (MessageKind::Transfer, _) => locale.label("message-transfer").into(),
+        (MessageKind::ReadIndex, _) => "ReadIndex".into(),
+        (MessageKind::ReadIndexAnswer, Verdict::Refused) => locale.label("message-not-leader").into(),
+        (MessageKind::ReadIndexAnswer, _) => locale.label("message-read-index").into(),
+        (MessageKind::Client, verdict) => shared::client_message(locale, verdict).into(),
+    }
+}
+
+/// The label of a message in flight. Heartbeats and their responses have none.
+pub fn label(locale: Locale, summary: &MessageSummary<MessageKind>) -> &'static str {
+    match (summary.kind, summary.verdict) {
+        (MessageKind::PreVote, _) => "PreVote",
+        (MessageKind::RequestVote, _) => "RequestVote",
+        (MessageKind::Vote, Verdict::Granted) => locale.label("message-granted"),
+        (MessageKind::Vote, _) | (MessageKind::Appended, Verdict::Refused) => locale.label("message-rejected"),
+        (MessageKind::Appended, _) if summary.entries > 0 => locale.label("message-ack"),
+        (MessageKind::InstallSnapshot, _) => "InstallSnapshot",
+        (MessageKind::Stored, _) => locale.label("message-ack"),
+        (MessageKind::TimeoutNow, _) => "TimeoutNow",
+        (MessageKind::Transfer, _) => locale.label("message-transfer"),
+        (MessageKind::ReadIndex, _) => "ReadIndex",
+        (MessageKind::ReadIndexAnswer, Verdict::Refused) => locale.label("message-not-leader"),
+        (MessageKind::ReadIndexAnswer, _) => locale.label("message-read-index"),
+        (MessageKind::AppendEntries | MessageKind::Heartbeat | MessageKind::Appended, _) => "",
+        (MessageKind::Client, verdict) => shared::client_label(locale, verdict),
+    }
+}

@@ -1,0 +1,250 @@
+//! Describes the decisions of a Raft node. `Raft §` cites the extended paper, `D §` the dissertation.
+
+use crate::raft::classic::{Cause, ChangeEnd, Configuration, Note, Refusal};
+use crate::raft::{Answer, LogEnd, ReplicaId, RoleKind};
+use crate::text::catalogue::locale::{Locale, Localized};
+use crate::text::catalogue::shared;
+use crate::text::{Sentence, Words};
+
+/// Index 0 is the end of an empty log, and has no entry to select.
+fn log_index(locale: Locale, words: &Words, index: u64) -> Sentence {
+    index.checked_sub(1).map_or_else(|| locale.numbered(words.place, 0).into(), |offset| locale.index(words, offset))
+}
+
+fn log_end(locale: Locale, words: &Words, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
+    if index == 0 {
+        say!(locale, "raft-log-empty")
+    } else {
+        say!(locale, "raft-log-end", term = locale.term(words, term), index = log_index(locale, words, index))
+    }
+}
+
+fn became(
+    locale: Locale,
+    node: ReplicaId,
+    (from, to): (Option<RoleKind>, RoleKind),
+    term: Sentence,
+    cause: Cause,
+    leader: Option<ReplicaId>,
+) -> Sentence {
+    match (to, cause) {
+        (RoleKind::Prospective, _) => say!(locale, "raft-pre-vote-starts", node, term).by("D §9.6"),
+        (RoleKind::Candidate, Cause::MajorityWould) => {
+            say!(locale, "raft-pre-vote-won", node, term).by("D §9.6 · Raft §5.2")
+        }
+        (RoleKind::Candidate, Cause::Told) => say!(locale, "raft-timeout-now-received", node, term).by("D §3.10"),
+        (RoleKind::Candidate, _) if from == Some(RoleKind::Candidate) => {
+            say!(locale, "raft-election-restarts", node, term).by("Raft §5.2")
+        }
+        (RoleKind::Candidate, _) => say!(locale, "raft-election-starts", node, term).by("Raft §5.2"),
+        (RoleKind::Leader, Cause::OnlyServer) => say!(locale, "event-only-voter", node, term).by("Raft §5.2"),
+        (RoleKind::Leader, _) => say!(locale, "raft-elected", node, term).by("Raft §5.2"),
+        (_, Cause::Restart) => say!(locale, "raft-restart", node, term).by("Raft §5.2"),
+        (_, Cause::QuorumLost) => say!(locale, "raft-quorum-lost", node, term).by("D §6.2"),
+        (_, Cause::Removed) => say!(locale, "raft-removed", node, term).by("D §4.2.2"),
+        (_, Cause::MajorityRefused) => say!(locale, "raft-majority-refused", node, term).by("etcd/raft"),
+        (_, Cause::HigherTerm) => match (leader, from) {
+            (Some(leader), _) => say!(locale, "raft-higher-term-follows", node, term, leader),
+            (None, Some(RoleKind::Leader)) => say!(locale, "raft-higher-term-steps-down", node, term),
+            (None, Some(RoleKind::Follower)) => say!(locale, "raft-higher-term-adopts", node, term),
+            (None, _) => say!(locale, "raft-higher-term-withdraws", node, term),
+        }
+        .by("Raft §5.1"),
+        _ => say!(
+            locale,
+            "raft-follows",
+            node,
+            leader = leader.map(|id| locale.participant(id)).unwrap_or_default(),
+            term
+        )
+        .by("Raft §5.2"),
+    }
+}
+
+fn members(locale: Locale, Configuration { voters, old, learners }: Configuration) -> Sentence {
+    let voters = if old.is_empty() {
+        say!(locale, "raft-voters", voters)
+    } else {
+        say!(locale, "raft-joint-voters", old, voters)
+    };
+    if learners.is_empty() { voters } else { locale.paragraph([voters, say!(locale, "raft-learners", learners)]) }
+}
+
+fn responded(locale: Locale, node: ReplicaId, response: Answer) -> Sentence {
+    match response {
+        Answer::Done { value: Some(value), .. } => say!(locale, "raft-response-value", node, value).by("D §6.3 · §6.4"),
+        Answer::Done { value: None, .. } => say!(locale, "raft-response-no-value", node).by("D §6.4"),
+        Answer::NotLeader { leader: Some(leader) } => say!(locale, "raft-response-redirect", node, leader).by("D §6.2"),
+        Answer::NotLeader { leader: None } => say!(locale, "raft-response-no-leader", node).by("D §6.2"),
+        Answer::Transferring { to } => say!(locale, "raft-response-transferring", node, to).by("D §3.10"),
+        Answer::Unknown => say!(locale, "raft-response-unknown", node).by("D §6.3"),
+        Answer::Expired => say!(locale, "raft-response-expired", node).by("D §6.3"),
+    }
+}
+
+fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence {
+    match outcome {
+        ChangeEnd::Committed { .. } => say!(locale, "raft-change-committed", node).by("D §4.1"),
+        ChangeEnd::TimedOut => say!(locale, "raft-change-timed-out", node).by("D §4.2.1"),
+        ChangeEnd::NotLeader => say!(locale, "raft-change-not-leader", node),
+        ChangeEnd::Unknown => say!(locale, "raft-change-unknown", node),
+    }
+}
+
+pub fn describe(locale: Locale, words: &Words, node: ReplicaId, note: &Note) -> Sentence {
+    let log = |end| log_end(locale, words, end);
+    let sentence = match *note {
+        Note::Became { from, to, term, cause, leader } => {
+            became(locale, node, (from, to), locale.term(words, term), cause, leader)
+        }
+        Note::Granted { to, theirs, ours, .. } if theirs.is_behind(ours) => {
+            shared::voted_for_older(locale, node, to, log(theirs), log(ours)).by("Raft §5.4.1")
+        }
+        Note::VotedAgain { to, before, term } => {
+            shared::voted_again(locale, node, to, before, locale.term(words, term)).by("Raft §5.2")
+        }
+        Note::Granted { to, term, pre_vote: true, theirs, .. } => {
+            say!(locale, "raft-pre-vote-granted", node, to, term = locale.term(words, term), theirs = log(theirs))
+                .by("D §9.6")
+        }
+        Note::Granted { to, term, theirs, .. } => {
+            say!(locale, "event-vote-granted", node, to, term = locale.term(words, term), theirs = log(theirs))
+                .by("Raft §5.2 · §5.4.1")
+        }
+        Note::Refused { to, term, pre_vote, why, theirs, ours } => {
+            let reason = match why {
+                Refusal::OldTerm => say!(locale, "rejection-stale", term = locale.term(words, term)).by("Raft §5.1"),
+                Refusal::VotedFor(other) if other == node => {
+                    say!(locale, "rejection-own-vote", term = locale.term(words, term)).by("Raft §5.2")
+                }
+                Refusal::VotedFor(other) => {
+                    say!(locale, "rejection-voted", other, term = locale.term(words, term)).by("Raft §5.2")
+                }
+                Refusal::LogBehind => {
+                    say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours)).by("Raft §5.4.1")
+                }
+                Refusal::LeaderLives => say!(locale, "rejection-leader-active").by("D §9.6"),
+            };
+            shared::vote_rejected(locale, node, to, pre_vote, reason)
+        }
+        Note::Ignored { from, term } => {
+            say!(locale, "raft-ignored", node, from, term = locale.term(words, term)).by("D §4.2.3 · Raft §6")
+        }
+        Note::Counted { from, granted, pre_vote, have, need } => {
+            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(if pre_vote {
+                "D §9.6"
+            } else {
+                "Raft §5.2"
+            })
+        }
+        Note::Lost { term } => {
+            say!(locale, "event-election-lost", node, term = locale.term(words, term)).by("Raft §5.2")
+        }
+        Note::Late { from } => say!(locale, "event-late-response", node, from).by("Raft §5.1"),
+        Note::Stale { from, term } => {
+            say!(locale, "raft-stale", node, from, term = locale.term(words, term)).by("Raft §5.1")
+        }
+        Note::Rival { from, term } => {
+            say!(locale, "raft-rival", node, from, term = locale.term(words, term)).by("Raft §5.2")
+        }
+        Note::Took { index, count: 1 } => {
+            say!(locale, "raft-command-appended", node, index = log_index(locale, words, index))
+        }
+        Note::Took { index, count } => {
+            say!(locale, "raft-commands-appended", node, count, index = log_index(locale, words, index))
+        }
+        Note::NoOp { index } => {
+            say!(locale, "raft-no-op", index = log_index(locale, words, index)).by("Raft §8 · §5.4.2")
+        }
+        Note::Appended { count, last } => {
+            say!(locale, "raft-appended", node, entries = locale.entries(words, count), last)
+        }
+        Note::Overwrote { from, cut: deleted, count: appended } => say!(
+            locale,
+            "raft-overwrote",
+            node,
+            from = log_index(locale, words, from),
+            deleted = locale.entries(words, deleted),
+            appended = locale.entries(words, appended)
+        ),
+        Note::InStep { last } => say!(locale, "raft-up-to-date", node, last).by("Raft §5.2"),
+        Note::Mismatch { prev: (_, index), has: 0 } => {
+            say!(locale, "raft-entry-missing", node, index = log_index(locale, words, index))
+        }
+        Note::Mismatch { prev: (expected, index), has: found } => say!(
+            locale,
+            "raft-mismatch",
+            node,
+            index = log_index(locale, words, index),
+            found = locale.term(words, found),
+            expected = locale.term(words, expected)
+        ),
+        Note::Matched { by: follower, index } => {
+            say!(locale, "raft-matched", node, follower, index = log_index(locale, words, index))
+        }
+        Note::Back { by: follower, next } => say!(locale, "raft-backtracks", follower, node, next),
+        Note::Contradicts { by: follower, matched } => {
+            say!(locale, "raft-acknowledged-entries-missing", follower, node, matched)
+        }
+        Note::NothingNew { by: follower } => say!(locale, "raft-nothing-new", node, follower),
+        Note::Committed { to: index, by_counting: false } => {
+            say!(locale, "raft-commit-learned", node, index = log_index(locale, words, index))
+        }
+        Note::Committed { to: index, .. } => say!(locale, "raft-committed", node, index).by("Raft §5.3 · §5.4.2"),
+        Note::OlderTerm { index, term, current } => say!(
+            locale,
+            "raft-older-term",
+            index = log_index(locale, words, index),
+            term = locale.term(words, term),
+            node,
+            current = locale.term(words, current)
+        )
+        .by("Raft §5.4.2"),
+        Note::Heartbeats { told: count } => say!(locale, "raft-heartbeats", node, count).by("Raft §5.2"),
+        Note::QuorumHeard { have, need } => say!(locale, "raft-check-quorum", node, have, need).by("D §6.2"),
+        Note::Applied { to: index } => say!(locale, "raft-applied", node, index = log_index(locale, words, index)),
+        Note::NoVote => say!(locale, "raft-no-vote", node).by("D §4.2.2"),
+        Note::CatchingUp { whom: nodes, goal: index } => {
+            say!(locale, "raft-catching-up", nodes, index = log_index(locale, words, index)).by("D §4.2.1")
+        }
+        Note::Members { index, configuration } => say!(
+            locale,
+            "raft-members",
+            node,
+            index = log_index(locale, words, index),
+            members = members(locale, configuration)
+        )
+        .by("D §4.1"),
+        Note::ChangeEnded { how } => change_ended(locale, node, how),
+        Note::SnapshotTaken { last, base } => say!(
+            locale,
+            "raft-snapshot-taken",
+            node,
+            last = log_index(locale, words, last),
+            base = log_index(locale, words, base)
+        )
+        .by("Raft §7"),
+        Note::ChunkSent { to, last, chunk, chunks } => {
+            say!(locale, "raft-chunk-sent", node, to, chunk = chunk + 1, chunks, last = log_index(locale, words, last))
+                .by("Raft §7")
+        }
+        Note::ChunkStored { last, stored, chunks } => {
+            say!(locale, "raft-chunk-stored", node, stored, chunks, last = log_index(locale, words, last)).by("Raft §7")
+        }
+        Note::SnapshotKnown { last } => {
+            say!(locale, "raft-snapshot-known", node, last = log_index(locale, words, last)).by("D §5.1")
+        }
+        Note::SnapshotInstalled { last } => {
+            say!(locale, "raft-snapshot-installed", node, last = log_index(locale, words, last)).by("Raft §7")
+        }
+        Note::HandsOver { to, is_behind: true } => say!(locale, "raft-transfer-waits", node, to).by("D §3.10"),
+        Note::HandsOver { to, .. } => say!(locale, "raft-transfer-starts", node, to).by("D §3.10"),
+        Note::ToldToStand { to } => say!(locale, "raft-timeout-now-sent", to, node).by("D §3.10"),
+        Note::KeepsLeading { to } => say!(locale, "raft-transfer-aborted", node, to).by("D §3.10"),
+        Note::PassedOn { to } => say!(locale, "raft-forwarded", node, to).by("D §3.10"),
+        Note::AsksForReadIndex { to } => say!(locale, "raft-asks-for-read-index", node, to).by("D §6.4"),
+        Note::ReadWaits => say!(locale, "raft-read-waits", node).by("D §6.4"),
+        Note::Answered { answer } => responded(locale, node, answer),
+    };
+    if sentence.reference.is_empty() { sentence.by(words.source) } else { sentence }
+}

@@ -1,0 +1,149 @@
+//! The fields of nodes, links and messages, and their values.
+
+use super::labels::short_names;
+use super::locale::Localized;
+use crate::raft::{Payload, Value};
+use crate::says;
+use crate::sim::Says;
+use crate::text::keys::key_name;
+use crate::text::{Details, Field, Labels, PageTexts, Sentence, Words};
+
+impl<L: Localized> Details for L {
+    fn field(&self, field: Field) -> &'static str {
+        match field {
+            Field::Paused => self.label("field-paused"),
+            Field::Clock => self.label("field-clock-rate"),
+            Field::State => self.label("field-state"),
+            Field::InFlight => self.label("field-in-flight"),
+            Field::ShortestLatency => self.label("field-min-latency"),
+            Field::LongestLatency => self.label("field-max-latency"),
+            Field::Lost => self.label("field-loss"),
+            Field::Doubled => self.label("field-duplication"),
+            Field::Reordered => self.label("field-reordering"),
+            Field::Request => self.label("field-request"),
+            Field::Attempt => self.label("field-attempt"),
+            Field::Sets => self.label("field-command"),
+            Field::Says => self.label("field-result"),
+            Field::Fate => self.label("field-outcome"),
+            Field::Name => self.label("field-name"),
+        }
+    }
+
+    fn protocol_field(&self, name: &'static str) -> &'static str {
+        match name {
+            "applied to" => self.label("field-applied-up-to"),
+            "catching up" => self.label("field-catching-up"),
+            "elected by" => self.label("field-elected-by"),
+            "flushed to" => self.label("field-flushed-up-to"),
+            "granted by" => self.label("field-granted-by"),
+            "refused by" => self.label("field-rejected-by"),
+            "hands over to" => self.label("field-transfer-target"),
+            "has fetched from leader" => self.label("field-has-fetched-from-leader"),
+            "heard since CheckQuorum looked" => self.label("field-active-since-last-check-quorum"),
+            "leads" => self.label("field-is-leader"),
+            "learners" => self.label("field-learners"),
+            "lingering records" => self.label("field-lingering-records"),
+            "log after" => self.label("field-log-starts-after"),
+            "log start offset" => self.label("field-log-start-offset"),
+            "matches up to" => self.label("field-matches-up-to"),
+            "membership" => self.label("field-membership"),
+            "newest snapshot" => self.label("field-latest-snapshot"),
+            "not acknowledged by" => self.label("field-not-acknowledged-by"),
+            "old voters" => self.label("field-old-voters"),
+            "preferred successors" => self.label("field-preferred-successors"),
+            "sessions" => self.label("field-sessions"),
+            "snapshot up to" => self.label("field-snapshot-up-to"),
+            "state machine" => self.label("field-state-machine"),
+            "voters" => self.label("field-voters"),
+            "voters by its log" => self.label("field-voters-in-log"),
+            "was told" => self.label("field-last-notified-leader"),
+            _ => name,
+        }
+    }
+
+    fn value(&self, words: &Words, value: Value) -> Sentence {
+        match value {
+            Value::Number(number) => number.into(),
+            Value::Signed(number) => number.to_string().into(),
+            Value::Node(None) | Value::Records(None) => say!(self, "value-none"),
+            Value::Node(Some(id)) => self.locale().node(id),
+            Value::Nodes(nodes) => short_names(self.locale(), nodes.iter()),
+            Value::Ranked(nodes) => short_names(self.locale(), nodes.into_iter()),
+            Value::Yes(true) => say!(self, "value-yes"),
+            Value::Yes(false) => say!(self, "value-no"),
+            Value::Word(word) => word.into(),
+            Value::Map(map) => {
+                let pairs = self.locale().list(map.iter().map(|(key, value)| self.write(*key, *value)));
+                if pairs.is_empty() { say!(self, "value-empty") } else { pairs }
+            }
+            Value::Told(None) => say!(self, "value-not-notified"),
+            Value::Told(Some((epoch, leader))) => self.told(words, epoch, leader),
+            Value::EpochEnd(end) => {
+                say!(self, "value-epoch-end", epoch = self.locale().term(words, end.epoch), offset = end.end_offset)
+            }
+            Value::Records(Some(records)) => {
+                let lines = (records.base()..).zip(records.entries());
+                let lines = lines.map(|(offset, entry)| {
+                    says!("{}@{} {}", words.number(offset), entry.epoch, self.payload(entry.payload))
+                });
+                lines.reduce(|before, next| says!("{}; {}", before, next)).unwrap_or_default()
+            }
+        }
+    }
+
+    fn short_payload(&self, payload: Payload) -> String {
+        match payload {
+            Payload::LeaderChange { .. } => "LC".to_owned(),
+            Payload::NoOp => "nop".to_owned(),
+            Payload::Upgraded => "kv1".to_owned(),
+            Payload::Voters { .. } => "V".to_owned(),
+            Payload::Set { key, value } => self.write(key, value).replace(' ', ""),
+            Payload::Members { .. } => "V".to_owned(),
+            Payload::Register => self.label("label-new-session").into(),
+            Payload::Read { key } => format!("{}?", key_name(key)),
+            Payload::Add { key, by, .. } => format!("{}+{by}", key_name(key)),
+        }
+    }
+
+    fn offset(&self, offset: Option<u64>) -> String {
+        offset.map_or_else(|| self.label("value-unknown").into(), |offset| offset.to_string())
+    }
+
+    fn heard(&self, ago_ms: Option<u64>) -> String {
+        ago_ms.map_or_else(|| self.label("label-never").into(), |ms| text!(self, "label-ago", ms))
+    }
+
+    fn is_paused(&self) -> &'static str {
+        self.label("value-paused")
+    }
+
+    fn clock(&self, rate_ppm: u32) -> String {
+        text!(self, "value-clock-rate", rate = self.percent(rate_ppm))
+    }
+
+    fn link_state(&self, is_blocked: bool, is_partitioned: bool) -> &'static str {
+        match (is_blocked, is_partitioned) {
+            (true, _) => self.label("link-state-blocked"),
+            (false, true) => self.label("link-state-partitioned"),
+            (false, false) => self.label("link-state-connected"),
+        }
+    }
+
+    fn lost(&self) -> &'static str {
+        self.label("link-state-lost-in-transit")
+    }
+
+    fn reply(&self, words: &Words, result: Says) -> Sentence {
+        match result {
+            Says::Committed { offset } => say!(self, "result-committed", offset = self.locale().index(words, offset)),
+            Says::Declined { leader: Some(leader) } => say!(self, "result-redirect", leader),
+            Says::Declined { leader: None } => say!(self, "result-no-leader"),
+            Says::Full => say!(self, "result-full"),
+            Says::NoLonger => say!(self, "result-unknown"),
+            Says::Answered { value: Some(value), .. } => say!(self, "result-value", value),
+            Says::Answered { value: None, .. } => say!(self, "result-no-value"),
+            Says::HandsOver { to } => say!(self, "result-transferring", to),
+            Says::Expired => say!(self, "result-expired"),
+        }
+    }
+}

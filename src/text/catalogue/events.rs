@@ -1,0 +1,193 @@
+//! Describes one step of a run.
+
+use super::labels::{alarm_name, timer_name};
+use super::locale::{Locale, Localized, selectable};
+use super::{commands, shared};
+use crate::explain::{Explanation, Trigger};
+use crate::raft::{AnyNote, AppendError, Fault, ReplicaId, RequestError, Theme};
+use crate::sim::{CallNote, Command, CommandError, WAITING_MAX, Want};
+use crate::text::{Events, Labels, Language, Sentence, Thing, Words};
+
+impl<L: Localized> Events for L {
+    fn step(&self, words: &Words, explanation: &Explanation) -> Sentence {
+        let locale = self.locale();
+        if let Some((node, fault)) = explanation.fault {
+            return self.fault(words, node, fault);
+        }
+        let opening = match &explanation.trigger {
+            Trigger::Began => return say!(self, "event-began"),
+            Trigger::Delivery { is_wasted: true, .. } => return trigger(locale, explanation),
+            Trigger::Command(command) => self.command(command),
+            Trigger::Delivery { .. } | Trigger::Timer { .. } | Trigger::Task { .. } | Trigger::Client { .. } => {
+                Sentence::default()
+            }
+        };
+        if let (Some((node, error)), []) = (explanation.refused, explanation.calls.as_slice()) {
+            return locale.paragraph([opening, rejected(locale, words, node, error)]);
+        }
+        let cause = explanation.why.as_ref().map(|(node, note)| self.note(*node, note));
+        let effect = explanation.then.as_ref().map(|(node, note)| self.note(*node, note));
+        let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
+        // The client's call already says that the node accepted the request.
+        let is_acceptance = explanation.why.is_some_and(|(_, note)| note.summary().theme == Theme::Taken);
+        let cause = cause.filter(|_| !is_acceptance || explanation.calls.is_empty());
+        let calls = explanation.calls.iter().take(2).map(|&(id, note)| call(locale, words, id, note));
+        let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(calls).chain(effect));
+        if text.is_empty() {
+            text = trigger(locale, explanation);
+        }
+        if explanation.is_open {
+            text = locale.paragraph([text, say!(self, "event-more-tasks")]);
+        }
+        text.by(reference)
+    }
+
+    fn note(&self, id: ReplicaId, note: &AnyNote) -> Sentence {
+        super::describe_note(self.locale(), id, note)
+    }
+
+    fn command(&self, command: &Command) -> Sentence {
+        commands::describe(self.locale(), command)
+    }
+
+    fn fault(&self, words: &Words, node: ReplicaId, fault: Fault) -> Sentence {
+        match fault {
+            Fault::ContradictoryLeader { epoch: term } => {
+                say!(self, "halt-contradictory-leader", node, term = self.locale().term(words, term))
+            }
+            Fault::TruncationBelowHighWatermark { offset, high_watermark: committed } => {
+                say!(self, "halt-truncation", node, offset, commit_word = words.committed.0, committed)
+            }
+            Fault::RequestCalledInvalid => say!(self, "halt-invalid-request", node),
+            Fault::SnapshotMismatch => say!(self, "halt-snapshot-mismatch", node),
+            Fault::HighWatermarkBack { from, to } => {
+                say!(self, "halt-commit-decreased", node, commit_word = words.committed.0, from, to)
+            }
+            Fault::ExecutorFull => say!(self, "halt-executor-full", node),
+            Fault::TaskLoop => say!(self, "halt-task-loop", node),
+        }
+        .capital()
+    }
+
+    fn cannot(&self, error: &CommandError) -> Sentence {
+        commands::error(self.locale(), error)
+    }
+
+    fn too_many_branches(&self, limit: usize) -> Sentence {
+        say!(self, "cannot-branch", limit)
+    }
+}
+
+/// Describes a step that had no effect by its trigger.
+fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
+    match explanation.trigger {
+        Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
+            let message = selectable(Thing::Message((from, to, number, false)), locale.message(summary));
+            if is_wasted {
+                say!(locale, "event-receiver-down", message, from, to)
+            } else if explanation.is_open {
+                say!(locale, "event-message-queued", message, from, to)
+            } else {
+                say!(locale, "event-message-no-effect", message, from, to)
+            }
+        }
+        Trigger::Timer { replica, timer } => {
+            say!(locale, "event-timer", owner = replica, timer = timer_name(locale, timer))
+        }
+        Trigger::Task { replica: node, kind: Some(kind) } => {
+            say!(locale, "event-task-no-effect", node, task = locale.task(kind))
+        }
+        Trigger::Task { replica: node, kind: None } => say!(locale, "event-task-queued", node),
+        Trigger::Client { client, alarm } => {
+            say!(locale, "event-timer", owner = locale.client(client), timer = alarm_name(locale, alarm))
+        }
+        Trigger::Began | Trigger::Command(_) => Sentence::default(),
+    }
+    .capital()
+}
+
+/// Describes the progress of a client request at `actor`, which is a client or a node.
+fn call(locale: Locale, words: &Words, actor: ReplicaId, note: CallNote) -> Sentence {
+    match note {
+        CallNote::Asked { number, attempt: 0, to } => say!(locale, "call-sent", actor, number, to),
+        CallNote::Asked { number, attempt, to } => {
+            say!(locale, "call-resent", actor, number, to, attempt = u16::from(attempt) + 1)
+        }
+        CallNote::Taken { client, number, offset } => say!(
+            locale,
+            "call-accepted",
+            actor,
+            client = locale.client(client),
+            number,
+            offset = locale.index(words, offset)
+        ),
+        CallNote::Declined { client, number, leader: Some(leader) } => {
+            say!(locale, "call-declined", actor, number, client = locale.client(client), leader)
+        }
+        CallNote::Declined { client, number, leader: None } => {
+            say!(locale, "call-no-leader", actor, client = locale.client(client), number)
+        }
+        CallNote::Full { client, number } => say!(locale, "call-full", actor, client = locale.client(client), number),
+        CallNote::Committed { client, number, offset } => say!(
+            locale,
+            "call-committed",
+            actor,
+            client = locale.client(client),
+            number,
+            offset = locale.index(words, offset)
+        ),
+        CallNote::NoLonger { client, number } => {
+            say!(locale, "call-leadership-lost", actor, client = locale.client(client), number)
+        }
+        CallNote::Acknowledged { number, offset } => {
+            say!(locale, "call-acknowledged", actor, number, offset = locale.index(words, offset))
+        }
+        CallNote::Heard { want: Want::Register, value, .. } => {
+            say!(locale, "call-session-opened", actor, session = value.unwrap_or(0))
+        }
+        CallNote::Heard { number, want: Want::Read, value: Some(value) } => {
+            say!(locale, "call-read", actor, value, number)
+        }
+        CallNote::Heard { number, want: Want::Read, value: None } => say!(locale, "call-read-empty", actor, number),
+        CallNote::Heard { number, value, .. } => {
+            say!(locale, "call-applied", actor, number, value = value.unwrap_or(0))
+        }
+        CallNote::SessionEnded { number } => say!(locale, "call-session-ended", actor, number),
+        CallNote::AcknowledgedLate { number, offset } => {
+            say!(locale, "call-acknowledged-late", actor, number, offset = locale.index(words, offset))
+        }
+        CallNote::Redirected { number, to } => say!(locale, "call-redirected", actor, number, to),
+        CallNote::BacksOff { number, to } => say!(locale, "call-backs-off", actor, number, to),
+        CallNote::TimedOut { number, by: node } => say!(locale, "call-timed-out", actor, number, node),
+        CallNote::GaveUp { number, is_unknown: true } => say!(locale, "call-outcome-unknown", actor, number),
+        CallNote::GaveUp { number, .. } => say!(locale, "call-gave-up", actor, number),
+        CallNote::Stale { number } => say!(locale, "call-stale", actor, number),
+        CallNote::Skipped => say!(locale, "call-skipped", actor, limit = WAITING_MAX),
+    }
+    .capital()
+}
+
+pub fn rejected(locale: Locale, words: &Words, node: ReplicaId, error: RequestError) -> Sentence {
+    let reason = match error {
+        RequestError::Append(AppendError::NotLeader { epoch: term }) | RequestError::NotLeader { epoch: term } => {
+            say!(locale, "request-not-leader", term = locale.term(words, term))
+        }
+        RequestError::Append(AppendError::Ahead { epoch: term }) => {
+            say!(locale, "request-ahead", term = locale.term(words, term))
+        }
+        RequestError::Append(AppendError::Nothing) => say!(locale, "request-nothing"),
+        RequestError::Append(AppendError::TooLarge { count: entries }) => {
+            say!(locale, "request-too-large", entries = locale.entries(words, entries))
+        }
+        RequestError::Append(AppendError::Full) => say!(locale, "request-full"),
+        RequestError::ResignAhead { epoch: term, current } => {
+            say!(locale, "request-resign-ahead", current = locale.term(words, current), term = locale.term(words, term))
+        }
+        RequestError::NoSuchThing => say!(locale, "request-unsupported"),
+        RequestError::Transferring { to } => say!(locale, "request-transferring", to),
+        RequestError::NotATarget => say!(locale, "request-invalid-target"),
+        RequestError::NothingNew => say!(locale, "request-nothing-new"),
+        RequestError::Change(error) => shared::change_error(locale, error),
+    };
+    say!(locale, "request-rejected", node, reason).capital()
+}

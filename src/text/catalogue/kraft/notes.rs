@@ -1,0 +1,233 @@
+//! Describes the decisions of a KRaft node.
+
+use crate::raft::kraft::{Cause, Note, Refusal};
+use crate::raft::{Ended, LogEnd, ReplicaId, RoleKind};
+use crate::text::catalogue::locale::{Locale, Localized};
+use crate::text::catalogue::shared;
+use crate::text::{Sentence, Words};
+
+fn became(
+    locale: Locale,
+    node: ReplicaId,
+    (from, to): (Option<RoleKind>, RoleKind),
+    epoch: Sentence,
+    cause: Cause,
+    leader: Option<ReplicaId>,
+) -> Sentence {
+    let leader = leader.map(|id| locale.participant(id)).unwrap_or_default();
+    match (to, cause) {
+        (RoleKind::Prospective, Cause::FetchTimeout) => {
+            say!(locale, "kraft-fetch-timeout", node, leader, epoch).by("KIP-996")
+        }
+        (RoleKind::Prospective, Cause::NamedSuccessor) => {
+            say!(locale, "kraft-named-successor", node, epoch).by("KIP-595 · KIP-996")
+        }
+        (RoleKind::Prospective, _) if from == Some(RoleKind::Candidate) => {
+            say!(locale, "kraft-election-expired", node).by("KIP-996")
+        }
+        (RoleKind::Prospective, _) => say!(locale, "kraft-pre-vote-starts", node, epoch).by("KIP-996"),
+        (RoleKind::Candidate, Cause::NoPreVote) => {
+            say!(locale, "kraft-no-pre-vote", node, epoch).by("KIP-595 · Raft §5.2")
+        }
+        (RoleKind::Candidate, _) => say!(locale, "raft-pre-vote-won", node, term = epoch).by("KIP-996 · Raft §5.2"),
+        (RoleKind::Leader, Cause::OnlyVoter) => say!(locale, "event-only-voter", node, term = epoch),
+        (RoleKind::Leader, _) => say!(locale, "kraft-elected", node, epoch).by("KIP-595 · Raft §5.2"),
+        (RoleKind::Resigned, Cause::Restart) => say!(locale, "kraft-restarts-resigned", node, epoch).by("KAFKA-10527"),
+        (RoleKind::Resigned, Cause::ResignAsked) => say!(locale, "kraft-resigns", node, epoch),
+        (RoleKind::Resigned, Cause::ShuttingDown) => say!(locale, "kraft-shutting-down", node, epoch),
+        (RoleKind::Resigned, Cause::Removed) => say!(locale, "kraft-removed", node, epoch).by("KIP-853"),
+        (RoleKind::Resigned, _) => say!(locale, "kraft-quorum-lost", node, epoch).by("KAFKA-15489"),
+        (RoleKind::Follower, Cause::Restart) => say!(locale, "kraft-restarts-as-follower", node, leader, epoch),
+        (RoleKind::Follower, Cause::MajorityRefused | Cause::ElectionTimeout) => {
+            say!(locale, "kraft-follows-again", node, leader, epoch).by("KIP-996")
+        }
+        (RoleKind::Follower, _) => say!(locale, "kraft-follows", node, leader, epoch),
+        (RoleKind::Unattached, Cause::HigherEpoch) => {
+            say!(locale, "kraft-higher-epoch", node, epoch).by("KIP-595 · Raft §5.1")
+        }
+        (RoleKind::Unattached, Cause::MajorityRefused) => {
+            say!(locale, "kraft-pre-vote-lost", node, epoch).by("KIP-996")
+        }
+        (RoleKind::Unattached, Cause::ElectionTimeout) if from == Some(RoleKind::Resigned) => {
+            say!(locale, "kraft-resignation-ends", node, epoch)
+        }
+        (RoleKind::Unattached, Cause::ElectionTimeout) => {
+            say!(locale, "kraft-pre-vote-expired", node, epoch).by("KIP-996")
+        }
+        (RoleKind::Unattached, _) => say!(locale, "kraft-starts-unattached", node, epoch),
+    }
+}
+
+pub fn describe(locale: Locale, words: &Words, node: ReplicaId, note: &Note) -> Sentence {
+    let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = locale.term(words, epoch), end);
+    let sentence = match *note {
+        Note::Became { from, to, epoch, cause, leader } => {
+            became(locale, node, (from, to), locale.term(words, epoch), cause, leader)
+        }
+        Note::Granted { to, theirs, ours, .. } if theirs.is_behind(ours) => {
+            shared::voted_for_older(locale, node, to, log(theirs), log(ours)).by("KIP-595 · Raft §5.4.1")
+        }
+        Note::VotedAgain { to, before, epoch } => {
+            shared::voted_again(locale, node, to, before, locale.term(words, epoch))
+        }
+        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => {
+            say!(locale, "kraft-pre-vote-granted", node, to, epoch = locale.term(words, epoch), theirs = log(theirs))
+                .by("KIP-996")
+        }
+        Note::Granted { to, epoch: term, theirs, .. } => {
+            say!(locale, "event-vote-granted", node, to, term = locale.term(words, term), theirs = log(theirs))
+                .by("KIP-595 · Raft §5.4.1")
+        }
+        Note::Refused { to, epoch: term, pre_vote, why, theirs, ours } => {
+            let reason = match why {
+                Refusal::LogBehind => say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours))
+                    .by("KIP-595 · Raft §5.4.1"),
+                Refusal::VotedFor(other) => {
+                    say!(locale, "rejection-voted", other, term = locale.term(words, term)).by("KIP-595 · Raft §5.2")
+                }
+                Refusal::KnowsLeader(leader) => {
+                    say!(locale, "rejection-knows-leader", leader, term = locale.term(words, term))
+                }
+                Refusal::Fetched(leader) => {
+                    say!(locale, "rejection-fetched", leader, term = locale.term(words, term)).by("KAFKA-17641")
+                }
+                Refusal::OwnCandidate => {
+                    say!(locale, "rejection-own-vote", term = locale.term(words, term)).by("Raft §5.2")
+                }
+                Refusal::Leads => say!(locale, "rejection-leads", term = locale.term(words, term)),
+                Refusal::HasResigned => say!(locale, "rejection-has-resigned", term = locale.term(words, term)),
+                Refusal::OldEpoch => {
+                    say!(locale, "rejection-stale", term = locale.term(words, term)).by("KIP-595 · Raft §5.1")
+                }
+                Refusal::NotMeant => say!(locale, "rejection-wrong-voter").by("KIP-853"),
+                Refusal::Invalid => say!(locale, "rejection-invalid"),
+            };
+            shared::vote_rejected(locale, node, to, pre_vote, reason)
+        }
+        Note::Counted { from, granted, pre_vote, have, need } => {
+            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(if pre_vote {
+                "KIP-996"
+            } else {
+                "KIP-595 · Raft §5.2"
+            })
+        }
+        Note::Lost { epoch: term } => {
+            say!(locale, "event-election-lost", node, term = locale.term(words, term)).by("KAFKA-18345")
+        }
+        Note::LateAnswer { from } => say!(locale, "event-late-response", node, from).by("KAFKA-10842"),
+        Note::OldAnswer { from, epoch } => {
+            say!(locale, "kraft-stale-response", node, from, epoch = locale.term(words, epoch))
+        }
+        Note::Fenced { from, epoch } => {
+            say!(locale, "kraft-fenced", node, from, epoch = locale.term(words, epoch)).by("KIP-595 · Raft §5.1")
+        }
+        Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),
+        Note::NotLeader { from, leader: Some(leader) } => say!(locale, "kraft-redirect", node, from, leader),
+        Note::NotLeader { from, leader: None } => say!(locale, "kraft-not-leader", node, from),
+        Note::Served { to, offset, records } => say!(
+            locale,
+            "kraft-served",
+            node,
+            records = locale.entries(words, records),
+            to,
+            offset = locale.index(words, offset)
+        ),
+        Note::Parked { from, offset } => say!(locale, "kraft-parked", from, offset, node),
+        Note::ToldDiverging { to, epoch, end_offset } => {
+            say!(locale, "kraft-diverging", node, to, epoch = locale.term(words, epoch), end_offset)
+        }
+        Note::WaitOver { to } => say!(locale, "kraft-wait-over", node, to),
+        Note::Appended { count: records, end_offset } => {
+            say!(locale, "kraft-appended", node, records = locale.entries(words, records), end_offset)
+        }
+        Note::Truncated { end_offset } => say!(locale, "kraft-truncated", node, end_offset).by("KIP-595 · Raft §5.3"),
+        Note::UpToDate { end_offset } => say!(locale, "kraft-up-to-date", node, end_offset),
+        Note::LeaderChangeAppended { offset } => {
+            say!(locale, "kraft-leader-change-appended", node, offset = locale.index(words, offset))
+                .by("KIP-595 · Raft §5.4.2")
+        }
+        Note::HighWatermark { to } => say!(locale, "kraft-high-watermark", node, to).by("KIP-595 · Raft §5.3"),
+        Note::HighWatermarkWaits { majority, epoch_start } => {
+            say!(locale, "kraft-high-watermark-waits", majority, node, epoch_start = locale.index(words, epoch_start))
+                .by("KAFKA-12619 · Raft §5.4.2")
+        }
+        Note::FellBack { from, before, now } => say!(locale, "kraft-fell-back", from, now, before),
+        Note::HighWatermarkStays { at, have, need } => {
+            say!(locale, "kraft-high-watermark-stays", node, at, have, need).by("KIP-595 · Raft §5.3")
+        }
+        Note::RequestTimedOut { peer } => say!(locale, "kraft-request-timed-out", node, peer),
+        Note::BackoffOver { peer } => say!(locale, "kraft-backoff-over", node, peer),
+        Note::BeginQuorumRound { told: 0 } => say!(locale, "kraft-begin-quorum-skipped", node),
+        Note::BeginQuorumRound { told: count } => say!(locale, "kraft-begin-quorum-round", node, count),
+        Note::HeardLeader { leader, epoch } => {
+            say!(locale, "kraft-heard-leader", node, leader, epoch = locale.term(words, epoch))
+        }
+        Note::Acknowledged { by: voter } => say!(locale, "kraft-acknowledged", node, voter),
+        Note::AppendTaken { offset, count: records } => say!(
+            locale,
+            "kraft-append-accepted",
+            node,
+            records = locale.entries(words, records),
+            offset = locale.index(words, offset)
+        ),
+        Note::Drained { count: records, end_offset } => {
+            say!(locale, "kraft-drained", node, records = locale.entries(words, records), end_offset)
+        }
+        Note::VotersChanged { added, removed } if added.is_empty() => {
+            say!(locale, "kraft-voters-removed", node, removed).by("KIP-853")
+        }
+        Note::VotersChanged { added, .. } => say!(locale, "kraft-voters-added", node, added).by("KIP-853"),
+        Note::ChangeRefused { why } => {
+            say!(locale, "kraft-change-rejected", node, reason = shared::change_error(locale, why)).by("KIP-853")
+        }
+        Note::ChangeUncommitted { .. } => say!(locale, "note-change-uncommitted", node).by("KIP-853"),
+        Note::ChangeCommitted { voter } => say!(locale, "kraft-change-committed", node, voter).by("KIP-853"),
+        Note::ChangeAnswered { is_done: true, .. } => say!(locale, "kraft-change-succeeded", node).by("KIP-853"),
+        Note::ChangeAnswered { .. } => say!(locale, "kraft-change-failed", node).by("KIP-853"),
+        Note::SnapshotTaken { end_offset, log_start } => say!(
+            locale,
+            "kraft-snapshot-taken",
+            node,
+            end_offset = locale.index(words, end_offset),
+            log_start = locale.index(words, log_start)
+        )
+        .by("KIP-630"),
+        Note::SnapshotNeeded { end_offset } => {
+            say!(locale, "kraft-snapshot-needed", node, end_offset = locale.index(words, end_offset)).by("KIP-630")
+        }
+        Note::ToldSnapshot { to, end_offset } => {
+            say!(locale, "kraft-snapshot-offered", node, to, end_offset = locale.index(words, end_offset)).by("KIP-630")
+        }
+        Note::SnapshotServed { to, end_offset } => {
+            say!(locale, "kraft-snapshot-served", node, to, end_offset = locale.index(words, end_offset)).by("KIP-630")
+        }
+        Note::SnapshotPiece { have, size } => say!(locale, "kraft-snapshot-chunk", node, have, size).by("KIP-630"),
+        Note::SnapshotGone => say!(locale, "kraft-snapshot-gone", node).by("KIP-630"),
+        Note::SnapshotLoaded { end_offset } => {
+            say!(locale, "kraft-snapshot-loaded", node, end_offset = locale.index(words, end_offset)).by("KIP-630")
+        }
+        Note::Told { leader: Some(leader), epoch } => {
+            say!(locale, "kraft-listener-notified", node, leader, epoch = locale.term(words, epoch)).by("KAFKA-17333")
+        }
+        Note::Told { leader: None, epoch } => {
+            say!(locale, "kraft-listener-no-leader", node, epoch = locale.term(words, epoch)).by("KAFKA-17333")
+        }
+        Note::ResignAsked { epoch, current } if epoch < current => say!(
+            locale,
+            "kraft-resign-ignored",
+            node,
+            epoch = locale.term(words, epoch),
+            current = locale.term(words, current)
+        ),
+        Note::ResignAsked { epoch, .. } => say!(locale, "kraft-resign-asked", node, epoch = locale.term(words, epoch)),
+        Note::ShutdownAsked { timeout_ms } => say!(locale, "kraft-shutdown-asked", node, timeout_ms),
+        Note::ShutdownEnded { ended: Ended::TimedOut, .. } => say!(locale, "kraft-shutdown-expired", node),
+        Note::ShutdownEnded { leader: Some(leader), .. } if leader != node => {
+            say!(locale, "kraft-shutdown-ended", node, leader)
+        }
+        Note::ShutdownEnded { .. } => say!(locale, "kraft-shutdown-alone", node),
+        Note::SuccessorWait { leader, wait_ms: 0 } => say!(locale, "kraft-first-successor", leader, node),
+        Note::SuccessorWait { leader, wait_ms } => say!(locale, "kraft-successor-wait", leader, node, wait_ms),
+    };
+    if sentence.reference.is_empty() { sentence.by(words.source) } else { sentence }
+}

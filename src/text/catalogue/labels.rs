@@ -1,0 +1,248 @@
+//! Short names for timers, tasks, entries and nodes.
+
+use super::locale::{Locale, Localized, selectable};
+use crate::raft::{
+    AnyKind, Ended, MessageSummary, Payload, Ran, ReplicaId, ReplicaSet, RoleKind, TaskKind, Timer, TimerKind,
+};
+use crate::sim::{Alarm, EventName, client_number};
+use crate::text::keys::key_name;
+use crate::text::{Labels, Language, PageTexts, Sentence, Thing, Words};
+
+pub fn timer_name(locale: Locale, timer: Timer) -> Sentence {
+    let name = match timer.kind {
+        TimerKind::Election => locale.label("timer-election"),
+        TimerKind::Fetch => locale.label("timer-fetch"),
+        TimerKind::CheckQuorum => locale.label("timer-check-quorum"),
+        TimerKind::BeginQuorumEpoch => locale.label("timer-begin-quorum-epoch"),
+        TimerKind::Request => locale.label("timer-request"),
+        TimerKind::RetryBackoff => locale.label("timer-retry-backoff"),
+        TimerKind::LongPoll => locale.label("timer-long-poll"),
+        TimerKind::Shutdown => locale.label("timer-shutdown"),
+        TimerKind::Linger => locale.label("timer-linger"),
+        TimerKind::Heartbeat => locale.label("timer-heartbeat"),
+        TimerKind::UpdateVoter => locale.label("timer-update-voter"),
+        TimerKind::VoterChange => locale.label("timer-voter-change"),
+        TimerKind::Transfer => locale.label("timer-transfer"),
+        TimerKind::CatchUp => locale.label("timer-catch-up"),
+    };
+    timer.peer.map_or_else(|| name.into(), |peer| say!(locale, "timer-for-peer", name, peer))
+}
+
+pub fn alarm_name(locale: Locale, alarm: Alarm) -> &'static str {
+    match alarm {
+        Alarm::Timeout => locale.label("timer-timeout"),
+        Alarm::Retry => locale.label("timer-retry"),
+        Alarm::Next => locale.label("timer-next-request"),
+    }
+}
+
+/// A list of short node names: `1, 2`.
+pub fn short_names(locale: Locale, ids: impl Iterator<Item = ReplicaId>) -> Sentence {
+    let list = locale.list(ids.map(|id| locale.mark(id)));
+    if list.is_empty() { say!(locale, "value-no-nodes") } else { list }
+}
+
+impl<L: Localized> Labels for L {
+    fn who(&self, id: ReplicaId) -> Sentence {
+        self.locale().participant(id)
+    }
+
+    fn mark(&self, id: ReplicaId) -> Sentence {
+        match client_number(id) {
+            Some(client) => selectable(Thing::Client(client), format!("c{}", client + 1)),
+            None => selectable(Thing::Nodes(ReplicaSet::only(id)), id.to_string()),
+        }
+    }
+
+    fn event_kinds(&self) -> [&'static str; 8] {
+        [
+            self.label("filter-all-events"),
+            self.label("filter-role-changes"),
+            self.label("filter-votes"),
+            self.label("filter-rejections"),
+            self.label("filter-commits"),
+            self.label("filter-logs"),
+            self.label("filter-faults-and-commands"),
+            self.label("filter-clients"),
+        ]
+    }
+
+    fn task(&self, kind: TaskKind) -> Sentence {
+        match kind {
+            TaskKind::Poll => "poll".into(),
+            TaskKind::PollState => "poll-state".into(),
+            TaskKind::Message(from) => say!(self, "label-inbound-message", from),
+            TaskKind::PollListeners => "poll-listeners".into(),
+            TaskKind::Timer(timer) => timer_name(self.locale(), timer),
+            TaskKind::Request => say!(self, "label-request"),
+            TaskKind::Arrival(from) => say!(self, "label-arrival", from),
+        }
+    }
+
+    fn poll_finds(&self, timers: &[Timer], count: usize) -> Sentence {
+        let messages = (count > 0).then(|| say!(self, "label-message-count", count));
+        let work = self.locale().list(timers.iter().map(|&timer| timer_name(self.locale(), timer)).chain(messages));
+        if work.is_empty() { say!(self, "label-poll-idle") } else { say!(self, "label-poll-work", work) }
+    }
+
+    fn last_task(&self, ran: Ran) -> Sentence {
+        let (number, task) = (ran.number, self.task(ran.kind));
+        match ran.queued_for_us {
+            0 => say!(self, "label-last-task", number, task),
+            us => say!(self, "label-last-task-queued", number, task, time = self.time(us)),
+        }
+    }
+
+    fn task_at(&self, task: &str, due_us: u64) -> String {
+        text!(self, "label-task-at", task, time = self.time(due_us))
+    }
+
+    fn task_counters(&self, total: u64, idle: u64) -> String {
+        text!(self, "label-task-counters", total, idle)
+    }
+
+    fn pending(&self, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence {
+        match *name {
+            EventName::Delivery { from, to, is_copy, .. } => {
+                let message =
+                    summary.map_or_else(|| self.label("label-message").into(), |summary| self.message(summary));
+                let (from, to) = (self.mark(from), self.mark(to));
+                if is_copy {
+                    say!(self, "label-duplicate-delivery", message, from, to)
+                } else {
+                    say!(self, "label-delivery", message, from, to)
+                }
+            }
+            EventName::Timer { replica, timer, .. } => self.pending_task(replica, timer_name(self.locale(), timer)),
+            EventName::Task { replica, number } => self.pending_task(replica, say!(self, "label-task-number", number)),
+            EventName::Client { client, alarm, .. } => say!(
+                self,
+                "label-pending",
+                owner = self.locale().client(client),
+                event = alarm_name(self.locale(), alarm)
+            )
+            .capital(),
+        }
+    }
+
+    fn pending_task(&self, owner: ReplicaId, event: Sentence) -> Sentence {
+        say!(self, "label-pending", owner, event).capital()
+    }
+
+    fn waits(&self, is_held: bool) -> &'static str {
+        if is_held { self.label("label-held") } else { self.label("label-queued") }
+    }
+
+    fn became(&self, words: &Words, role: RoleKind, term: u32) -> Sentence {
+        say!(self, "value-in-term", subject = words.role(role), term = self.locale().term(words, term))
+    }
+
+    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<Ended>) -> &'static str {
+        match (role, ended) {
+            (Some(role), _) => words.role(role),
+            (None, Some(_)) => self.label("value-shut-down"),
+            (None, None) => self.label("value-crashed"),
+        }
+    }
+
+    fn replica_name(
+        &self,
+        words: &Words,
+        id: ReplicaId,
+        state: &'static str,
+        term: Option<u32>,
+        is_paused: bool,
+        group: Option<char>,
+    ) -> Sentence {
+        let term = term.map(|term| self.locale().term(words, term));
+        let paused = is_paused.then(|| say!(self, "label-paused"));
+        let group = group.map(|letter| say!(self, "label-group", letter = letter.to_string()));
+        let details = [Some(state.into()), term, paused, group].into_iter().flatten();
+        details.fold(self.who(id), |name, detail: Sentence| say!(self, "label-with-detail", name, detail)).capital()
+    }
+
+    fn payload(&self, payload: Payload) -> Sentence {
+        let names = |set: ReplicaSet| short_names(self.locale(), set.iter());
+        match payload {
+            Payload::LeaderChange { leader, .. } => say!(self, "payload-leader-change", leader),
+            Payload::NoOp => say!(self, "payload-no-op"),
+            Payload::Upgraded => "kraft.version 1".into(),
+            Payload::Voters { members, changed, .. } => say!(
+                self,
+                "payload-voters",
+                voters = short_names(self.locale(), members.iter()),
+                changed = self.mark(changed)
+            ),
+            Payload::Set { key, value } => self.write(key, value).into(),
+            Payload::Members { voters, old, learners } => {
+                let voters = names(voters);
+                let voters = if old.is_empty() {
+                    say!(self, "payload-members", voters)
+                } else {
+                    say!(self, "payload-joint", voters, old = names(old))
+                };
+                if learners.is_empty() {
+                    voters
+                } else {
+                    say!(self, "payload-learners", voters, learners = names(learners))
+                }
+            }
+            Payload::Register => say!(self, "payload-new-session"),
+            Payload::Read { key } => say!(self, "payload-read", key = key_name(key)),
+            Payload::Add { key, by, .. } => format!("{} + {by}", key_name(key)).into(),
+        }
+    }
+
+    fn record(&self, words: &Words, payload: Payload, term: u32, state: usize, reason: Sentence) -> Sentence {
+        // In the order of `view::CellState`.
+        let state = match state {
+            0 => self.label("cell-uncommitted"),
+            1 => self.label("cell-committed"),
+            2 => self.label("cell-applied"),
+            3 => self.label("cell-superseded"),
+            _ => self.label("cell-differs"),
+        };
+        say!(
+            self,
+            "cell-description",
+            payload = self.payload(payload),
+            term = self.locale().term(words, term),
+            state,
+            reason
+        )
+    }
+
+    fn told(&self, words: &Words, term: u32, leader: Option<ReplicaId>) -> Sentence {
+        let subject = leader.map_or_else(|| say!(self, "value-no-nodes"), |id| self.who(id));
+        say!(self, "value-in-term", subject, term = self.locale().term(words, term))
+    }
+
+    fn position(&self, event: u64, tasks: u32, total: u64) -> String {
+        if tasks == 0 {
+            text!(self, "label-position", event, total)
+        } else {
+            text!(self, "label-position-in-event", event, tasks, total)
+        }
+    }
+
+    fn span(&self, us: u32) -> String {
+        match us {
+            0..1_000 => format!("{us} µs"),
+            _ if us.is_multiple_of(1_000) => format!("{} ms", us / 1_000),
+            _ => format!("{}.{:03} ms", us / 1_000, us % 1_000),
+        }
+    }
+
+    fn percent(&self, ppm: u32) -> String {
+        let (whole, rest) = (ppm / 10_000, ppm % 10_000);
+        match rest {
+            0 => whole.to_string(),
+            _ => format!("{whole}.{rest:04}").trim_end_matches('0').to_owned(),
+        }
+    }
+
+    fn time(&self, us: u64) -> String {
+        let ms = us / 1_000;
+        format!("{}.{:03} s", ms / 1_000, ms % 1_000)
+    }
+}

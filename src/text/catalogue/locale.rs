@@ -1,0 +1,125 @@
+//! A language's messages, and the names that its sentences give to nodes, terms and entries.
+
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::client_number;
+use crate::text::fluent::{self, Argument};
+use crate::text::{Part, Sentence, Thing, Words};
+use std::fmt::Debug;
+
+/// A language, identified by its folder in `locales/`.
+#[derive(Clone, Copy, Debug)]
+pub struct Locale(pub &'static str);
+
+/// A type that has a locale, and therefore implements [`Language`](crate::text::Language).
+pub trait Localized: Sync + Debug {
+    fn locale(&self) -> Locale;
+
+    /// A message without arguments.
+    fn label(&self, id: &str) -> &'static str {
+        fluent::constant(self.locale().0, id)
+    }
+}
+
+impl Localized for Locale {
+    fn locale(&self) -> Locale {
+        *self
+    }
+}
+
+/// A value that can be passed to a message. Nodes and clients are named in the message's language.
+pub trait IntoArgument {
+    fn into_argument(self, locale: Locale) -> Argument;
+}
+
+impl<T: Into<Argument>> IntoArgument for T {
+    fn into_argument(self, _: Locale) -> Argument {
+        self.into()
+    }
+}
+
+impl IntoArgument for ReplicaId {
+    fn into_argument(self, locale: Locale) -> Argument {
+        locale.participant(self).into()
+    }
+}
+
+impl IntoArgument for ReplicaSet {
+    fn into_argument(self, locale: Locale) -> Argument {
+        locale.nodes(self).into()
+    }
+}
+
+/// Text that selects `thing` when it is clicked.
+pub fn selectable(thing: Thing, text: String) -> Sentence {
+    Part::Thing(thing, text.into()).into()
+}
+
+impl Locale {
+    pub fn argument(self, value: impl IntoArgument) -> Argument {
+        value.into_argument(self)
+    }
+
+    pub fn node(self, id: ReplicaId) -> Sentence {
+        self.nodes(ReplicaSet::only(id))
+    }
+
+    /// `node 3` or `client 1`.
+    pub fn participant(self, id: ReplicaId) -> Sentence {
+        client_number(id).map_or_else(|| self.node(id), |client| self.client(client))
+    }
+
+    pub fn nodes(self, set: ReplicaSet) -> Sentence {
+        let numbers: Vec<String> = set.iter().map(|id| id.to_string()).collect();
+        let text = match numbers.as_slice() {
+            [] => return say!(self, "name-no-node"),
+            [number] => text!(self, "name-node", number = number.as_str()),
+            [others @ .., last] => {
+                text!(self, "name-nodes", others = self.list(others.iter().cloned()), last = last.as_str())
+            }
+        };
+        selectable(Thing::Nodes(set), text)
+    }
+
+    /// `client` counts from 0.
+    pub fn client(self, client: u8) -> Sentence {
+        selectable(Thing::Client(client), text!(self, "name-client", number = client + 1))
+    }
+
+    pub fn term(self, words: &Words, number: u32) -> Sentence {
+        selectable(Thing::Term(number), self.numbered(words.epoch, number.into()))
+    }
+
+    /// `entry 5` or `record 4`.
+    pub fn entry(self, words: &Words, offset: u64) -> Sentence {
+        selectable(Thing::Entry(offset), self.numbered(words.entry, words.number(offset)))
+    }
+
+    /// `index 5` or `offset 4`.
+    pub fn index(self, words: &Words, offset: u64) -> Sentence {
+        selectable(Thing::Entry(offset), self.numbered(words.place, words.number(offset)))
+    }
+
+    pub fn numbered(self, noun: &str, number: u64) -> String {
+        text!(self, "name-numbered", noun, number)
+    }
+
+    /// `4 entries` or `1 record`.
+    pub fn entries(self, words: &Words, count: impl Into<u64>) -> String {
+        let count: u64 = count.into();
+        if words.pulls { text!(self, "name-record-count", count) } else { text!(self, "name-entry-count", count) }
+    }
+
+    pub fn list(self, items: impl IntoIterator<Item = impl Into<Sentence>>) -> Sentence {
+        items
+            .into_iter()
+            .map(Into::<Sentence>::into)
+            .reduce(|list, next| say!(self, "name-list", list, next))
+            .unwrap_or_default()
+    }
+
+    /// Joins sentences and keeps the first reference.
+    pub fn paragraph(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
+        let sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
+        sentences.reduce(|first, second| say!(self, "name-sentences", first, second)).unwrap_or_default()
+    }
+}

@@ -1,0 +1,99 @@
+//! The one implementation of [`Language`]. It chooses a message, its arguments and its reference; the wording is in
+//! `locales/<language>/*.ftl`.
+
+/// Formats a message as a [`Sentence`]: `say!(locale, "id", node, count = 3)`.
+macro_rules! say {
+    (@value $name:ident) => { $name };
+    (@value $name:ident $value:expr) => { $value };
+    ($locale:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
+        let locale = $locale.locale();
+        $crate::text::fluent::format(locale.0, $id, &[
+            $((stringify!($name), locale.argument(say!(@value $name $($value)?)))),*
+        ])
+    }};
+}
+
+/// Like `say!`, but returns a `String`.
+macro_rules! text {
+    ($($message:tt)*) => { say!($($message)*).plain(&[]) };
+}
+
+mod answers;
+mod classic;
+mod commands;
+mod controls;
+mod details;
+mod events;
+mod glossary;
+mod kraft;
+mod labels;
+mod legend;
+mod locale;
+mod narration;
+mod notices;
+mod page;
+mod settings;
+mod shared;
+mod tables;
+
+pub(crate) use locale::{Locale, Localized};
+
+use super::{Language, Sentence, Words, fluent};
+use crate::raft::{AnyKind, AnyNote, Either, Family, MessageSummary, ReplicaId};
+use std::sync::OnceLock;
+
+impl<L: Localized> Language for L {
+    fn code(&self) -> &'static str {
+        self.locale().0
+    }
+
+    fn words(&self, family: Family) -> &'static Words {
+        static WORDS: [OnceLock<[Words; 2]>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
+        let locale = self.locale();
+        let [kraft, classic] =
+            WORDS[fluent::index(locale.0)].get_or_init(|| [kraft::words(locale), classic::words(locale)]);
+        match family {
+            Family::KRaft => kraft,
+            Family::Classic => classic,
+        }
+    }
+
+    fn message(&self, summary: &MessageSummary<AnyKind>) -> String {
+        let MessageSummary { kind, epoch, verdict, entries } = *summary;
+        match kind {
+            Either::KRaft(kind) => kraft::message(
+                self.locale(),
+                self.words(Family::KRaft),
+                &MessageSummary { kind, epoch, verdict, entries },
+            ),
+            Either::Classic(kind) => classic::message(
+                self.locale(),
+                self.words(Family::Classic),
+                &MessageSummary { kind, epoch, verdict, entries },
+            ),
+        }
+    }
+
+    fn rule_of(&self, note: &AnyNote) -> &'static str {
+        match note {
+            Either::KRaft(note) => kraft::rules::explain(self.locale(), note),
+            Either::Classic(note) => classic::rules::explain(self.locale(), note),
+        }
+    }
+}
+
+fn message_label(locale: Locale, summary: &MessageSummary<AnyKind>) -> &'static str {
+    let MessageSummary { kind, epoch, verdict, entries } = *summary;
+    match kind {
+        Either::KRaft(kind) => kraft::label(locale, &MessageSummary { kind, epoch, verdict, entries }),
+        Either::Classic(kind) => classic::label(locale, &MessageSummary { kind, epoch, verdict, entries }),
+    }
+}
+
+fn describe_note(locale: Locale, node: ReplicaId, note: &AnyNote) -> Sentence {
+    match note {
+        Either::KRaft(note) => kraft::notes::describe(locale, locale.words(Family::KRaft), node, note),
+        Either::Classic(note) => classic::notes::describe(locale, locale.words(Family::Classic), node, note),
+    }
+    .capital()
+}

@@ -1,0 +1,171 @@
+//! The headline, the line below it, and the reason for a node's state.
+
+use super::events;
+use super::locale::{Locale, Localized, selectable};
+use crate::explain::{Change, Headline, Reason, Write};
+use crate::raft::RoleKind;
+use crate::sim::Property;
+use crate::text::{Around, Events, PageTexts, Phrases, Sentence, Thing, Words};
+
+/// `x = 3`, linked to its log entry.
+fn written(locale: Locale, write: Write) -> Sentence {
+    selectable(Thing::Entry(write.offset), locale.write(write.key, write.value))
+}
+
+fn violation(locale: Locale, words: &Words, property: Property, term: u32, missing: Option<Write>) -> Sentence {
+    if let Some(write) = missing {
+        return say!(locale, "violated-write-lost", write = written(locale, write));
+    }
+    match property {
+        Property::ElectionSafety => say!(locale, "violated-election-safety", term = locale.term(words, term)).capital(),
+        Property::LeaderAppendOnly => say!(locale, "violated-leader-append-only"),
+        Property::LogMatching => say!(locale, "violated-log-matching", entry_word = words.entry),
+        Property::LeaderCompleteness => say!(locale, "violated-leader-completeness", entry_word = words.entry),
+        Property::StateMachineSafety => {
+            say!(locale, "violated-state-machine-safety", entries_word = words.entries, index_word = words.place)
+        }
+        Property::MonotonicEpoch => say!(locale, "violated-monotonic-epoch", term_word = words.epoch),
+        Property::MonotonicCommit => say!(locale, "violated-monotonic-commit", commit_word = words.committed.0),
+        Property::HighWatermarkOnMajority => say!(locale, "violated-high-watermark-on-majority"),
+        Property::LeaderHighWatermark => {
+            say!(locale, "violated-leader-high-watermark", commit_word = words.committed.0)
+        }
+        Property::LinearizableReads => say!(locale, "violated-linearizable-reads"),
+        Property::ExactlyOnce => say!(locale, "violated-exactly-once"),
+    }
+}
+
+pub fn headline(locale: Locale, words: &Words, headline: &Headline) -> Sentence {
+    match *headline {
+        Headline::Broken { property, epoch, lacks, .. } => {
+            say!(locale, "headline-violation", violation = violation(locale, words, property, epoch, lacks))
+        }
+        Headline::Done(write) => say!(locale, "headline-committed", write = written(locale, write)),
+        Headline::Leaders(ref leaders) => {
+            let list =
+                locale.list(leaders.iter().map(|&(node, term)| {
+                    say!(locale, "headline-leader-in-term", node, term = locale.term(words, term))
+                }));
+            say!(locale, "headline-leaders", count = leaders.len(), list)
+        }
+        Headline::TooFew { left: 0, .. } => say!(locale, "headline-no-voters"),
+        Headline::TooFew { left, need } => say!(locale, "headline-too-few", left, need),
+        Headline::Asks { candidate, votes, need } if votes >= need => {
+            say!(locale, "headline-enough-votes", candidate, votes).capital()
+        }
+        Headline::Asks { candidate, votes, need } => {
+            say!(locale, "headline-candidate", candidate, votes, need).capital()
+        }
+        Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
+        Headline::PreVote { candidates, votes, need } => Phrases(&locale, words).pre_vote(candidates, votes, need),
+        Headline::SplitVote { epoch, .. } => Phrases(&locale, words).split_vote(epoch),
+        Headline::Nobody => say!(locale, "headline-no-leader"),
+        Headline::Waits { write, on: count, need, is_old } => {
+            let nodes = if words.pulls {
+                text!(locale, "headline-controller-count", count)
+            } else {
+                text!(locale, "headline-node-count", count)
+            };
+            if count < need {
+                say!(locale, "headline-replicating", write = written(locale, write), nodes, need)
+            } else if is_old {
+                say!(locale, "headline-older-term", write = written(locale, write), nodes, term_word = words.epoch)
+            } else {
+                say!(locale, "headline-replicated", write = written(locale, write), nodes)
+            }
+        }
+        Headline::Leads { leader, epoch: term, is_alone: true } => {
+            say!(locale, "headline-leads-alone", leader, term = locale.term(words, term)).capital()
+        }
+        Headline::Leads { leader, epoch: term, .. } => {
+            say!(locale, "headline-leads", leader, term = locale.term(words, term)).capital()
+        }
+    }
+}
+
+pub fn brief(locale: Locale, words: &Words, change: Change, around: &Around) -> Sentence {
+    let Around { need, of: voters, left, role, epoch: term, leader, write, .. } = *around;
+    match change {
+        Change::Elected { .. } if voters == 1 => say!(locale, "brief-elected-alone"),
+        Change::Elected { leader, .. } => say!(locale, "brief-elected", leader, need, voters),
+        Change::Campaigns(node) if around.is_by_hand => say!(locale, "brief-forced-timeout", node),
+        Change::Campaigns(node) => say!(locale, "brief-timeout", node),
+        Change::Counted { candidate, from, is_yes: true } => say!(locale, "brief-vote-received", candidate, from),
+        Change::Counted { candidate, from, .. } => say!(locale, "brief-rejection-received", candidate, from),
+        Change::Vote { by: voter, to, is_yes: true } => {
+            say!(locale, "brief-vote-granted", voter, to, term = locale.term(words, term))
+        }
+        Change::Vote { by: voter, to, .. } => say!(locale, "brief-vote-rejected", voter, to),
+        Change::Stopped(node) if left < need => say!(locale, "brief-quorum-lost", node, need, left),
+        Change::Stopped(node) if left == need => say!(locale, "brief-bare-quorum", node, left),
+        Change::Stopped(node) => say!(locale, "brief-stopped", node, left),
+        Change::Started(node) => say!(locale, "brief-started", node, term = locale.term(words, term)),
+        Change::Network if around.is_whole => say!(locale, "brief-healed"),
+        Change::Network => say!(locale, "brief-partitioned"),
+        Change::Deposed(node) => match leader {
+            Some(leader) => say!(locale, "brief-steps-down-and-follows", node, leader, term = locale.term(words, term)),
+            None => say!(locale, "brief-steps-down", node, term = locale.term(words, term)),
+        },
+        Change::Role(node) => match (role, leader, around.late) {
+            (Some(RoleKind::Follower), Some(leader), _) => {
+                say!(locale, "brief-follows", node, leader, term = locale.term(words, term))
+            }
+            (_, _, Some(leader)) => say!(locale, "brief-late-leader", node, leader),
+            _ => say!(locale, "brief-term", node, term = locale.term(words, term)),
+        },
+        Change::Committed { .. } => say!(locale, "brief-committed", need, voters),
+        Change::Log(node) => match write {
+            Some(write) if around.is_in_vain => {
+                say!(locale, "brief-conflicting-append", node, write = written(locale, write))
+            }
+            Some(write) => say!(locale, "brief-append", node, write = written(locale, write)),
+            None if around.has_new_voters => say!(locale, "brief-configuration", node),
+            None => say!(locale, "brief-log-changed", node),
+        },
+        Change::Cut(node) => match leader {
+            Some(leader) => say!(locale, "brief-truncates-to-leader", node, entries_word = words.entries, leader),
+            None => say!(locale, "brief-truncates", node, entries_word = words.entries),
+        },
+        Change::Noted { by, note } => locale.note(by, &note),
+        Change::Refused { by, why } => events::rejected(locale, words, by, why),
+    }
+    .capital()
+}
+
+pub fn introduction(locale: Locale, words: &Words, count: u32) -> Sentence {
+    match count {
+        1 => say!(locale, "brief-start-alone"),
+        _ if words.pulls => say!(locale, "brief-start-kraft", count),
+        _ => say!(locale, "brief-start-raft", count),
+    }
+}
+
+pub fn reason(locale: Locale, words: &Words, reason: Reason) -> Sentence {
+    match reason {
+        Reason::Down { epoch: term, entries: 0 } => say!(locale, "reason-down-empty", term = locale.term(words, term)),
+        Reason::Down { epoch: term, entries } => {
+            say!(locale, "reason-down", term = locale.term(words, term), entries = locale.entries(words, entries))
+        }
+        Reason::Paused => say!(locale, "reason-paused"),
+        Reason::Leads { of: 1, .. } => say!(locale, "reason-leads-alone"),
+        Reason::Leads { need, of: voters } => say!(locale, "reason-leads", need, voters),
+        Reason::LeadsInVain { with, .. } if with.is_empty() => say!(locale, "reason-isolated-leader"),
+        Reason::LeadsInVain { with: peers, of: voters } => {
+            say!(locale, "reason-minority-leader", peers, count = peers.len() + 1, voters)
+        }
+        Reason::LeftBehind { epoch: term } => say!(locale, "reason-stale-leader", term = locale.term(words, term)),
+        Reason::Asks { votes, need } => say!(locale, "reason-candidate", votes, need),
+        Reason::CannotWin => say!(locale, "reason-cannot-win", term_word = words.epoch),
+        Reason::Follows(leader) => say!(locale, "reason-follows", leader),
+        Reason::Observes { voters } if voters.len() > 5 => say!(locale, "reason-observes-many", count = voters.len()),
+        Reason::Observes { voters } => say!(locale, "reason-observes", voters),
+        Reason::Waits => say!(locale, "reason-waits"),
+        Reason::WouldLose { is_apart: true } => say!(locale, "reason-minority"),
+        Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
+        Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
+        Reason::LogBehind { own, ahead, theirs } => Phrases(&locale, words).log_behind(own, ahead, theirs),
+        Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
+        Reason::LacksMajorityOf(voters) => Phrases(&locale, words).about("reason-lacks-majority", voters),
+        Reason::Resigned => say!(locale, "reason-resigned"),
+    }
+}

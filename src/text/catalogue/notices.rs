@@ -1,0 +1,100 @@
+//! Notices and error messages.
+
+use super::locale::{Locale, Localized};
+use crate::scenario::link::LinkError;
+use crate::scenario::{Code, InputError};
+use crate::session::{ActError, BRANCHES_MAX, Difference};
+use crate::text::{Events, Labels, Notice};
+
+/// The detail is always English, so other languages add the category.
+pub fn invalid_input(locale: Locale, error: &InputError) -> String {
+    let detail = error.says.as_str();
+    match error.code {
+        Code::Shape => text!(locale, "input-shape", detail),
+        Code::Range => text!(locale, "input-range", detail),
+        Code::TooMuch => text!(locale, "input-too-much", detail),
+        Code::NoSuch => text!(locale, "input-no-such", detail),
+        Code::Contradiction => text!(locale, "input-contradiction", detail),
+        Code::Version => text!(locale, "input-version", detail),
+        Code::CannotBeDone => text!(locale, "input-cannot-be-done", detail),
+    }
+}
+
+pub fn invalid_link(locale: Locale, error: &LinkError) -> (&'static str, String) {
+    match error {
+        LinkError::Damaged => (locale.label("link-damaged"), locale.label("link-damaged-help").into()),
+        LinkError::Unknown(version) => {
+            (locale.label("link-unknown"), text!(locale, "link-unknown-help", version = version.to_string()))
+        }
+        LinkError::Invalid(error) => (
+            locale.label("link-invalid"),
+            text!(locale, "link-invalid-help", path = error.path.as_str(), error = invalid_input(locale, error)),
+        ),
+    }
+}
+
+pub fn text(locale: Locale, notice: &Notice) -> String {
+    let cannot_open = |reason: String| text!(locale, "notice-cannot-open", reason);
+    match notice {
+        Notice::CannotOpen(LinkError::Invalid(error)) => cannot_open(text!(
+            locale,
+            "notice-field-error",
+            path = error.path.as_str(),
+            error = invalid_input(locale, error)
+        )),
+        Notice::CannotOpen(LinkError::Damaged) => cannot_open(locale.label("notice-damaged").into()),
+        Notice::CannotOpen(LinkError::Unknown(version)) => {
+            cannot_open(text!(locale, "notice-unknown-version", version = version.to_string()))
+        }
+        Notice::CannotRead(reason) => cannot_open(reason.clone()),
+        Notice::Failed(failure) => failure.text(locale.0),
+        Notice::LostRun => locale.label("notice-lost-run").into(),
+        Notice::Differs(first, commands) => {
+            let after = |number: usize| {
+                if number == 0 { say!(locale, "notice-the-start") } else { say!(locale, "notice-command", number) }
+            };
+            let (from, to) = match *first {
+                Difference::Command(index) => (after(index), after(index + 1)),
+                Difference::Moment => (after(*commands), say!(locale, "notice-the-shared-moment")),
+            };
+            text!(locale, "notice-differs", from, to)
+        }
+        Notice::NotOpened => locale.label("notice-not-opened").into(),
+        Notice::Replaced => locale.label("notice-replaced").into(),
+        Notice::NoLesson => locale.label("notice-no-lesson").into(),
+        Notice::LeftLesson => locale.label("notice-left-lesson").into(),
+        Notice::LessonOver => locale.label("notice-lesson-over").into(),
+        Notice::NotKept => locale.label("notice-not-saved").into(),
+        Notice::Cannot(error) => {
+            let reason = match error {
+                ActError::Command(error) => locale.cannot(error),
+                ActError::TooManyBranches => locale.too_many_branches(BRANCHES_MAX),
+                ActError::Input(error) => invalid_input(locale, error).into(),
+            };
+            text!(locale, "notice-action-failed", reason)
+        }
+        Notice::OtherFuture(_) => locale.label("notice-branched").into(),
+        Notice::Planned(at_us) => text!(locale, "notice-scheduled", time = locale.time(*at_us)),
+        Notice::NotYet(us) => text!(locale, "notice-not-yet", seconds = us / 1_000_000),
+        Notice::Never => locale.label("notice-never").into(),
+        Notice::NothingLeft => locale.label("notice-nothing-left").into(),
+        Notice::Full => locale.label("notice-full").into(),
+        Notice::Filming => locale.label("notice-recording").into(),
+        Notice::Newer => locale.label("notice-newer").into(),
+        Notice::WasHidden => locale.label("notice-was-hidden").into(),
+    }
+}
+
+pub fn button(locale: Locale, notice: &Notice) -> Option<&'static str> {
+    Some(match notice {
+        Notice::Failed(failure) if failure.offers_download() => locale.label("notice-download"),
+        Notice::NotKept => locale.label("notice-download"),
+        Notice::Replaced => locale.label("notice-go-back-to-it"),
+        Notice::NoLesson => locale.label("notice-all-lessons"),
+        Notice::LessonOver => locale.label("notice-another-lesson"),
+        Notice::OtherFuture(_) => locale.label("notice-go-there"),
+        Notice::NotYet(_) => locale.label("notice-keep-waiting"),
+        Notice::Newer => locale.label("notice-reload"),
+        _ => return None,
+    })
+}

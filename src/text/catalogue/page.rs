@@ -1,0 +1,319 @@
+//! The short texts of the page that depend on the run.
+
+use super::locale::{Locale, Localized};
+use super::tables::tables;
+use super::{narration, notices, settings};
+use crate::explain::{Change, Headline, Reason};
+use crate::lesson::Guess;
+use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet};
+use crate::scenario::link::LinkError;
+use crate::scenario::{InputError, Record};
+use crate::session::Fork;
+use crate::sim::{CallFate, ClientState, Command, CommandError, EventName, Outcome, Plan};
+use crate::text::keys::key_name;
+use crate::text::{Around, Events, Labels, Language, Notice, PageLabels, PageTexts, Sentence, Words, fluent};
+
+fn large_number(locale: Locale, count: f64) -> String {
+    if count < 1e6 {
+        format!("{count:.0}")
+    } else {
+        text!(locale, "view-millions", count = format!("{:.1}", count / 1e6))
+    }
+}
+
+impl<L: Localized> PageTexts for L {
+    fn page(&self) -> &'static PageLabels {
+        &tables(self.locale()).page
+    }
+
+    fn first_lesson(&self) -> &'static str {
+        fluent::first_lesson(self.code())
+    }
+
+    fn wrong_input(&self, error: &InputError) -> String {
+        notices::invalid_input(self.locale(), error)
+    }
+
+    fn bad_link(&self, error: &LinkError) -> (&'static str, String) {
+        notices::invalid_link(self.locale(), error)
+    }
+
+    fn notice(&self, notice: &Notice) -> (String, Option<&'static str>) {
+        (notices::text(self.locale(), notice), notices::button(self.locale(), notice))
+    }
+
+    fn write(&self, key: u16, value: u64) -> String {
+        format!("{} = {value}", key_name(key))
+    }
+
+    fn message_short(&self, summary: &MessageSummary<AnyKind>) -> &'static str {
+        super::message_label(self.locale(), summary)
+    }
+
+    fn headline(&self, words: &Words, headline: &Headline) -> Sentence {
+        narration::headline(self.locale(), words, headline)
+    }
+
+    fn brief(&self, words: &Words, change: Change, around: &Around) -> Sentence {
+        narration::brief(self.locale(), words, change, around)
+    }
+
+    fn start(&self, words: &Words, voters: u32) -> Sentence {
+        narration::introduction(self.locale(), words, voters)
+    }
+
+    fn reason(&self, words: &Words, reason: Reason) -> Sentence {
+        narration::reason(self.locale(), words, reason)
+    }
+
+    fn setting(&self, path: &str) -> (&'static str, &'static str) {
+        settings::setting(self.locale(), path)
+    }
+
+    fn switch(&self, name: &str) -> &'static str {
+        settings::rule(self.locale(), name)
+    }
+
+    fn setting_choices(&self, path: &str) -> &'static [&'static str] {
+        tables(self.locale())
+            .choices
+            .iter()
+            .find(|(known, _)| *known == path)
+            .map_or(&[], |(_, choices)| choices.as_slice())
+    }
+
+    fn both(&self, first: &str, second: &str) -> String {
+        text!(self, "name-sentences", first, second)
+    }
+
+    fn water(&self, groups: &[ReplicaSet]) -> Sentence {
+        match *groups {
+            [first, second] => say!(self, "view-two-sides", first, second),
+            _ => say!(self, "view-many-sides", count = groups.len()),
+        }
+    }
+
+    fn sender_and_receiver(&self, from: ReplicaId, to: ReplicaId) -> Sentence {
+        say!(self, "view-route", from, to)
+    }
+
+    fn to(&self, node: ReplicaId) -> Sentence {
+        say!(self, "view-to-node", node)
+    }
+
+    fn join(&self, node: ReplicaId) -> Sentence {
+        say!(self, "view-connect", node)
+    }
+
+    fn replaced_by(&self, node: ReplicaId) -> Sentence {
+        say!(self, "view-replace-voter", node)
+    }
+
+    fn undo(&self, command: &Command) -> &'static str {
+        match command {
+            Command::Crash { .. } => self.label("view-undo-the-crash"),
+            Command::Restart { .. } => self.label("view-undo-the-restart"),
+            Command::Append { .. } | Command::ClientRequest { .. } => self.label("view-undo-the-write"),
+            Command::SetRate { .. } => self.label("view-undo-the-writes"),
+            Command::Partition { .. } => self.label("view-undo-the-partition"),
+            Command::SetCut { is_cut: true, .. } => self.label("view-undo-the-block"),
+            Command::Heal | Command::SetCut { .. } => self.label("view-undo-the-repair"),
+            Command::RunNow { event: EventName::Timer { .. } } => self.label("view-undo-the-timeout"),
+            Command::RunNow { event: EventName::Delivery { .. } } => self.label("view-undo-the-delivery"),
+            Command::Drop { .. } => self.label("view-undo-the-drop"),
+            Command::SetHeld { is_held: true, .. } => self.label("view-undo-the-hold"),
+            _ => self.page().undo,
+        }
+    }
+
+    fn behind(&self, count: u64) -> String {
+        text!(self, "view-behind", count)
+    }
+
+    fn must_agree(&self, is_new: bool, need: u32, voters: u32) -> String {
+        if is_new { text!(self, "view-new-voters", need, voters) } else { text!(self, "view-old-voters", need, voters) }
+    }
+
+    fn patience(&self, us: u64) -> Sentence {
+        say!(self, "view-timeout", time = self.time(us))
+    }
+
+    fn island(&self, nodes: ReplicaSet) -> Sentence {
+        say!(self, "view-side", nodes)
+    }
+
+    fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_response: bool, text: &str, count: usize) -> Sentence {
+        let message = match (text, count) {
+            ("", 0) if is_response => say!(self, "view-response"),
+            ("", 0) => say!(self, "view-heartbeat"),
+            ("", _) => say!(self, "name-entry-count", count),
+            _ => say!(self, "view-quoted", text),
+        };
+        say!(self, "view-message", message, from, to)
+    }
+
+    fn reign(&self, words: &Words, leader: ReplicaId, term: u32) -> [Sentence; 3] {
+        [self.told(words, term, Some(leader)), self.locale().term(words, term), term.into()]
+    }
+
+    fn link_is_long(&self, length: usize) -> String {
+        text!(self, "view-long-link", length)
+    }
+
+    fn link(&self, from: ReplicaId, to: ReplicaId) -> Sentence {
+        say!(self, "view-link", from, to)
+    }
+
+    fn swap(&self, other: &str) -> String {
+        text!(self, "view-swap", other)
+    }
+
+    fn on_nodes(&self, count: u32) -> String {
+        text!(self, "view-on-nodes", count)
+    }
+
+    fn altered(&self, words: &Words, rules: &[&str]) -> (String, String) {
+        if rules.is_empty() {
+            return Default::default();
+        }
+        let (protocol, count) = (words.protocol, rules.len());
+        let rules = self.locale().list(rules.iter().map(|rule| say!(self, "view-quoted", text = self.switch(rule))));
+        (text!(self, "view-altered", protocol, count), text!(self, "view-altered-rules", protocol, rules))
+    }
+
+    fn planned(&self, plan: &Plan, error: Option<&CommandError>) -> Sentence {
+        let action = say!(self, "view-scheduled", time = self.time(plan.at_us), command = self.command(&plan.command));
+        let failure = error.map(|error| say!(self, "notice-action-failed", reason = self.cannot(error)));
+        self.locale().paragraph([action].into_iter().chain(failure))
+    }
+
+    fn future(&self, id: u32) -> String {
+        if id == 0 { self.label("view-original").into() } else { text!(self, "view-branch", number = id + 1) }
+    }
+
+    fn future_left(&self, parent: &str, fork: &Fork, count: u64) -> Sentence {
+        say!(
+            self,
+            "view-branch-origin",
+            parent,
+            time = self.time(fork.at_us),
+            command = self.command(&fork.command),
+            count
+        )
+    }
+
+    fn run(&self, record: &Record) -> String {
+        let (protocol, event) = (self.words(record.protocol.family()).protocol, record.position);
+        match record.commands.len() {
+            0 => text!(self, "view-run", protocol, event),
+            count => text!(self, "view-run-with-actions", protocol, event, count),
+        }
+    }
+
+    fn client_knows(&self, last: Option<(String, Outcome)>) -> String {
+        let Some((write, outcome)) = last else { return self.label("client-idle").into() };
+        match outcome {
+            Outcome::Waits | Outcome::Asked => text!(self, "client-write-pending", write),
+            Outcome::Acknowledged { .. } => text!(self, "client-write-committed", write),
+            Outcome::Refused => text!(self, "client-write-rejected", write),
+            Outcome::Unknown => text!(self, "client-write-unknown", write),
+        }
+    }
+
+    fn client_fields(&self, state: &ClientState) -> Vec<(&'static str, String)> {
+        let (tally, options) = (state.tally(), state.options());
+        vec![
+            (self.label("client-assumed-leader"), self.who(state.believes()).plain(&[])),
+            (self.label("client-committed"), tally.acknowledged.to_string()),
+            (self.label("client-rejected"), tally.refused.to_string()),
+            (self.label("client-unknown"), tally.unknown.to_string()),
+            (self.label("client-request-timeout"), format!("{} ms", options.timeout_ms)),
+            (self.label("client-max-attempts"), options.attempts.to_string()),
+        ]
+    }
+
+    fn outcome(&self, words: &Words, outcome: Outcome) -> String {
+        match outcome {
+            Outcome::Waits => self.label("client-queued").into(),
+            Outcome::Asked => self.label("client-no-response-yet").into(),
+            Outcome::Acknowledged { offset } => {
+                text!(self, "result-committed", offset = self.locale().index(words, offset))
+            }
+            Outcome::Refused => self.label("client-rejected").into(),
+            Outcome::Unknown => self.label("client-unknown").into(),
+        }
+    }
+
+    fn truth(&self, words: &Words, fate: CallFate, offset: u64) -> String {
+        let outcome = match fate {
+            CallFate::Committed => self.label("client-committed"),
+            CallFate::Overwritten => self.label("client-overwritten"),
+            CallFate::Lost => self.label("client-lost"),
+            CallFate::Open => self.label("client-pending"),
+        };
+        text!(self, "client-outcome-at", outcome, index = words.number(offset))
+    }
+
+    fn guessed(&self, guess: Option<Option<ReplicaId>>, answer: Option<ReplicaId>, is_right: bool) -> Sentence {
+        let name = |id: Option<ReplicaId>| id.map_or_else(|| say!(self, "quiz-none-of-them"), |id| self.who(id));
+        match (guess.map(name), name(answer)) {
+            (Some(guess), _) if is_right => say!(self, "quiz-node-correct", guess),
+            (Some(guess), answer) => say!(self, "quiz-node-wrong", guess, answer),
+            (None, answer) => say!(self, "quiz-node-answer", answer),
+        }
+    }
+
+    fn guess(&self, guess: Guess, choices: &[String]) -> Sentence {
+        match guess {
+            Guess::Node(id) => self.who(id),
+            Guess::Choice(index) => choices.get(index).cloned().unwrap_or_default().into(),
+            Guess::ShowMe => say!(self, "quiz-shown"),
+            Guess::Did => say!(self, "quiz-solved"),
+        }
+    }
+
+    fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String {
+        let answers = self
+            .locale()
+            .list(given.iter().cloned().map(|(chapter, answer)| say!(self, "quiz-chapter", chapter, answer)));
+        text!(self, "quiz-result", title, variant, answers)
+    }
+
+    fn answers(&self, variant: usize) -> String {
+        text!(self, "quiz-answers", variant)
+    }
+
+    fn you_said(&self, guess: &str) -> String {
+        text!(self, "quiz-guess", guess)
+    }
+
+    fn right_is(&self, guess: Option<&str>, answer: &str) -> String {
+        match guess {
+            Some(guess) if guess == answer => text!(self, "quiz-correct", guess),
+            Some(guess) => text!(self, "quiz-wrong", guess, answer),
+            None => text!(self, "quiz-answer", answer),
+        }
+    }
+
+    fn minutes(&self, minutes: u8) -> String {
+        text!(self, "quiz-minutes", minutes)
+    }
+
+    fn hunted(&self, events: u64, runs: u64, rate: f64) -> String {
+        let [runs, events, rate] = [runs as f64, events as f64, rate].map(|count| large_number(self.locale(), count));
+        text!(self, "search-progress", runs, events, rate)
+    }
+
+    fn made_small(&self, actions: usize, events: u64, is_done: bool) -> String {
+        let events = large_number(self.locale(), events as f64);
+        if is_done {
+            text!(self, "search-shrunk", actions, events)
+        } else {
+            text!(self, "search-shrinking", actions, events)
+        }
+    }
+
+    fn without(&self, outcome: &str) -> String {
+        text!(self, "search-without", outcome)
+    }
+}

@@ -1,0 +1,92 @@
+//! Messages that both protocols use.
+
+use super::locale::{Locale, Localized};
+use crate::raft::{ChangeError, ReplicaId, Verdict};
+use crate::text::Sentence;
+
+/// The label of a client's message. A request shows its command instead.
+pub fn client_label(locale: Locale, verdict: Verdict) -> &'static str {
+    match verdict {
+        Verdict::Asks => "",
+        Verdict::Granted => locale.label("message-ok"),
+        Verdict::Refused | Verdict::Plain => locale.label("message-not-leader"),
+    }
+}
+
+pub fn client_message(locale: Locale, verdict: Verdict) -> &'static str {
+    match verdict {
+        Verdict::Asks => locale.label("message-request"),
+        Verdict::Granted => locale.label("message-committed"),
+        Verdict::Refused | Verdict::Plain => locale.label("message-not-accepted"),
+    }
+}
+
+pub fn voted_for_older(
+    locale: Locale,
+    node: ReplicaId,
+    candidate: ReplicaId,
+    theirs: Sentence,
+    ours: Sentence,
+) -> Sentence {
+    say!(locale, "event-voted-for-older", node, candidate, theirs, ours)
+}
+
+pub fn voted_again(
+    locale: Locale,
+    node: ReplicaId,
+    candidate: ReplicaId,
+    previous: ReplicaId,
+    term: Sentence,
+) -> Sentence {
+    say!(locale, "event-voted-again", node, candidate, previous, term)
+}
+
+pub fn vote_rejected(
+    locale: Locale,
+    node: ReplicaId,
+    candidate: ReplicaId,
+    pre_vote: bool,
+    reason: Sentence,
+) -> Sentence {
+    if pre_vote {
+        say!(locale, "event-pre-vote-rejected", node, candidate, reason)
+    } else {
+        say!(locale, "event-vote-rejected", node, candidate, reason)
+    }
+}
+
+pub fn vote_counted(
+    locale: Locale,
+    node: ReplicaId,
+    voter: ReplicaId,
+    granted: bool,
+    pre_vote: bool,
+    (have, need): (u8, u8),
+) -> Sentence {
+    match (granted, pre_vote) {
+        (true, false) => say!(locale, "event-vote-counted", node, voter, have, need),
+        (true, true) => say!(locale, "event-pre-vote-counted", node, voter, have, need),
+        (false, false) => say!(locale, "event-rejection-counted", node, voter, have, need),
+        (false, true) => say!(locale, "event-pre-vote-rejection-counted", node, voter, have, need),
+    }
+}
+
+/// Why a membership change was rejected, as a clause.
+pub fn change_error(locale: Locale, error: ChangeError) -> Sentence {
+    match error {
+        ChangeError::NotLeader => say!(locale, "change-not-leader"),
+        ChangeError::ShuttingDown => say!(locale, "change-shutting-down"),
+        ChangeError::Invalid => say!(locale, "change-invalid"),
+        ChangeError::Busy => say!(locale, "change-busy"),
+        ChangeError::NothingCommitted => say!(locale, "change-nothing-committed"),
+        ChangeError::LastNotCommitted => say!(locale, "change-last-not-committed"),
+        ChangeError::Configured => say!(locale, "change-configured"),
+        ChangeError::IsVoter => say!(locale, "change-is-voter"),
+        ChangeError::NoSuchVoter => say!(locale, "change-no-such-voter"),
+        ChangeError::Unreachable => say!(locale, "change-unreachable"),
+        ChangeError::DoesNotFlush => say!(locale, "change-observer-does-not-flush"),
+        ChangeError::Behind => say!(locale, "change-behind"),
+        ChangeError::NotSupported => say!(locale, "change-not-supported"),
+        ChangeError::TimedOut => say!(locale, "change-timed-out"),
+    }
+}

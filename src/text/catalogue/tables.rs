@@ -1,0 +1,37 @@
+//! Labels without arguments, collected once per language.
+
+use super::locale::{Locale, Localized};
+use super::{controls, glossary, legend, settings};
+use crate::text::{Marks, PageLabels, Signs, fluent};
+use std::sync::OnceLock;
+
+pub struct Tables {
+    pub page: PageLabels,
+    pub choices: Vec<(&'static str, Vec<&'static str>)>,
+    signs: Vec<Signs>,
+    keys: Vec<(&'static str, &'static str)>,
+}
+
+pub fn tables(locale: Locale) -> &'static Tables {
+    static TABLES: [OnceLock<Tables>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
+    TABLES[fluent::index(locale.0)].get_or_init(|| Tables {
+        page: controls::page(locale),
+        choices: settings::choices(locale),
+        signs: legend::signs(locale),
+        keys: legend::keys(locale),
+    })
+}
+
+impl<L: Localized> Marks for L {
+    fn signs(&self) -> &'static [Signs] {
+        &tables(self.locale()).signs
+    }
+
+    fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]) {
+        (self.label("key-heading"), &tables(self.locale()).keys)
+    }
+
+    fn further_terms(&self) -> Vec<(&'static str, &'static str)> {
+        glossary::further_terms(self.locale())
+    }
+}

@@ -1,0 +1,62 @@
+//! The available languages.
+
+use super::catalogue::{Locale, Localized};
+use super::fluent::{LANGUAGES, PACKAGE, Source};
+use super::language::Language;
+
+#[derive(Debug)]
+pub struct English;
+
+impl Localized for English {
+    fn locale(&self) -> Locale {
+        Locale("en")
+    }
+}
+
+/// Simplified Chinese.
+#[derive(Debug)]
+pub struct Chinese;
+
+impl Localized for Chinese {
+    fn locale(&self) -> Locale {
+        Locale("zh")
+    }
+}
+
+/// English with frozen field keys, field values, message names and property names, for output that programs read.
+#[doc(hidden)]
+pub static STABLE: &dyn Language = &Locale(PACKAGE);
+
+/// A language of the page.
+#[derive(Debug)]
+pub struct Tongue {
+    /// The code that browsers and links use. It also names the language's files.
+    pub code: &'static str,
+    /// The language's name for itself.
+    pub name: &'static str,
+    pub catalogue: &'static dyn Language,
+}
+
+static LOCALES: [Locale; LANGUAGES.len()] = {
+    let (mut locales, mut index) = ([Locale(""); LANGUAGES.len()], 0);
+    while index < locales.len() {
+        locales[index] = Locale(LANGUAGES[index].code);
+        index += 1;
+    }
+    locales
+};
+
+const fn tongue(index: usize) -> Tongue {
+    let Source { code, name, .. } = LANGUAGES[index];
+    Tongue { code, name, catalogue: &LOCALES[index] }
+}
+
+/// All languages of the page. The first is the fallback.
+pub static TONGUES: [Tongue; LANGUAGES.len()] = {
+    let (mut tongues, mut index) = ([const { tongue(0) }; LANGUAGES.len()], 1);
+    while index < tongues.len() {
+        tongues[index] = tongue(index);
+        index += 1;
+    }
+    tongues
+};

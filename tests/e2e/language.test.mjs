@@ -1,0 +1,58 @@
+// Changing the language, the layout of the menu, and the lesson search.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ask, button, elect } from "./browser.mjs";
+import { setUp } from "./visitor.mjs";
+
+const visit = setUp();
+
+async function switchToChinese(page) {
+  await page.evaluate(() => { window.isSameDocument = true; });
+  await button(page, "Menu").click();
+  await page.getByRole("link", { name: "中文" }).click();
+  await button(page, "返回模拟").click();
+  assert.deepEqual(await page.evaluate(() => [window.isSameDocument, document.documentElement.lang]), [true, "zh"]);
+}
+
+test("a change of language keeps the run, translates every panel and is remembered", async (t) => {
+  const page = await visit(t, "?view=protocol");
+  await elect(page);
+  const before = await ask(page, "state");
+  await switchToChinese(page);
+  assert.equal((await ask(page, "state")).position, before.position);
+  const names = await page.locator("[aria-label]").evaluateAll((all) => all.map((it) => it.getAttribute("aria-label")));
+  assert.doesNotMatch([await page.locator("main").textContent(), ...names].join("\n"), /\b(the|node|step|play|follower)\b/i);
+  await page.goto(page.url().split("?")[0]);
+  await button(page, "菜单").waitFor();
+});
+
+test("a change of language keeps the chapter and the answer", async (t) => {
+  const page = await visit(t, "?lesson=two-leaders");
+  await button(page, "one").click();
+  await page.getByText("Two. Node 3 leads").waitFor({ timeout: 60_000 });
+  await switchToChinese(page);
+  await page.getByText("两个。节点 3 是").waitFor();
+  assert.match(await page.locator(".choices .yours").textContent(), /^1 个/);
+});
+
+test("the whole menu is visible at 1280x720", async (t) => {
+  for (const [url, name] of [["", "Menu"], ["?view=protocol", "Menu"], ["?lang=zh", "菜单"]]) {
+    const page = await visit(t, url, { viewport: { width: 1280, height: 720 } });
+    await button(page, name).click();
+    await page.locator(".main-menu").waitFor();
+    const hidden = await page.locator(".main-menu button").evaluateAll((all) => all.filter((it) => {
+      const { left, bottom } = it.getBoundingClientRect();
+      return !it.contains(document.elementFromPoint(left + 8, bottom - 4));
+    }).map((it) => it.textContent));
+    assert.deepEqual(hidden, [], url);
+  }
+});
+
+test("the lesson search finds a variable of the paper", async (t) => {
+  const page = await visit(t);
+  await button(page, "Lessons").click();
+  await page.getByLabel("What do you want to know?").fill("votedFor");
+  await page.getByRole("link", { name: /Why must a vote be persisted/ }).waitFor();
+  assert.equal(await page.getByRole("link", { name: /How is a leader elected/ }).count(), 0);
+});

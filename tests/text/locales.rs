@@ -1,0 +1,154 @@
+//! The Fluent files agree with each other and with the code.
+
+use fluent_syntax::ast::{Entry, Resource};
+use proc_macro2::{TokenStream, TokenTree};
+use raftwerk::text::TONGUES;
+use raftwerk::text::fluent::{Argument, format};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Prefixes of the IDs that the code builds at run time.
+const COMPUTED: [&str; 3] = ["rule-", "topic-", "trace-unchecked-"];
+
+pub fn files(folder: impl AsRef<Path>, extension: &str) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let paths = paths.flat_map(|path| if path.is_dir() { files(path, extension) } else { vec![path] });
+    paths.filter(|path| path.extension().is_some_and(|it| it == extension)).collect()
+}
+
+/// The Fluent source of each message in a folder.
+pub fn messages(folder: &str) -> BTreeMap<String, String> {
+    let mut messages = BTreeMap::new();
+    for file in files(folder, "ftl") {
+        let source = fs::read_to_string(&file).unwrap();
+        let resource = fluent_syntax::parser::parse_runtime(source.as_str());
+        for entry in resource.unwrap_or_else(|(_, errors)| panic!("{}: {errors:?}", file.display())).body {
+            let Entry::Message(message) = &entry else { continue };
+            let id = message.id.name;
+            let text = fluent_syntax::serializer::serialize(&Resource { body: vec![entry] });
+            assert!(
+                messages.insert(id.to_owned(), text[id.len()..].to_owned()).is_none(),
+                "{folder} defines {id} twice"
+            );
+        }
+    }
+    messages
+}
+
+fn arguments(message: &str) -> BTreeSet<&str> {
+    message.split("{ $").skip(1).map(|rest| rest.split(' ').next().unwrap()).collect()
+}
+
+/// The arguments that a message displays, as opposed to those that only select a plural form.
+fn displayed(message: &str) -> BTreeSet<&str> {
+    arguments(message).into_iter().filter(|name| message.contains(&format!("{{ ${name} }}"))).collect()
+}
+
+#[derive(Default)]
+struct Code {
+    strings: BTreeSet<String>,
+    /// Each use of a message by a literal ID, with the names of its arguments.
+    calls: Vec<(String, Vec<String>)>,
+}
+
+impl Code {
+    fn read() -> Self {
+        let mut code = Self::default();
+        for file in files("src", "rs").into_iter().chain(files("cli/src", "rs")) {
+            code.scan(fs::read_to_string(file).unwrap().parse().unwrap());
+        }
+        code
+    }
+
+    fn scan(&mut self, tokens: TokenStream) {
+        let mut callee = String::new();
+        for token in tokens {
+            match token {
+                TokenTree::Ident(name) if callee == "." => callee += &name.to_string(),
+                TokenTree::Punct(mark) if mark.as_char() == '!' => callee.push('!'),
+                TokenTree::Ident(_) | TokenTree::Punct(_) => callee = token.to_string(),
+                TokenTree::Literal(_) => self.strings.extend(string(&[token])),
+                TokenTree::Group(group) => {
+                    if ["tr!", "label!", "say!", "text!", ".label"].contains(&callee.as_str()) {
+                        self.calls.extend(call(group.stream()));
+                    }
+                    callee.clear();
+                    self.scan(group.stream());
+                }
+            }
+        }
+    }
+}
+
+fn string(tokens: &[TokenTree]) -> Option<String> {
+    let [TokenTree::Literal(literal)] = tokens else { return None };
+    Some(literal.to_string().strip_prefix('"')?.strip_suffix('"')?.to_owned())
+}
+
+fn call(tokens: TokenStream) -> Option<(String, Vec<String>)> {
+    let tokens: Vec<_> = tokens.into_iter().collect();
+    let mut items = tokens.split(|token| matches!(token, TokenTree::Punct(mark) if mark.as_char() == ','));
+    let id = items.find_map(string)?;
+    let named = items.filter(|item| item.get(1).is_none_or(|token| token.to_string() == "="));
+    Some((id, named.filter_map(|item| Some(item.first()?.to_string())).collect()))
+}
+
+#[test]
+fn the_code_uses_exactly_the_english_messages_and_arguments() {
+    let (code, english) = (Code::read(), messages("locales/en"));
+    assert!(code.calls.len() > 1_000, "only {} calls were found", code.calls.len());
+    let mut errors = Vec::new();
+    for (id, passed) in &code.calls {
+        let used = english.get(id).map(|message| arguments(message));
+        if used != Some(passed.iter().map(String::as_str).collect()) {
+            errors.push(format!("{id}: the code passes {passed:?}, the message uses {used:?}"));
+        }
+    }
+    let is_used = |id: &str| code.strings.contains(id) || COMPUTED.iter().any(|prefix| id.starts_with(prefix));
+    errors.extend(english.keys().filter(|id| !is_used(id)).map(|id| format!("{id} is unused")));
+    assert!(errors.is_empty(), "{errors:#?}");
+}
+
+#[test]
+fn translations_have_the_same_messages_and_arguments() {
+    let english = messages("locales/en");
+    let mut errors = Vec::new();
+    for code in TONGUES.iter().skip(1).map(|language| language.code) {
+        let translated = messages(&format!("locales/{code}"));
+        for id in english.keys().chain(translated.keys()).collect::<BTreeSet<_>>() {
+            let error = match (english.get(id), translated.get(id)) {
+                (None, _) => "is unused",
+                (_, None) => "is missing",
+                (Some(source), Some(text)) if !arguments(text).is_subset(&arguments(source)) => {
+                    "has an unknown argument"
+                }
+                (Some(source), Some(text)) if !displayed(source).is_subset(&arguments(text)) => "omits an argument",
+                _ => continue,
+            };
+            errors.push(format!("{code}: {id} {error}"));
+        }
+    }
+    assert!(errors.is_empty(), "{errors:#?}");
+}
+
+#[test]
+fn frozen_messages_override_existing_messages() {
+    let english = messages("locales/en");
+    for (id, frozen) in messages("src/text") {
+        assert_eq!(english.get(&id).map(|message| arguments(message)), Some(arguments(&frozen)), "{id}");
+    }
+}
+
+#[test]
+fn every_message_is_embedded_and_can_be_formatted() {
+    for language in &TONGUES {
+        for (id, message) in messages(&format!("locales/{}", language.code)) {
+            let values: Vec<_> = arguments(&message).into_iter().map(|name| (name, Argument::Number(2))).collect();
+            let sentence = format(language.code, &id, &values);
+            assert_ne!(sentence.plain(&[]), id);
+            let linked = sentence.parts.iter().filter(|part| matches!(part, raftwerk::text::Part::Thing(..)));
+            assert_eq!(linked.count() > 0, message.contains("GLOSSARY("), "{}: {id}", language.code);
+        }
+    }
+}

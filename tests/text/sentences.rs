@@ -1,0 +1,91 @@
+//! The catalogue's choice of messages.
+
+use raftwerk::explain::{Because, Question};
+use raftwerk::page::settings::{Kind, fields};
+use raftwerk::raft::{Answer, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
+use raftwerk::scenario::Record;
+use raftwerk::sim::CommandError;
+use raftwerk::text::{Answers, Art, Chinese, English, Events, Labels, Language, Part, Sentence, TONGUES, Thing};
+use raftwerk::tr;
+
+fn glossary_links(sentence: &Sentence) -> Vec<(Art, &str)> {
+    let links = sentence.parts.iter().filter_map(|part| match part {
+        Part::Thing(Thing::Art(term), text) => Some((*term, text.as_ref())),
+        _ => None,
+    });
+    links.collect()
+}
+
+#[test]
+fn arguments_stay_text_and_nodes_stay_nodes() {
+    let text = "{ $to }\u{e001}\u{e100}log:x\u{e100}";
+    let sentence = tr!(in &English, "rpc-from-to", rpc = text, from = English.who(ReplicaId(0)), to = u64::MAX);
+    assert_eq!(sentence.plain(&["S1".to_owned()]), format!("{text}, from S1 to 18446744073709551615"));
+    let error = English.cannot(&CommandError::IsUp(ReplicaId(1)));
+    assert_eq!(error.plain(&[]), "node 2 is running");
+    assert_eq!(error.plain(&["S1", "S2"].map(str::to_owned)), "S2 is running");
+}
+
+#[test]
+fn verbs_agree_with_the_number_of_nodes() {
+    let answer = |set| {
+        let none = ReplicaSet::default();
+        let because = Because::Standings {
+            leading: set,
+            free: none,
+            stopped: set,
+            apart: none,
+            behind: none,
+            refused: none,
+            need: 2,
+        };
+        English.because(English.words(Family::Classic), Question::WhyNobodyElected, &because).plain(&[])
+    };
+    let outlook = "No other node can get the required 2 votes.";
+    assert_eq!(answer(ReplicaSet(0b1)), format!("Node 1 is the leader. {outlook} Node 1 is down or paused."));
+    assert_eq!(
+        answer(ReplicaSet(0b11)),
+        format!("Nodes 1 and 2 are leaders. {outlook} Nodes 1 and 2 are down or paused.")
+    );
+}
+
+#[test]
+fn terms_are_linked_where_they_first_appear() {
+    let text = "The leader’s votes: a vote, a catalog, a log.";
+    let linked = English.with_arts(English.words(Family::Classic), &["A leader talks."], text);
+    assert_eq!(glossary_links(&linked), [(Art::Vote, "votes"), (Art::Log, "log")]);
+    assert_eq!(linked.plain(&[]), text);
+    let linked = Chinese.with_arts(Chinese.words(Family::Classic), &["领导者"], "领导者的日志很长");
+    assert_eq!(glossary_links(&linked), [(Art::Log, "日志")]);
+}
+
+#[test]
+fn a_redirect_is_not_explained_as_a_read() {
+    let note = Either::Classic(classic::Note::Answered { answer: Answer::NotLeader { leader: None } });
+    assert!(English.rule_of(&note).contains("redirects"));
+}
+
+#[test]
+fn every_setting_option_and_rule_has_a_label_in_every_language() {
+    for (language, family) in TONGUES.iter().flat_map(|it| Family::ALL.map(|family| (it.catalogue, family))) {
+        for rule in ProtocolSettings::rules(family) {
+            assert!(!language.switch(rule).is_empty(), "{rule}");
+        }
+        for field in fields(family) {
+            assert!(!language.setting(field.path).0.is_empty(), "{}", field.path);
+            if let Kind::Choice(get, set) = field.kind {
+                let is_option = |&index: &usize| {
+                    let mut record = Record::of(family);
+                    set(&mut record, index);
+                    get(&record) == Some(index)
+                };
+                assert_eq!(
+                    language.setting_choices(field.path).len(),
+                    (0..10).filter(is_option).count(),
+                    "{}",
+                    field.path
+                );
+            }
+        }
+    }
+}

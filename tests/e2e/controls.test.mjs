@@ -305,7 +305,7 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   await button(page, "All settings").click();
   await page.getByText("Disable a rule").click();
   await page.getByRole("listitem").filter({ hasText: "Voters reject candidates" }).getByRole("button", { name: "Show me what breaks" }).click();
-  await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("behind"));
+  await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("less up-to-date"));
   await ask(page, "play");
   await until(page, "a promise is broken", async () => /Safety is violated/.test(await headline(page)));
   // Time stopped right there, so there is nowhere to go.
@@ -427,7 +427,7 @@ test("all promises are listed with what they mean; a broken one is red, stops ti
   const { page } = it;
   await menu(page, /^Safety/);
   assert.equal(await page.locator(".promises dt").count(), 11);
-  assert.match(await page.locator(".promises dt").first().textContent(), /Election Safety: kept/);
+  assert.match(await page.locator(".promises dt").first().textContent(), /Election Safety: holds/);
   await it.done();
 });
 
@@ -441,7 +441,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   // Four requests for votes, and the answers that have come.
   const [votes] = (await row("votes")).map(Number);
   assert.ok(votes >= 6 && votes <= 8, `${votes}`);
-  assert.match((await row("nobody"))[0], /^\d+\.\d+ s$/);
+  assert.match((await row("no leader"))[0], /^\d+\.\d+ s$/);
   await button(page, "Count from here").click();
   assert.deepEqual(await row("total"), ["0"]);
   await ask(page, "play");
@@ -449,7 +449,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   await ask(page, "pause");
   assert.ok(Number((await row("heartbeats"))[0]) > 0);
   assert.deepEqual(await row("votes"), ["0"]);
-  assert.deepEqual(await row("nobody"), ["0.000 s"]);
+  assert.deepEqual(await row("no leader"), ["0.000 s"]);
   assert.equal((await row(`Node ${first}`)).length, 1);
   await button(page, "Count from the start").click();
   assert.deepEqual(await row("votes"), ["8"]);
@@ -545,7 +545,7 @@ test("a situation of one's own is typed; what cannot be is refused at its field"
   assert.ok(await button(page, "Start from here").isDisabled());
   await field(4, "Log").fill("1 1 2");
   await field(1, "Status").selectOption("leader");
-  await page.getByRole("group", { name: "Node 1" }).getByText(/refuse|behind|more/).waitFor();
+  await page.getByRole("group", { name: "Node 1" }).getByText(/last log term, 1, is lower/).waitFor();
   await field(1, "Status").selectOption("running");
   await field(2, "Status").selectOption("leader");
   await field(5, "Status").selectOption("down");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, button, elect } from "./browser.mjs";
+import { ask, button, elect, until } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -30,7 +30,7 @@ test("a change of language keeps the run, translates every panel and is remember
 test("a change of language keeps the chapter and the answer", async (t) => {
   const page = await visit(t, "?lesson=two-leaders");
   await button(page, "one").click();
-  await page.getByText("Two. Node 3 leads").waitFor({ timeout: 60_000 });
+  await until(page, "the answer", () => page.getByText("Two. Node 3 leads").isVisible());
   await switchToChinese(page);
   await page.getByText("两个。节点 3 是").waitFor();
   assert.match(await page.locator(".choices .yours").textContent(), /^1 个/);

@@ -85,6 +85,9 @@ pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
     };
     let mut times = Vec::new();
     for file in files.iter().filter(|file| !file.is_empty()) {
+        // Among dated lines, a bare time of day is what remains of a line that was cut.
+        let has_dates = file.iter().flatten().any(|stamp| stamp.scale > Scale::TimeOfDay);
+        let convert = |stamp: Stamp, us| convert(stamp, us).filter(|_| !has_dates || stamp.scale > Scale::TimeOfDay);
         let mut now_us = file.iter().flatten().find_map(|&stamp| convert(stamp, reference_us))?;
         for stamp in file {
             now_us = stamp.and_then(|stamp| convert(stamp, now_us)).unwrap_or(now_us);

@@ -59,6 +59,13 @@ fn l03_a_clock_that_is_set_back_is_not_a_rotation() {
 }
 
 #[test]
+fn l03_a_timestamp_that_was_cut_does_not_reorder_files() {
+    let old = "3:00:59 a became follower at term 2\n2025/03/04 23:01:03 a became follower at term 3\n";
+    let new = "2025/03/04 23:01:30 a became follower at term 4\n";
+    assert_eq!(fault_lines(&import(&[("a.log", new), ("a.log.1", old)])), NONE);
+}
+
+#[test]
 fn l05_test_runs_are_separate_and_the_files_of_one_run_are_merged() {
     let run = |node| format!("=== RUN   TestA\nTest (3A): a ...\n{{\"node\":{node},\"role\":\"leader\",\"term\":1}}\n");
     assert_eq!(text(run(1) + &run(2)).sections.len(), 2);

@@ -6,14 +6,15 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { Simulation } from "../../pkg/node.js";
-import { ask, launch, open, serve } from "./browser.mjs";
+import { ask, importFile, launch, open, serve } from "./browser.mjs";
 
 /** The most events that the page replays in one call. */
 const EVENTS = 200_000;
 const WARM_UP = 3;
 const ROUNDS = 15;
 const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
+// The other checkout writes the scenarios, because a newer version reads those of an older one but not the reverse.
+const { Simulation } = await importFile(checkouts.at(-1), "pkg/node.js");
 const browser = await launch();
 
 /** Each subject loads a build and returns a function that runs a scenario and reports the position reached. */

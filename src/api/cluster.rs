@@ -2,7 +2,7 @@
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, Peer, State};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
-use crate::raft::{Log, PeerView, Probe, Replica, ReplicaId};
+use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
 use crate::scenario::{Code, v1};
 use crate::session::{ActError, Session};
 use crate::sim::{ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};
@@ -221,20 +221,17 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if they never end.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
+        let overloaded =
+            |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|it| it.fault == Fault::TaskLoop).count();
+        let before = overloaded(self.0.sim());
         self.0.transaction(|session| {
             let mut delivered = 0;
             loop {
-                // Delivery fails only when the run is full, which bounds this loop.
+                // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
                 match deliver(session, &Ends::default()) {
                     Ok(0) => return Ok(delivered),
-                    Ok(more) => delivered += more,
-                    Err(_) => {
-                        return Err(error(
-                            Code::TooMuch.name(),
-                            "",
-                            "the run reached its size limit before the network became idle",
-                        ));
-                    }
+                    Ok(more) if overloaded(session.sim()) == before => delivered += more,
+                    _ => return Err(error(Code::TooMuch.name(), "", "the network does not become idle")),
                 }
             }
         })

@@ -45,6 +45,7 @@ answer-can-win = It can win with the { $count ->
        *[other] votes
     } of { $nodes }.
 answer-can-win-if = { $nodes } can win by timing out first, if the votes arrive in time. No other obstacle is known.
+answer-shutting-down = It is shutting down and starts no election.
 answer-no-winner = No node can be elected now.
 answer-needs-votes = It needs { $need } { $need ->
         [one] vote

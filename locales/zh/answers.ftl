@@ -41,6 +41,7 @@ reason-new-disk = 它是观察者：它的新磁盘的目录 ID 不在投票者�
 reason-lacks-majority = 它在领导，但联系不到{ $nodes } 中的多数派。
 answer-can-win = 它可以凭{ $nodes } 的选票当选。
 answer-can-win-if = { $nodes } 只要最先超时，且选票及时到达，就能当选。没有发现其他障碍。
+answer-shutting-down = 它正在关闭，不会发起选举。
 answer-no-winner = 现在没有节点能当选。
 answer-needs-votes = 它需要 { $need } 票。
 answer-only-votes = 它需要 { $need } 票，只能得到 { $count } 票。

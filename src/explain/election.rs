@@ -107,7 +107,7 @@ fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) ->
     }
     let (ahead, refusing) = (trial.with(Ballot::LogBehind), trial.with(Ballot::HasLeader));
     if let Some(set) = voters.lacking(votes.without(ahead)) {
-        let rest = trial.supporters().intersection(set.all());
+        let rest = trial.supporters().intersection(votes.without(ahead)).intersection(set.all());
         let because = Because::LogBehind { ahead, rest, need: small(set.majority()) };
         return Some(Prospect { because, votes: votes.without(ahead) });
     }

@@ -67,7 +67,9 @@ impl<'a> Trial<'a> {
     /// Completes the election that is in progress by delivering its messages.
     pub(super) fn finish_current_round(&mut self) {
         let mut flights: Vec<_> = self.sim.flights().collect();
-        flights.sort_by_key(|(key, _)| (key.at_us, key.number));
+        // Requests go in the order of sending, so that a voter's ballot is its response to the latest one.
+        flights
+            .sort_by_key(|(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) });
         for (key, flight) in flights {
             let Mail::Peer(message) = &flight.message else { continue };
             let summary = message.summary();

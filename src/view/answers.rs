@@ -3,7 +3,7 @@
 use crate::explain::{
     Because, Prospect, Question, Reason, acknowledged, commit_status, holders, is_superseded, prospect, wiped_voters,
 };
-use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
 use crate::sim::Sim;
 use crate::text::{Language, Phrases, Sentence};
 use crate::tr;
@@ -37,11 +37,14 @@ impl<'a> Answerer<'a> {
     pub(super) fn candidacy(&self, id: ReplicaId) -> Candidacy {
         let (sim, words) = (self.sim, self.say.1);
         let Prospect { because, votes } = prospect(sim, self.now_us, id);
+        let is_shutting_down =
+            || sim.timers(id).is_some_and(|(it, _)| it.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown));
         let answer = match because {
             Because::Nothing => self.say.about("answer-can-win", votes).by("Raft §5.2"),
             Because::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => {
                 self.language.reason(words, Reason::NewDisk)
             }
+            Because::Unknown if is_shutting_down() => tr!(in self.language, "answer-shutting-down"),
             Because::LogBehind { ahead, rest, need } => self.say.join([
                 self.language.reason(words, Reason::log_behind(sim, id, ahead)),
                 tr!(in self.language, "answer-only-votes", count = rest.len(), need = need),

@@ -50,13 +50,15 @@ fn visit_states(seed: u64, mut visit: impl FnMut(&Sim, &str)) -> Run {
 struct Election {
     sim: Sim,
     candidate: ReplicaId,
+    /// Taken from the trace, because a node that is shutting down resigns in the event that elects it.
+    elected_in: Option<u32>,
     /// The responses of each node, by their codes in the package.
     responses: BTreeSet<(ReplicaId, String)>,
 }
 
 impl Election {
     fn hold(sim: &Sim, candidate: ReplicaId) -> Self {
-        let mut it = Self { sim: sim.clone(), candidate, responses: BTreeSet::new() };
+        let mut it = Self { sim: sim.clone(), candidate, elected_in: None, responses: BTreeSet::new() };
         // New messages take equally long, and longer than those in flight, so they are delivered in the order of sending.
         let conditions =
             LinkConditions { latency_min_us: 60_000_000, latency_max_us: 60_000_000, ..LinkConditions::default() };
@@ -92,8 +94,11 @@ impl Election {
                 &mut self.sim,
                 Command::RunNow { event: EventName::from((key.from, key.to, key.number, key.is_copy)) },
             );
-            for event in self.sim.last_step().iter().filter(|_| requests) {
+            for event in self.sim.last_step() {
                 if let What::Note(note) = event.what {
+                    if let Some(change) = note.role_change().filter(|it| it.to == RoleKind::Leader && !requests) {
+                        self.elected_in = Some(change.epoch);
+                    }
                     let note = json!(note);
                     let code = variant(note.get("refused").map_or(&note, |refusal| &refusal["why"]));
                     self.responses.insert((event.replica, code.to_owned()));
@@ -103,11 +108,8 @@ impl Election {
     }
 
     fn won_term(&self) -> Option<u32> {
-        self.sim
-            .replica(self.candidate)
-            .map(Replica::status)
-            .filter(|it| it.role == RoleKind::Leader)
-            .map(|it| it.epoch)
+        let status = self.sim.replica(self.candidate).map(Replica::status);
+        self.elected_in.or(status.filter(|it| it.role == RoleKind::Leader).map(|it| it.epoch))
     }
 
     fn all_said(&self, nodes: ReplicaSet, codes: &[&str]) -> bool {
@@ -125,7 +127,13 @@ fn is_confirmed(sim: &Sim, id: ReplicaId, because: Because, votes: ReplicaSet) -
             let replying =
                 sim.flights().filter(|(key, it)| key.to == id && it.message.summary().verdict == Verdict::Granted);
             let earlier = tally.granted.union(replying.map(|(key, _)| key.from).chain([id]).collect());
-            !is_lost && tally.voters.is_majority(votes) && election.all_said(votes.without(earlier), &["granted"])
+            // The order of delivery decides in which term it wins, so a listed voter may be taken in the fork's term.
+            let confirmed = votes
+                .iter()
+                .filter(|&it| earlier.contains(it) || election.all_said(ReplicaSet::only(it), &["granted"]));
+            !is_lost
+                && tally.voters.is_majority(confirmed.collect())
+                && election.all_said(votes.without(earlier), &["granted", "own_candidate", "voted_for", "ignored"])
         }
         Because::VotesAreGone { gone, .. } => {
             election.won_term() > Some(term)

@@ -33,25 +33,25 @@ impl<'de> Deserialize<'de> for Big {
     }
 }
 
-/// How a link treats messages.
+/// A link's latency and fault rates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct Links {
-    /// The shortest flight, in microseconds.
+    /// The minimum latency, in microseconds.
     pub latency_min_us: u32,
-    /// The longest flight, in microseconds.
+    /// The maximum latency, in microseconds.
     pub latency_max_us: u32,
-    /// How many of a million messages are lost.
+    /// The loss probability, in parts per million.
     pub loss_ppm: u32,
-    /// How many of a million messages arrive twice.
+    /// The duplication probability, in parts per million.
     pub duplicate_ppm: u32,
-    /// How many of a million messages may overtake others.
+    /// The reordering probability, in parts per million.
     pub reorder_ppm: u32,
 }
 
-/// Whom a replica without records knows of.
+/// The bootstrap servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -59,31 +59,31 @@ pub struct Links {
 pub enum Bootstrap {
     /// The static voters.
     Voters,
-    /// Nobody: it waits to be told.
+    /// None: the node waits for the leader to contact it.
     Nobody,
 }
 
-/// Rules of KRaft that can be switched off.
+/// KRaft rules that can be disabled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct KRaftRules {
-    /// A prospective candidate asks before it raises the epoch (KIP-996).
+    /// A node requests pre-votes before it increments the epoch (KIP-996).
     pub pre_vote: bool,
     /// A leader resigns when no majority fetches from it any more.
     pub check_quorum: bool,
-    /// A follower that has fetched refuses a pre-vote.
+    /// A follower that has fetched from its leader rejects pre-votes.
     pub fetched_refuses_pre_vote: bool,
-    /// A node votes once in an epoch. Without this rule, and without each of those below, it is not KRaft any more.
+    /// A node votes once per epoch. Safety depends on this rule and those that follow.
     pub one_vote: bool,
     /// A vote is on disk before it is sent.
     pub vote_on_disk: bool,
-    /// Nobody votes for a node whose log is behind.
+    /// Voters reject candidates with less up-to-date logs.
     pub compare_logs: bool,
     /// The high watermark waits for a record of the leader's own epoch.
     pub own_epoch: bool,
-    /// What observers have fetched does not count.
+    /// Observers do not count toward a majority.
     pub only_voters: bool,
     /// One voter changes at a time.
     pub one_change: bool,
@@ -109,49 +109,49 @@ pub struct KRaft {
     pub fetch_max_wait_ms: u32,
     /// `append.linger.ms`.
     pub linger_ms: u32,
-    /// Which nodes have no vote.
+    /// The observers.
     #[serde(deserialize_with = "at_most::<25, _, _>")]
     #[cfg_attr(test, schemars(length(max = 25)))]
     pub observers: Vec<u8>,
     /// Whether observers flush what they append.
     pub observers_flush: bool,
-    /// Whom a replica without records knows of.
+    /// The bootstrap servers.
     pub bootstrap: Bootstrap,
-    /// Who says who the voters are.
+    /// The quorum type.
     pub voters_from: VoterSource,
     /// Whether an observer asks to become a voter.
     pub auto_join: bool,
-    /// Which nodes have another address than the set of voters says.
+    /// Nodes whose address differs from the one in the voter set.
     #[serde(deserialize_with = "at_most::<25, _, _>")]
     #[cfg_attr(test, schemars(length(max = 25)))]
     pub moved: Vec<u8>,
-    /// After how many committed records a node writes a snapshot; 0: only when asked.
+    /// The snapshot interval in committed records; 0 means manual.
     pub snapshot_every: u32,
-    /// Rules that can be switched off.
+    /// Rules that can be disabled.
     pub rules: KRaftRules,
 }
 
-/// Who says who the voters are.
+/// The quorum type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum VoterSource {
-    /// The configuration, for ever: kraft.version 0.
+    /// Static: kraft.version 0.
     Configured,
-    /// The configuration, until the cluster is upgraded to kraft.version 1.
+    /// Static until an upgrade to kraft.version 1.
     Upgradable,
-    /// The log: kraft.version 1.
+    /// Dynamic: kraft.version 1.
     Log,
 }
 
-/// How nextIndex goes back after a refusal.
+/// How nextIndex backtracks after a rejection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Backtracking {
-    /// One entry back after each refusal.
+    /// One entry per rejection.
     OneByOne,
     /// The follower names its last index, or the term it has there and that term's first index.
     TermHint,
@@ -159,7 +159,7 @@ pub enum Backtracking {
     TwoSidedHint,
 }
 
-/// What a candidate does once a majority has refused it.
+/// The behaviour of a candidate that a majority has rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -171,7 +171,7 @@ pub enum Refused {
     StepsDown,
 }
 
-/// Rules beside the paper's own.
+/// Optional extensions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -181,7 +181,7 @@ pub struct ClassicRules {
     pub pre_vote: bool,
     /// A leader that hears from no majority within an election timeout steps down.
     pub check_quorum: bool,
-    /// A leader begins its term with an entry that sets nothing.
+    /// A leader appends a no-op entry at the start of its term.
     pub no_op: bool,
 }
 
@@ -197,113 +197,113 @@ pub struct Classic {
     pub election_max_ms: u32,
     /// How often a leader sends heartbeats.
     pub heartbeat_ms: u32,
-    /// The most entries of one AppendEntries.
+    /// The maximum number of entries per AppendEntries.
     pub batch: u8,
-    /// How nextIndex goes back.
+    /// The backtracking strategy for nextIndex.
     pub backtracking: Backtracking,
-    /// What a refused candidate does.
+    /// The behaviour of a rejected candidate.
     pub refused: Refused,
-    /// Rules beside the paper's own.
+    /// Optional extensions.
     pub rules: ClassicRules,
-    /// Which nodes belong to the cluster only once they are added.
+    /// Spare nodes, which start outside the configuration.
     #[serde(deserialize_with = "at_most::<25, _, _>")]
     #[cfg_attr(test, schemars(length(max = 25)))]
     pub newcomers: Vec<u8>,
-    /// After how many applied entries a node takes a snapshot; 0: only when asked.
+    /// The snapshot interval in applied entries; 0 means manual.
     pub snapshot_every: u32,
     /// How many entries before the end of its snapshot a node keeps.
     pub snapshot_keep: u32,
-    /// In how many chunks a snapshot is sent.
+    /// The number of chunks per snapshot.
     pub snapshot_chunks: u8,
-    /// After how many rounds that were too long a new voter is given up.
+    /// The number of slow catch-up rounds after which adding a voter fails.
     pub catch_up_rounds: u8,
-    /// How reads are answered.
+    /// The read mode.
     pub reads: Reads,
-    /// By how much clocks may differ in their speed, in percent.
+    /// The clock drift that leases tolerate, in percent.
     pub lease_drift_percent: u8,
-    /// How many sessions of clients are kept.
+    /// The maximum number of client sessions.
     pub sessions_max: u8,
-    /// Rules of Raft that are switched off. With one of them off it is not Raft any more.
+    /// Disabled rules. Raft's guarantees need all of them.
     #[serde(deserialize_with = "at_most::<27, _, _>")]
     #[cfg_attr(test, schemars(length(max = 27)))]
     pub off: Vec<ClassicSwitch>,
 }
 
-/// How reads are answered.
+/// The read mode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
-    /// As an entry, when it is applied.
+    /// Through the log.
     Log,
-    /// Once a majority has answered a heartbeat.
+    /// ReadIndex: after a majority has confirmed the leader.
     Index,
-    /// At once, as long as nobody else can have been elected.
+    /// Immediately, while the leader's lease is valid.
     Lease,
-    /// At once, by whoever is asked.
+    /// Locally at any node. The result can be stale.
     Local,
 }
 
-/// A rule of Raft that can be switched off, to see what it is for.
+/// A Raft rule that can be disabled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum ClassicSwitch {
-    /// A server votes once in a term (§5.2).
+    /// A node votes once per term (§5.2).
     OneVote,
-    /// A vote is on disk before it is sent (dissertation §3.8).
+    /// Votes are persisted before they are sent (dissertation §3.8).
     VoteOnDisk,
-    /// Entries are on disk before they are acknowledged (dissertation §3.8).
+    /// Entries are persisted before they are acknowledged (dissertation §3.8).
     EntriesOnDisk,
-    /// Nobody votes for a candidate whose log is behind (§5.4.1).
+    /// Voters reject candidates with less up-to-date logs (§5.4.1).
     CompareLogs,
-    /// By counting, a leader commits only entries of its own term (§5.4.2).
+    /// A leader counts replicas only for current-term entries (§5.4.2).
     CountOwnTerm,
-    /// A follower appends entries only after the entry that comes before them (§5.3).
+    /// New entries must pass the consistency check (§5.3).
     CheckPrev,
-    /// A follower cuts its log only where it contradicts the leader's (§5.3).
+    /// A follower truncates its log only on a conflict (§5.3).
     CutAtConflict,
-    /// A follower refuses the AppendEntries of an older term (§5.1).
+    /// Followers reject entries from a stale leader (§5.1).
     RefuseOldTerm,
-    /// A server does not install a snapshot that brings nothing new (dissertation §5.1).
+    /// Followers ignore snapshots that their log already covers (dissertation §5.1).
     KeepKnown,
-    /// A snapshot holds the sessions of clients (dissertation §5.1).
+    /// Snapshots include client sessions (dissertation §5.1).
     SessionsInSnapshot,
-    /// The latest configuration in the log counts, committed or not (dissertation §4.1).
+    /// Nodes use the latest configuration in their log (dissertation §4.1).
     ConfigFromLog,
-    /// A configuration goes when its entry is cut (dissertation §4.1).
+    /// Truncating a configuration entry reverts the change (dissertation §4.1).
     ConfigRollsBack,
-    /// No change of the members begins before the last one is committed (dissertation §4.1).
+    /// Only one membership change runs at a time (dissertation §4.1).
     OneChange,
-    /// A leader changes the members only once an entry of its own term is committed (the erratum of 2015).
+    /// A new leader commits an entry before changing membership (the erratum of 2015).
     ChangeAfterOwnEntry,
-    /// Several voters are changed through a joint configuration (dissertation §4.3).
+    /// Changing several voters requires joint consensus (dissertation §4.3).
     Joint,
-    /// While two configurations are joint, each needs a majority of its own (dissertation §4.3).
+    /// Joint consensus requires both majorities (dissertation §4.3).
     BothMajorities,
-    /// A leader that has removed itself does not count itself (dissertation §4.2.2).
+    /// A removed leader does not count toward a majority (dissertation §4.2.2).
     RemovedDoesNotCount,
-    /// A leader asks a majority before it answers a read (dissertation §6.4).
+    /// A leader confirms its leadership before serving a read (dissertation §6.4).
     RoundForReads,
-    /// A leader answers no read before an entry of its own term is committed (dissertation §6.4).
+    /// A new leader commits an entry before serving reads (dissertation §6.4).
     OwnEntryForReads,
-    /// With leases, whoever has just heard a leader votes for nobody else (dissertation §6.4.1).
+    /// Followers grant no votes during the leader's lease (dissertation §6.4.1).
     LeaseNeedsVotes,
-    /// With leases, neither does a server that has just started.
+    /// A restarted node waits out the lease before voting.
     LeaseAndRestart,
-    /// With leases, a server does not forget whom it heard when its term rises.
+    /// Followers honour the lease even after a term change.
     LeaseAndTerms,
-    /// A leader has no lease once it has told another server to stand (dissertation §6.4.1).
+    /// A leadership transfer invalidates the lease (dissertation §6.4.1).
     LeaseAndTransfer,
-    /// With PreVote, whoever has just heard a leader refuses (dissertation §9.6).
+    /// Followers of an active leader reject PreVote requests (dissertation §9.6).
     PreVoteLease,
-    /// A command of a session runs once, however often it is in the log (dissertation §6.3).
+    /// A retried command is applied only once (dissertation §6.3).
     RunOnce,
-    /// A new voter gets the log before it votes (dissertation §4.2.1).
+    /// A new node catches up before becoming a voter (dissertation §4.2.1).
     CatchUp,
-    /// A leader hands over only to a server that has all of its log (dissertation §3.10).
+    /// Leadership is transferred only to an up-to-date node (dissertation §3.10).
     TransferWhenCaughtUp,
 }
 
@@ -329,7 +329,7 @@ pub enum TimerKind {
     Election,
     /// KRaft: the fetch timeout.
     Fetch,
-    /// A leader's look at whether a majority is still there.
+    /// The leader's quorum check.
     CheckQuorum,
     /// KRaft: the next BeginQuorumEpoch.
     BeginQuorumEpoch,
@@ -345,17 +345,17 @@ pub enum TimerKind {
     Linger,
     /// Raft: the next heartbeat.
     Heartbeat,
-    /// KRaft: when a node looks next whether the set of voters says what is true of it.
+    /// KRaft: the next check of the node's own entry in the voter set.
     UpdateVoter,
-    /// KRaft: how long a leader works on a change of the voters.
+    /// KRaft: the timeout of a voter change.
     VoterChange,
-    /// Raft: how long a leader tries to hand over.
+    /// Raft: the timeout of a leadership transfer.
     Transfer,
-    /// Raft: how long a leader waits for a new voter that does not get on.
+    /// Raft: the catch-up timeout of a new voter.
     CatchUp,
 }
 
-/// How a replica does its work on its executor.
+/// The executor mode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -363,45 +363,45 @@ pub enum TimerKind {
 pub enum Form {
     /// A task for each kind of work.
     SeparateEvents,
-    /// One poll that does it all.
+    /// One self-rescheduling poll task.
     OnePoll,
 }
 
-/// How replicas do their work on their executors.
+/// The executor settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct RaftClient {
-    /// In which form.
+    /// The executor mode.
     pub form: Form,
-    /// How old the last look at the state may be before a message is handled, in milliseconds.
+    /// The maximum age of the last state poll when a message is handled, in milliseconds.
     pub poll_state_max_age_ms: u32,
 }
 
-/// Something that is done to the cluster. Nodes are numbered from 1, clients of the cluster from 101.
+/// An action on the cluster. Nodes are numbered from 1, and clients from 101.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
-    /// A node stops at once.
+    /// Crashes a node.
     Crash {
-        /// Which.
+        /// The node.
         replica: u8,
-        /// Whether what is not flushed survives.
+        /// Whether unflushed data survives.
         #[serde(default)]
         keep_unflushed: bool,
     },
-    /// A crashed node starts from its disk.
+    /// Restarts a crashed node from its disk.
     Restart {
-        /// Which.
+        /// The node.
         replica: u8,
         /// Whether its disk is lost.
         #[serde(default)]
         is_wiped: bool,
     },
-    /// A message arrives now.
+    /// Delivers a message now.
     RunDelivery {
         /// Its sender.
         from: u8,
@@ -409,23 +409,23 @@ pub enum Command {
         to: u8,
         /// Its number on the link.
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether this is the duplicate.
         #[serde(default)]
         is_copy: bool,
     },
-    /// A timer goes off now.
+    /// Fires a timer now.
     RunTimer {
-        /// Whose.
+        /// The node.
         replica: u8,
-        /// Which.
+        /// The timer.
         kind: TimerKind,
-        /// Towards whom, if it is kept per peer.
+        /// The peer, for per-peer timers.
         #[serde(default)]
         peer: Option<u8>,
-        /// How often it has been armed.
+        /// The timer's sequence number.
         number: u32,
     },
-    /// A message in flight is lost.
+    /// Drops a message.
     Drop {
         /// Its sender.
         from: u8,
@@ -433,11 +433,11 @@ pub enum Command {
         to: u8,
         /// Its number on the link.
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether this is the duplicate.
         #[serde(default)]
         is_copy: bool,
     },
-    /// A message in flight arrives a second time.
+    /// Duplicates a message.
     Duplicate {
         /// Its sender.
         from: u8,
@@ -445,64 +445,64 @@ pub enum Command {
         to: u8,
         /// Its number on the link.
         number: u32,
-        /// How much later, in microseconds.
+        /// The delay, in microseconds.
         after_us: u32,
     },
-    /// A link is cut or healed in one direction.
+    /// Blocks or restores one direction of a link.
     SetCut {
         /// Its sender.
         from: u8,
         /// Its receiver.
         to: u8,
-        /// Whether it is cut from now on.
+        /// Whether the link is blocked.
         is_cut: bool,
     },
-    /// How a link treats messages from now on.
+    /// Sets a link's conditions.
     SetLink {
-        /// Which: its sender and its receiver; all without one.
+        /// The sender and receiver; all links if omitted.
         #[serde(default)]
         link: Option<(u8, u8)>,
-        /// How.
+        /// The new conditions.
         conditions: Links,
     },
-    /// A leader is asked to resign.
+    /// Asks a leader to resign.
     Resign {
-        /// Which node.
+        /// The node.
         replica: u8,
     },
-    /// A node is asked to shut down gracefully.
+    /// Shuts down a node gracefully.
     Shutdown {
-        /// Which.
+        /// The node.
         replica: u8,
-        /// How long it may take.
+        /// The shutdown timeout.
         timeout_ms: u32,
     },
-    /// A task runs now.
+    /// Runs a task now.
     RunTask {
-        /// On whose executor.
+        /// The node.
         replica: u8,
-        /// Its number there.
+        /// The task's sequence number.
         number: u32,
     },
-    /// A task is taken from an executor.
+    /// Cancels a task.
     Cancel {
-        /// From whose.
+        /// The node.
         replica: u8,
-        /// Its number there.
+        /// The task's sequence number.
         number: u32,
     },
-    /// Records are appended at a node.
+    /// Appends records at a node.
     Append {
-        /// Which.
+        /// The node.
         replica: u8,
-        /// What they set.
+        /// The key.
         key: u16,
-        /// To what the first one sets it.
+        /// The value of the first record.
         value: Big,
-        /// How many records.
+        /// The number of records.
         count: u8,
     },
-    /// A message in flight is held, or flies on.
+    /// Holds or releases a message.
     SetHeld {
         /// Its sender.
         from: u8,
@@ -510,13 +510,13 @@ pub enum Command {
         to: u8,
         /// Its number on the link.
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether this is the duplicate.
         #[serde(default)]
         is_copy: bool,
         /// Whether it is held from now on.
         is_held: bool,
     },
-    /// A message in flight arrives later.
+    /// Delays a message.
     Delay {
         /// Its sender.
         from: u8,
@@ -524,176 +524,176 @@ pub enum Command {
         to: u8,
         /// Its number on the link.
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether this is the duplicate.
         #[serde(default)]
         is_copy: bool,
-        /// How much later, in microseconds.
+        /// The delay, in microseconds.
         by_us: u32,
     },
-    /// Two messages arrive each when the other would have.
+    /// Swaps the arrival times of two messages.
     Swap {
-        /// One.
+        /// The first message.
         one: Flight,
-        /// The other.
+        /// The second message.
         other: Flight,
     },
-    /// A timer goes off later.
+    /// Delays a timer.
     PushBackTimer {
-        /// Whose.
+        /// The node.
         replica: u8,
-        /// Which.
+        /// The timer.
         kind: TimerKind,
-        /// Towards whom, if it is kept per peer.
+        /// The peer, for per-peer timers.
         #[serde(default)]
         peer: Option<u8>,
-        /// How often it has been armed.
+        /// The timer's sequence number.
         number: u32,
-        /// How much later, in microseconds.
+        /// The delay, in microseconds.
         by_us: u32,
     },
-    /// A client's alarm goes off later.
+    /// Delays a client's timer.
     PushBackClient {
-        /// Whose, from 101.
+        /// The client, from 101.
         client: u8,
-        /// Which.
+        /// The timer.
         alarm: Alarm,
-        /// How often it has been set.
+        /// The timer's sequence number.
         number: u32,
-        /// How much later, in microseconds.
+        /// The delay, in microseconds.
         by_us: u32,
     },
-    /// A client's alarm goes off now.
+    /// Fires a client's timer now.
     RunClient {
-        /// Whose, from 101.
+        /// The client, from 101.
         client: u8,
-        /// Which.
+        /// The timer.
         alarm: Alarm,
-        /// How often it has been set.
+        /// The timer's sequence number.
         number: u32,
     },
-    /// The timers on which nodes would campaign go off so far apart; 0: all at once.
+    /// Staggers the election timeouts; an interval of 0 aligns them.
     SpaceTimers {
-        /// How far apart, in microseconds.
+        /// The interval, in microseconds.
         apart_us: u32,
     },
-    /// A node stands still.
+    /// Pauses a node.
     Pause {
-        /// Which.
+        /// The node.
         replica: u8,
     },
-    /// A paused node goes on.
+    /// Resumes a paused node.
     Resume {
-        /// Which.
+        /// The node.
         replica: u8,
     },
-    /// A node's clock goes faster or slower.
+    /// Sets a node's clock rate.
     SetClock {
-        /// Which node's.
+        /// The node.
         replica: u8,
         /// Local microseconds per million global ones.
         rate_ppm: u32,
     },
-    /// The cluster is parted into groups that do not hear each other.
+    /// Partitions the network.
     Partition {
-        /// The members of each group but the first, in which are all others.
+        /// The members of each group. Unlisted nodes form one more group.
         #[serde(deserialize_with = "at_most::<25, _, _>")]
         #[cfg_attr(test, schemars(length(max = 25)))]
         groups: Vec<Vec<u8>>,
     },
-    /// Every cut is healed, and all are one group.
+    /// Heals the partition and restores all blocked links.
     Heal,
-    /// A client of the cluster joins.
+    /// Adds a client.
     AddClient {
-        /// How long it waits for an answer.
+        /// The request timeout.
         timeout_ms: u32,
-        /// How long it waits before it asks again.
+        /// The retry backoff.
         backoff_ms: u32,
-        /// How often it asks at most.
+        /// The maximum number of attempts.
         attempts: u8,
-        /// What its writes do.
+        /// The type of its writes.
         #[serde(default = "writes")]
         writes: Writes,
     },
     /// A client sends a request.
     ClientRequest {
-        /// Which, from 101.
+        /// The client, from 101.
         client: u8,
-        /// What to set.
+        /// The key.
         key: u16,
-        /// To what.
+        /// The value.
         value: Big,
     },
-    /// A client sends a request every so often.
+    /// Makes a client write continuously.
     SetRate {
-        /// Which, from 101.
+        /// The client, from 101.
         client: u8,
-        /// How often, in microseconds; 0: no longer.
+        /// The interval, in microseconds; 0 stops the writes.
         every_us: u32,
     },
-    /// A leader is asked to change who belongs to the cluster.
+    /// Requests a membership change.
     ChangeMembers {
         /// The leader.
         replica: u8,
-        /// How.
+        /// The type of change.
         how: MemberChange,
-        /// Which nodes.
+        /// The affected nodes.
         #[serde(deserialize_with = "at_most::<25, _, _>")]
         #[cfg_attr(test, schemars(length(max = 25)))]
         who: Vec<u8>,
     },
-    /// A node writes a snapshot and forgets the records before its end.
+    /// Takes a snapshot and compacts the log.
     TakeSnapshot {
-        /// Which.
+        /// The node.
         replica: u8,
     },
-    /// KRaft: a leader is asked to write the voters into the log, where they can be changed.
+    /// KRaft: upgrades to a dynamic quorum.
     Upgrade {
         /// The leader.
         replica: u8,
     },
-    /// Raft: a leader is asked to hand over.
+    /// Raft: transfers leadership.
     Transfer {
         /// The leader, or a node that passes the request on to it.
         replica: u8,
-        /// To which node; to the one that has most of the log without one.
+        /// The target; the most up-to-date follower if omitted.
         #[serde(default)]
         to: Option<u8>,
     },
     /// Raft: a client reads a key at a node.
     Read {
-        /// Which node.
+        /// The node.
         replica: u8,
-        /// Which key.
+        /// The key.
         key: u16,
     },
     /// Raft: a client of the cluster reads a key.
     ClientRead {
-        /// Which, from 101.
+        /// The client, from 101.
         client: u8,
-        /// Which key.
+        /// The key.
         key: u16,
     },
     /// Raft: a client asks a node for a session.
     Register {
-        /// Which node.
+        /// The node.
         replica: u8,
     },
     /// Raft: a client adds to a key.
     Add {
-        /// At which node.
+        /// The node.
         replica: u8,
-        /// In which session its number runs once; 0 without one.
+        /// The client session; 0 for none.
         session: u32,
         /// The number of the command in its session.
         number: u32,
-        /// Which key.
+        /// The key.
         key: u16,
-        /// How much.
+        /// The increment.
         by: u8,
     },
 }
 
-/// What the writes of a client do.
+/// The type of a client's writes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -701,25 +701,25 @@ pub enum Command {
 pub enum Writes {
     /// They set a key.
     Set,
-    /// Raft: they add to a key, and again if they are sent again.
+    /// Raft: they increment a key, and a retry can be applied twice.
     Add,
-    /// Raft: they add to a key in a session, where each runs once.
+    /// Raft: they increment a key in a session, so each is applied once.
     AddOnce,
 }
 
-/// How the members of a cluster are changed.
+/// The type of membership change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum MemberChange {
-    /// They vote from now on.
+    /// Adds voters.
     Add,
-    /// They belong to the cluster no more.
+    /// Removes members.
     Remove,
-    /// Raft: they get the log and do not vote.
+    /// Raft: adds learners.
     Learn,
-    /// Raft: they are the voters from now on, and nobody else.
+    /// Raft: replaces the voter set.
     Replace,
 }
 
@@ -735,26 +735,26 @@ pub struct Flight {
     pub to: u8,
     /// Its number on the link.
     pub number: u32,
-    /// Whether the second delivery is meant.
+    /// Whether this is the duplicate.
     #[serde(default)]
     pub is_copy: bool,
 }
 
-/// What a client of the cluster waits for.
+/// A client's timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Alarm {
-    /// The end of its patience.
+    /// The request timeout.
     Timeout,
-    /// To ask again.
+    /// The retry backoff.
     Retry,
-    /// Its next request at a steady rate.
+    /// The interval between continuous writes.
     Next,
 }
 
-/// What a node starts from.
+/// A node's initial state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -768,28 +768,28 @@ pub struct Start {
     pub epoch: u32,
     /// Whom it voted for in that epoch.
     pub voted: Option<u8>,
-    /// KRaft: who leads that epoch.
+    /// KRaft: the leader of that epoch.
     pub leader: Option<u8>,
-    /// Up to where it knows records to be committed.
+    /// Its commit index or high watermark.
     pub high_watermark: Option<Big>,
 }
 
-/// A command at its place in the run.
+/// A command and its position in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Placed {
-    /// After how many steps.
+    /// The number of preceding steps.
     pub step: Big,
-    /// After how many executor tasks of the next step.
+    /// The number of executor tasks already run in the next step.
     #[serde(default)]
     pub tasks: u32,
-    /// What the clock showed, in microseconds.
+    /// The time, in microseconds.
     pub at_us: Big,
-    /// What was done.
+    /// The command.
     pub command: Command,
-    /// Whether it was planned for its time.
+    /// Whether it was scheduled.
     #[serde(default)]
     pub is_planned: bool,
     /// A byte of the run's digest right after it; without one nothing is compared.
@@ -797,47 +797,47 @@ pub struct Placed {
     pub check: Option<u8>,
 }
 
-/// A command that waits for its time.
+/// A scheduled command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
-    /// When, in microseconds.
+    /// The time, in microseconds.
     pub at_us: Big,
-    /// What.
+    /// The command.
     pub command: Command,
 }
 
-/// A place in the run with something to say about it.
+/// An annotated position in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Chapter {
-    /// After how many steps.
+    /// The number of preceding steps.
     pub position: Big,
-    /// What is said. Text and nothing else.
+    /// The note or question, as plain text.
     pub text: String,
-    /// What can be answered, if it asks something: two to four texts.
+    /// Two to four answer choices, if the text is a question.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<4, _, _>")]
     #[cfg_attr(test, schemars(length(max = 4)))]
     pub choices: Vec<String>,
-    /// Which of the choices is right, from 0, if whoever asks says so.
+    /// The index of the correct choice, from 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub right: Option<u8>,
 }
 
-/// The moment to look at.
+/// The moment at which the run opens.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct View {
-    /// After how many steps.
+    /// The number of preceding steps.
     pub position: Big,
-    /// After how many executor tasks of the next step.
+    /// The number of executor tasks already run in the next step.
     pub tasks: u32,
     /// The time, in microseconds; not before the last step nor after the next.
     pub playhead_us: Big,
@@ -851,54 +851,54 @@ pub struct View {
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
-    /// 1: this format.
+    /// The format version: 1.
     pub format: u16,
     /// The revision of the simulated rules: 1 or 2. They differ only for KRaft.
     #[serde(default = "behaviour")]
     pub behaviour: u16,
-    /// What the run is called. Text and nothing else.
+    /// The title, as plain text.
     #[serde(default)]
     pub title: String,
     /// The protocol and its settings.
     pub protocol: Protocol,
-    /// How many nodes there are.
+    /// The number of nodes.
     #[serde(default = "replicas")]
     pub replicas: u8,
-    /// What the nodes are called: one name each, an empty one for its number; or nothing.
+    /// No names, or one per node. An empty name keeps the node's number.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<25, _, _>")]
     #[cfg_attr(test, schemars(length(max = 25)))]
     pub names: Vec<String>,
-    /// The seed of all random numbers.
+    /// The random seed.
     #[serde(default = "seed")]
     pub seed: Big,
-    /// How every link starts out.
+    /// The initial conditions of every link.
     #[serde(default)]
     pub links: Links,
-    /// How nodes do their work on their executors.
+    /// The executor settings.
     #[serde(default)]
     pub raft_client: RaftClient,
-    /// What the nodes start from: one each; or nothing, if all start empty.
+    /// One initial state per node, or none if all start empty.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<25, _, _>")]
     #[cfg_attr(test, schemars(length(max = 25)))]
     pub starts: Vec<Start>,
-    /// What was done, in order.
+    /// The applied commands, in order.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     #[cfg_attr(test, schemars(length(max = 100_000)))]
     pub commands: Vec<Placed>,
-    /// What is to be done at a time, rising by it.
+    /// Scheduled commands, in time order.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     #[cfg_attr(test, schemars(length(max = 100_000)))]
     pub plans: Vec<Plan>,
-    /// Places with something to say about them, rising by position.
+    /// Annotated positions, in ascending order.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<1_000, _, _>")]
     #[cfg_attr(test, schemars(length(max = 1_000)))]
     pub chapters: Vec<Chapter>,
-    /// The moment to look at.
+    /// The moment at which the run opens.
     #[serde(default)]
     pub view: View,
 }

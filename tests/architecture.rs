@@ -11,25 +11,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use syn::visit::Visit;
 
-/// Room, and the rooms it may look at.
-const ALLOWED: [(&str, &[&str]); 16] = [
-    ("executor", &[]),
-    ("raft", &["executor"]),
-    ("sim", &["raft", "executor"]),
-    ("scenario", &["sim", "raft", "executor"]),
-    ("explain", &["sim", "raft"]),
-    ("trace", &["raft"]),
-    ("text", &["trace", "lesson", "session", "scenario", "explain", "sim", "raft"]),
-    ("session", &["explain", "sim", "scenario", "raft", "executor"]),
-    ("hunt", &["session", "scenario", "sim", "raft", "executor"]),
-    ("view", &["trace", "hunt", "session", "text", "explain", "sim", "raft", "executor"]),
-    ("lesson", &["session", "scenario", "raft"]),
-    ("page", &["trace", "hunt", "lesson", "view", "session", "text", "explain", "scenario", "sim", "raft", "executor"]),
-    ("api", &["trace", "hunt", "session", "view", "explain", "text", "scenario", "sim", "raft", "executor"]),
-    ("ui", &["trace", "page", "lesson", "session", "view", "explain", "text", "scenario", "sim", "raft", "executor"]),
-    ("main", &["ui"]),
-    ("log_worker", &["page"]),
-];
+/// Each module and the modules that it may import, from the table in ARCHITECTURE.md.
+fn allowed_imports() -> BTreeMap<&'static str, Vec<&'static str>> {
+    let lines = include_str!("../ARCHITECTURE.md").lines().skip_while(|line| !line.starts_with("| Module |"));
+    let rows = lines.skip(2).take_while(|line| line.starts_with('|'));
+    rows.map(|row| {
+        let cells: Vec<_> = row.split('|').map(str::trim).collect();
+        (cells[1].trim_matches('`'), cells[3].split(", ").collect())
+    })
+    .collect()
+}
 
 /// Words that belong above `view` only.
 const WEB: [&str; 8] =
@@ -237,10 +228,11 @@ fn faults(room: &str, here: &[&str], source: &str) -> Vec<String> {
     let here = here.iter().map(|part| (*part).to_owned()).collect();
     let mut paths = Paths { here, found: BTreeSet::new(), looks_at: BTreeSet::new(), floats: 0 };
     paths.visit_file(&file);
-    let allowed = ALLOWED.iter().find(|(name, _)| *name == room).map_or(&[][..], |(_, allowed)| allowed);
+    let modules = allowed_imports();
+    let allowed = modules.get(room).map_or(&[][..], Vec::as_slice);
     let mut faults = Vec::new();
     for (name, is_public) in paths.found {
-        let is_room = ALLOWED.iter().any(|(known, _)| *known == name);
+        let is_room = modules.contains_key(name.as_str());
         if is_room && name != room && !allowed.contains(&name.as_str()) {
             faults.push(format!("{room} may not look at {name}"));
         }

@@ -360,7 +360,7 @@ fn after_a_cut_is_mended_the_old_leader_says_what_it_throws_away() {
     };
     let [old, new] = [old, new].map(|id| id.0 + 1);
     until(&mut page, &mut outside, "who is deposed", told(&format!("Node {old} steps down and is now in term 2.")));
-    let loss = format!("Node {old} deletes entries that conflict with its leader, node {new}.");
+    let loss = format!("Node {old} deletes entries that conflict with the log of its leader, node {new}.");
     until(&mut page, &mut outside, "what is lost", told(&loss));
 }
 

@@ -3,8 +3,8 @@
 ## KRaft events
 
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
-note-change-uncommitted = { $node } stops waiting for the voter change and reports an error. The record stays in its log: the change is in force, but not committed.
-note-fetch-to-self = { $node } sent this Fetch to itself because leader discovery picks a random bootstrap server. The response is NOT_LEADER_OR_FOLLOWER.
+note-change-uncommitted = { $node } stops waiting for the voter change to be committed and reports an error. The record stays in its log: the change is in force, but not committed.
+note-fetch-to-self = { $node } sent this Fetch to itself because leader discovery picks a bootstrap server at random. The response is NOT_LEADER_OR_FOLLOWER.
 
 ## Fragments
 
@@ -20,7 +20,7 @@ answer-unknown = No cause is known.
 
 ## Headlines and narration
 
-headline-split-vote = Split vote: no candidate can win { $term }.
+headline-split-vote = Split vote: no candidate can win the election for { $term }.
 headline-pre-vote = { $count ->
         [one] { $nodes } has { $votes } of { $need } required pre-votes.
        *[other] { $nodes } are requesting pre-votes.
@@ -30,7 +30,7 @@ brief-pre-vote-won = { $node } won the pre-vote. It now requests votes in { $ter
 brief-pre-vote-granted = { $voter } grants { $node } a pre-vote, which is not binding.
 brief-pre-vote-rejected = { $voter } rejects { $node }’s pre-vote request.
 brief-pre-vote-counted = { $node } receives a pre-vote from { $voter }.
-brief-pre-vote-denied = { $node } learns that { $voter } rejected its pre-vote request.
+brief-pre-vote-denied = { $node } learns that { $voter } rejected the pre-vote request.
 brief-elected-jointly = Majorities of both the old and the new voters elected { $nodes }.
 brief-paused = { $nodes } is paused.
 brief-wiped = { $nodes } restarted with an empty disk.
@@ -39,29 +39,29 @@ brief-wiped = { $nodes } restarted with an empty disk.
 
 reason-pre-votes = This node has { $votes } of the { $need } pre-votes it needs to start an election.
 reason-new-disk = This node is an observer because its new directory ID is not in the voter set.
-reason-lacks-majority = This leader cannot reach a majority of { $nodes }.
+reason-lacks-majority = This leader cannot contact a majority of { $nodes }.
 answer-can-win = It can win with the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes }.
-answer-can-win-if = { $nodes } can win by timing out first, if the votes arrive in time. No other obstacle is known.
+answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time. No other obstacle is known.
 answer-shutting-down = It is shutting down and starts no election.
 answer-no-winner = No node can be elected now.
 answer-needs-votes = It needs { $need } { $need ->
         [one] vote
        *[other] votes
     }.
-answer-only-votes = It would get { $count } of the { $need } votes that it needs.
+answer-only-votes = It would get only { $count } of the { $need } votes that it needs.
 answer-last-term-lower = It cannot win: its last log { $word }, { $term }, is lower than that of { $nodes }.
 answer-log-shorter = It cannot win: its log (last { $word } { $term }, length { $length }) is less up-to-date than that of { $nodes }.
 answer-new-disks = { $count ->
         [one] { $nodes } has a new directory ID after losing its disk, and no longer counts as a voter.
        *[other] { $nodes } have new directory IDs after losing their disks, and no longer count as voters.
     }
-answer-lease-active = { $nodes } would reject it, because a leader may still be active.
-answer-too-slow = A round trip to a majority takes at least { $trip } ms, but its timeout is at most { $timeout } ms. It gives up before the votes arrive.
-answer-joint-old = Joint consensus needs two majorities, and that of the old voters ({ $nodes }) is missing. The following counts only those voters.
-answer-joint-new = Joint consensus needs two majorities, and that of the new voters ({ $nodes }) is missing. The following counts only those voters.
+answer-lease-active = { $nodes } would refuse to vote for it because a leader may still be active.
+answer-too-slow = A round trip to a majority takes at least { $trip } ms, but this node’s timeout is at most { $timeout } ms. The node gives up before the votes arrive.
+answer-joint-old = Joint consensus needs two majorities, but there is no majority among the old voters ({ $nodes }). Only those voters are counted here.
+answer-joint-new = Joint consensus needs two majorities, but there is no majority among the new voters ({ $nodes }). Only those voters are counted here.
 
 ## Log entries
 

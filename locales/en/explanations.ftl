@@ -6,11 +6,11 @@ because-no-leader = { $entry } is on { $holders }, but there is no { GLOSSARY("l
 because-not-in-the-leaders-log = The { GLOSSARY("leader", "leader") }, { $leader }, does not have { $entry }. Followers that have it may delete it during replication.
 because-was-committed = { $entry } was committed earlier and is safe. The leader, { $leader }, will learn this when it commits the first { $entry_word } of its { $term_word }, at { $start }.
 because-older-term = A { GLOSSARY("majority", "majority") } has { $entry }, but it is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
-because-too-few-fetched = Committing { $entry } requires { $need } { $need ->
+because-too-few-fetched = To be committed, { $entry } must be stored on { $need } { $need ->
         [one] voter
        *[other] voters
     }. According to the fetch offsets that the { GLOSSARY("leader", "leader") } has seen, it is on { $holders }.
-because-too-few-matched = Committing { $entry } requires { $need } { $need ->
+because-too-few-matched = To be committed, { $entry } must be stored on { $need } { $need ->
         [one] voter
        *[other] voters
     }. According to the { GLOSSARY("leader", "leader") }’s matchIndex values, it is on { $holders }.
@@ -33,7 +33,7 @@ because-leaders = { $nodes } { $count ->
         [one] is the leader
        *[other] are leaders
     }.
-because-unreachable = { $nodes } cannot reach a majority.
+because-unreachable = { $nodes } cannot contact a majority of the voters.
 because-behind = { $nodes } would be rejected by voters with more up-to-date logs.
 because-rejected = { $nodes } would be rejected by voters that still hear from a leader.
 because-stopped = { $nodes } { $count ->
@@ -47,7 +47,7 @@ because-log-behind = It needs { $need } { GLOSSARY("vote", "votes") }, but { $ah
        *[other] have more up-to-date logs
     }. Only { $rest } would vote for it.
 because-others-follow = { $voters } recently heard from the leader, { $leader }, and would not support an election.
-because-votes-cast = It needs { $need } votes, but { $voters } already voted for others in this { $term_word }. It can win a later election.
+because-votes-cast = It needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. It may win a later election.
 because-not-rejected = The request was not rejected.
 because-forgotten = That event is too far in the past. Rewind to it and ask again.
 because-can-win = It can win if it times out first and the votes arrive in time.
@@ -66,7 +66,7 @@ property-exactly-once = Exactly Once
 
 guarantee-election-safety = At most one leader is elected per { $term_word }.
 guarantee-leader-append-only = A leader never deletes or overwrites { $entries_word } in its own log.
-guarantee-log-matching = Two logs that have the same { $term_word } at the same { $index_word } are identical up to that point.
+guarantee-log-matching = Two logs that have the same { $term_word } at the same { $index_word } are identical up to and including that position.
 guarantee-leader-completeness = A leader’s log contains every { $entry_word } committed in an earlier { $term_word }.
 guarantee-state-machine-safety = No two nodes apply different { $entries_word } at the same { $index_word }.
 guarantee-monotonic-epoch = A node’s { $term_word } never decreases.

@@ -2,14 +2,14 @@
 
 violated-write-lost = { $write } was committed, but the new leader lacks it.
 violated-election-safety = { $term } has two leaders.
-violated-leader-append-only = A leader overwrote its own log.
+violated-leader-append-only = A leader deleted or overwrote part of its log.
 violated-log-matching = Two logs differ before a shared { $entry_word }.
 violated-leader-completeness = A new leader lacks a committed { $entry_word }.
-violated-state-machine-safety = Two nodes committed different { $entries_word } at one { $index_word }.
+violated-state-machine-safety = Two nodes committed different { $entries_word } at the same { $index_word }.
 violated-monotonic-epoch = A node’s { $term_word } decreased.
 violated-monotonic-commit = A node’s { $commit_word } decreased.
-violated-high-watermark-on-majority = A leader committed without a majority.
-violated-leader-high-watermark = A leader’s { $commit_word } is below its predecessor’s.
+violated-high-watermark-on-majority = A leader committed data not stored on a majority.
+violated-leader-high-watermark = A leader’s { $commit_word } is below an earlier leader’s.
 violated-linearizable-reads = A client read a stale value.
 violated-exactly-once = A retried command was applied twice.
 
@@ -40,21 +40,21 @@ headline-node-count = { $count ->
         [one] { $count } node
        *[other] { $count } nodes
     }
-headline-replicating = { $write } is on { $nodes }. Committing requires { $need }.
+headline-replicating = { $write } is on { $nodes }. It must be on { $need } to commit.
 headline-older-term = { $write } is on { $nodes } but is from an older { $term_word }.
 headline-replicated = { $write } is on { $nodes }, a majority.
-headline-leads-alone = { $leader } is alone and leads { $term }.
+headline-leads-alone = { $leader } leads { $term } as the only voter.
 headline-leads = { $leader } leads { $term }.
 
 brief-elected-alone = Its own vote is a majority.
-brief-elected = { $leader } won with { $need } of { $voters } votes.
+brief-elected = { $leader } won with at least { $need } of { $voters } votes.
 brief-forced-timeout = You forced { $node } to time out, so it starts an election.
 brief-timeout = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired, so it starts an election.
 brief-vote-received = { $candidate } receives a vote from { $from }.
 brief-rejection-received = { $candidate } receives a rejection from { $from }.
 brief-vote-granted = { $voter } votes for { $to }. This is its only { GLOSSARY("vote", "vote") } in { $term }.
 brief-vote-rejected = { $voter } does not vote for { $to }.
-brief-quorum-lost = { $node } is down. A majority is { $need }, but { $left } { $left ->
+brief-quorum-lost = { $node } is down. A majority requires { $need }, but { $left } { $left ->
         [one] voter is
        *[other] voters are
     } running.
@@ -71,31 +71,31 @@ brief-steps-down = { $node } steps down and is now in { $term }.
 brief-follows = { $node } follows { $leader } in { $term }.
 brief-late-leader = { $node } receives a message that { $leader } sent before going down.
 brief-term = { $node } is now in { $term }.
-brief-committed = A { GLOSSARY("majority", "majority") }, { $need } of { $voters }, has replicated it. Its square turns solid.
-brief-conflicting-append = { $node } appends { $write }, but it conflicts with the committed { GLOSSARY("log", "log") }.
+brief-committed = A { GLOSSARY("majority", "majority") } (at least { $need } of { $voters } voters) has replicated it. Its square turns solid.
+brief-conflicting-append = { $node } appends { $write }, which conflicts with the committed { GLOSSARY("log", "log") }.
 brief-append = { $node } appends { $write } to its { GLOSSARY("log", "log") }.
 brief-configuration = { $node } has the new configuration.
 brief-log-changed = { $node }’s { GLOSSARY("log", "log") } has changed.
-brief-truncates-to-leader = { $node } deletes { $entries_word } that conflict with its { GLOSSARY("leader", "leader") }, { $leader }.
+brief-truncates-to-leader = { $node } deletes { $entries_word } that conflict with the log of its { GLOSSARY("leader", "leader") }, { $leader }.
 brief-truncates = { $node } deletes its conflicting { $entries_word }.
-brief-start-alone = This cluster has one voter. It elects itself when its { GLOSSARY("election-timeout", "election timeout") } expires.
-brief-start-kraft = These { $count } controllers replicate one log and need a leader. The first to reach its { GLOSSARY("election-timeout", "election timeout") } requests { GLOSSARY("vote", "votes") }.
-brief-start-raft = These { $count } nodes replicate one log and need a leader. The first to reach its { GLOSSARY("election-timeout", "election timeout") } requests { GLOSSARY("vote", "votes") }.
+brief-start-alone = This cluster has one voter, which elects itself when its { GLOSSARY("election-timeout", "election timeout") } expires.
+brief-start-kraft = These { $count } controllers replicate one log and need a leader. The one whose { GLOSSARY("election-timeout", "election timeout") } expires first requests { GLOSSARY("vote", "votes") }.
+brief-start-raft = These { $count } nodes replicate one log and need a leader. The one whose { GLOSSARY("election-timeout", "election timeout") } expires first requests { GLOSSARY("vote", "votes") }.
 
 reason-down-empty = This node is down. It has persisted { $term }.
 reason-down = This node is down. It has persisted { $term } and { $entries }.
 reason-paused = This node is paused. Incoming messages are queued.
 reason-leads-alone = This node leads a cluster with only one voter.
-reason-leads = This leader can reach a majority, at least { $need } of { $voters } voters.
+reason-leads = This leader can contact a majority: at least { $need } of the { $voters } voters.
 reason-isolated-leader = This leader cannot reach any other voter.
-reason-minority-leader = This leader and { $peers } are only { $count } of { $voters } voters.
+reason-minority-leader = This leader and { $peers } make up only { $count } of the { $voters } voters.
 reason-stale-leader = This leader has not learned of { $term } yet.
 reason-candidate = This candidate has { $votes } of the { $need } votes it needs.
-reason-cannot-win = This candidate cannot win the { $term_word } because too many nodes voted for others.
+reason-cannot-win = This candidate cannot win the election for this { $term_word } because too many nodes voted for other candidates.
 reason-follows = This node follows { $leader } and resets its timer whenever it hears from the leader.
 reason-observes-many = This node replicates the log but is not one of the { $count } voters.
 reason-observes = This node replicates the log. Only { $voters } can vote.
-reason-waits = This node is waiting for a leader. It starts an election when its timer expires.
-reason-minority = This node cannot reach a leader or a majority.
-reason-would-lose = This node cannot win an election because too many logs are more up-to-date.
+reason-waits = This node is waiting for a leader. If its timer expires first, it tries to get elected.
+reason-minority = This node cannot contact a leader or a majority of the voters.
+reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.

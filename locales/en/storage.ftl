@@ -7,21 +7,21 @@ failure-video-unsupported = This browser cannot record videos. Export an image i
 failure-worker-blocked = The search needs a web worker, which this site’s security policy blocks ({ $detail }). Ask the site’s administrator to allow it.
 failure-export-time = Nothing was exported. Enter a time in seconds, such as 1.5, in “{ $detail }”.
 failure-export-empty = Nothing was exported: there are no events in this time range.
-failure-export-too-far = Nothing was exported: the range starts more than 100,000 events ahead. Play the run further first.
-failure-export-too-long = Nothing was exported: the limit is 100,000 events. End the range at second { $detail } and export the rest separately.
+failure-export-too-far = Nothing was exported: the range starts more than 100,000 events ahead. Advance the run, then try again.
+failure-export-too-long = Nothing was exported: the limit is 100,000 events. End the range at { $detail } s and export the rest separately.
 failure-answers-not-saved = Your answers could not be saved in this browser.
 failure-not-deleted = The browser could not delete this run.
-failure-log-not-kept = Imported logs are not stored. Open your log again to continue with it.
+failure-log-not-kept = Imported logs are not stored. Import them again to continue.
 
 saved-summary = { $branches ->
     [1] { $run }
    *[other] { $run }, { $branches } branches
 }
-saved-unreadable = A run that this version cannot read
+saved-unreadable = A run that this version of Raftwerk cannot read
 saved-download = Download
 saved-delete = Delete
 saved-cancel = Cancel
 saved-confirm-delete = Delete permanently
 
 copy-manually = The clipboard is unavailable. Copy the selected text:
-copy-blocked-link = This frame cannot open a new tab. Copy the link:
+copy-blocked-link = This embedded page cannot open a new tab. Copy the link:

@@ -24,7 +24,7 @@ trace-event-shutting-down = { $node } is shutting down.
 trace-event-initializing = { $node } loads its persistent state.
 trace-event-new-server = { $node } starts without data.
 trace-event-log-lost = { $node } is told to commit index { $commit }, but its log ends at index { $last }.
-trace-event-gap = The log of { $node } continues elsewhere; lines may be missing.
+trace-event-gap = The log output of { $node } may be missing lines at this point.
 trace-event-own-vote = { $node } counts its own vote.
 trace-event-own-entries = { $node } has persisted its entries.
 trace-event-follows = { $node } follows { $peer }.
@@ -68,7 +68,7 @@ trace-cause-unreachable = connection to { $leader } lost
 trace-cause-transfer = { $leader } transferred leadership
 trace-cause-shutdown = { $leader } shut down
 trace-cause-shutdown-transfer = { $leader } shut down and transferred leadership
-trace-cause-quorum-lost = { $leader } lost contact with the majority
+trace-cause-quorum-lost = { $leader } lost contact with a majority
 trace-cause-higher-term = { $leader } stepped down: { $peer } had a higher term
 trace-cause-restart = { $leader } restarted
 trace-cause-no-quorum = { $cause }; no quorum without { $nodes }
@@ -88,30 +88,30 @@ trace-between-tests = { $count ->
         [one] One line between two tests was
        *[other] { $count } lines between tests were
     } not checked.
-trace-no-times = At least one file has no times, so no durations are shown.
-trace-coarse = The log has whole seconds only.
+trace-no-times = At least one file has no timestamps, so no durations are shown.
+trace-coarse = The timestamps have a resolution of one second.
 trace-zone = Times are in { $zone }.
 trace-moved = The clocks disagree: { $count ->
-        [one] one event was moved behind its cause
-       *[other] { $count } events were moved behind their causes
+        [one] one event was reordered to follow its cause
+       *[other] { $count } events were reordered to follow their causes
     }. Durations are approximate.
 trace-omitted-observers = { $count ->
         [one] One observer is
        *[other] { $count } observers are
     } not shown.
 trace-unchecked = Not checked
-trace-unchecked-one-leader = One leader per term: no leader logs its term.
-trace-unchecked-one-vote = One vote per term: no granted vote is logged with its term.
-trace-unchecked-up-to-date = Election restriction: the last entries of voters and candidates are not logged.
-trace-unchecked-persistence = Persistence: no start is logged.
-trace-unchecked-replication = Log replication: replication messages or log ends are not logged.
-trace-unchecked-commit = Commit rules: replication messages or commit indexes are not logged.
-trace-unchecked-apply = Order of application: starts or applied entries are not logged.
-trace-unchecked-majority = Majority in { $count } of { $total ->
+trace-unchecked-one-leader = Cannot check for two leaders in one term: no line shows a leader’s term.
+trace-unchecked-one-vote = Cannot check for double voting: no line shows a granted vote and its term.
+trace-unchecked-up-to-date = Cannot check the election restriction: the files omit granted votes or the last entries of voters or candidates.
+trace-unchecked-persistence = Cannot check persistence: the files omit node startups or terms.
+trace-unchecked-replication = Cannot check log replication: the files omit replication messages or last log indexes.
+trace-unchecked-commit = Cannot check the commit rules: the files omit replication messages or commit indexes.
+trace-unchecked-apply = Cannot check that entries are applied in order: the files omit node startups or applied entries.
+trace-unchecked-majority = Cannot check the winner’s majority in { $count } of { $total ->
         [one] 1 election
        *[other] { $total } elections
-    }: the votes or the voters are not logged.
-trace-unchecked-nodes = Nodes without lines of their own: { $nodes }.
+    }: the files omit the votes or the voter set.
+trace-unchecked-nodes = Cannot check nodes whose log output is missing: { $nodes }.
 trace-evidence = Evidence
 trace-line = Line { $number }
 trace-counts = Events: { $events }. Nodes: { $nodes }. Other lines: { $others }.
@@ -142,38 +142,38 @@ trace-note-unreachable = lost { $peer }
 
 trace-fault-voted-twice = { $node } votes for { $second } in term { $term }, but has already voted for { $first }.
 trace-fault-older-log = { $node } votes for { $peer }, whose log is less up-to-date than its own.
-trace-fault-kept-vote = { $node } rejects { $peer } in term { $term }, although it has not voted and the candidate’s log is up-to-date.
-trace-fault-no-majority = { $node } becomes leader of term { $term } with { $have } of the { $need } votes required.
-trace-fault-second-leader = { $node } becomes leader of term { $term }, which { $peer } already won.
+trace-fault-kept-vote = { $node } refuses to vote for { $peer } in term { $term }, although it has not voted in that term and the candidate’s log is at least as up-to-date as its own.
+trace-fault-no-majority = { $node } becomes leader of term { $term } with only { $have } of the { $need } votes required.
+trace-fault-second-leader = { $node } becomes leader of term { $term }, but { $peer } was already elected in that term.
 trace-fault-term-fell = { $node } goes back from term { $from } to term { $to }.
-trace-fault-ignored-term = { $node } received term { $told }, but stays in term { $term }.
+trace-fault-ignored-term = { $node } received a message with term { $told }, but stays in term { $term }.
 trace-fault-old-leader = { $node } is in term { $term }, but accepts entries from the leader of term { $old }.
-trace-fault-no-match = { $node } accepts entries after index { $index }, where its log does not match.
-trace-fault-cut-log = { $node } truncates its log from index { $from } to { $to } without a conflict.
+trace-fault-no-match = { $node } accepts entries after index { $index }, where its log does not match the leader’s.
+trace-fault-cut-log = { $node } truncates its log without a conflict: its last index drops from { $from } to { $to }.
 trace-fault-commit-too-far = { $node } commits index { $index }, but its log is known to match the leader’s only up to index { $agrees }.
-trace-fault-commit-old-term = { $node } commits index { $index }, from an earlier term, before an entry of its own term.
-trace-fault-commit-no-majority = { $node } commits index { $index }, which is on { $have } of the { $need } nodes required.
+trace-fault-commit-old-term = { $node } commits an earlier term’s entry at index { $index } without committing an entry of its own term.
+trace-fault-commit-no-majority = { $node } commits index { $index }, which is stored on only { $have } of the { $need } nodes required.
 trace-fault-commit-other = { $node } commits an entry at index { $index }, where a different entry was committed.
 trace-fault-forgot-term = { $node } was in term { $from } before its restart, but is now in term { $to }.
-trace-fault-forgot-vote = { $node } lost its vote for term { $term } in a restart.
+trace-fault-forgot-vote = { $node } restarted and forgot the vote it had cast in term { $term }.
 trace-fault-forgot-log = { $node } acknowledged entries up to index { $from }, but its log now ends at index { $to }.
 trace-fault-apply-order = { $node } applies index { $index } instead of { $next }.
 trace-fault-apply-early = { $node } applies index { $index }, but its commit index is { $commit }.
-trace-rule-one-vote = Raft §5.2: one vote per term
+trace-rule-one-vote = Raft §5.2: at most one vote per node per term
 trace-rule-up-to-date = Raft §5.4.1: election restriction
 trace-rule-new-vote = Raft Figure 2: a new term resets votedFor
 trace-rule-majority = Raft §5.2: a leader needs a majority of the votes in its term
 trace-rule-one-leader = Raft §5.2: at most one leader per term
 trace-rule-monotonic = Raft §5.1: terms never decrease
-trace-rule-adopt = Raft §5.1: a node adopts a higher term
+trace-rule-adopt = Raft §5.1: a node adopts any higher term that it sees
 trace-rule-stale = Raft §5.1: requests with a stale term are rejected
 trace-rule-consistency = Raft §5.3: consistency check
-trace-rule-conflict = Raft Figure 2: only a conflict truncates a log
-trace-rule-follower-commit = Raft Figure 2: a follower commits at most up to the last new entry
+trace-rule-conflict = Raft Figure 2: a follower truncates its log only when entries conflict
+trace-rule-follower-commit = Raft Figure 2: a follower never advances its commit index past the last new entry
 trace-rule-current-term = Raft §5.4.2: only entries of the current term are committed by counting replicas
-trace-rule-commit = Raft §5.3: committing requires a majority
+trace-rule-commit = Raft §5.3: an entry must be stored on a majority to be committed
 trace-rule-durable = Raft §5.4: committed entries never change
-trace-rule-persist = Raft Figure 2: term, vote and log are persisted before a response
+trace-rule-persist = Raft Figure 2: a node persists its term, vote and log before responding
 trace-rule-apply-order = Raft §5.3: entries are applied in log order
 trace-rule-apply-committed = Raft §5.3: only committed entries are applied
 
@@ -182,13 +182,13 @@ trace-rule-apply-committed = Raft §5.3: only committed entries are applied
 trace-open = Import logs
 trace-about = See each election with its cause, replay the cluster, and find the lines that prove a violation. The files stay in your browser.
 trace-kind-systems = etcd, Kafka, Consul, Vault, Nomad and TiKV
-trace-kind-own = Your own Raft: JSON lines, or any text with patterns
-trace-kind-files = Select all nodes’ files together, plain or gzip
+trace-kind-own = Your own Raft implementation: JSON lines, or text that you describe with patterns
+trace-kind-files = Select all nodes’ log files (plain text or gzip) at once
 trace-choose = Choose files
 trace-example = Show an example
 trace-title = Imported logs
 trace-violations = Violations
-trace-no-violation = The log proves no violation.
+trace-no-violation = No violation was found in the log.
 trace-violation-count = { $count ->
         [one] 1 violation
        *[other] { $count } violations
@@ -203,7 +203,7 @@ trace-replay = Replay from the start
 trace-report = Back to the report
 trace-close = Close the logs
 trace-select-section = Test run or Raft group
-trace-more-sections = Only the first { $count } are listed, starting with those that have violations. The raftwerk trace command reports all.
+trace-more-sections = Only the first { $count } test runs or Raft groups are listed, starting with those that have violations. The raftwerk trace command reports all of them.
 trace-show-election = Show this election: { $row }
 trace-rows = { $first }–{ $last } of { $count }
 trace-earlier = Earlier
@@ -214,7 +214,7 @@ trace-search = Search the logs
 trace-no-match = No line matches.
 trace-more-matches = Only the first { $count } matches are listed.
 trace-partial-search = From { $line } on, only lines about Raft are searched.
-trace-unknown-legend = A question mark means that the log does not show the value. In the diagram, a message stays in flight if its arrival is not logged.
+trace-unknown-legend = A question mark means that the log does not show the value. In the diagram, a message stays in flight if the log does not show its arrival.
 trace-position = Event { $number }
 
 ## Errors
@@ -227,7 +227,7 @@ trace-error-binary = { $file } is a binary file, not a text log.
 trace-error-archive = { $file } is a { $kind } archive. Extract it first.
 trace-error-unreadable = { $file } cannot be read ({ $reason }).
 trace-error-folder = { $detail } is a folder. Select the log files in it.
-trace-error-nodes = One Raft group has more than { $max } nodes.
+trace-error-nodes = A Raft group exceeds the limit of { $max } nodes.
 trace-error-limit = { $file } exceeds the limit of { $limit }. Import a shorter excerpt.
 trace-limit-bytes = { $max } MB after decompression
 trace-limit-lines = { $max } lines

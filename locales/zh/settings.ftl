@@ -51,7 +51,7 @@ option-local = 本地
 option-keeps-waiting = 继续等待
 option-becomes-follower = 成为跟随者
 
-switch-one-vote = 每个任期只投一票
+switch-one-vote = 每个任期最多投一票
 switch-vote-on-disk = 投票先持久化再发送
 switch-entries-on-disk = 条目先持久化再确认
 switch-compare-logs = 拒绝日志不够新的候选人
@@ -65,7 +65,7 @@ switch-config-from-log = 使用日志中最新的配置
 switch-config-rolls-back = 配置条目被截断时回滚配置
 switch-one-change = 同一时间只进行一个成员变更
 switch-change-after-own-entry = 新领导者先提交条目再变更成员
-switch-joint = 变更多个投票者需要联合共识
+switch-joint = 同时变更多个投票者需要联合共识
 switch-both-majorities = 联合共识需要新旧两个多数派
 switch-removed-does-not-count = 被移除的领导者不计入多数派
 switch-round-for-reads = 领导者先确认领导权再处理读请求

@@ -246,7 +246,7 @@ test("Kafka's voters are changed at a node's menu, and the page says what counts
   await ask(page, "play");
   await until(page, "it is an observer", isObserver);
   await page.getByText(new RegExp(`removes node ${other} from its voter set`)).waitFor();
-  await until(page, "the change is committed", async () => /a majority of the new voters has/.test(await page.locator(".says").first().textContent()));
+  await until(page, "the change is committed", async () => /a majority of the new voter set has/.test(await page.locator(".says").first().textContent()));
   await act(page, other, /^Add voter/);
   await ask(page, "play");
   await until(page, "it votes again", async () => !(await isObserver()));
@@ -295,9 +295,9 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   await menu(page, "New cluster");
   await button(page, "All settings").click();
   await page.getByText("Disable a rule").click();
-  await page.getByLabel("A node votes once per term").uncheck();
+  await page.getByLabel("A node votes at most once per term").uncheck();
   await button(page, "Start").click();
-  const band = page.getByText("This is not Raft. Disabled: “A node votes once per term”.");
+  const band = page.getByText("This is not Raft. Disabled: “A node votes at most once per term”.");
   await band.waitFor();
   assert.equal(await page.locator(".stage .altered").textContent(), "not Raft: 1 rule disabled");
   assert.match(await commands(page), /^1\./);

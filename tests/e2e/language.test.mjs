@@ -30,7 +30,7 @@ test("a change of language keeps the run, translates every panel and is remember
 test("a change of language keeps the chapter and the answer", async (t) => {
   const page = await visit(t, "?lesson=two-leaders");
   await button(page, "one").click();
-  await until(page, "the answer", () => page.getByText("Two. Node 3 leads").isVisible());
+  await until(page, "the answer", () => page.getByText("Two. Node 3 is the leader").isVisible());
   await switchToChinese(page);
   await page.getByText("两个。节点 3 是").waitFor();
   assert.match(await page.locator(".choices .yours").textContent(), /^1 个/);

@@ -158,7 +158,7 @@ test("a class votes first, and the answers are printed on a page of their own", 
   await pass(page, 5_000);
   assert.equal(await headline(page), "How many nodes will act as leader?", "time stands until somebody asks");
   await button(page, "Show the answer").click();
-  await until(page, "the answer", async () => await page.getByText("Two. Node 3 leads term 2").count() > 0);
+  await until(page, "the answer", async () => await page.getByText("Two. Node 3 is the leader in term 2").count() > 0);
   await button(page, "Share").click();
   await page.getByText("For a class").click();
   await button(page, "Copy my result").click();

@@ -71,7 +71,7 @@ test("B01 whatever is cut off or changed, nothing but the error is shown, and th
   await goTo(page, good);
   await at(page, 30);
   await goTo(page, seal("9.AAAA"));
-  assert.equal(await says(page), "This link uses an unknown version");
+  assert.equal(await says(page), "This link uses an unknown format version");
   await it.done();
 });
 

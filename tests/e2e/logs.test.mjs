@@ -28,7 +28,7 @@ test("L17 logs open on the election table, and a row leads to the protocol view 
   const { page, done } = await visit();
   const log = (node) => data(`etcd-json/n${node}.log`);
   await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });
-  await page.getByText("The log proves no violation.").waitFor();
+  await page.getByText("No violation was found in the log.").waitFor();
   assert.equal(await page.locator(".elections tbody tr").count(), 6);
   await page.getByRole("searchbox").fill("TRANSFER FINISHED");
   await page.locator(".log-lines").getByText(/^n1\.log:\d+$/).waitFor();
@@ -59,7 +59,7 @@ test("L05 L18 a test run can be selected, and a violation quotes its evidence", 
   assert.match(await page.locator(".violation").textContent(), /^Node 3 becomes leader of term 2/);
   await page.keyboard.press("Escape");
   await page.getByRole("combobox").selectOption({ index: 0 });
-  await page.getByText("The log proves no violation.").waitFor();
+  await page.getByText("No violation was found in the log.").waitFor();
   await done();
 });
 

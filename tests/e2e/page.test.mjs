@@ -35,11 +35,11 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
   assert.match(await says(page), /election timeout expired/);
   await until(page, "a leader", async () => /^Node \d leads term 1\.$/.test(await headline(page)));
-  assert.match(await says(page), /Node \d won with 3 of 5 votes/);
+  assert.match(await says(page), /Node \d won with at least 3 of 5 votes/);
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
   await node(page, leader.match(/\d/)[0]).click();
-  assert.match(await page.getByRole("menu").textContent(), /This leader can reach a majority/);
+  assert.match(await page.getByRole("menu").textContent(), /This leader can contact a majority/);
   await it.done();
 });
 
@@ -107,12 +107,12 @@ test("why a write is not done, at the write itself", async () => {
   await stroke(page, [first, first % 5 + 1]);
   await act(page, first, /^Write here/);
   await ask(page, "play");
-  await until(page, "the write waits", async () => /is on 2 nodes\. Committing requires 3/.test(await headline(page)));
+  await until(page, "the write waits", async () => /is on 2 nodes\. It must be on 3 to commit/.test(await headline(page)));
   await ask(page, "pause");
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).getByRole("button").last().click();
   const details = page.getByRole("region", { name: /^Entry 1/i });
-  assert.match(await details.locator(".says").textContent(), /Committing entry 1 requires 3 voters/);
+  assert.match(await details.locator(".says").textContent(), /To be committed, entry 1 must be stored on 3 voters/);
   await it.done();
 });
 

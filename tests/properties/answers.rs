@@ -88,7 +88,7 @@ fn e07_a_joint_configuration_names_the_missing_majority() {
     assert_eq!(code(&run, commit), json!({"too_few_have_it": {"told": [1], "need": 2}}));
     assert_eq!(code(&run, election), json!({"too_few_in_reach": {"reach": [1], "need": 2}}));
     for question in [commit, election] {
-        assert_has(&answer(&run, question), "old voters (nodes 1, 2, 3) is missing");
+        assert_has(&answer(&run, question), "no majority among the old voters (nodes 1, 2, 3)");
     }
 }
 
@@ -142,7 +142,10 @@ fn u08_u17_figure_8_is_about_index_2_and_both_entries_can_survive() {
 fn u14_a_round_trip_longer_than_the_timeout_is_named() {
     let mut run = open_link(SLOW_NETWORK);
     for _ in 0..200 {
-        assert_has(&answer(&run, Question::WhyNobodyElected), "at least 400 ms, but its timeout is at most 300 ms");
+        assert_has(
+            &answer(&run, Question::WhyNobodyElected),
+            "at least 400 ms, but this node’s timeout is at most 300 ms",
+        );
         assert!(run.step() && run.leader().is_none() && !run.holds(Condition::CanWin { node: 0 }, 0));
     }
 }
@@ -163,7 +166,7 @@ fn u17_a_run_is_idle_once_the_logs_are_repaired() {
 #[test]
 fn a_split_vote_is_announced_once_the_last_vote_is_cast() {
     let mut run = open_link(SPLIT_VOTE);
-    assert_eq!(headline(&run), "Split vote: no candidate can win term 1.");
+    assert_eq!(headline(&run), "Split vote: no candidate can win the election for term 1.");
     run.seek(3);
     assert_has(&headline(&run), "are candidates");
     run.step();

@@ -75,7 +75,7 @@ pub struct KRaftRules {
     pub check_quorum: bool,
     /// A follower that has fetched from its leader rejects pre-votes.
     pub fetched_refuses_pre_vote: bool,
-    /// A node votes once per epoch. Safety depends on this rule and those that follow.
+    /// A node votes at most once per epoch. Safety depends on this rule and those that follow.
     pub one_vote: bool,
     /// A vote is on disk before it is sent.
     pub vote_on_disk: bool,
@@ -251,7 +251,7 @@ pub enum Reads {
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum ClassicSwitch {
-    /// A node votes once per term (§5.2).
+    /// A node votes at most once per term (§5.2).
     OneVote,
     /// Votes are persisted before they are sent (dissertation §3.8).
     VoteOnDisk,

@@ -146,7 +146,7 @@ fn describe(record: Record) -> Result<(String, Value)> {
     let session = Session::open(record)?;
     let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
     let timed = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
-    let (mut text, mut actions) = (format!("{} is violated:\n", violation.property), Vec::new());
+    let (mut text, mut actions) = (format!("{} is violated:\n", violation.name), Vec::new());
     for need in needs(&session) {
         text += &timed(need.at_us, &format!("{}  Without it: {}", need.act, need.without));
         actions.push(json!({ "at_us": need.at_us.to_string(), "text": need.act, "without": need.without }));

@@ -180,13 +180,15 @@ fn outcome_text(session: &Session) -> Vec<String> {
     if violations.is_empty() {
         lines.push("No safety property was violated.".into());
     }
-    lines.extend(violations.iter().map(|it| format!("{} was violated at event {}: {}", it.property, it.step, it.text)));
+    lines.extend(violations.iter().map(|it| it.text.clone()));
     lines
 }
 
 /// A safety violation, with the same fields as in the npm package.
 pub(crate) struct Violation {
-    pub(crate) property: String,
+    /// The name for people; `property` is the stable one for programs.
+    pub(crate) name: String,
+    property: String,
     step: u64,
     node: u8,
     pub(crate) text: String,
@@ -202,6 +204,7 @@ impl Violation {
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
     let (language, words) = (say::language(), say::words(session));
     let all = session.sim().violations().iter().map(|violation| Violation {
+        name: language.property(words, violation.property).0.to_string(),
         property: raftwerk::text::STABLE.property(words, violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,

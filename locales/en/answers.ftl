@@ -3,8 +3,8 @@
 ## KRaft events
 
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
-note-change-uncommitted = { $node } stops waiting for the voter change to be committed and reports an error. The record stays in its log: the change is in force, but not committed.
-note-fetch-to-self = { $node } sent this Fetch to itself because leader discovery picks a bootstrap server at random. The response is NOT_LEADER_OR_FOLLOWER.
+note-change-uncommitted = { $node } stops waiting for the membership change to be committed and reports an error. The record stays in its log: the change is in effect but not committed.
+note-fetch-to-self = { $node } sent this Fetch request to itself because leader discovery picks a bootstrap server at random. The response is NOT_LEADER_OR_FOLLOWER.
 
 ## Fragments
 
@@ -15,7 +15,10 @@ answer-nodes = { $count ->
        *[other] nodes { $list }
     }
 answer-join = { $first } { $second }
-answer-about = { $nodes }: { $answer }
+answer-about = { $count ->
+        [one] { $nodes }: { $answer }
+       *[other] For each of { $nodes }: { $answer }
+    }
 answer-unknown = No cause is known.
 
 ## Headlines and narration
@@ -40,35 +43,35 @@ brief-wiped = { $nodes } restarted with an empty disk.
 reason-pre-votes = This node has { $votes } of the { $need } pre-votes it needs to start an election.
 reason-new-disk = This node is an observer because its new directory ID is not in the voter set.
 reason-lacks-majority = This leader cannot contact a majority of { $nodes }.
-answer-can-win = It can win with the { $count ->
+answer-can-win = This node can win with the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes }.
 answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time. No other obstacle is known.
-answer-shutting-down = It is shutting down and starts no election.
+answer-shutting-down = This node is shutting down and will not start an election.
 answer-no-winner = No node can be elected now.
-answer-needs-votes = It needs { $need } { $need ->
+answer-needs-votes = This node needs { $need } { $need ->
         [one] vote
        *[other] votes
     }.
-answer-only-votes = It would get only { $count } of the { $need } votes that it needs.
-answer-last-term-lower = It cannot win: its last log { $word }, { $term }, is lower than that of { $nodes }.
-answer-log-shorter = It cannot win: its log (last { $word } { $term }, length { $length }) is less up-to-date than that of { $nodes }.
+answer-only-votes = The node would get only { $count } of the { $need } votes it needs.
+answer-last-term-lower = This node cannot win: its last log { $word }, { $term }, is lower than that of { $nodes }.
+answer-log-shorter = This node cannot win: its log (last { $word } { $term }, length { $length }) is less up-to-date than that of { $nodes }.
 answer-new-disks = { $count ->
-        [one] { $nodes } has a new directory ID after losing its disk, and no longer counts as a voter.
-       *[other] { $nodes } have new directory IDs after losing their disks, and no longer count as voters.
+        [one] { $nodes } has a new directory ID after losing its disk and no longer counts as a voter.
+       *[other] { $nodes } have new directory IDs after losing their disks and no longer count as voters.
     }
-answer-lease-active = { $nodes } would refuse to vote for it because a leader may still be active.
-answer-too-slow = A round trip to a majority takes at least { $trip } ms, but this node’s timeout is at most { $timeout } ms. The node gives up before the votes arrive.
-answer-joint-old = Joint consensus needs two majorities, but there is no majority among the old voters ({ $nodes }). Only those voters are counted here.
-answer-joint-new = Joint consensus needs two majorities, but there is no majority among the new voters ({ $nodes }). Only those voters are counted here.
+answer-lease-active = { $nodes } would not vote for this node because a leader may still be active.
+answer-too-slow = A round trip to a majority takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
+answer-joint-old = Joint consensus needs two majorities, but there is no majority among the old voters ({ $nodes }). The counts that follow include only the old voters.
+answer-joint-new = Joint consensus needs two majorities, but there is no majority among the new voters ({ $nodes }). The counts that follow include only the new voters.
 
 ## Log entries
 
 answer-entry-on = { $entry } of { $term } is on { $nodes }.
 answer-entry-committed = It is committed.
-answer-entry-superseded = It can never be committed, because it conflicts with the committed log.
-answer-entry-differs = The leader, { $nodes }, does not have it and may overwrite it. Nothing that conflicts with it is committed yet.
-answer-entry-no-leader = There is no leader to commit it.
-answer-entry-at-risk = It is not safe: { $nodes } can win an election without it and overwrite it.
-answer-entry-on-winners = Every node that can currently win an election has it.
+answer-entry-superseded = The entry can never be committed because it conflicts with the committed log.
+answer-entry-differs = The leader, { $nodes }, does not have the entry and may overwrite it. No conflicting entry is committed yet.
+answer-entry-no-leader = There is no leader to commit the entry.
+answer-entry-at-risk = The entry could be overwritten: { $nodes } can win an election without it.
+answer-entry-on-winners = Every node that can currently win an election has the entry.

@@ -14,7 +14,7 @@ because-too-few-matched = To be committed, { $entry } must be stored on { $need 
         [one] voter
        *[other] voters
     }. According to the { GLOSSARY("leader", "leader") }’s matchIndex values, it is on { $holders }.
-because-leads = It is already the leader.
+because-leads = This node is already the leader.
 because-is-paused = It is paused.
 because-is-down = It is down.
 because-no-winner = No node can get the required { $need } { $need ->
@@ -40,17 +40,17 @@ because-stopped = { $nodes } { $count ->
         [one] is
        *[other] are
     } down or paused.
-because-is-observer = It is not a voter, so it cannot start an election.
-because-too-few-in-reach = It needs { $need } { GLOSSARY("vote", "votes") } but can exchange messages only with { $reach }.
-because-log-behind = It needs { $need } { GLOSSARY("vote", "votes") }, but { $ahead } { $count ->
+because-is-observer = This node is not a voter, so it cannot start an election.
+because-too-few-in-reach = This node needs { $need } { GLOSSARY("vote", "votes") } but can exchange messages only with { $reach }.
+because-log-behind = This node needs { $need } { GLOSSARY("vote", "votes") }, but { $ahead } { $count ->
         [one] has a more up-to-date log
        *[other] have more up-to-date logs
     }. Only { $rest } would vote for it.
-because-others-follow = { $voters } recently heard from the leader, { $leader }, and would not support an election.
-because-votes-cast = It needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. It may win a later election.
+because-others-follow = { $voters } recently heard from the leader, { $leader }, and would reject a vote request.
+because-votes-cast = This node needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. The node may win a later election.
 because-not-rejected = The request was not rejected.
 because-forgotten = That event is too far in the past. Rewind to it and ask again.
-because-can-win = It can win if it times out first and the votes arrive in time.
+because-can-win = This node can win if it times out first and the votes arrive in time.
 
 property-election-safety = Election Safety
 property-leader-append-only = Leader Append-Only

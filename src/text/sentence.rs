@@ -227,7 +227,7 @@ mod tests {
 
     #[test]
     fn capitalisation_is_not_limited_to_ascii() {
-        assert_eq!(["élan", "узел", "节点", ""].map(super::capital), ["Élan", "Узел", "节点", ""]);
+        assert_eq!(["élan", "узел", "节点", ""].map(capital), ["Élan", "Узел", "节点", ""]);
     }
 
     #[test]

@@ -141,7 +141,7 @@ impl Column<'_> {
                 let address = page.address_of_view(&browser::address());
                 html! {
                     <Share links={share::links(session, &address, &page.look.asks)} asks={page.look.asks.clone()}
-                        class={page.school.latest().map(|course| share::lesson(course, session, &address))} code={share::figure(session, &address)} title={session.settings().title.clone()}
+                        class={page.school.latest().map(|course| share::lesson(course, session, &address))} code={share::figure(session, &browser::address())} title={session.settings().title.clone()}
                         here_us={session.playhead_us()} on_title={tell.reform(PageMsg::Title)} on_ask={look.reform(LookMsg::Ask)}
                         on_take={self.on.reform(|(what, from, to)| Msg::Take(what, from, to))}
                         on_open={Callback::from(|()| Bridge::Choose.send(""))} {on} />

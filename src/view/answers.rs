@@ -80,8 +80,9 @@ impl<'a> Answerer<'a> {
             (true, None) => tr!(in self.language, "answer-no-winner"),
             (true, Some(_)) => Sentence::default(),
         };
-        let line = |(nodes, answer)| {
-            tr!(in self.language, "answer-about", nodes = self.say.nodes(nodes), answer = answer).capital()
+        let line = |(nodes, answer): (ReplicaSet, Sentence)| {
+            tr!(in self.language, "answer-about", count = nodes.len(), nodes = self.say.nodes(nodes), answer = answer)
+                .capital()
         };
         self.say.join(std::iter::once(summary).chain(groups.into_iter().map(line)))
     }

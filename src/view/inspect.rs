@@ -190,7 +190,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
         Mail::Peer(message) => {
             let mut rows = Vec::new();
             message.fields(from, &mut |name, it| {
-                rows.push(row(language.protocol_field(name), value(language, session, it)))
+                rows.push(row(language.protocol_field(name), value(language, session, it)));
             });
             rows.extend(
                 summary.kind.sender_field().map(|name| row(name, value(language, session, Value::Node(Some(from))))),

@@ -173,6 +173,8 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     await deliver(page, 3, 2);
     await pass(page, 600);
     assert.equal((await visibleArrows(page)).length, 8);
+    // Selecting a row may have scrolled the list.
+    await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
     const panels = width > 1000 ? ", .variables td, .rule-list li, .next-events li:nth-child(-n+3), .diagram svg" : "";
     await assertInView(page, `.stage, .says, .moves${panels}`);
     await done();

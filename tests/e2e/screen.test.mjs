@@ -306,12 +306,13 @@ test("D29 on paper there are the picture, its words, all logs, the time and the 
   const it = await open(browser, server.address, { colorScheme: "dark" });
   const { page } = it;
   await elect(page);
+  await ask(page, { apply: { append: { replica: Number((await leaders(page))[0].match(/\d+/)), key: 0, value: "7", count: 1 } } });
   await page.emulateMedia({ media: "print" });
   assert.equal(await page.locator("main button:visible").count(), await page.locator("main .words button.art:visible, main .words .more:visible").count());
   assert.ok(await page.locator(".stage").isVisible() && await page.locator(".headline").isVisible());
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   const sheet = page.locator(".sheet");
-  assert.equal(await sheet.locator("th svg").count(), 5);
+  assert.equal(await sheet.locator("tbody th").count(), 5);
   assert.match(await sheet.textContent(), /\d s.*http:\/\/127\.0\.0\.1.*#1\./s);
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   await sheet.waitFor({ state: "detached" });

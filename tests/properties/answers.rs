@@ -115,7 +115,7 @@ fn u06_figure_7_is_explained_by_the_last_term() {
         nodes.iter().filter(|it| it.can_win).map(|it| say::short(&run, it.id)).collect::<Vec<_>>(),
         ["a", "c", "d"]
     );
-    assert_eq!(say::plain(&run, &nodes[1].says), "It can win with the votes of a, b, e, f.");
+    assert_eq!(say::plain(&run, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn u07_the_selected_entry_is_described() {
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 of term 2 is on nodes 1, 3, 5.");
     assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
-    assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has it");
+    assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has the entry");
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn u14_a_round_trip_longer_than_the_timeout_is_named() {
     for _ in 0..200 {
         assert_has(
             &answer(&run, Question::WhyNobodyElected),
-            "at least 400 ms, but this node’s timeout is at most 300 ms",
+            "at least 400 ms, but this node’s election timeout is at most 300 ms",
         );
         assert!(run.step() && run.leader().is_none() && !run.holds(Condition::CanWin { node: 0 }, 0));
     }
@@ -189,6 +189,6 @@ fn u21_pre_votes_and_a_fetch_to_oneself_are_named() {
         assert_has(pre_vote, "has 1 of ");
         assert_has(pre_vote, "not binding");
         assert!(!pre_vote.contains("its only vote") && vote.contains("its only vote"));
-        assert_eq!(text.contains("sent this Fetch to itself"), protocol["kraft"].is_object());
+        assert_eq!(text.contains("sent this Fetch request to itself"), protocol["kraft"].is_object());
     }
 }

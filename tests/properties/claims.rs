@@ -223,7 +223,7 @@ fn log_marks_and_entry_answers_agree_with_the_logs_and_their_future() {
                     match cell.state {
                         CellState::WillGo => doomed.push((offset, entry.epoch)),
                         CellState::Committed | CellState::Applied => {
-                            assert!(matches!(claim, Because::IsCommitted { .. }), "{context}")
+                            assert!(matches!(claim, Because::IsCommitted { .. }), "{context}");
                         }
                         CellState::Differs | CellState::Uncommitted => {}
                     }
@@ -257,7 +257,7 @@ fn headlines_and_conditions_agree_with_elections() {
                     assert!(left < need && !sim.ids().any(|id| wins_later(sim, id)), "{context}");
                 }
                 Headline::Asks { votes, need, .. } | Headline::PreVote { votes, need, .. } => {
-                    assert!(votes < need, "{context}")
+                    assert!(votes < need, "{context}");
                 }
                 _ => {}
             }

@@ -152,5 +152,5 @@ fn e12_a_change_that_timed_out_is_reported_as_in_force() {
         _ => None,
     });
     let text = say::language().note(id(2), &note.expect("the change times out")).plain(&[]);
-    assert!(text.contains("in force, but not committed"), "{text}");
+    assert!(text.contains("in effect but not committed"), "{text}");
 }

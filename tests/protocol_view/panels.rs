@@ -17,7 +17,7 @@ fn the_diagram_has_the_order_of_the_events() {
             for event in trace {
                 match event.what {
                     What::Delivered { from, number, is_wasted: false, .. } => {
-                        deliveries.push((from, event.replica, number))
+                        deliveries.push((from, event.replica, number));
                     }
                     What::Sent { to, number, .. } => sends.push(((event.replica, to, number), step)),
                     _ => {}

@@ -43,7 +43,7 @@ pub fn random_schedules(mut check: impl FnMut(&Session, &str)) {
             session.forget_others();
             match below(20) {
                 _ if session.sim().replica(replica).is_none() => {
-                    session.act(Command::Restart { replica, is_wiped: false }).unwrap()
+                    session.act(Command::Restart { replica, is_wiped: false }).unwrap();
                 }
                 0 => session.act(Command::Crash { replica, keep_unflushed: false }).unwrap(),
                 1 | 2 => {

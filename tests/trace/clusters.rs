@@ -138,7 +138,8 @@ fn l02_l16_the_cluster_view_shows_outages_and_nothing_false() {
                 || scene.nodes.iter().all(|node| node.log.places.is_empty())
         );
         let says = plain(&replay.trace, &narration.headline.and(narration.brief));
-        assert!(!says.contains("one votes") && !(says.contains("n1 receives") && says.ends_with("from n1.")), "{says}");
+        assert!(!says.contains("one votes"), "{says}");
+        assert!(!(says.contains("n1 receives") && says.ends_with("from n1.")), "{says}");
     }
     let is_paired = |it: &&raftwerk::trace::Flying| matches!(&replay.trace.events[it.ends()].what, raftwerk::trace::What::Receive(vote) if vote.from == it.message.from);
     assert!(replay.flying.iter().filter(|it| it.message.is_answer).filter(is_paired).count() >= 6);

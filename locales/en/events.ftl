@@ -103,7 +103,7 @@ command-set-rate = { $client } now writes every { $interval }.
 command-block-link = The link from { $from } to { $to } is blocked. New messages on this link are dropped.
 command-restore-link = The link from { $from } to { $to } is restored.
 command-set-link = The link from { $from } to { $to } has new settings.
-command-set-all-links = All links have new settings.
+command-set-all-links = The settings of all network links are updated.
 
 cannot-no-such-replica = there is no { $node }
 cannot-is-down = { $node } is down

@@ -49,12 +49,12 @@ headline-leads = { $leader } leads { $term }.
 brief-elected-alone = The node’s own vote is a majority.
 brief-elected = { $leader } won with at least { $need } of { $voters } votes.
 brief-forced-timeout = You forced { $node } to time out, so it starts an election.
-brief-timeout = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired, so it starts an election.
+brief-timeout = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expires, so the node starts an election.
 brief-vote-received = { $candidate } receives a vote from { $from }.
 brief-rejection-received = { $candidate } receives a rejection from { $from }.
 brief-vote-granted = { $voter } votes for { $to }. This is its only { GLOSSARY("vote", "vote") } in { $term }.
 brief-vote-rejected = { $voter } does not vote for { $to }.
-brief-quorum-lost = { $node } is down. A majority requires { $need }, but { $left } { $left ->
+brief-quorum-lost = { $node } is down. A majority requires { $need } votes, but { $left } { $left ->
         [one] voter is
        *[other] voters are
     } running.
@@ -93,8 +93,8 @@ reason-stale-leader = This leader has not learned of { $term } yet.
 reason-candidate = This candidate has { $votes } of the { $need } votes it needs.
 reason-cannot-win = This candidate cannot win the election for this { $term_word } because too many nodes voted for other candidates.
 reason-follows = This node follows { $leader } and resets its timer whenever it hears from the leader.
-reason-observes-many = This node replicates the log but is not one of the { $count } voters.
-reason-observes = This node replicates the log. Only { $voters } can vote.
+reason-observes-many = This node keeps a copy of the log but is not one of the { $count } voters.
+reason-observes = This node keeps a copy of the log. Only { $voters } can vote.
 reason-waits = This node is waiting for a leader. If it times out first, it starts an election.
 reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.

@@ -38,7 +38,7 @@ view-altered = not { $protocol }: { $count } { $count ->
         [one] rule
        *[other] rules
     } disabled
-view-altered-rules = This is not { $protocol }. Disabled: { $rules }.
+view-altered-rules = This is not { $protocol }. Disabled rules: { $rules }.
 view-scheduled = { $time }: { $command }
 view-original = Original
 view-branch = Branch { $number }
@@ -72,8 +72,8 @@ client-outcome-at = { $outcome } at { $index }
 
 quiz-none-of-them = none of them
 quiz-node-correct = You said { $guess }. Correct!
-quiz-node-wrong = You said { $guess }. It was { $answer }.
-quiz-node-answer = It was { $answer }.
+quiz-node-wrong = You said { $guess }. The answer is { $answer }.
+quiz-node-answer = The answer is { $answer }.
 quiz-shown = shown
 quiz-solved = solved
 quiz-chapter = chapter { $chapter }: { $answer }

@@ -59,7 +59,7 @@ raft-check-quorum = { $node } runs CheckQuorum and counts { $have } active { $ha
        *[other] voters
     }, including itself. It needs { $need } to remain the leader.
 raft-applied = { $node } applies entries up to { $index } to its state machine.
-raft-no-vote = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired, but it does not start an election because it is not a voter.
+raft-no-vote = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expires, but the node does not start an election because it is not a voter.
 raft-catching-up = { $nodes } must replicate the { GLOSSARY("log", "log") } up to { $index } before joining the voter set.
 raft-members = { $node } appends a configuration entry at { $index }. The entry takes effect before it is { GLOSSARY("committed", "committed") }. { $members }
 raft-snapshot-taken = { $node } takes a snapshot of its state machine at { $last } and discards log entries up to { $base }.

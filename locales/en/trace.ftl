@@ -183,7 +183,7 @@ trace-open = Import logs
 trace-about = See each election with its cause, replay the cluster, and find the lines that prove a violation. The files stay in your browser.
 trace-kind-systems = etcd, Kafka, Consul, Vault, Nomad and TiKV
 trace-kind-own = Your own Raft implementation: JSON lines, or text that you describe with patterns
-trace-kind-files = Select all nodes’ log files (plain text or gzip) at once
+trace-kind-files = Select the log files of all nodes at once (plain text or gzip)
 trace-choose = Choose files
 trace-example = Show an example
 trace-title = Imported logs
@@ -195,7 +195,7 @@ trace-violation-count = { $count ->
     }
 trace-simulate = Simulate from here
 trace-patterns = Patterns
-trace-patterns-help = Copy one line of each kind. Replace its variable parts with {"{node}"}, {"{term}"} or {"{to}"}, and add => and a meaning: follower, candidate, leader, grants, refuses, got vote, start, stop or applies. Example: {"S{node} Granting Vote to S{to} at T{term} => grants"}
+trace-patterns-help = Copy one log line for each event type. Replace its variable parts with {"{node}"}, {"{term}"} or {"{to}"}. Then add => and the event type: follower, candidate, leader, grants, refuses, got vote, start, stop or applies. Example: {"S{node} Granting Vote to S{to} at T{term} => grants"}
 trace-unknown-format = Unknown log format
 trace-reading = Reading logs
 trace-cancel = Cancel

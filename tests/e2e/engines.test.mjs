@@ -11,7 +11,7 @@ const languages = {
   en: {
     begin: "Run the election", leads: /^Node (\d) leads term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
     cut: "Isolate", two: /^Two leaders/, mend: "Heal partition",
-    question: "Which node will time out first?", guessed: "You said node 2. It was node 1.", next: ["Count the votes", "What does a leader do?", "Crash the leader"],
+    question: "Which node will time out first?", guessed: "You said node 2. The answer is node 1.", next: ["Count the votes", "What does a leader do?", "Crash the leader"],
     second: "Which node will be the next leader?", right: "You said node 2. Correct!", task: "Make it impossible to elect a leader.", did: "You did it.", free: "Sandbox",
   },
   zh: {

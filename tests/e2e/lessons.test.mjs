@@ -24,7 +24,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await button(page, "election timeout").click();
   await page.getByText("How long a node waits to hear from a leader").waitFor();
   await node(page, 2).click();
-  await until(page, "the answer", async () => await page.getByText("You said node 2. It was node 1.").count() > 0);
+  await until(page, "the answer", async () => await page.getByText("You said node 2. The answer is node 1.").count() > 0);
   await button(page, "Count the votes").click();
   for (const says of ["What does a leader do?", "Crash the leader"]) {
     await waits(page);

@@ -33,7 +33,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   assert.equal(await page.locator(".solid, .play.next").count(), 1, "one black button");
   await button(page, "Run the election").click();
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
-  assert.match(await says(page), /election timeout expired/);
+  assert.match(await says(page), /election timeout expires/);
   await until(page, "a leader", async () => /^Node \d leads term 1\.$/.test(await headline(page)));
   assert.match(await says(page), /Node \d won with at least 3 of 5 votes/);
   const [leader] = await leaders(page);

@@ -107,7 +107,7 @@ fn native() -> Result<()> {
 fn web() -> Result<()> {
     CHROME.require()?;
     let mut cargo = Toolchain::new(&[wasm_bindgen()?])?.command("cargo", true);
-    cargo.args(["test", "--quiet", "--target", TARGET, "--test", "web"]);
+    cargo.args(["test", "--target", TARGET, "--test", "web"]);
     // These tests take seconds; optimising the library for them would take a minute.
     cargo.args(["--config", "profile.dev.package.raftwerk.opt-level=0"]);
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner");

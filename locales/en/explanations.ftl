@@ -46,7 +46,7 @@ because-log-behind = This node needs { $need } { GLOSSARY("vote", "votes") }, bu
         [one] has a more up-to-date log
        *[other] have more up-to-date logs
     }. Only { $rest } would vote for it.
-because-others-follow = { $voters } recently heard from the leader, { $leader }, and would reject a vote request.
+because-others-follow = { $voters } recently heard from the leader, { $leader }, and would prevent a new election.
 because-votes-cast = This node needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. The node may win a later election.
 because-not-rejected = The request was not rejected.
 because-forgotten = That event is too far in the past. Rewind to it and ask again.

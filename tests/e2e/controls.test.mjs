@@ -294,7 +294,7 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   const { page } = it;
   await menu(page, "New cluster");
   await button(page, "All settings").click();
-  await page.getByText("Disable a rule").click();
+  await page.getByText("Disable a rule", { exact: true }).click();
   await page.getByLabel("A node votes at most once per term").uncheck();
   await button(page, "Start").click();
   const band = page.getByText("This is not Raft. Disabled rules: “A node votes at most once per term”.");
@@ -303,7 +303,7 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   assert.match(await commands(page), /^1\./);
   await menu(page, "New cluster");
   await button(page, "All settings").click();
-  await page.getByText("Disable a rule").click();
+  await page.getByText("Disable a rule", { exact: true }).click();
   await page.getByRole("listitem").filter({ hasText: "Voters reject candidates" }).getByRole("button", { name: "Show me what breaks" }).click();
   await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("less up-to-date"));
   await ask(page, "play");

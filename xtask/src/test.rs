@@ -73,7 +73,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
 }
 
 fn everything(options: &Options) -> Result<()> {
-    eprintln!("On two cores, expect about 25 minutes on the first run and 10 when everything is built.");
+    eprintln!("On two cores, expect about 20 minutes, and up to twice as long on the first run.");
     // Anything that may ask a question comes before the long steps.
     let mut node = e2e_command(options)?;
     CHROMEDRIVER.require()?;

@@ -40,7 +40,11 @@ const ready = async (page) => {
   await page.run("() => { const frame = requestAnimationFrame.bind(window); window.requestAnimationFrame = (draw) => frame((now) => draw(5 * now)); }");
 };
 const node = (id) => `.node[data-node="${id}"]`;
-const choose = async (page, id, what) => { await press(page, node(id)); await press(page, "[role=menuitem]", what); };
+const choose = async (page, id, what) => {
+  await press(page, node(id));
+  await press(page, "[role=menuitem]", what);
+  await wait("the closed menu", () => page.run("() => !document.querySelector('[role=menuitem]')"));
+};
 const crash = async (page, id, what) => {
   await choose(page, id, what);
   await wait(`the crash of node ${id}`, () => page.run("(it) => !!document.querySelector(it)?.classList.contains('down')", node(id)));
@@ -61,21 +65,30 @@ for (const [name, launch] of Object.entries(engines)) {
         await press(page, "button", words.begin);
         const [first, term] = await leads(page, words);
         assert.equal(term, 1);
+        await ask(page, "pause");
         await crash(page, first, words.crash);
         await ask(page, "play");
         const [second] = await leads(page, words);
         assert.notEqual(second, first);
+        // While the run plays, the narration can move a button between aiming and clicking.
+        await ask(page, "pause");
         await press(page, "button", words.undo);
+        // WebKit's driver returns before the page has handled the click.
+        await wait("the undo", () => page.run("() => !document.querySelector('.node.down')"));
         assert.deepEqual(await leads(page, words), [first, 1]);
         await choose(page, first, words.write);
         await ask(page, "play");
         await wait("the write", async () => await headline(page) === words.done);
+        await ask(page, "pause");
         await choose(page, first, words.cut);
         await ask(page, "play");
         await wait("two leaders", async () => words.two.test(await headline(page)), 60);
+        await ask(page, "pause");
         await press(page, "button, .mend", words.mend);
-        await leads(page, words);
+        await wait("the healed network", () => page.run("() => !document.querySelector('.cut')"));
         await ask(page, "play");
+        await leads(page, words);
+        await ask(page, "pause");
         const kept = await page.run("() => localStorage.getItem('raftwerk.run.1')");
         assert.match(kept, /^1\./);
         await page.go(`${server.address}?lang=${language}`);

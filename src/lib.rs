@@ -12,6 +12,8 @@ pub mod lesson;
 pub mod page;
 pub mod scenario;
 pub mod session;
+#[doc(hidden)]
+pub mod setup;
 pub mod text;
 pub mod trace;
 pub mod view;

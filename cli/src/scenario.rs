@@ -5,6 +5,7 @@ use crate::output::{Output, Verdict, note};
 use crate::page::default_url;
 use anyhow::{Context, Result, ensure};
 use clap::{ValueEnum, value_parser};
+use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::scenario::{POSITION_MAX, Record, from_json, link};
 use raftwerk::session::Session;
 use raftwerk::view::{export, say};
@@ -51,7 +52,7 @@ enum Format {
 #[derive(clap::Args)]
 #[command(after_help = "Example:\n  raftwerk link scenario.json --base-url https://example.org/raft/")]
 pub(crate) struct LinkArgs {
-    /// A scenario file, or - for standard input
+    /// A scenario or walkthrough file, or - for standard input
     file: PathBuf,
     /// The URL of the page
     #[arg(long, value_name = "URL", default_value_t = default_url())]
@@ -68,25 +69,41 @@ fn decode(text: &str) -> Result<Record> {
     link::decode(link::fragment_of(text))?.context("the URL has no fragment, so it contains no run")
 }
 
+/// The name of the input and its text, which is a link or JSON.
+fn read(source: &Path) -> Result<(String, String)> {
+    Ok(match source.to_str() {
+        Some(text) if is_link(text) && !source.exists() => ("link".into(), text.to_owned()),
+        _ => (input::name(source), input::read_text(source, INPUT_MAX_MB)?),
+    })
+}
+
+/// The record in a text. A walkthrough gives that of its first step.
+fn parse(text: &str) -> Result<(Record, Option<Walkthrough>)> {
+    if !text.trim().starts_with(['{', '[']) && is_link(text.trim()) {
+        return Ok((decode(text.trim())?, Walkthrough::from_link(link::fragment_of(text.trim()))?));
+    }
+    Ok(match Walkthrough::from_file(text)? {
+        Some(walkthrough) => (walkthrough.steps[0].record()?, Some(walkthrough)),
+        None => (from_json(text)?, None),
+    })
+}
+
 /// Reads and replays a scenario, which also validates its commands.
-fn open(source: &Path) -> Result<Session> {
-    let (name, record) = match source.to_str() {
-        Some(text) if is_link(text) && !source.exists() => ("link".into(), decode(text.trim())),
-        _ => {
-            let text = input::read_text(source, INPUT_MAX_MB)?;
-            let holds_link = !text.trim().starts_with(['{', '[']) && is_link(text.trim());
-            (input::name(source), if holds_link { decode(text.trim()) } else { from_json(&text).map_err(Into::into) })
-        }
-    };
-    let session = record.and_then(|record| Ok(Session::open(record)?)).context(name)?;
+fn open(source: &Path) -> Result<(Session, Option<Walkthrough>)> {
+    let (name, text) = read(source)?;
+    let (record, walkthrough) = parse(&text).context(name.clone())?;
+    let session = Session::open(record).context(name)?;
     if session.difference().is_some() {
         note("warning: the replay differs from the run that was recorded");
     }
-    Ok(session)
+    Ok((session, walkthrough))
 }
 
 pub(crate) fn link(args: &LinkArgs, out: &mut Output) -> Result<Verdict> {
-    let fragment = link::encode(&open(&args.file)?.record());
+    let fragment = match open(&args.file)? {
+        (_, Some(walkthrough)) => walkthrough.link()?,
+        (session, None) => link::encode(&session.record()),
+    };
     let url = format!("{}#{fragment}", args.base_url.split('#').next().unwrap_or_default());
     out.result(&url, &json!({ "url": url, "fragment": fragment }))?;
     Ok(Verdict::Pass)
@@ -95,7 +112,10 @@ pub(crate) fn link(args: &LinkArgs, out: &mut Output) -> Result<Verdict> {
 pub(crate) fn run(args: &RunArgs, out: &mut Output) -> Result<Verdict> {
     ensure!(!(out.json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
     out.json |= args.format == Format::Json;
-    let mut session = open(&args.source)?;
+    let (mut session, walkthrough) = open(&args.source)?;
+    if walkthrough.is_some() {
+        note("note: this is a walkthrough; only the run of its first step is replayed");
+    }
     advance(&mut session, args);
     if args.format == Format::Mermaid {
         let events = session.position();

@@ -7,6 +7,7 @@
 
 mod ask;
 mod because;
+pub(crate) mod durability;
 mod election;
 mod entry;
 mod moment;

@@ -1,7 +1,9 @@
 //! A lesson while somebody takes it: which chapter, what was guessed, and where to go next.
 
+use super::walkthrough::{LINE_MAX, NOTE_MAX, Step, Walkthrough};
 use super::{Chapter, ChapterWords, Lesson, LessonStart, Question, Variant, Words};
 use crate::raft::ReplicaId;
+use crate::scenario::plain;
 use crate::session::Session;
 
 /// What somebody guessed.
@@ -42,6 +44,8 @@ pub struct Course {
     given: Vec<Option<Guess>>,
     /// Whether a class votes first: then an answer is shown when somebody asks for it.
     has_class: bool,
+    /// The source of the chapters, if a user wrote them. Then the author, not the run, decides what is correct.
+    walkthrough: Option<Walkthrough>,
 }
 
 impl Course {
@@ -63,7 +67,54 @@ impl Course {
             outcome: (None, false),
             given,
             has_class,
+            walkthrough: None,
         })
+    }
+
+    /// Plays a walkthrough from a step, counted from 0. `None` if it is invalid or has no such step.
+    pub(crate) fn of_walkthrough(walkthrough: Walkthrough, chapter: usize) -> Option<Self> {
+        let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
+        let mut variant = Variant { seed: 0, runs: Vec::new(), places: Vec::new() };
+        let mut words =
+            Words { title: plain(&walkthrough.title, LINE_MAX), found_by: String::new(), chapters: Vec::new() };
+        let mut chapters = Vec::new();
+        for (run, step) in walkthrough.steps.iter().enumerate() {
+            let choices: Vec<String> = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
+            let is_question = !choices.is_empty() || !step.explanation.trim().is_empty();
+            let (says, asks) =
+                if is_question { (String::new(), text(&step.note)) } else { (text(&step.note), String::new()) };
+            words.chapters.push(ChapterWords {
+                says,
+                asks,
+                choices,
+                then: text(&step.explanation),
+                button: String::new(),
+            });
+            chapters.push(Chapter {
+                run,
+                asks: is_question.then(|| Question::Choices(Vec::new())),
+                ..Chapter::default()
+            });
+            variant.runs.push(step.link.clone());
+            variant.places.push((step.record().ok()?.position, None));
+        }
+        let [name, still, next] = Default::default();
+        let lesson = Lesson { name, path: 0, minutes: 0, still, next, chapters, variants: vec![variant] };
+        Some(Self {
+            walkthrough: Some(walkthrough),
+            ..Self::new(lesson, words, LessonStart { chapter, ..LessonStart::default() })?
+        })
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn walkthrough(&self) -> Option<&Walkthrough> {
+        self.walkthrough.as_ref()
+    }
+
+    /// The current step of a walkthrough.
+    pub(crate) fn step(&self) -> Option<&Step> {
+        self.walkthrough()?.steps.get(self.chapter)
     }
 
     /// Replaces the text, unless the translation has a different number of chapters.
@@ -177,6 +228,9 @@ impl Course {
     #[must_use]
     pub fn answer(&self, chapter: usize) -> Option<Guess> {
         let shape = self.lesson.chapters.get(chapter)?;
+        if let Some(step) = self.walkthrough().and_then(|it| it.steps.get(chapter)) {
+            return step.options().position(|(index, _)| Some(index) == step.right).map(Guess::Choice);
+        }
         let (_, shown) = self.chance().places[chapter];
         truth(shape.asks.as_ref()?, &self.chance().at(shape, shown?)?)
     }
@@ -262,7 +316,7 @@ impl Course {
         if session.position() < self.position() {
             return;
         }
-        let truth = truth(asked, session);
+        let truth = if self.walkthrough.is_some() { self.answer(self.chapter) } else { truth(asked, session) };
         let is_right = match (guess, asked) {
             // Several nodes may be right.
             (Guess::Node(id), Question::Node(condition)) => session.holds(condition.of(id), 0),

@@ -5,6 +5,8 @@
 //! `lessons/en.json`. What comes from a file is checked here, once.
 
 mod course;
+#[doc(hidden)]
+pub mod walkthrough;
 
 pub use course::{Course, Guess, Stage};
 

@@ -340,3 +340,13 @@ pub fn commands(session: &Session, act: Act) -> Vec<Command> {
         Act::Mend => vec![Command::Heal],
     }
 }
+
+/// The equivalent of a command that can run at a later time; `None` if its event may be gone by then.
+pub(super) fn schedulable(session: &Session, command: Command) -> Option<Command> {
+    match command {
+        Command::RunNow { event } if session.sim().campaign(event.place()) == Some(event) => {
+            Some(Command::SetTimeout { replica: event.place(), after_us: 0 })
+        }
+        _ => (!command.names_an_event()).then_some(command),
+    }
+}

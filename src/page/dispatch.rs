@@ -37,6 +37,9 @@ impl Page {
             Msg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
             Msg::Time(msg) => self.move_time(step_size(msg, self.look.is_close), outside),
             Msg::Protocol(msg) => self.protocol.update(msg),
+            Msg::Editor(msg) => self.update_editor(msg, outside),
+            Msg::Author(msg) => self.update_author(msg, outside),
+            Msg::Demonstrate(demonstration) => self.demonstrate(demonstration, outside),
             Msg::Bulk(bulk) => match self.session().map(|session| bulk.commands(session)) {
                 Some(all) if !all.is_empty() => self.act(&all, outside),
                 _ => return Draws::Nothing,
@@ -126,6 +129,9 @@ impl Page {
             | Msg::Act(_)
             | Msg::Do(_)
             | Msg::Bulk(_)
+            | Msg::Editor(_)
+            | Msg::Author(_)
+            | Msg::Demonstrate(_)
             | Msg::SwitchProtocol(_)
             | Msg::Unplan(_)
             | Msg::Later(_)
@@ -158,6 +164,7 @@ impl Page {
         if (self.is_hidden || self.look.panel != Panel::Hunt) && self.hunting.stop() {
             outside.hunt("");
         }
+        self.sync_editor(outside);
         self.project();
         self.note_finished(outside);
         Draws::All

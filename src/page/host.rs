@@ -73,6 +73,13 @@ impl Page {
     }
 
     fn do_for_host(&mut self, word: &str, what: &Value, outside: &mut dyn Outside) -> Result<(), Refusal> {
+        let document = match (word, what) {
+            ("open", Value::String(text)) => self.open_document(text, super::runs::Source::Given, outside),
+            _ => Ok(false),
+        };
+        if document.map_err(|error| Refusal::Cannot(error.code(), error.to_string()))? {
+            return Ok(());
+        }
         match (word, what) {
             ("open", Value::String(text)) => match super::given::decode_link(text) {
                 Ok(Some(record)) => self.open_for_host(record, outside),
@@ -138,6 +145,7 @@ impl Page {
         let session = opening.finish()?;
         self.time.stop();
         self.look.close();
+        self.school.go_away();
         self.runs.begin(session, outside);
         Ok(())
     }

@@ -23,6 +23,12 @@ impl Page {
     pub fn shortcut(&self, key: Shortcut) -> Option<Msg> {
         Some(match key {
             Shortcut::Page(is_next) if self.chapter().is_some() => Msg::Time(self.turn_chapter(is_next)?),
+            Shortcut::Page(true)
+                if !self.time.is_going()
+                    && self.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_over()) =>
+            {
+                return None;
+            }
             Shortcut::Page(is_next) if self.school.course().is_some() => {
                 Msg::School(if is_next { SchoolMsg::Next } else { SchoolMsg::Back })
             }

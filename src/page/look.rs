@@ -36,6 +36,10 @@ pub enum Panel {
     Marks,
     /// All lessons.
     Lessons,
+    /// The walkthrough editor.
+    Walkthrough,
+    /// Voters and learners.
+    Membership,
 }
 
 impl Panel {
@@ -153,7 +157,10 @@ impl Look {
     pub const fn move_on(&mut self) {
         self.chosen = None;
         self.holds = false;
-        if !matches!(self.panel, Panel::Details(_) | Panel::Network | Panel::Futures | Panel::Safety | Panel::Costs) {
+        if !matches!(
+            self.panel,
+            Panel::Details(_) | Panel::Network | Panel::Membership | Panel::Futures | Panel::Safety | Panel::Costs
+        ) {
             self.panel = Panel::Narration;
         }
     }

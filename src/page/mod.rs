@@ -12,6 +12,8 @@
 //! | `details` | everything known of a thing |
 //! | `beside` | another run at the same time |
 //! | `school`, `progress`, `resume` | the current lesson, and how it survives a reload |
+//! | `editor`, `membership` | the state editor; controls for membership changes |
+//! | `author`, `documents` | writing walkthroughs; opening walkthroughs and state tables |
 //! | `traced` | what a real cluster has printed, in the place of a run |
 //! | `hunting` | a run is looked for that shows something, or made small |
 //! | `settings`, `situation`, `fields` | what is typed, before it is checked |
@@ -24,11 +26,16 @@
 //! in milliseconds. Whoever draws the page passes messages in and reads what `view` makes of the run.
 
 pub mod acts;
+#[doc(hidden)]
+pub mod author;
 pub mod beside;
 mod chapters;
 pub mod choices;
 pub mod details;
 mod dispatch;
+mod documents;
+#[doc(hidden)]
+pub mod editor;
 #[doc(hidden)]
 pub mod export;
 pub mod fields;
@@ -41,6 +48,8 @@ pub mod log_import;
 mod log_start;
 mod log_update;
 pub mod look;
+#[doc(hidden)]
+pub mod membership;
 pub mod outside;
 mod progress;
 mod projection;
@@ -110,6 +119,12 @@ pub enum Msg {
     Trace(TraceMsg),
     /// An option of the protocol view changes.
     Protocol(protocol::ProtocolMsg),
+    /// The state editor changes.
+    Editor(editor::EditorMsg),
+    /// A walkthrough is edited.
+    Author(author::AuthorMsg),
+    /// A forecast is played in a new branch.
+    Demonstrate(crate::session::Demonstration),
     /// Many messages are delivered or dropped, as one action.
     Bulk(protocol::Bulk),
     /// The same cluster starts again under this protocol.
@@ -165,6 +180,10 @@ pub struct Page {
     pub look: Look,
     #[doc(hidden)]
     pub protocol: protocol::ProtocolView,
+    #[doc(hidden)]
+    pub editor: Option<editor::Editor>,
+    #[doc(hidden)]
+    pub author: author::Author,
     /// How the page looks.
     pub choices: Choices,
     /// What there is to say beside the narration.
@@ -216,6 +235,8 @@ impl Page {
             time: Time::default(),
             look: Look::default(),
             protocol: protocol::ProtocolView::default(),
+            editor: None,
+            author: author::Author::restore(outside),
             choices: Choices::kept(outside),
             notice: None,
             scene: None,
@@ -336,6 +357,14 @@ impl Page {
     }
 
     fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn Outside) {
+        if let RunsMsg::Address(text) | RunsMsg::Given(text) = &msg {
+            let source = if matches!(msg, RunsMsg::Address(_)) { runs::Source::Address } else { runs::Source::Given };
+            match self.open_document(text, source, outside) {
+                Ok(true) => return,
+                Ok(false) => {}
+                Err(error) => return self.notice = self.runs.fail(source, error),
+            }
+        }
         // What is neither a run nor a link may be what a real cluster has printed.
         if let RunsMsg::Given(text) = &mut msg
             && !runs::is_run(text)
@@ -370,18 +399,19 @@ impl Page {
     /// Does something in the run, as one act, now or at the time that was set. Time goes on if it went on before.
     fn act(&mut self, all: &[Command], outside: &mut dyn Outside) {
         self.look.chosen = None;
-        let later_us = self.later_us.take_if(|_| !all.iter().any(Command::names_an_event));
         let Some(session) = self.runs.session_mut() else { return };
+        let plans: Option<Vec<Command>> = all.iter().map(|&command| acts::schedulable(session, command)).collect();
+        let later_us = self.later_us.take_if(|_| plans.is_some());
         let before = session.branch();
         let done = match later_us {
             None => session.act_all(all),
-            Some(at_us) => all.iter().try_for_each(|&command| session.plan(Plan { at_us, command })),
+            Some(at_us) => plans.into_iter().flatten().try_for_each(|command| session.plan(Plan { at_us, command })),
         };
         if let Err(error) = done {
             self.notice = Some(Notice::Cannot(error));
             return;
         }
-        let (is_lesson, has_task) = (self.school.course().is_some(), self.school.has_task());
+        let (is_lesson, has_task) = (self.school.lesson().is_some(), self.school.has_task());
         if !has_task {
             self.school.leave();
         }
@@ -404,6 +434,10 @@ impl Page {
     fn go_elsewhere(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {
         self.look.chosen = None;
         self.notice = None;
+        // A target position belongs to the branch that is being left.
+        if !self.time.is_playing() && matches!(msg, FuturesMsg::Undo | FuturesMsg::Switch(_)) {
+            self.time.stop();
+        }
         let Some(session) = self.runs.session_mut() else { return };
         match msg {
             FuturesMsg::Undo => {

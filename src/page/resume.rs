@@ -57,7 +57,7 @@ impl Page {
     }
 
     fn lesson_progress(&self) -> Option<LessonProgress> {
-        Some(LessonProgress::of(self.school.course()?, self.runs.id()))
+        Some(LessonProgress::of(self.school.lesson()?, self.runs.id()))
     }
 
     /// Writes whatever the last message changed about the reader's place.
@@ -68,11 +68,13 @@ impl Page {
         }
         let progress = self.lesson_progress();
         // A lesson that was left stays in the URL until there is another run to reload.
-        let is_idle = progress.is_none() && self.school.latest().is_some() && self.runs.id().is_none();
+        let is_idle = progress.is_none()
+            && self.school.latest().is_some_and(|it| it.walkthrough().is_none())
+            && self.runs.id().is_none();
         if progress == self.bookmark.seen || is_idle {
             return;
         }
-        outside.set_lesson_address(self.school.course().map(|course| (course.name(), course.start())));
+        outside.set_lesson_address(self.school.lesson().map(|course| (course.name(), course.start())));
         if let (Some(progress), Some(course)) = (&progress, self.school.course()) {
             let is_saved = progress.save(&self.bookmark.saved, course, outside);
             if is_saved {

@@ -354,7 +354,7 @@ impl Runs {
         Some(Notice::NotOpened)
     }
 
-    fn fail(&mut self, source: Source, error: LinkError) -> Option<Notice> {
+    pub(super) fn fail(&mut self, source: Source, error: LinkError) -> Option<Notice> {
         match source {
             Source::Address => {
                 self.refuse(error);
@@ -385,6 +385,16 @@ impl Runs {
         self.lay_aside();
         self.run = Run::Shown(Box::new(session));
         self.is_guest = true;
+    }
+
+    /// Replaces a guest with the visitor's own run, if that run contains the moment shown.
+    pub(super) fn return_to_own_moment(&mut self) {
+        let both = self.own.as_ref().zip(self.session());
+        if let Some(session) = both.and_then(|(own, guest)| own.session.find_moment(guest))
+            && let Some(own) = self.own.take()
+        {
+            self.put(Previous { session: Box::new(session), ..own });
+        }
     }
 
     /// Shows another run, which is the visitor's own from now on; the one before can be gone back to.

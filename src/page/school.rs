@@ -61,6 +61,17 @@ impl School {
         self.course.as_ref().or(self.left.as_ref().filter(|_| !self.is_away))
     }
 
+    /// The current course if it is a lesson, which has an id and stored progress, unlike a walkthrough.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lesson(&self) -> Option<&Course> {
+        self.course().filter(|course| course.walkthrough().is_none())
+    }
+
+    pub(super) fn start(&mut self, course: Course) {
+        *self = Self { course: Some(course), ..Self::default() };
+    }
+
     /// What was answered to the question of a link.
     #[must_use]
     pub const fn answer(&self) -> Option<usize> {
@@ -109,6 +120,13 @@ impl School {
     /// what the lesson would have done happens by itself.
     pub fn arrive(&mut self, session: &mut Session) {
         let Some(course) = &mut self.course else { return };
+        // A step can be between two events, or inside one.
+        if let Some(moment) =
+            course.step().and_then(|step| step.record().ok()).filter(|it| it.position == session.position())
+        {
+            session.seek_task(moment.position, moment.tasks);
+            session.set_playhead(moment.playhead_us);
+        }
         course.arrive(session);
         if course.has_task() && !std::mem::take(&mut self.run).is_empty() {
             session.forget_ahead();
@@ -133,7 +151,7 @@ impl Page {
                     self.notice = Some(Notice::NoLesson);
                     return;
                 };
-                self.school = School { course: Some(course), ..School::default() };
+                self.school.start(course);
                 self.show_chapter(false);
             }
             SchoolMsg::Missing => self.notice = Some(Notice::NoLesson),
@@ -158,6 +176,8 @@ impl Page {
                     self.show_chapter(!is_under_way);
                 } else if course.go_on() {
                     self.show_chapter(true);
+                } else if course.walkthrough().is_some() {
+                    self.play_freely();
                 } else {
                     self.play_freely();
                     self.notice = Some(Notice::LessonOver);
@@ -209,7 +229,7 @@ impl Page {
 
     /// Keeps in mind that a lesson is finished, once its last chapter has been read.
     pub(super) fn note_finished(&self, outside: &mut dyn Outside) {
-        if let Some(course) = self.school.course().filter(|course| course.is_over()) {
+        if let Some(course) = self.school.lesson().filter(|course| course.is_over()) {
             let mut all = finished(outside);
             if !all.iter().any(|name| name == course.name()) {
                 all.push(course.name().to_owned());
@@ -222,7 +242,12 @@ impl Page {
     pub(super) fn show_chapter(&mut self, plays: bool) {
         let Some(course) = &self.school.course else { return };
         let (run, position) = (course.run().to_owned(), course.position());
-        if run != self.school.run {
+        if let Some(step) = course.step().cloned() {
+            self.school.run = run;
+            if !self.load_step(&step, plays) {
+                return;
+            }
+        } else if run != self.school.run {
             // Another run is shown from where the chapter begins.
             let Some(session) = course.open() else {
                 self.school = School::default();

@@ -356,7 +356,7 @@ impl Draft {
 }
 
 fn seed(text: &str) -> Result<u64, InputError> {
-    let text = super::fields::ascii_number(text.trim());
+    let text = crate::scenario::number::ascii_number(text.trim());
     let is_plain =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
     text.parse::<u64>().ok().filter(|_| is_plain).ok_or_else(|| {

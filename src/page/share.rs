@@ -78,11 +78,18 @@ fn attribute(text: &str) -> String {
 /// The code that puts this moment into another page.
 #[must_use]
 pub fn figure(session: &Session, address: &str) -> String {
-    let title = plain(&session.settings().title, 80);
+    embed_code(&session.settings().title, &link::encode(&session.record()), address, (640, 460))
+}
+
+/// The `iframe` for a URL fragment.
+#[doc(hidden)]
+#[must_use]
+pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (u32, u32)) -> String {
+    let title = plain(title, 80);
     let title = attribute(if title.is_empty() { labels().name } else { &title });
-    let (address, fragment) = (attribute(&with_query(address, "embed")), link::encode(&session.record()));
+    let address = attribute(&with_query(address, "embed"));
     format!(
-        "<iframe src=\"{address}#{fragment}\" title=\"{title}\" width=\"640\" height=\"460\" loading=\"lazy\"></iframe>"
+        "<iframe src=\"{address}#{fragment}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\"></iframe>"
     )
 }
 

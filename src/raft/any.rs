@@ -7,8 +7,9 @@
 use super::classic::{self, ClassicReplica, ClassicSettings};
 use super::context::Context;
 use super::digest::Encoder;
+use super::edit::StateEdit;
 use super::either::{AnyMessage, Either, of_each};
-use super::ids::ReplicaId;
+use super::ids::{ReplicaId, ReplicaSet};
 use super::kraft::{self, KRaftReplica, KRaftSettings, VoterSource};
 use super::listener::Listener;
 use super::log::Log;
@@ -202,6 +203,14 @@ impl ProtocolSettings {
         }
     }
 
+    /// Sets the nodes that are outside the initial voter set.
+    pub const fn set_non_voters(&mut self, nodes: ReplicaSet) {
+        match self {
+            Self::KRaft(settings) => settings.observers = nodes,
+            Self::Classic(settings) => settings.newcomers = nodes,
+        }
+    }
+
     /// The longest time for which a replica waits before it seeks votes or, as a leader, gives up, in microseconds.
     #[must_use]
     pub fn longest_timeout_us(&self) -> u64 {
@@ -259,6 +268,22 @@ pub type AnyDisk = Either<kraft::Disk, classic::Disk>;
 pub type AnyReplica = Either<KRaftReplica, ClassicReplica>;
 
 impl AnyReplica {
+    /// The members that receive the log but do not vote. KRaft's observers are not members.
+    #[must_use]
+    pub fn learners(&self) -> ReplicaSet {
+        self.classic().map(|it| it.members().latest().1.learners).unwrap_or_default()
+    }
+
+    pub(crate) fn accepts(&self, edit: StateEdit) -> bool {
+        self.classic().is_some_and(|it| it.accepts(edit))
+    }
+
+    pub(crate) fn edit(&mut self, edit: StateEdit, cx: &mut Context<'_, ProtocolSettings>) {
+        if let (Self::Classic(it), ProtocolSettings::Classic(settings)) = (self, cx.settings) {
+            it.edit(edit, &mut Context { now_us: cx.now_us, settings, random: cx.random, effects: cx.effects });
+        }
+    }
+
     /// It as a KRaft replica.
     #[must_use]
     pub const fn kraft(&self) -> Option<&KRaftReplica> {
@@ -310,6 +335,10 @@ macro_rules! drive {
 }
 
 impl AnyDisk {
+    pub(crate) const fn log_mut(&mut self) -> &mut Log {
+        of_each!(self, disk => &mut disk.log)
+    }
+
     /// Its directory id; 0 if the protocol has no such ids.
     pub(crate) const fn directory(&self) -> u16 {
         match self {

@@ -11,6 +11,7 @@ mod client;
 mod context;
 mod digest;
 mod driver;
+mod edit;
 mod either;
 mod ids;
 pub mod kraft;
@@ -29,6 +30,7 @@ pub use client::{ClientSettings, Environment, Form, LocalClock, RaftClient, Task
 pub use context::{Context, Effects, Purpose, Random};
 pub use digest::Encoder;
 pub use driver::{DriverState, Failure, FaultHandler, RaftClientDriver, Ran, SHUTDOWN_TIMEOUT_US, TASKS_AT_ONCE_MAX};
+pub use edit::StateEdit;
 pub use either::{AnyKind, AnyMessage, AnyNote, Ballot, Either};
 pub use ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
 pub use listener::Listener;

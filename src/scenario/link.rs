@@ -57,7 +57,11 @@ fn sum(text: &str) -> String {
 /// The fragment of a record, without `#`.
 #[must_use]
 pub fn encode(record: &Record) -> String {
-    let bytes = v1::pack(v1::out(record));
+    seal(&v1::pack(v1::out(record)))
+}
+
+/// Puts a payload into the envelope.
+pub(super) fn seal(bytes: &[u8]) -> String {
     let text = format!("{VERSION}.{}", URL_SAFE_NO_PAD.encode(bytes));
     let sum = sum(&text);
     text + &sum
@@ -69,11 +73,32 @@ pub fn fragment_of(text: &str) -> &str {
     text.split_once('#').map_or(if text.contains('/') { "" } else { text }, |(_, fragment)| fragment)
 }
 
-/// What a fragment says: nothing (there is none), or a record.
+/// What a fragment says: nothing (there is none), or a record. A walkthrough gives the run of its first step.
 ///
 /// # Errors
 /// [`LinkError`]; nothing else is ever shown in place of a bad link.
 pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
+    let Some(bytes) = unseal(fragment)? else { return Ok(None) };
+    let record = v1::into_record(v1::unpack(&v1::first_run(bytes).map_err(unreadable)?).map_err(unreadable)?)?;
+    validate(&record)?;
+    Ok(Some(record))
+}
+
+pub(super) fn unreadable(error: v1::Unreadable) -> LinkError {
+    match error {
+        v1::Unreadable::Unknown => LinkError::Unknown(VERSION.to_owned()),
+        v1::Unreadable::Senseless => {
+            InputError::new(Code::Shape, "record", "this version of Raftwerk cannot decode the data").into()
+        }
+        v1::Unreadable::TooMuch => {
+            let says = format!("the run exceeds the limit of {} bytes", v1::UNPACKED_MAX);
+            InputError::new(Code::TooMuch, "record", says).into()
+        }
+    }
+}
+
+/// Verifies the envelope and returns its payload; `None` for an empty fragment.
+pub(super) fn unseal(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
     let text = fragment.strip_prefix('#').unwrap_or(fragment);
     if text.is_empty() {
         return Ok(None);
@@ -100,19 +125,7 @@ pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
     }
     let payload = &body[..body.len() - SUM_LEN];
     let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| LinkError::Damaged)?;
-    let wire = v1::unpack(&bytes).map_err(|error| match error {
-        v1::Unreadable::Unknown => LinkError::Unknown(version.to_owned()),
-        v1::Unreadable::Senseless => {
-            InputError::new(Code::Shape, "record", "this version of Raftwerk cannot decode the data").into()
-        }
-        v1::Unreadable::TooMuch => {
-            let says = format!("the run exceeds the limit of {} bytes", v1::UNPACKED_MAX);
-            InputError::new(Code::TooMuch, "record", says).into()
-        }
-    })?;
-    let record = v1::into_record(wire)?;
-    validate(&record)?;
-    Ok(Some(record))
+    Ok(Some(bytes))
 }
 
 /// Takes back what a relay escapes that escapes everything but letters and digits.

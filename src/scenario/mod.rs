@@ -7,8 +7,10 @@
 //! Each format is frozen in a module of its own, with types of its own: nothing of the simulation is serialised, everything
 //! is converted by hand.
 
+pub(crate) mod document;
 mod json;
 pub mod link;
+pub(crate) mod number;
 mod plain;
 mod record;
 pub mod v1;

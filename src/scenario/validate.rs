@@ -3,7 +3,9 @@
 use super::record::{Record, Start};
 use crate::raft::classic::{ClassicSettings, Reads};
 use crate::raft::kraft::KRaftSettings;
-use crate::raft::{BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, TASKS_AT_ONCE_MAX, Voters};
+use crate::raft::{
+    BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
+};
 use crate::sim::{CLIENTS_MAX, Command, EventName, LinkConditions, PPM, client_number};
 
 /// A year in milliseconds would fit; an hour is more than anybody watches.
@@ -247,7 +249,12 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             groups.apart().try_for_each(|(id, _)| end("groups", id))?;
             within(&format!("{path}.groups"), groups.last().into(), 0, GROUPS_MAX)
         }
-        Command::Heal => Ok(()),
+        Command::Heal | Command::NumberEntries => Ok(()),
+        Command::SetTimeout { replica, after_us } => exists("replica", *replica).and(later("after_us", *after_us)),
+        Command::Edit { replica, edit: StateEdit::Progress { follower, .. } } => {
+            exists("replica", *replica).and(exists("follower", *follower))
+        }
+        Command::Edit { replica, .. } => exists("replica", *replica),
         Command::AddClient { options } => {
             let path = format!("{path}.options");
             within(&format!("{path}.timeout_ms"), options.timeout_ms.into(), 1, TIMEOUT_MS_MAX.into())?;

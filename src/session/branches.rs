@@ -90,6 +90,32 @@ impl Session {
         Ok(())
     }
 
+    /// A copy of the current branch that ends at this moment.
+    pub(crate) fn detached(&self) -> Self {
+        let mut copy = self.clone();
+        copy.forget_others();
+        copy.forget_ahead();
+        copy
+    }
+
+    /// Adds the continuation of a [detached](Self::detached) copy as a new branch, and stays at this moment in it.
+    pub(crate) fn graft(&mut self, continuation: Self, name: String) -> Result<(), ActError> {
+        if self.others.len() + 1 >= BRANCHES_MAX {
+            return Err(ActError::TooManyBranches);
+        }
+        let (step, at_us, line) = (self.position(), self.playhead_us, Rc::new(self.line()));
+        let first = continuation.commands().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
+        self.keep(Edit::Search, Rc::clone(&line));
+        self.fork(line, step, at_us, first.unwrap_or(Command::Heal));
+        (self.head.name, self.head.fork) = (name, first.and(self.head.fork));
+        self.history = continuation.history;
+        self.recent.cut(step);
+        self.seek(step);
+        self.look_back();
+        self.set_playhead(at_us);
+        Ok(())
+    }
+
     /// Rejects a further command if the run's record would become too large to open.
     fn check_capacity(&self, path: &str) -> Result<(), InputError> {
         let past = self.commands().partition_point(|placed| placed.step < self.position());

@@ -10,6 +10,8 @@
 //! | `preview` | migrating a run of the preview release |
 //! | `branches` | acting in the past, undo and redo, switching |
 //! | `saved` | branches as records, for storage |
+//! | `demonstration` | branches in which a node is elected or an entry is overwritten |
+//! | `moment` | finding the moment of another record in this run |
 //! | `condition` | what can be true at a moment |
 //! | `until` | going on until a condition holds |
 //! | `recent` | the traces of the steps around the present position |
@@ -17,6 +19,8 @@
 mod branch;
 mod branches;
 mod condition;
+mod demonstration;
+mod moment;
 mod opening;
 mod preview;
 mod recent;
@@ -25,6 +29,8 @@ mod until;
 
 pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
 pub use condition::Condition;
+#[doc(hidden)]
+pub use demonstration::Demonstration;
 pub use opening::{Difference, Opening};
 pub(crate) use saved::SavedBranch;
 pub use until::{Jump, Search};

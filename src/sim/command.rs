@@ -5,7 +5,7 @@
 
 use super::clients::{Alarm, CLIENTS_MAX, ClientOptions, WAITING_MAX, client_id, client_number};
 use super::settings::LinkConditions;
-use crate::raft::{Ask, Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, Timer};
+use crate::raft::{Ask, Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, Timer};
 
 /// A message in flight, by its link, its number there, and whether its second delivery is meant.
 pub type FlightName = (ReplicaId, ReplicaId, u32, bool);
@@ -275,6 +275,12 @@ pub enum Command {
         link: Option<(ReplicaId, ReplicaId)>,
         conditions: LinkConditions,
     },
+    /// Sets the time until a node's election timer expires. It names no event, so it can be scheduled.
+    SetTimeout { replica: ReplicaId, after_us: u32 },
+    /// Raft: changes a node's volatile state directly.
+    Edit { replica: ReplicaId, edit: StateEdit },
+    /// Gives each distinct entry of the initial logs its own value. Valid only as the first step of a run.
+    NumberEntries,
 }
 
 impl EventName {
@@ -347,6 +353,9 @@ impl Command {
             | Self::Swap { .. }
             | Self::PushBack { .. }
             | Self::SpaceTimers { .. }
+            | Self::SetTimeout { .. }
+            | Self::Edit { .. }
+            | Self::NumberEntries
             | Self::AddClient { .. }
             | Self::ClientRequest { .. }
             | Self::ClientRead { .. }
@@ -381,6 +390,8 @@ impl Command {
             | Self::Cancel { replica, .. }
             | Self::Pause { replica }
             | Self::Resume { replica }
+            | Self::SetTimeout { replica, .. }
+            | Self::Edit { replica, .. }
             | Self::SetClock { replica, .. } => replica,
             Self::RunNow { event } | Self::PushBack { event, .. } => event.place(),
             Self::Drop { from, .. }
@@ -397,6 +408,7 @@ impl Command {
             | Self::SpaceTimers { .. }
             | Self::Partition { .. }
             | Self::Heal
+            | Self::NumberEntries
             | Self::AddClient { .. } => ReplicaId(0),
         }
     }
@@ -496,4 +508,9 @@ pub enum CommandError {
         /// When something is due next.
         next_us: u64,
     },
+    /// The node is a leader or a non-voter.
+    #[error("node {0} has no running election timer")]
+    NoElectionTimer(ReplicaId),
+    #[error("the edit does not apply to the current state")]
+    InvalidEdit,
 }

@@ -35,6 +35,10 @@ pub enum Failure {
     LogNotKept,
     /// This policy directive or browser error prevents the search worker from starting.
     WorkerBlocked(String),
+    /// No run was found that shows a forecast.
+    NoDemonstration,
+    /// An edit of a walkthrough was rejected or not saved, for this reason.
+    Walkthrough(String),
 }
 
 impl Failure {
@@ -55,6 +59,8 @@ impl Failure {
             Self::ExportTooFar => ("failure-export-too-far", ""),
             Self::ExportTooLong(second) => ("failure-export-too-long", second),
             Self::AnswersNotSaved => ("failure-answers-not-saved", ""),
+            Self::NoDemonstration => ("failure-no-demonstration", ""),
+            Self::Walkthrough(reason) => return plain(reason, 300),
             Self::NotDeleted => ("failure-not-deleted", ""),
             Self::LogNotKept => ("failure-log-not-kept", ""),
             Self::VideoUnsupported => ("failure-video-unsupported", ""),

@@ -7,17 +7,17 @@ use super::browser;
 use super::msg::Msg;
 use super::words::{
     self, Choice, CostColumn, EventsProps, Future, FuturesProps, LessonProps, MenuAct, Narration, NetworkProps,
-    NewCluster, Promise, Share, Situation, bad_link, menu, notice, opening, safety,
+    NewCluster, Promise, Share, SharedWalkthrough, StateEditor, bad_link, menu, notice, opening, safety,
 };
 use raftwerk::explain::Question;
 use raftwerk::lesson::{Course, Guess, Stage};
+use raftwerk::page::author::AuthorMsg;
 use raftwerk::page::beside::Which;
 use raftwerk::page::details::{Deed, details};
 use raftwerk::page::hunting::HuntMsg;
 use raftwerk::page::look::{LookMsg, Panel, Tab};
 use raftwerk::page::runs::{Run, RunsMsg};
 use raftwerk::page::school::SchoolMsg;
-use raftwerk::page::situation::lines;
 use raftwerk::page::store::SavedRun;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::EXAMPLE;
@@ -100,6 +100,9 @@ impl Column<'_> {
                 if let Some(session) = page.session().filter(|_| !page.look.panel.is_new()) {
                     { altered(session) }
                 }
+                if page.author.is_active && page.look.panel == Panel::Narration && page.walkthrough().is_none_or(|it| *it == page.author.draft) {
+                    { words::author_bar(&page.author, page.walkthrough().is_none(), &self.on.reform(Msg::Page)) }
+                }
                 { inside }
                 if let Some(it) = &page.notice {
                     { notice(it, &self.on.reform(Msg::Tells)) }
@@ -122,6 +125,7 @@ impl Column<'_> {
             Panel::Menu => {
                 let family = session.settings().protocol.family().other();
                 let on_act = tell.reform(|act: MenuAct| match act {
+                    MenuAct::Show(Panel::Walkthrough) => PageMsg::Author(AuthorMsg::Open),
                     MenuAct::Show(panel) => PageMsg::Look(LookMsg::Show(panel)),
                     MenuAct::OtherProtocol => PageMsg::Futures(FuturesMsg::Compare(Some(Which::Protocol))),
                     MenuAct::Choose(choice) => PageMsg::Choices(choice),
@@ -141,7 +145,8 @@ impl Column<'_> {
                 let address = page.address_of_view(&browser::address());
                 html! {
                     <Share links={share::links(session, &address, &page.look.asks)} asks={page.look.asks.clone()}
-                        class={page.school.latest().map(|course| share::lesson(course, session, &address))} code={share::figure(session, &browser::address())} title={session.settings().title.clone()}
+                        walkthrough={page.shared_walkthrough().map(SharedWalkthrough::new)} on_author={tell.reform(|()| PageMsg::Author(AuthorMsg::Open))}
+                        class={page.school.latest().filter(|course| course.walkthrough().is_none()).map(|course| share::lesson(course, session, &address))} code={share::figure(session, &browser::address())} title={session.settings().title.clone()}
                         here_us={session.playhead_us()} on_title={tell.reform(PageMsg::Title)} on_ask={look.reform(LookMsg::Ask)}
                         on_take={self.on.reform(|(what, from, to)| Msg::Take(what, from, to))}
                         on_open={Callback::from(|()| Bridge::Choose.send(""))} {on} />
@@ -157,11 +162,14 @@ impl Column<'_> {
                 let on_broken = tell.reform(|run: String| PageMsg::Runs(RunsMsg::Given(run)));
                 html! { <NewCluster base={page.at_start()} {on_preview} {on_start} {on_broken} {on} /> }
             }
-            Panel::Situation => {
-                let on_start = tell.reform(|record| PageMsg::Runs(RunsMsg::Begin(Box::new(record))));
-                let on_preview = tell.reform(|record| PageMsg::Preview(Some(Box::new(record))));
-                html! { <Situation base={page.at_start()} first={lines(session)} names={session.sim().ids().map(|id| say::node(session, id)).collect::<Rc<[_]>>()} {on_preview} {on_start} {on} /> }
-            }
+            Panel::Situation => html! {
+                if let Some(editor) = &page.editor {
+                    <StateEditor editor={Rc::new(editor.clone())} on_edit={tell.reform(PageMsg::Editor)}
+                        on_broken={tell.reform(|run| PageMsg::Runs(RunsMsg::Given(run)))} {on} />
+                }
+            },
+            Panel::Walkthrough => words::author(&page.author, &tell, &on),
+            Panel::Membership => words::membership(session, &tell, &on),
             Panel::Network => {
                 let clients = (0..session.sim().clients().len()).filter_map(|client| u8::try_from(client).ok());
                 let clients = clients.map(|client| say::node(session, client_id(client))).collect::<Rc<[_]>>();
@@ -268,6 +276,8 @@ impl Column<'_> {
         let waits = course.waits_for_class() && !is_under_way;
         let has_headline = is_under_way || words.choices.is_empty();
         let headline = if has_headline { self.narration.headline.plain(session.names()) } else { String::new() };
+        let is_walkthrough = course.walkthrough().is_some();
+        let headline = if is_walkthrough && !is_under_way { words.asks.clone() } else { headline };
         // What came of a try takes the place of the chapter's text, which has been read by then.
         let has_tried = has_task && self.page.to_undo().is_some();
         // A task may be that nobody can lead. "Nobody leads" would then sound as if it were done.
@@ -278,6 +288,7 @@ impl Column<'_> {
             // What happened before the question was asked is old by now.
             true if last_moment(session).is_none_or(|(step, ..)| step <= course.begins()) => Sentence::default(),
             true => self.narration.brief.clone(),
+            false if course.walkthrough().is_some() => says.into(),
             false => language().with_arts(say::words(session), &course.said_before(), &says),
         };
         let choice = |(place, text): (usize, &String)| {
@@ -290,6 +301,7 @@ impl Column<'_> {
             of,
             stage,
             is_under_way,
+            is_walkthrough,
             headline,
             says,
             names: names(Some(session)),
@@ -350,7 +362,7 @@ impl Column<'_> {
     /// The other languages, each with the address at which the page speaks it and shows the same.
     fn languages(&self) -> Vec<(&'static Tongue, String)> {
         let others = TONGUES.iter().filter(|tongue| tongue.code != say::tongue().code);
-        let lesson = self.page.school.course().map(|course| (course.name(), course.start()));
+        let lesson = self.page.school.lesson().map(|course| (course.name(), course.start()));
         others.map(|tongue| (tongue, address::in_language(tongue.code, lesson))).collect()
     }
 

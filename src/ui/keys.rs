@@ -28,7 +28,8 @@ fn is_taken(event: &KeyboardEvent) -> bool {
     };
     let is = |selector: &str| element.closest(selector).ok().flatten().is_some();
     let key = event.key();
-    is("input, textarea, select") && key != "Escape"
+    is("dialog")
+        || is("input, textarea, select") && key != "Escape"
         || is("button, a, summary") && matches!(key.as_str(), " " | "Enter")
 }
 

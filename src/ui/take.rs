@@ -18,6 +18,14 @@ pub fn unsaved_runs(page: &Page) {
     }
 }
 
+pub fn walkthrough(walkthrough: &raftwerk::lesson::walkthrough::Walkthrough) {
+    download(
+        &format!("{}.json", file_name(&plain(&walkthrough.title, 80))),
+        "application/json",
+        &walkthrough.to_file(),
+    );
+}
+
 /// Offers the answers of the current lesson for download.
 pub fn answers(page: &Page) {
     if let (Some(course), Some(session)) = (page.school.latest(), page.session()) {

@@ -144,6 +144,7 @@ const fn is_of_all(command: &Command) -> bool {
     matches!(
         command,
         Command::Heal
+            | Command::NumberEntries
             | Command::Partition { .. }
             | Command::SpaceTimers { .. }
             | Command::SetLink { link: None, .. }

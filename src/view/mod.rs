@@ -24,6 +24,8 @@ pub mod costs;
 pub mod draw;
 mod events;
 pub mod export;
+#[doc(hidden)]
+pub mod findings;
 mod flights;
 pub mod inspect;
 pub mod islands;

@@ -11,14 +11,15 @@ use crate::sim::client_id;
 use crate::view::protocol::diagram::Spacing;
 use crate::view::say;
 
-pub const PARAMETERS: [&str; 5] = ["view", "tab", "list", "spacing", "select"];
+pub const PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "select", "step"];
 
-const TABS: [(Pane, &str); 7] = [
+const TABS: [(Pane, &str); 8] = [
     (Pane::State, "state"),
     (Pane::Sequence, "sequence"),
     (Pane::Rules, "rules"),
     (Pane::AllRules, "all-rules"),
     (Pane::Election, "election"),
+    (Pane::Entries, "entries"),
     (Pane::Executor, "executor"),
     (Pane::Modes, "modes"),
 ];
@@ -94,7 +95,29 @@ impl Page {
         self.protocol.pane = TABS.iter().find(|(_, name)| is("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
         self.protocol.spacing = if is("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
         self.protocol.requested = parameter("select");
+        self.go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.project();
+    }
+
+    /// The current view as a walkthrough stores it: `simple`, `protocol`, or the name of a tab.
+    pub(in crate::page) fn view_name(&self) -> &'static str {
+        self.view_parameters()
+            .into_iter()
+            .rfind(|(name, _)| ["view", "tab"].contains(name))
+            .map_or("simple", |(_, value)| value)
+    }
+
+    /// Shows the view with this name, if there is one.
+    pub(in crate::page) fn show_view(&mut self, name: &str) {
+        match TABS
+            .iter()
+            .find(|(_, tab)| *tab == name)
+            .map(|&(pane, _)| pane)
+            .or((name == "protocol").then_some(Pane::State))
+        {
+            Some(pane) => (self.look.is_close, self.protocol.pane) = (true, pane),
+            None => self.look.is_close &= name != "simple",
+        }
     }
 
     /// Applies the link's selection as soon as its run is open.

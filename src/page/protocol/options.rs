@@ -19,6 +19,7 @@ pub enum Pane {
     Rules,
     AllRules,
     Election,
+    Entries,
     Executor,
     /// The executors in both modes.
     Modes,

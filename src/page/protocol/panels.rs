@@ -8,6 +8,7 @@ use crate::session::Session;
 use crate::sim::Sim;
 use crate::view::protocol::Transition;
 use crate::view::protocol::executor::Executors;
+use crate::view::protocol::forecast::{self, Forecast};
 use crate::view::protocol::next::{NextEvent, next_events};
 use crate::view::protocol::rules::{AppliedRule, applied_rules};
 use crate::view::protocol::sequence::{Sequence, sequence};
@@ -49,8 +50,8 @@ pub struct Panels {
     pub sequence: Rc<Sequence>,
     /// While their tab is open: the executors in the run's mode and perhaps in the other, and a warning.
     pub executors: Rc<(Vec<Executors>, Option<String>)>,
-    /// While its tab is open: each node, marked if it can win an election, and the reason.
-    pub election: Vec<(String, String)>,
+    /// The rows of the open forecast tab. `None` while the run plays, or if they would reveal an answer.
+    pub forecasts: Option<Vec<Forecast>>,
 }
 
 impl Logs {
@@ -82,14 +83,6 @@ fn rules(session: &Session, last: Option<&Transition>) -> Rules {
     Rules { family: protocol.family(), caption, applied, disabled: protocol.switched_off() }
 }
 
-fn election(session: &Session) -> Vec<(String, String)> {
-    let all = say::who_can_win(session).into_iter();
-    all.map(|it| {
-        (format!("{} {}", if it.can_win { '✓' } else { '✗' }, say::node(session, it.id)), say::plain(session, &it.says))
-    })
-    .collect()
-}
-
 impl Page {
     /// The panels, for a sequence diagram of this width; `None` unless a run is shown in the protocol view.
     #[must_use]
@@ -105,7 +98,12 @@ impl Page {
             rules: Rc::new(rules(session, last.as_ref())),
             sequence: Rc::new(sequence(session, view.event_count(diagram_rem), self.look.hidden)),
             executors: Rc::new(self.executors(session, before)),
-            election: if view.pane == Pane::Election { election(session) } else { Vec::new() },
+            forecasts: match view.pane {
+                _ if self.school.course().is_some_and(crate::lesson::Course::has_question) => None,
+                Pane::Election => Some(forecast::elections(session)),
+                Pane::Entries if !self.is_moving() => Some(forecast::entries(session)),
+                _ => None,
+            },
         })
     }
 

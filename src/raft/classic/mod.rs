@@ -26,6 +26,7 @@
 mod append;
 mod change;
 mod duties;
+mod edit;
 mod install;
 mod members;
 pub(super) mod message;

@@ -34,6 +34,8 @@ pub enum Cause {
     Told,
     /// It belongs to the cluster no more, or votes no more.
     Removed,
+    /// The user set the role.
+    Edited,
 }
 
 /// How a change of the members ended for whoever asked for it.
@@ -298,7 +300,7 @@ impl Note {
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
         let (theme, weight) = match self {
-            Self::Became { cause: Cause::Told, .. } => (Theme::Request, 9),
+            Self::Became { cause: Cause::Told | Cause::Edited, .. } => (Theme::Request, 9),
             Self::Became { .. } => (Theme::Role, 9),
             Self::Lost { .. } => (Theme::Other, 8),
             Self::Granted { .. } | Self::VotedAgain { .. } => (Theme::Vote, 7),

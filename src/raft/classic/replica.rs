@@ -203,7 +203,7 @@ impl ClassicReplica {
         }
     }
 
-    fn note_role(&self, from: Option<RoleKind>, cause: Cause, cx: &mut Cx<'_>) {
+    pub(super) fn note_role(&self, from: Option<RoleKind>, cause: Cause, cx: &mut Cx<'_>) {
         let (to, term, leader) = (self.role.kind(), self.term, self.leader());
         cx.note(Note::Became { from, to, term, cause, leader });
         cx.notify();
@@ -248,7 +248,7 @@ impl ClassicReplica {
         self.ask_for_votes(self.term + 1, (true, false), cx);
     }
 
-    const fn own_tally(&self) -> Tally {
+    pub(super) const fn own_tally(&self) -> Tally {
         Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet(0) }
     }
 
@@ -269,26 +269,32 @@ impl ClassicReplica {
         }
     }
 
-    fn ask_for_votes(&self, term: u32, (pre_vote, transfer): (bool, bool), cx: &mut Cx<'_>) {
+    pub(super) fn ask_for_votes(&self, term: u32, (pre_vote, transfer): (bool, bool), cx: &mut Cx<'_>) {
         let last = self.last();
         for peer in self.servers.others(self.id).iter() {
             cx.send(peer, ClassicMessage::RequestVote { term, last, pre_vote, transfer });
         }
     }
 
-    pub(super) fn lead(&mut self, cause: Cause, cx: &mut Cx<'_>) {
-        let from = self.role.kind();
-        assert_eq!(from, RoleKind::Candidate, "Leader from {from:?}");
-        let first = self.last_index() + 1;
-        applied!(rulebook::BECOME_LEADER, ["nextIndex" = first]);
+    /// `first` is the first index of this term.
+    pub(super) fn enter_leader_role(&mut self, first: u64, cause: Cause, cx: &mut Cx<'_>) {
+        let (from, next) = (self.role.kind(), self.last_index() + 1);
+        applied!(rulebook::BECOME_LEADER, ["nextIndex" = next]);
         let everybody = self.receivers.union(ReplicaSet::only(self.id));
-        let progress = ById::of_each(everybody, &Progress::unknown(first));
+        let progress = ById::of_each(everybody, &Progress::unknown(next));
         self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first };
         cx.disarm(&mut self.timers, ELECTION);
         // The first heartbeat goes out as soon as the state is looked at (§5.2).
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         self.watch_quorum(cx);
         self.note_role(Some(from), cause, cx);
+    }
+
+    pub(super) fn lead(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        let from = self.role.kind();
+        assert_eq!(from, RoleKind::Candidate, "Leader from {from:?}");
+        let first = self.last_index() + 1;
+        self.enter_leader_role(first, cause, cx);
         if cx.settings.rules.no_op {
             self.log.append_batch(self.term, &[Payload::NoOp]);
             cx.persist();

@@ -5,8 +5,8 @@ use super::wire::{self, Big};
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
 use crate::raft::kraft::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
-    Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, Timer,
-    TimerKind,
+    Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit,
+    Timer, TimerKind,
 };
 use crate::scenario::record::{Chapter, Record, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
@@ -275,6 +275,14 @@ pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
             wire::Command::RunClient { client: shown(client_id(client)), alarm: alarm_out(alarm), number }
         }
         Command::SpaceTimers { apart_us } => wire::Command::SpaceTimers { apart_us },
+        Command::SetTimeout { replica, after_us } => wire::Command::SetTimeout { replica: shown(replica), after_us },
+        Command::Edit { replica, edit: edit @ (StateEdit::Candidate | StateEdit::Leader) } => {
+            wire::Command::SetRole { replica: shown(replica), is_leader: edit == StateEdit::Leader }
+        }
+        Command::Edit { replica, edit: StateEdit::Progress { follower, next_index, match_index } } => {
+            wire::Command::SetProgress { replica: shown(replica), follower: shown(follower), next_index, match_index }
+        }
+        Command::NumberEntries => wire::Command::NumberEntries,
         Command::Pause { replica } => wire::Command::Pause { replica: shown(replica) },
         Command::Resume { replica } => wire::Command::Resume { replica: shown(replica) },
         Command::SetClock { replica, rate_ppm } => wire::Command::SetClock { replica: shown(replica), rate_ppm },
@@ -339,6 +347,18 @@ pub(in crate::scenario) fn command_in(path: &str, command: &wire::Command) -> Re
             other: flight_in(&format!("{path}.other"), other)?,
         },
         wire::Command::SpaceTimers { apart_us } => Command::SpaceTimers { apart_us },
+        wire::Command::SetTimeout { replica, after_us } => {
+            Command::SetTimeout { replica: id("replica", replica)?, after_us }
+        }
+        wire::Command::SetRole { replica, is_leader } => Command::Edit {
+            replica: id("replica", replica)?,
+            edit: if is_leader { StateEdit::Leader } else { StateEdit::Candidate },
+        },
+        wire::Command::SetProgress { replica, follower, next_index, match_index } => Command::Edit {
+            replica: id("replica", replica)?,
+            edit: StateEdit::Progress { follower: id("follower", follower)?, next_index, match_index },
+        },
+        wire::Command::NumberEntries => Command::NumberEntries,
         wire::Command::Pause { replica } => Command::Pause { replica: id("replica", replica)? },
         wire::Command::Resume { replica } => Command::Resume { replica: id("replica", replica)? },
         wire::Command::SetClock { replica, rate_ppm } => {

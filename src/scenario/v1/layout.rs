@@ -437,6 +437,10 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
 /// Never: every record has a binary form.
 pub fn pack(record: wire::Scenario) -> Vec<u8> {
     let plain = postcard::to_allocvec(&out(record)).expect("every record has a binary form");
+    compress(plain)
+}
+
+pub(super) fn compress(plain: Vec<u8>) -> Vec<u8> {
     let deflated = compress_to_vec(&plain, STRENGTH);
     let (how, bytes) = if deflated.len() < plain.len() { (DEFLATED, deflated) } else { (PLAIN, plain) };
     let mut all = vec![how];
@@ -446,22 +450,7 @@ pub fn pack(record: wire::Scenario) -> Vec<u8> {
 
 /// What bytes say.
 pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, Unreadable> {
-    let (&how, body) = bytes.split_first().ok_or(Unreadable::Senseless)?;
-    let inflated;
-    let plain = match how {
-        PLAIN => body,
-        DEFLATED => {
-            inflated = decompress_to_vec_with_limit(body, UNPACKED_MAX).map_err(|error| match error.status {
-                miniz_oxide::inflate::TINFLStatus::HasMoreOutput => Unreadable::TooMuch,
-                _ => Unreadable::Senseless,
-            })?;
-            &inflated
-        }
-        _ => return Err(Unreadable::Unknown),
-    };
-    if plain.len() > UNPACKED_MAX {
-        return Err(Unreadable::TooMuch);
-    }
+    let plain = &decompress(bytes)?;
     let ((format, behaviour), _) = postcard::take_from_bytes::<(u16, u16)>(plain).map_err(|_| Unreadable::Senseless)?;
     if !is_known(format, behaviour) {
         return Err(Unreadable::Unknown);
@@ -472,4 +461,20 @@ pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, Unreadable> {
 fn parse(plain: &[u8]) -> Option<wire::Scenario> {
     let (layout, _) = postcard::take_from_bytes::<Layout>(plain).ok().filter(|(_, rest)| rest.is_empty())?;
     into_record(layout)
+}
+
+pub(super) fn decompress(bytes: &[u8]) -> Result<Vec<u8>, Unreadable> {
+    let (&how, body) = bytes.split_first().ok_or(Unreadable::Senseless)?;
+    let plain = match how {
+        PLAIN => body.to_vec(),
+        DEFLATED => decompress_to_vec_with_limit(body, UNPACKED_MAX).map_err(|error| match error.status {
+            miniz_oxide::inflate::TINFLStatus::HasMoreOutput => Unreadable::TooMuch,
+            _ => Unreadable::Senseless,
+        })?,
+        _ => return Err(Unreadable::Unknown),
+    };
+    if plain.len() > UNPACKED_MAX {
+        return Err(Unreadable::TooMuch);
+    }
+    Ok(plain)
 }

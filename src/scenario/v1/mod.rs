@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `wire` | the types, as JSON and the JavaScript package have them |
 //! | `layout` | how they lie in a link |
+//! | `bundle` | links that hold a walkthrough or a state table |
 //! | `convert` | from and to the simulation's own types |
 //! | `preview` | links and files of the preview release |
 //! | `bounds` | how long lists may be |
@@ -13,6 +14,7 @@
 //! does not know what it reads says so. Everything else is a format of its own, in a module beside this one.
 
 mod bounds;
+mod bundle;
 mod convert;
 mod layout;
 mod preview;
@@ -20,6 +22,8 @@ mod preview;
 mod schema;
 mod wire;
 
+pub(crate) use bundle::DocumentKind;
+pub(super) use bundle::{Bundle, first_run};
 pub use convert::shown;
 pub(super) use convert::{command_in, command_out, into_record, out};
 pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};

@@ -691,6 +691,33 @@ pub enum Command {
         /// The increment.
         by: u8,
     },
+    /// Sets the time until a node's election timer expires.
+    SetTimeout {
+        /// The node.
+        replica: u8,
+        /// The time from now, in microseconds.
+        after_us: u32,
+    },
+    /// Raft: makes a follower that voted for itself a candidate or the leader of its current term, without an election.
+    SetRole {
+        /// The node.
+        replica: u8,
+        /// True for a leader, false for a candidate.
+        is_leader: bool,
+    },
+    /// Raft: sets a leader's nextIndex and matchIndex for one follower.
+    SetProgress {
+        /// The leader.
+        replica: u8,
+        /// The follower.
+        follower: u8,
+        /// Greater than `match_index`.
+        next_index: u32,
+        /// At most the leader's last index.
+        match_index: u32,
+    },
+    /// Gives each distinct entry of the initial logs its own value. Valid only as the first step of a run.
+    NumberEntries,
 }
 
 /// The type of a client's writes.

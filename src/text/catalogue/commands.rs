@@ -1,7 +1,7 @@
 //! Describes the user's commands, and why one cannot be executed.
 
 use super::locale::{Locale, Localized, selectable};
-use crate::raft::{Ask, MemberChange};
+use crate::raft::{Ask, MemberChange, StateEdit};
 use crate::sim::{CLIENTS_MAX, Command, CommandError, EventName, FlightName, WAITING_MAX, Writes};
 use crate::text::keys::key_name;
 use crate::text::{Labels, Sentence, Thing};
@@ -81,6 +81,17 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         }
         Command::SpaceTimers { apart_us: 0 } => say!(locale, "command-align-timers"),
         Command::SpaceTimers { apart_us } => say!(locale, "command-stagger-timers", interval = locale.span(apart_us)),
+        Command::SetTimeout { replica: node, after_us: 0 } => say!(locale, "command-time-out", node),
+        Command::SetTimeout { replica: node, after_us } => {
+            say!(locale, "command-set-timeout", node, delay = locale.span(after_us))
+        }
+        Command::Edit { replica: node, edit: StateEdit::Candidate | StateEdit::Leader } => {
+            say!(locale, "command-set-role", node)
+        }
+        Command::Edit { edit: StateEdit::Progress { follower, next_index, match_index }, .. } => {
+            say!(locale, "command-set-progress", follower, next_index, match_index)
+        }
+        Command::NumberEntries => say!(locale, "command-number-entries"),
         Command::Pause { replica: node } => say!(locale, "command-pause", node),
         Command::Resume { replica: node } => say!(locale, "command-resume", node),
         Command::SetClock { replica: node, rate_ppm } => {
@@ -138,6 +149,8 @@ pub fn error(locale: Locale, error: &CommandError) -> Sentence {
         CommandError::NothingToSpace => say!(locale, "cannot-too-few-timers"),
         CommandError::NotInThisProtocol => say!(locale, "cannot-not-in-this-protocol"),
         CommandError::NothingToHeal => say!(locale, "cannot-nothing-to-heal"),
+        CommandError::NoElectionTimer(node) => say!(locale, "cannot-no-election-timer", node),
+        CommandError::InvalidEdit => say!(locale, "cannot-invalid-edit"),
         CommandError::HasCopy => say!(locale, "cannot-has-copy"),
         CommandError::WrongTime { at_us, now_us, next_us } => say!(locale, "cannot-wrong-time", at_us, now_us, next_us),
     }

@@ -2,6 +2,7 @@
 
 mod controls;
 mod executor;
+mod forecast;
 mod logs;
 mod next;
 mod rules;
@@ -27,7 +28,8 @@ pub const fn class(pane: Pane) -> &'static str {
         Pane::Next => "protocol show-next",
         Pane::State => "protocol show-state",
         Pane::Sequence => "protocol show-sequence",
-        Pane::Rules | Pane::AllRules | Pane::Election => "protocol show-rules",
+        Pane::Rules | Pane::AllRules => "protocol show-rules",
+        Pane::Election | Pane::Entries => "protocol show-rules show-forecast",
         Pane::Executor => "protocol show-rules show-executor",
         Pane::Modes => "protocol show-rules show-executor show-modes",
     }
@@ -43,8 +45,8 @@ pub fn panels(
 ) -> Html {
     let (pane, selected) = (page.protocol.pane, page.protocol.selected());
     let is_executor = matches!(pane, Pane::Executor | Pane::Modes);
-    let is_rules = matches!(pane, Pane::Rules | Pane::AllRules | Pane::Election);
-    let is_applied = !is_executor && !matches!(pane, Pane::AllRules | Pane::Election);
+    let is_rules = matches!(pane, Pane::Rules | Pane::AllRules | Pane::Election | Pane::Entries);
+    let is_applied = !is_executor && !matches!(pane, Pane::AllRules | Pane::Election | Pane::Entries);
     let list = |text: String, list: Tab| toggle(text, page.look.tab == list, Msg::Look(LookMsg::Tab(list)), on);
     html! {
         <>
@@ -74,14 +76,13 @@ pub fn panels(
                         { tab(label!("rules-applied"), is_applied, Pane::Rules, on) }
                         { tab(label!("rules-all"), pane == Pane::AllRules, Pane::AllRules, on) }
                         { tab(label!("who-can-win"), pane == Pane::Election, Pane::Election, on) }
+                        { tab(label!("outlook"), pane == Pane::Entries, Pane::Entries, on) }
                         { tab(label!("executor"), is_executor, Pane::Executor, on) }
                     </p>
                     if is_executor {
                         <executor::ExecutorPanel modes={panels.executors.clone()} compares={pane == Pane::Modes} on={on.clone()} />
-                    } else if pane == Pane::Election {
-                        <ul class="winners scrolls" tabindex="0" aria-label={label!("who-can-win")}>
-                            { for panels.election.iter().map(|(node, why)| html! { <li><b>{ node.clone() }</b>{ " · " }{ why.clone() }</li> }) }
-                        </ul>
+                    } else if matches!(pane, Pane::Election | Pane::Entries) {
+                        { forecast::forecasts(page, panels.forecasts.as_deref(), on) }
                     } else {
                         <rules::RuleList rules={panels.rules.clone()} shows_all={pane == Pane::AllRules} on={on.clone()} />
                     }

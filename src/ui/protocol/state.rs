@@ -40,10 +40,16 @@ pub fn Variables(VariablesProps { table, has_details, on }: &VariablesProps) -> 
     let row = |variable: &Variable| {
         html! { <tr><th scope="row">{ variable.name.clone() }</th>{ for variable.cells.iter().map(cell) }</tr> }
     };
+    let corner = if *has_details && !crate::ui::browser::is_embedded() {
+        let onclick = send(Msg::Look(LookMsg::Show(Panel::Situation)), on);
+        html! { <button class="edit-state" type="button" {onclick}>{ label!("editor-open") }</button> }
+    } else {
+        html! { label!("state") }
+    };
     html! {
         <div class="variables">
             <table aria-label={label!("state")}>
-                <thead><tr><th scope="col">{ label!("state") }</th>{ for table.nodes.iter().map(heading) }</tr></thead>
+                <thead><tr><th scope="col">{ corner }</th>{ for table.nodes.iter().map(heading) }</tr></thead>
                 <tbody>{ for table.variables.iter().map(row) }</tbody>
             </table>
         </div>

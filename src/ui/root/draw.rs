@@ -39,10 +39,15 @@ impl Root {
             let is_on = self.page.look.panel == panel;
             html! { <button type="button" class={is_on.then_some("on")} aria-expanded={is_on.to_string()} onclick={show}>{ says }</button> }
         };
+        let fragment = || match self.page.walkthrough() {
+            Some(_) if !browser::fragment().is_empty() => Some(browser::fragment()),
+            Some(walkthrough) => walkthrough.link().ok(),
+            None => self.page.session().map(|session| link::encode(&session.record())),
+        };
         html! {
             <nav class="top">
                 if browser::is_embedded() {
-                    <OpenInFull href={address::of_full_page(&self.page.session().map(|session| link::encode(&session.record())).unwrap_or_default())} />
+                    <OpenInFull href={address::of_full_page(&fragment().unwrap_or_default())} />
                 } else if self.page.session().is_some() {
                     { button(Panel::Lessons, labels().school.lessons) }
                     { button(Panel::Share, labels().share) }
@@ -113,7 +118,7 @@ impl Root {
 
     /// What stands on paper below the picture: the time, all logs, and the link.
     pub(super) fn sheet(&self, session: &Session) -> Html {
-        if let Some(course) = self.page.school.latest() {
+        if let Some(course) = self.page.school.latest().filter(|course| course.walkthrough().is_none()) {
             return lesson_sheet(course, session);
         }
         let logs = Rc::new(Logs::new(session, None, None, LOG_WIDTH));

@@ -155,7 +155,8 @@ impl Component for Root {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let panel = self.page.look.panel;
-        let view = (self.page.view_parameters(), self.page.protocol.selected());
+        let view = (self.page.view_parameters(), self.page.protocol.selected(), self.step_parameter());
+        let is_new_step = matches!(msg, Msg::Page(PageMsg::Author(raftwerk::page::author::AuthorMsg::Add)));
         // Whoever goes by keyboard is led on when what has the focus goes away. After a click `Space` plays, wherever that was.
         let chosen = self.page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
         self.is_tick = matches!(msg, Msg::Frame(_));
@@ -198,8 +199,11 @@ impl Component for Root {
             Msg::Back => Draws::Nothing,
             Msg::Panic => panic!("a deliberate panic"),
         };
-        if view != (self.page.view_parameters(), self.page.protocol.selected()) {
-            address::set_view(&self.page.view_parameters());
+        let step = self.step_parameter();
+        if view != (self.page.view_parameters(), self.page.protocol.selected(), step.clone()) {
+            let mut parameters = self.page.view_parameters();
+            parameters.extend(step.as_deref().map(|step| ("step", step)));
+            address::set_view(&parameters);
         }
         if covers(self.page.look.panel) != covers(panel) {
             address::set_overlay(!covers(panel));
@@ -209,6 +213,9 @@ impl Component for Root {
         }
         if self.page.look.panel != panel && self.page.look.panel != Panel::Narration {
             self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1']");
+        }
+        if is_new_step {
+            self.wants_focus = Some(".step-form textarea");
         }
         self.left = chosen.filter(|_| self.page.look.chosen.is_none()).or(self.left);
         draws == Draws::All
@@ -239,6 +246,12 @@ impl Component for Root {
 }
 
 impl Root {
+    /// The number of the current step of a walkthrough, unless it is the first.
+    fn step_parameter(&self) -> Option<String> {
+        let (index, _) = self.page.walkthrough().and(self.page.school.course())?.place();
+        (index > 0).then(|| (index + 1).to_string())
+    }
+
     fn load_lessons(ctx: &Context<Self>) {
         let link = ctx.link().clone();
         spawn_local(async move {

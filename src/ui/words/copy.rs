@@ -28,7 +28,7 @@ fn ManualCopy(ManualCopyProps { text, hint, attempt }: &ManualCopyProps) -> Html
 
 #[derive(PartialEq, Properties)]
 pub struct CopyButtonProps {
-    pub label: &'static str,
+    pub label: AttrValue,
     pub text: String,
     /// The text that was copied last, by any button.
     pub copied: UseStateHandle<String>,
@@ -55,7 +55,7 @@ pub fn CopyButton(CopyButtonProps { label, text, copied, class }: &CopyButtonPro
     };
     html! {
         <>
-            <button class={class.clone()} type="button" onclick={copy}>{ if **copied == *text { labels().copied } else { *label } }</button>
+            <button class={class.clone()} type="button" onclick={copy}>{ if **copied == *text { labels().copied.into() } else { label.clone() } }</button>
             if *failures > 0 {
                 <ManualCopy text={text.clone()} hint={label!("copy-manually")} attempt={*failures} />
             }

@@ -29,6 +29,7 @@ pub struct LessonProps {
     pub stage: Stage,
     /// Whether time goes on to where the text belongs.
     pub is_under_way: bool,
+    pub is_walkthrough: bool,
     /// What is most worth saying of the moment, once an answer is seen.
     pub headline: String,
     /// What is said now: the chapter's text, or what came of the guess.
@@ -59,6 +60,7 @@ pub fn lesson(props: &LessonProps) -> Html {
         of,
         stage,
         is_under_way,
+        is_walkthrough,
         headline,
         says: told,
         names,
@@ -86,8 +88,12 @@ pub fn lesson(props: &LessonProps) -> Html {
         }
     };
     html! {
-        <section class="lesson" aria-label={format!("{title} {} / {of}", at + 1)}>
-            <p class="title">{ title.clone() }</p>
+        <section class={classes!("lesson", is_walkthrough.then_some("walkthrough"))} aria-label={format!("{title} {} / {of}", at + 1)}>
+            if *is_walkthrough {
+                <h1 class="title">{ title.clone() }{ " " }<span>{ format!("{} / {of}", at + 1) }</span></h1>
+            } else {
+                <p class="title">{ title.clone() }</p>
+            }
             <p class="chapters" aria-hidden="true">{ for (0..*of).map(|place| html! { <i class={(place <= *at).then_some("been")}></i> }) }</p>
             if (*is_under_way || matches!(stage, Stage::Shown(_))) && !headline.is_empty() {
                 <h1 class="headline">{ headline.clone() }</h1>
@@ -122,6 +128,8 @@ pub fn lesson(props: &LessonProps) -> Html {
                     <button class="solid" type="button" onclick={on.reform(|_| Tells::Lesson(true))}>
                         { button.clone().unwrap_or_else(|| words.next.to_owned()) }
                     </button>
+                } else if *is_walkthrough {
+                    <button class="quiet" type="button" onclick={on.reform(|_| Tells::Lesson(true))}>{ raftwerk::label!("walkthrough-skip") }</button>
                 }
                 if *at > 0 {
                     <button class="quiet back" type="button" onclick={on.reform(|_| Tells::Lesson(false))}>{ words.back }</button>

@@ -62,6 +62,8 @@ pub fn menu(
                 row(labels().new_cluster, "", MenuAct::Show(Panel::NewCluster)),
                 row(words.situation, "", MenuAct::Show(Panel::Situation)),
                 row(words.connections, "", MenuAct::Show(Panel::Network)),
+                row(&label!("members"), "", MenuAct::Show(Panel::Membership)),
+                row(&label!("walkthrough"), "", MenuAct::Show(Panel::Walkthrough)),
                 row(labels().trace.open, "", MenuAct::Show(Panel::Trace)),
             ]) }
             { group(label!("menu-analysis"), vec![

@@ -1,5 +1,6 @@
 //! The column of words: what has happened, and whatever is opened beside the picture.
 
+mod author;
 mod chapter;
 mod conditions;
 mod copy;
@@ -9,6 +10,7 @@ mod futures;
 mod hunting;
 mod lesson;
 mod lists;
+mod membership;
 mod menu;
 mod narration;
 mod network;
@@ -17,17 +19,21 @@ mod notice;
 mod number;
 mod numbers;
 mod opening;
+mod qr;
 mod question;
 mod safety;
 mod saved_runs;
 mod says;
+mod select;
+mod settings;
 mod share;
-mod situation;
+mod state_editor;
 mod text;
 mod thing_menu;
 mod traced;
 
 pub use self::lesson::{Choice, LessonProps, lesson};
+pub use author::{author, author_bar};
 pub use chapter::chapter;
 pub use copy::OpenInFull;
 pub use costs::{Column as CostColumn, costs};
@@ -35,6 +41,7 @@ pub use details::details;
 pub use futures::{Future, FuturesProps, futures};
 pub use hunting::hunting;
 pub use lists::{EventsProps, event_list};
+pub use membership::membership;
 pub use menu::{MenuAct, menu};
 pub use narration::Narration;
 pub use network::{NetworkProps, network};
@@ -44,8 +51,8 @@ pub use opening::{bad_link, opening};
 pub use question::question;
 pub use safety::{Promise, safety};
 pub use saved_runs::saved_runs;
-pub use share::{Share, Take};
-pub use situation::Situation;
+pub use share::{Share, SharedWalkthrough, Take};
+pub use state_editor::StateEditor;
 pub use thing_menu::ThingMenu;
 pub use traced::{before_trace, traced};
 

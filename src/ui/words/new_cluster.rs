@@ -1,10 +1,11 @@
 //! A new cluster: what matters first, and everything that can be set.
 
 use super::number::typed;
+use super::settings::settings;
 use super::{Tells, back};
 use crate::ui::browser;
-use raftwerk::page::settings::{Draft, Kind, Network, cluster, fields, keeps};
-use raftwerk::raft::{Family, ProtocolSettings};
+use raftwerk::page::settings::{Draft, Network, cluster};
+use raftwerk::raft::Family;
 use raftwerk::scenario::Record;
 use raftwerk::view::say::{labels, language};
 use yew::prelude::*;
@@ -130,48 +131,6 @@ struct SettingsProps {
     on_broken: Callback<String>,
 }
 
-/// The rules that can be switched off, each beside the promise that it keeps.
-fn rules(draft: &UseStateHandle<Draft>, on_broken: &Callback<String>) -> Html {
-    let words = &labels().panels;
-    let protocol = language().words(draft.family);
-    let rule = |rule: &'static str| {
-        let is_on = !draft.off.contains(&rule);
-        let turn = {
-            let draft = draft.clone();
-            Callback::from(move |_: Event| {
-                let mut next = (*draft).clone();
-                next.off.retain(|off| *off != rule);
-                if is_on {
-                    next.off.push(rule);
-                }
-                draft.set(next);
-            })
-        };
-        let show = {
-            let (family, on_broken) = (draft.family, on_broken.clone());
-            Callback::from(move |_: MouseEvent| {
-                let on_broken = on_broken.clone();
-                wasm_bindgen_futures::spawn_local(async move { on_broken.emit(browser::broken(family, rule).await) });
-            })
-        };
-        let kept = keeps(rule).map_or(words.keeps_going, |property| language().property(protocol, property).0);
-        html! {
-            <li>
-                <label><input type="checkbox" checked={is_on} onchange={turn} />{ language().switch(rule) }</label>
-                <p><span>{ kept }</span><button class="quiet" type="button" onclick={show}>{ words.show_broken }</button></p>
-            </li>
-        }
-    };
-    let (heading, note) = words.rules;
-    html! {
-        <details class="rules">
-            <summary>{ heading }</summary>
-            <p class="note">{ note }</p>
-            <ul>{ for ProtocolSettings::rules(draft.family).into_iter().map(rule) }</ul>
-        </details>
-    }
-}
-
 /// Everything that can be set. A bad field keeps what was typed and says what is wrong with it.
 #[component]
 fn Settings(props: &SettingsProps) -> Html {
@@ -187,57 +146,11 @@ fn Settings(props: &SettingsProps) -> Html {
             }
         })
     };
-    let field = |(place, field): (usize, &'static raftwerk::page::settings::Field)| {
-        let (label, unit) = language().setting(field.path);
-        let text = &draft.texts[place];
-        let put = {
-            let draft = draft.clone();
-            Callback::from(move |text: String| {
-                let mut next = (*draft).clone();
-                next.texts[place] = text;
-                draft.set(next);
-            })
-        };
-        let error = draft.error.as_ref().filter(|error| error.path == field.path);
-        let is_number = matches!(field.kind, Kind::Number(..));
-        let input = match field.kind {
-            Kind::Number(..) | Kind::Seed => html! {
-                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()} oninput={put.reform(|event| typed(&event))}
-                    aria-invalid={error.is_some().to_string()} />
-            },
-            Kind::Tick(..) => {
-                let is_on = text == "true";
-                html! { <input type="checkbox" checked={is_on} onchange={put.reform(move |_| (!is_on).to_string())} /> }
-            }
-            Kind::Choice(..) => {
-                let change =
-                    put.reform(|event: Event| event.target_unchecked_into::<web_sys::HtmlSelectElement>().value());
-                let option = |(place, says): (usize, &&'static str)| {
-                    html! { <option value={place.to_string()} selected={*text == place.to_string()}>{ *says }</option> }
-                };
-                html! { <select onchange={change}>{ for language().setting_choices(field.path).iter().enumerate().map(option) }</select> }
-            }
-        };
-        html! {
-            <label class="number">
-                <span>{ label }if !is_number && !unit.is_empty() { <small>{ unit }</small> }</span>
-                { input }
-                if is_number { <span class="unit">{ unit }</span> }
-                if let Some(error) = error {
-                    <span class="wrong" role="alert">{ language().wrong_input(error) }</span>
-                }
-            </label>
-        }
-    };
-    let is_elsewhere = |path: &str| !fields(draft.family).any(|field| field.path == path);
-    let other = draft.error.as_ref().filter(|error| is_elsewhere(&error.path));
+    let setter = draft.setter();
+    let on_change = Callback::from(move |next| setter.set(next));
     html! {
         <form aria-label={labels().panels.all_settings} onsubmit={submit}>
-            { for fields(draft.family).enumerate().map(field) }
-            { rules(&draft, on_broken) }
-            if let Some(error) = other {
-                <p class="wrong" role="alert">{ error.to_string() }</p>
-            }
+            { settings(&draft, true, &on_change, on_broken) }
             <p class="do"><button class="solid" type="submit">{ labels().panels.start }</button></p>
         </form>
     }

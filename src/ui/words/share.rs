@@ -2,8 +2,11 @@
 
 use super::copy::CopyButton;
 use super::number::typed;
+use super::qr::Qr;
 use super::text::Text;
 use super::{Tells, back};
+use raftwerk::label;
+use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::page::fields::shown;
 use raftwerk::page::look::Asks;
 use raftwerk::view::say::{labels, language};
@@ -34,8 +37,36 @@ pub enum Take {
     Film,
 }
 
+/// A walkthrough with its link and embed code, or with the reason why it has none.
+#[derive(Clone, PartialEq)]
+pub struct SharedWalkthrough {
+    content: Walkthrough,
+    link_and_code: Result<(String, String), String>,
+}
+
+impl SharedWalkthrough {
+    pub fn new(content: &Walkthrough) -> Self {
+        let address = crate::ui::browser::address();
+        let has_panels = content.steps.iter().any(|step| !["", "simple"].contains(&step.view.as_str()));
+        let size = if has_panels { (1100, 680) } else { (640, 560) };
+        let both = |fragment: String| {
+            (
+                format!("{address}#{fragment}"),
+                raftwerk::page::share::embed_code(&content.title, &fragment, &address, size),
+            )
+        };
+        Self {
+            content: content.clone(),
+            link_and_code: content.link().map(both).map_err(|error| language().bad_link(&error).1),
+        }
+    }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
+    pub walkthrough: Option<SharedWalkthrough>,
+    /// Opens the walkthrough editor.
+    pub on_author: Callback<()>,
     /// The links to this moment and to the start.
     pub links: [String; 2],
     /// The code of a figure at this moment.
@@ -58,9 +89,23 @@ pub struct ShareProps {
 
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    let ShareProps { links, code, title, asks, class, here_us, on_title, on_ask, on_take, on_open, on } = props;
+    let ShareProps {
+        walkthrough,
+        on_author,
+        links,
+        code,
+        title,
+        asks,
+        class,
+        here_us,
+        on_title,
+        on_ask,
+        on_take,
+        on_open,
+        on,
+    } = props;
     let words = &labels().panels;
-    let place = use_state_eq(|| 0_usize);
+    let place = use_state_eq(|| if walkthrough.is_some() { links.len() } else { 0 });
     // The text that was copied last: another one is not, even if it stands in the same place.
     let copied = use_state_eq(String::new);
     // Each field changes its own part of the question.
@@ -72,14 +117,27 @@ pub fn Share(props: &ShareProps) -> Html {
             next
         })
     };
-    let link = &links[*place];
     let (opens_at, moments) = words.opens_at;
-    let moment = |(which, says): (usize, &'static str)| {
+    let moment = |(which, says): (usize, String)| {
         let place = place.clone();
         html! {
             <button type="button" aria-pressed={(*place == which).to_string()} onclick={Callback::from(move |_| place.set(which))}>{ says }</button>
         }
     };
+    let targets = moments.map(str::to_owned).into_iter().chain(walkthrough.as_ref().map(|_| label!("walkthrough")));
+    let picker = html! {
+        <fieldset class="field"><legend>{ opens_at }</legend><div class="pick">{ for targets.enumerate().map(moment) }</div></fieldset>
+    };
+    if let Some(walkthrough) = walkthrough.as_ref().filter(|_| *place == links.len()) {
+        return html! {
+            <section aria-label={labels().share}>
+                { back(on) }
+                <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
+                { picker }
+                { share_walkthrough(walkthrough, on_author, &copied) }
+            </section>
+        };
+    }
     html! {
         <section aria-label={labels().share}>
             { back(on) }
@@ -88,20 +146,10 @@ pub fn Share(props: &ShareProps) -> Html {
                 <label for="question">{ words.question.0 }</label>
                 <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={words.question.1} value={asks.text.clone()} oninput={ask(|asks, text| asks.text = text)} />
             </p>
-            <fieldset class="field"><legend>{ opens_at }</legend><div class="pick">{ for moments.into_iter().enumerate().map(moment) }</div></fieldset>
-            if link.len() > LONGEST {
-                <p class="note">{ language().link_is_long(link.len()) }</p>
-            } else {
-                if link.len() > LONG {
-                    <p class="note">{ language().link_is_long(link.len()) }</p>
-                }
-                <p class="do">
-                    <CopyButton class="solid" label={labels().copy_link} text={link.clone()} copied={copied.clone()} />
-                </p>
-                <p class="field">
-                    <label for="link">{ labels().link }</label>
-                    <input id="link" readonly=true value={link.clone()} />
-                </p>
+            { picker }
+            { link_controls(links.get(*place).unwrap_or(&links[0]), &copied) }
+            if walkthrough.is_none() {
+                <p class="acts"><button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-create") }</button></p>
             }
             <div class="takes">
                 { row(words.answers, html! {
@@ -122,6 +170,45 @@ pub fn Share(props: &ShareProps) -> Html {
             }
             <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} code={code.clone()} copied={copied.clone()} />
         </section>
+    }
+}
+
+fn link_controls(link: &str, copied: &UseStateHandle<String>) -> Html {
+    html! {
+        if link.len() > LONGEST {
+            <p class="note">{ language().link_is_long(link.len()) }</p>
+        } else {
+            if link.len() > LONG {
+                <p class="note">{ language().link_is_long(link.len()) }</p>
+            }
+            <div class="do">
+                <CopyButton class="solid" label={labels().copy_link} text={link.to_owned()} copied={copied.clone()} />
+                <Qr link={link.to_owned()} />
+            </div>
+            <p class="field">
+                <label for="link">{ labels().link }</label>
+                <input id="link" readonly=true value={link.to_owned()} />
+            </p>
+        }
+    }
+}
+
+fn share_walkthrough(shared: &SharedWalkthrough, on_author: &Callback<()>, copied: &UseStateHandle<String>) -> Html {
+    let file = shared.content.clone();
+    html! {
+        <>
+            { match &shared.link_and_code {
+                Ok((link, _)) => link_controls(link, copied),
+                Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
+            } }
+            <p class="acts">
+                if let Ok((_, code)) = &shared.link_and_code {
+                    <CopyButton label={labels().panels.copy_code} text={code.clone()} copied={copied.clone()} />
+                }
+                <button type="button" onclick={move |_| crate::ui::take::walkthrough(&file)}>{ label!("author-download") }</button>
+                <button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.content.steps.len()) }</button>
+            </p>
+        </>
     }
 }
 

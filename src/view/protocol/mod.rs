@@ -2,6 +2,7 @@
 
 pub mod diagram;
 pub mod executor;
+pub mod forecast;
 pub mod mirror;
 pub mod narration;
 pub mod next;

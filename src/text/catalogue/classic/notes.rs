@@ -28,6 +28,8 @@ fn became(
     leader: Option<ReplicaId>,
 ) -> Sentence {
     match (to, cause) {
+        (RoleKind::Leader, Cause::Edited) => say!(locale, "raft-starts-as-leader", node, term),
+        (_, Cause::Edited) => say!(locale, "raft-starts-as-candidate", node, term),
         (RoleKind::Prospective, _) => say!(locale, "raft-pre-vote-starts", node, term).by("D §9.6"),
         (RoleKind::Candidate, Cause::MajorityWould) => {
             say!(locale, "raft-pre-vote-won", node, term).by("D §9.6 · Raft §5.2")

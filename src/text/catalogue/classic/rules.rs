@@ -62,6 +62,7 @@ fn transition(locale: Locale, cause: Cause) -> &'static str {
         Cause::HigherTerm => locale.label("raft-why-higher-term"),
         Cause::LeaderSpoke => locale.label("raft-why-leader-found"),
         Cause::QuorumLost => locale.label("raft-why-quorum-lost"),
+        Cause::Edited => locale.label("raft-why-edited"),
         Cause::Restart => locale.label("raft-why-restart"),
     }
 }

@@ -1,0 +1,46 @@
+### Writing, playing and sharing walkthroughs.
+
+walkthrough = Walkthrough
+walkthrough-skip = Skip animation
+author-create = Create a walkthrough
+author-share = Share this walkthrough
+author-help = Go to any moment on any branch, add a step, and write a note or a question. You can share all the steps in one link.
+author-limits = A walkthrough can have up to { $steps } steps, with up to { $characters } characters per note. Drafts are saved in this browser.
+author-add = Add step
+author-edit = Edit walkthrough ({ $count ->
+        [one] 1 step
+       *[other] { $count } steps
+    })
+author-step = Step { $number }
+author-note = Note or question for step { $number }
+author-answers = Choices and answer
+author-choices = Choices (one per line)
+author-right = Correct choice
+author-poll = None
+author-explanation = Explanation (shown after answering)
+author-up = Move up
+author-down = Move down
+author-delete = Delete step
+author-recapture = Use current moment
+author-preview = Preview
+author-link = Get link
+author-download = Download walkthrough
+author-drafts = Drafts
+author-open-draft = Open “{ $title }” ({ $count ->
+        [one] 1 step
+       *[other] { $count } steps
+    })
+author-new = New draft
+author-delete-draft = Delete draft
+author-close = Stop editing
+author-too-long = This text has { $length } characters, but the limit is { $limit }. Shorten it to share the walkthrough.
+author-choice-count = A multiple-choice question needs 2 to { $limit } choices.
+author-no-such-choice = The correct answer must be one of the choices.
+author-too-many-steps = A walkthrough can have at most { $limit } steps. Delete a step or start a new draft.
+author-run-too-long = A step must be within the first { $limit } events of its run. Go to an earlier moment.
+author-unsaved = The browser could not save this draft. Download the walkthrough to keep your work.
+author-cannot-switch = The current draft has not been saved. Download and delete it before opening another one.
+qr-show = Show QR code
+qr-code = QR code for the link
+qr-close = Close
+qr-too-long = This link has { $length } characters, but a QR code can hold at most { $limit }.

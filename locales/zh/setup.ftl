@@ -1,0 +1,107 @@
+### The state editor, forecasts and membership controls.
+
+## Editor
+
+editor-open = 编辑状态
+editor-paste = 粘贴日志（每行一个节点）
+editor-node = 名称
+editor-log = 日志
+editor-timeout = 超时（毫秒）
+editor-side = 分区
+editor-crashed = 已崩溃
+editor-spare = 备用
+editor-add = 添加节点
+editor-remove = 移除最后一个节点
+editor-load-moment = 载入当前状态
+editor-load-start = 载入初始状态
+editor-clear = 清空表格
+editor-delays = 链路延迟
+editor-delays-help = 输入以毫秒为单位的单向延迟、范围（如 10-20），或输入 x 阻断链路。只填写一个方向时，该值适用于两个方向。
+editor-settings = 设置
+editor-kraft = 在 KRaft 中，所选领导者会在运行开始时经选举产生，纪元可能因此增加。
+editor-start-anyway = 仍然开始
+editor-copy = 复制表格链接
+editor-status = 发现 { $count } 个问题
+
+## Findings. $index and $term include their nouns, as in “index 3” and “term 2”.
+
+finding-number = 应为 { $min } 到 { $max } 的整数，实际为“{ $text }”。
+finding-time = 应为 0 到 600,000 毫秒的时间，实际为“{ $text }”。
+finding-delay = 应为 0.1 到 600,000 毫秒的延迟、范围或 x，实际为“{ $text }”。
+finding-unknown-node = 没有节点“{ $text }”。请输入节点的名称或编号，或用连字符表示未投票。
+finding-too-many-entries = 初始日志最多包含 { $limit } 个条目。
+finding-too-many-nodes = 集群最多包含 { $limit } 个节点。请删除一些行。
+finding-not-elected = 此节点无法赢得选举。请在没有领导者的状态下开始，再打开“谁能当选”查看原因。
+finding-gap = 日志匹配：日志在{ $index } 处不能有空缺。领导者按顺序追加条目；如果跟随者缺少前一个条目，一致性检查会使它拒绝新条目（§5.3）。
+finding-term-decreases = 日志中的任期不会减小。创建{ $index } 处条目的领导者已持有{ $previous } 的条目，因此不可能仍处于{ $term }（§5.1、§5.3）。
+finding-term-below-log = 任期单调性：此节点持有{ $term } 的条目，因此至少已进入{ $term }（§5.1）。
+finding-prefix = 日志匹配：此节点和 { $other } 在{ $index } 处都有{ $term } 的条目，因此之前的所有条目必须相同（§5.3）。
+finding-term-start = 选举安全性与日志匹配：{ $term } 在这里始于{ $index }，在 { $other } 上却始于{ $other_index }。每个任期只有一个领导者，两份日志都必须与该领导者的日志一致（§5.2、§5.3）。
+finding-two-leaders = 选举安全性：{ $other } 已是{ $term } 的领导者（§5.2）。
+finding-own-entry = 领导者只追加：{ $other } 在{ $index } 处有{ $term } 的条目。只有此领导者能创建该条目，而领导者从不删除自己的条目（§5.3）。
+finding-candidate = { $term } 的候选人不可能持有该任期的条目，因为收到该条目会使它成为跟随者（§5.2）。
+finding-own-vote = 候选人或领导者必定已投票给自己（§5.2）。
+finding-vote = 这张选票不可能存在，因为 { $other } 从未成为{ $term } 的候选人（§5.2）。
+finding-majority = 多数票规则：可能投票给{ $term } 领导者的节点不足多数。请检查其他节点的任期和选票（§5.2）。
+finding-restriction = 选举限制：{ $term } 的领导者不可能当选，因为太多投票者的日志比它更新（§5.4.1）。
+finding-commit-beyond = 节点的提交位置不能超过自身日志的末尾（图 2）。
+finding-commit-conflict = 状态机安全性：{ $other } 在{ $index } 处提交了不同的条目（§5.4.3）。
+finding-commit-minority = 提交规则：{ $index } 处的条目未存储在多数节点上，因此不可能已提交（§5.3）。
+finding-commit-lost = 领导者完整性：{ $other } 没有{ $index } 处的条目也能担任领导者，因此该条目不可能已提交（§5.4.2）。
+finding-match = matchIndex 过高：此节点与领导者在{ $index } 处没有相同的条目（§5.3）。
+
+## Setup commands
+
+command-set-timeout = { $node } 的选举计时器被设为 { $delay }后到期。
+command-set-role = { $node } 的角色已手动设置。
+command-set-progress = { $follower } 的 nextIndex 被设为 { $next_index }，matchIndex 被设为 { $match_index }。
+command-number-entries = 初始日志已载入。
+cannot-no-election-timer = { $node } 的选举计时器未运行
+cannot-invalid-edit = 该修改不适用于当前状态
+raft-starts-as-leader = { $node } 以{ $term } 领导者的身份开始运行。
+raft-starts-as-candidate = { $node } 以{ $term } 候选人的身份开始运行并请求投票。
+raft-why-edited = 此角色是自定义初始状态的一部分。
+
+## Forecasts
+
+forecast-show = 演示
+forecast-playing = 暂停运行即可查看此分析。
+forecast-hidden = 回答问题后即可查看此分析。
+failure-no-demonstration = 未找到示例运行。请检查是否有丢包的链路或计划中的故障。
+branch-election = { $node } 发起选举
+branch-overwrite = { $node } 覆盖条目
+outlook = 安全条目
+outlook-subject = { $entries }（{ $term }）：{ $verdict }
+outlook-holders = 存储于 { $nodes }。
+outlook-committed = { $entries }：已提交
+outlook-committed-reason = 只要不丢失磁盘，今后的每个领导者都会持有全部已提交条目（领导者完整性）。
+outlook-no-guarantee = 有规则被禁用或安全性已被违反，因此已提交的条目可能丢失。
+outlook-safe = 安全
+outlook-safe-reason = 尚无节点将其标记为已提交，但选举限制使缺少这些条目的节点无法当选（§5.4.1）。
+outlook-overwritable = 可能被覆盖
+outlook-rival = { $node } 没有这些条目也能成为领导者。
+outlook-leader-lacks = 领导者（{ $node }）没有这些条目。
+outlook-superseded = 永远无法提交
+outlook-superseded-reason = 与之冲突的条目已经提交（§5.4.3）。
+outlook-undetermined = 无法判定
+outlook-undetermined-reason = Raftwerk 既未能证明其安全，也未找到只更换一次领导者的反例。
+outlook-more = 仅列出前 { $limit } 组条目。
+
+## Membership
+
+members = 成员变更
+members-joint = 联合共识
+members-new-voters = 新配置中的投票者
+members-start-joint = 开始联合变更
+members-single = 单节点变更
+members-voter = 投票者
+members-learner = 学习者
+members-make-voter = 设为投票者
+members-make-learner = 设为学习者
+members-remove = 移除
+members-spares = 如需添加备用节点，请在菜单中打开“自定义初始状态”。
+members-needs-commit = 新领导者必须先提交一个自己的条目，才能变更成员。
+members-commit = 提交一个条目
+members-no-leader = 只有领导者才能变更成员。
+members-elect = 运行至选出领导者
+members-static = 此集群使用静态仲裁，无法变更投票者。

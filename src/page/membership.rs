@@ -1,0 +1,30 @@
+//! The configuration as the leader sees it, and whether the leader would accept a change.
+
+use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, Voters};
+use crate::session::Session;
+use crate::sim::Command;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Membership {
+    pub leader: ReplicaId,
+    pub voters: Voters,
+    pub learners: ReplicaSet,
+    /// The offset of the leader's first entry, while that is not committed. No change is accepted until then.
+    pub awaited_offset: Option<u64>,
+}
+
+impl Membership {
+    /// `None` if there is no leader.
+    #[must_use]
+    pub fn of(session: &Session) -> Option<Self> {
+        let (leader, _) = session.leader()?;
+        let replica = session.sim().replica(leader)?;
+        let awaited_offset = replica.commits_from().filter(|&first| replica.status().committed.unwrap_or(0) <= first);
+        Some(Self { leader, voters: replica.votes().voters, learners: replica.learners(), awaited_offset })
+    }
+
+    #[must_use]
+    pub const fn change(&self, how: MemberChange, who: ReplicaSet) -> Command {
+        Command::ChangeMembers { replica: self.leader, how, who }
+    }
+}

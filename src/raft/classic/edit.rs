@@ -1,0 +1,48 @@
+//! Applies a [`StateEdit`].
+
+use super::note::Cause;
+use super::replica::{ClassicReplica, Cx};
+use super::state::{Progress, Role};
+use crate::raft::edit::StateEdit;
+use crate::raft::projection::RoleKind;
+
+impl ClassicReplica {
+    pub(crate) fn accepts(&self, edit: StateEdit) -> bool {
+        match (edit, &self.role) {
+            (StateEdit::Candidate | StateEdit::Leader, Role::Follower { leader: None }) => {
+                self.voted == Some(self.id) && self.servers.contains(self.id)
+            }
+            (StateEdit::Progress { follower, next_index, match_index }, Role::Leader { .. }) => {
+                self.receivers.contains(follower)
+                    && match_index < next_index
+                    && u64::from(match_index) <= self.last_index()
+            }
+            _ => false,
+        }
+    }
+
+    /// Applies an edit that the replica [accepts](Self::accepts).
+    pub(crate) fn edit(&mut self, edit: StateEdit, cx: &mut Cx<'_>) {
+        match edit {
+            StateEdit::Candidate => {
+                self.role = Role::Candidate(self.own_tally());
+                self.note_role(Some(RoleKind::Follower), Cause::Edited, cx);
+                self.ask_for_votes(self.term, (false, false), cx);
+            }
+            StateEdit::Leader => {
+                let first = self.log.end_offset_for_epoch(self.term.saturating_sub(1)).end_offset + 1;
+                self.enter_leader_role(first, Cause::Edited, cx);
+            }
+            StateEdit::Progress { follower, next_index, match_index } => {
+                if let Role::Leader { progress, .. } = &mut self.role
+                    && let Some(it) = progress.get_mut(follower)
+                {
+                    let is_streaming = next_index == match_index + 1;
+                    *it =
+                        Progress { matched: match_index.into(), is_streaming, ..Progress::unknown(next_index.into()) };
+                }
+                self.advance_commit(cx);
+            }
+        }
+    }
+}

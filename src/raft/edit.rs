@@ -1,0 +1,14 @@
+//! Direct edits of a replica's volatile state, which set up an exercise. They bypass the protocol, so they can violate
+//! its safety properties.
+
+use super::ids::ReplicaId;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StateEdit {
+    /// A follower that voted for itself becomes a candidate of its current term, and requests votes.
+    Candidate,
+    /// A follower that voted for itself becomes the leader of its current term.
+    Leader,
+    /// Sets a leader's nextIndex and matchIndex for one follower.
+    Progress { follower: ReplicaId, next_index: u32, match_index: u32 },
+}

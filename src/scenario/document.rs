@@ -1,0 +1,34 @@
+//! Links to documents that contain runs: walkthroughs and state tables.
+
+use super::json::read_json;
+use super::link::{FRAGMENT_MAX, LinkError, fragment_of, seal, unreadable, unseal};
+use super::v1::{Bundle, DocumentKind, Unreadable};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+pub(crate) trait Document: Clone + Serialize + DeserializeOwned {
+    const KIND: DocumentKind;
+
+    /// The fields that hold the link of a run.
+    fn links(&mut self) -> impl Iterator<Item = &mut String>;
+
+    fn encode(&self) -> Result<String, LinkError> {
+        let mut rest = self.clone();
+        let payload = |link: &mut String| unseal(fragment_of(&std::mem::take(link)))?.ok_or(LinkError::Damaged);
+        let runs = rest.links().map(payload).collect::<Result<_, _>>()?;
+        let json = serde_json::to_string(&rest).expect("plain data serializes");
+        let fragment = seal(&Bundle { json, runs }.pack(Self::KIND).map_err(unreadable)?);
+        if fragment.len() > FRAGMENT_MAX { Err(unreadable(Unreadable::TooMuch)) } else { Ok(fragment) }
+    }
+
+    /// `None` if the fragment holds something else. The content is not validated.
+    fn decode(fragment: &str) -> Result<Option<Self>, LinkError> {
+        let payload = unseal(fragment)?.unwrap_or_default();
+        let Some(bundle) = Bundle::unpack(Self::KIND, &payload).map_err(unreadable)? else { return Ok(None) };
+        let mut document: Self = read_json("link", &bundle.json)?;
+        for (link, run) in document.links().zip(&bundle.runs) {
+            *link = seal(run);
+        }
+        Ok(Some(document))
+    }
+}

@@ -1,0 +1,49 @@
+//! The payload of a link that holds a document: JSON text and the runs that it refers to. They are compressed together,
+//! so runs with a common beginning take little space.
+
+use super::bounds::at_most;
+use super::layout::{UNPACKED_MAX, Unreadable, compress, decompress};
+use serde::{Deserialize, Serialize};
+
+/// The first byte of the payload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DocumentKind {
+    Walkthrough = 0x57,
+    StateTable = 0x53,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Bundle {
+    pub json: String,
+    /// The payload of each run's link.
+    #[serde(deserialize_with = "at_most::<100, _, _>")]
+    pub runs: Vec<Vec<u8>>,
+}
+
+impl Bundle {
+    pub fn pack(self, kind: DocumentKind) -> Result<Vec<u8>, Unreadable> {
+        let runs = self.runs.iter().map(|run| decompress(run)).collect::<Result<_, _>>()?;
+        let plain = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| Unreadable::Senseless)?;
+        if plain.len() > UNPACKED_MAX {
+            return Err(Unreadable::TooMuch);
+        }
+        Ok([vec![kind as u8], compress(plain)].concat())
+    }
+
+    /// `None` if the payload is of another kind.
+    pub fn unpack(kind: DocumentKind, payload: &[u8]) -> Result<Option<Self>, Unreadable> {
+        let Some(body) = payload.strip_prefix(&[kind as u8]) else { return Ok(None) };
+        match postcard::take_from_bytes::<Self>(&decompress(body)?) {
+            Ok((Self { json, runs }, [])) => Ok(Some(Self { json, runs: runs.into_iter().map(compress).collect() })),
+            _ => Err(Unreadable::Senseless),
+        }
+    }
+}
+
+/// The payload of a walkthrough's first run. Any other payload is returned unchanged.
+pub fn first_run(payload: Vec<u8>) -> Result<Vec<u8>, Unreadable> {
+    match Bundle::unpack(DocumentKind::Walkthrough, &payload)? {
+        Some(bundle) => bundle.runs.into_iter().next().ok_or(Unreadable::Senseless),
+        None => Ok(payload),
+    }
+}

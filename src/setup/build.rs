@@ -1,0 +1,152 @@
+//! Builds the run that starts in a table's state.
+
+use super::finding::{Cell, Finding, Problem};
+use super::invariants::check;
+use super::parse::{NO_VOTE, Node, State, last, parse};
+use super::table::{Column, Role, Row, Table};
+use crate::raft::{Family, StateEdit};
+use crate::scenario::{Code, InputError, Record, Start};
+use crate::session::Session;
+use crate::sim::{Command, Groups, LinkConditions};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Outcome {
+    pub findings: Vec<Finding>,
+    /// Present whenever the simulator can represent the state, even if Raft cannot reach it.
+    pub run: Option<Record>,
+    /// The values that empty cells take. Empty if the table cannot be parsed.
+    pub defaults: Vec<Row>,
+}
+
+#[must_use]
+pub fn evaluate(table: &Table) -> Outcome {
+    let state = match parse(table) {
+        Ok(state) => state,
+        Err(findings) => return Outcome { findings, ..Outcome::default() },
+    };
+    let (mut findings, run) = (check(&state), build(table, &state));
+    if findings.is_empty() {
+        findings.extend(run.as_ref().err().cloned());
+    }
+    Outcome { findings, run: run.ok(), defaults: state.nodes.iter().map(|node| defaults(&state, node)).collect() }
+}
+
+fn defaults(state: &State, node: &Node) -> Row {
+    let mut row = Row::default();
+    row.set(Column::Term, node.term.to_string());
+    row.set(Column::Vote, node.vote.map_or_else(|| NO_VOTE.to_owned(), |id| id.to_string()));
+    row.set(Column::Commit, "0");
+    row.set(Column::Side, "1");
+    if let Some((next_index, match_index)) = progress(state, node) {
+        row.set(Column::Next, next_index.to_string());
+        row.set(Column::Match, match_index.to_string());
+    }
+    row
+}
+
+/// The leader's nextIndex and matchIndex for a node. Lowering nextIndex lowers matchIndex with it.
+fn progress(state: &State, node: &Node) -> Option<(u32, u32)> {
+    let leader = state.leader().filter(|leader| leader.id != node.id && node.role != Role::Spare)?;
+    let next = node.next.or(node.matched.map(|index| index + 1)).or(u32::try_from(leader.log.len() + 1).ok())?;
+    Some((next, node.matched.unwrap_or(0).min(next - 1)))
+}
+
+fn initial_record(table: &Table, state: &State) -> Record {
+    let mut record = table.settings();
+    let is_paper = record.protocol.family() == Family::PAPER;
+    let start = |node: &Node| {
+        let (epoch, voted) = match state.leader() {
+            // KRaft elects its leader, so the nodes start in the epoch before, if the logs allow that.
+            Some(leader) if !is_paper && node.term == leader.term => {
+                ((node.term - 1).max(last(&leader.log).0).max(last(&node.log).0), None)
+            }
+            _ => (node.term, node.vote),
+        };
+        Start {
+            log: node.log.clone(),
+            epoch,
+            voted,
+            leader: None,
+            high_watermark: (node.commit > 0).then_some(node.commit as u64),
+        }
+    };
+    record.replicas = u8::try_from(state.nodes.len()).unwrap_or(u8::MAX);
+    record.starts = state.nodes.iter().map(start).collect();
+    record.names = table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect();
+    if record.names.iter().all(String::is_empty) {
+        record.names.clear();
+    }
+    record.protocol.set_non_voters(state.those(|node| node.role == Role::Spare));
+    record.at_start(record.seed)
+}
+
+fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
+    let links = state.links.iter().map(|&(from, to, ref latency)| match latency {
+        Some(us) => Command::SetLink {
+            link: Some((from, to)),
+            conditions: LinkConditions { latency_min_us: *us.start(), latency_max_us: *us.end(), ..base },
+        },
+        None => Command::SetCut { from, to, is_cut: true },
+    });
+    let sides = std::collections::BTreeSet::from_iter(state.nodes.iter().map(|node| node.side));
+    let mut groups = Groups::default();
+    for (group, side) in (0..).zip(sides) {
+        state.those(|node| node.side == side).iter().for_each(|id| groups.put(id, group));
+    }
+    let crashes = state
+        .those(|node| node.role == Role::Crashed)
+        .iter()
+        .map(|replica| Command::Crash { replica, keep_unflushed: true });
+    links.chain((groups.last() > 0).then_some(Command::Partition { groups })).chain(crashes).collect()
+}
+
+fn roles(state: &State) -> Vec<Command> {
+    // The safety checks expect to see the newest leader before a stale one.
+    let mut nodes: Vec<&Node> = state.nodes.iter().collect();
+    nodes.sort_by_key(|node| std::cmp::Reverse(node.term));
+    let roles = nodes.into_iter().filter_map(|node| match node.role {
+        Role::Leader => Some((node.id, StateEdit::Leader)),
+        Role::Candidate => Some((node.id, StateEdit::Candidate)),
+        _ => None,
+    });
+    let followers = state.nodes.iter().filter(|node| node.next.or(node.matched).is_some()).filter_map(|node| {
+        let (next_index, match_index) = progress(state, node)?;
+        Some((state.leader()?.id, StateEdit::Progress { follower: node.id, next_index, match_index }))
+    });
+    roles.chain(followers).map(|(replica, edit)| Command::Edit { replica, edit }).collect()
+}
+
+fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) -> Result<(), Finding> {
+    let applied = commands.into_iter().try_for_each(|command| session.act_without_undo(command));
+    applied
+        .map_err(|error| Problem::Invalid(InputError::new(Code::CannotBeDone, "rows", error.to_string())).at(Cell::All))
+}
+
+fn build(table: &Table, state: &State) -> Result<Record, Finding> {
+    let record = initial_record(table, state);
+    let (links, is_paper) = (record.links, record.protocol.family() == Family::PAPER);
+    let mut session = Session::open(record).map_err(|error| {
+        let named = (0..table.rows.len()).find(|row| error.path == format!("names[{row}]"));
+        Problem::Invalid(error).at(named.map_or(Cell::All, |row| Cell::Text(row, Column::Name)))
+    })?;
+    let conflicts =
+        |one: &Node| state.nodes.iter().any(|other| one.common_prefix(other) < one.log.len().min(other.log.len()));
+    apply(&mut session, state.nodes.iter().any(conflicts).then_some(Command::NumberEntries))?;
+    apply(&mut session, faults(state, links))?;
+    // If another node knows a later epoch, the first attempt only learns that epoch.
+    if let Some(leader) = state.leader().filter(|_| !is_paper)
+        && !session.elect(leader.id)
+        && !session.elect(leader.id)
+    {
+        return Err(Problem::NotElected.at(Cell::Role(leader.id.index())));
+    }
+    let waiting =
+        state.nodes.iter().filter(|node| node.role != Role::Leader && session.sim().campaign(node.id).is_some());
+    let timeouts: Vec<_> =
+        waiting.filter_map(|node| Some(Command::SetTimeout { replica: node.id, after_us: node.timeout_us? })).collect();
+    apply(&mut session, timeouts)?;
+    if is_paper {
+        apply(&mut session, roles(state))?;
+    }
+    Ok(session.record())
+}

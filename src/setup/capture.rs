@@ -1,0 +1,105 @@
+//! Fills a table from a run.
+
+use super::parse::{BLOCKED, ENTRIES_MAX};
+use super::table::{Column, Role, Row, Table};
+use crate::explain::entry_on;
+use crate::raft::{Family, Replica, ReplicaId, RoleKind};
+use crate::scenario::Record;
+use crate::scenario::number::shown;
+use crate::session::Session;
+use crate::sim::{Command, LinkConditions, Placed, Sim};
+
+impl Table {
+    /// The state at the current moment. Messages in flight, clients and the content of entries are not part of it.
+    #[must_use]
+    pub fn at_moment(session: &Session) -> Self {
+        let mut past = session.commands().iter().rev().filter(|placed| placed.step < session.position());
+        let links = past.find_map(|placed| match placed.command {
+            Command::SetLink { link: None, conditions } => Some(conditions),
+            _ => None,
+        });
+        let links = links.unwrap_or(session.settings().links);
+        let mut table = Self::empty(&Record { links, ..session.settings().clone() });
+        table.rows = session.sim().ids().map(|id| row(session, id, links)).collect();
+        table
+    }
+
+    /// The state after the commands that set up the run.
+    #[must_use]
+    pub fn at_start(session: &Session) -> Self {
+        let mut start = session.clone();
+        start.seek(setup(session).count() as u64);
+        Self::at_moment(&start)
+    }
+}
+
+/// The first commands of a run, as far as a table can have produced them. Faults precede timers and roles.
+fn setup(session: &Session) -> impl Iterator<Item = Command> {
+    (0..).zip(session.commands()).scan(false, |has_edited, (step, placed): (u64, &Placed)| {
+        match placed.command {
+            Command::SetTimeout { .. } | Command::Edit { .. } => *has_edited = true,
+            Command::NumberEntries
+            | Command::SetLink { .. }
+            | Command::SetCut { .. }
+            | Command::Partition { .. }
+            | Command::Crash { .. }
+                if !*has_edited => {}
+            _ => return None,
+        }
+        ((placed.step, placed.at_us) == (step, 0)).then_some(placed.command)
+    })
+}
+
+fn role(sim: &Sim, id: ReplicaId) -> Role {
+    match sim.replica(id).map(|replica| replica.status().role) {
+        _ if !sim.voters().contains(id) => Role::Spare,
+        None => Role::Crashed,
+        Some(RoleKind::Leader) => Role::Leader,
+        Some(RoleKind::Candidate) if sim.settings().protocol.family() == Family::PAPER => Role::Candidate,
+        Some(_) => Role::Follower,
+    }
+}
+
+/// The time left on the election timer. A timer that was just drawn at the start is left to the settings.
+fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
+    let is_typed =
+        || setup(session).any(|command| matches!(command, Command::SetTimeout { replica, .. } if replica == id));
+    let replica = session.sim().replica(id).filter(|_| session.playhead_us() > 0 || is_typed())?;
+    let deadline_us = session.sim().clock(id).global_us(replica.timers().deadline_us(replica.campaigns_on()?));
+    u32::try_from(deadline_us.saturating_sub(session.playhead_us())).ok()
+}
+
+fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
+    let (sim, mut row) = (session.sim(), Row::default());
+    row.role = role(sim, id);
+    row.set(Column::Name, session.settings().names.get(id.index()).cloned().unwrap_or_default());
+    // One entry beyond the limit is enough for the parser to report it.
+    let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);
+    row.set(Column::Log, terms.collect::<Vec<_>>().join(" "));
+    let mut set = |column, value: Option<u64>| row.set(column, value.map(|it| it.to_string()).unwrap_or_default());
+    let has_terms = sim.ids().any(|id| sim.status(id).is_some_and(|it| it.epoch > 0));
+    if let Some(status) = sim.status(id).filter(|_| has_terms) {
+        set(Column::Term, Some(status.epoch.into()));
+        set(Column::Vote, status.voted.filter(|&vote| sim.voters().contains(vote)).map(|vote| u64::from(vote.0) + 1));
+        set(Column::Commit, status.committed.filter(|&index| index > 0 && sim.replica(id).is_some()));
+    }
+    let peers = sim.leader().filter(|&(leader, _)| leader != id).and_then(|(leader, _)| sim.replica(leader)?.peers());
+    if let Some(peer) = peers.into_iter().flatten().find(|peer| peer.id == id && peer.next.is_some()) {
+        set(Column::Next, peer.next.map(|offset| offset + 1));
+        set(Column::Match, peer.matched.filter(|&index| index > 0));
+    }
+    set(Column::Side, (sim.groups().last() > 0).then(|| u64::from(sim.groups().of(id)) + 1));
+    row.set(Column::Timeout, timeout_us(session, id).map(|us| shown(us, 1_000)).unwrap_or_default());
+    let latency = |it: LinkConditions| match [it.latency_min_us, it.latency_max_us].map(|us| shown(us, 1_000)) {
+        [min, max] if min == max => min,
+        both => both.join("-"),
+    };
+    let delay = |from, to| if sim.is_cut(from, to) { BLOCKED.to_owned() } else { latency(sim.link(from, to)) };
+    for to in sim.ids().filter(|&to| to != id) {
+        let text = delay(id, to);
+        if text != delay(to, id) || id < to && text != latency(links) {
+            row.delays.insert(to.index(), text);
+        }
+    }
+    row
+}

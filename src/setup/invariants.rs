@@ -1,0 +1,114 @@
+//! Necessary conditions for a state that Raft reaches with a fixed voter set and intact disks. A finding proves that the
+//! state is unreachable. The absence of findings does not prove the opposite.
+
+use super::finding::{Cell, Finding, Problem};
+use super::parse::{Node, State, last};
+use super::table::{Column, Role};
+
+type Check = fn(&State, &Node) -> Option<Finding>;
+
+/// The findings of the first group of checks that has any, because later groups assume that the earlier ones pass.
+pub(super) fn check(state: &State) -> Vec<Finding> {
+    let groups: [&[Check]; 3] = [&[logs, term], &[role, vote, commit, progress], &[elections]];
+    let run = |checks: &[Check]| -> Vec<Finding> {
+        state.nodes.iter().flat_map(|node| checks.iter().filter_map(move |check| check(state, node))).collect()
+    };
+    groups.into_iter().map(run).find(|findings| !findings.is_empty()).unwrap_or_default()
+}
+
+/// Two logs that contain a term are identical up to its first entry.
+fn logs(state: &State, node: &Node) -> Option<Finding> {
+    let compare = |other: &Node| {
+        let common = node.common_prefix(other);
+        if let Some(offset) = (common..node.log.len()).find(|&offset| other.log.get(offset) == node.log.get(offset)) {
+            return Some(Problem::PrefixDiffers { other: other.id, index: offset + 1, term: node.log[offset] });
+        }
+        let &term = node.log[common..].iter().find(|term| other.log[common..].binary_search(term).is_ok())?;
+        let [index, other_index] = [node, other].map(|it| it.before(term).len() + 1);
+        Some(Problem::TermStartsTwice { other: other.id, index, other_index, term })
+    };
+    Some(state.nodes[..node.id.index()].iter().find_map(compare)?.at(node.cell(Column::Log)))
+}
+
+fn term(_: &State, node: &Node) -> Option<Finding> {
+    let term = last(&node.log).0;
+    (node.term < term).then(|| Problem::TermBelowLog { term }.at(node.cell(Column::Term)))
+}
+
+fn role(state: &State, node: &Node) -> Option<Finding> {
+    let term = node.term;
+    let against = |other: &Node| {
+        if other.id < node.id && (other.role, other.term) == (Role::Leader, term) {
+            return Some(Problem::TwoLeaders { other: other.id, term });
+        }
+        let (last_term, index) = last(other.before(term + 1));
+        (last_term == term && index > node.common_prefix(other)).then_some(Problem::LeaderLacksOwnEntry {
+            other: other.id,
+            index,
+            term,
+        })
+    };
+    let problem = match node.role {
+        Role::Leader => state.nodes.iter().find_map(against)?,
+        Role::Candidate if last(&node.log).0 == term => Problem::CandidateKnowsLeader { term },
+        _ => return None,
+    };
+    Some(problem.at(Cell::Role(node.id.index())))
+}
+
+fn vote(state: &State, node: &Node) -> Option<Finding> {
+    if matches!(node.role, Role::Leader | Role::Candidate) && node.vote != Some(node.id) {
+        return Some(Problem::NoOwnVote.at(node.cell(Column::Vote)));
+    }
+    let (other, term) = (&state.nodes[node.vote?.index()], node.term);
+    let was_no_candidate =
+        term == 0 || other.term < term || other.term == term && other.has_vote && other.vote != Some(other.id);
+    was_no_candidate.then(|| Problem::VoteWithoutCandidate { other: other.id, term }.at(node.cell(Column::Vote)))
+}
+
+fn commit(state: &State, node: &Node) -> Option<Finding> {
+    let index = node.commit;
+    let lacks = |other: &Node| node.common_prefix(other) < index;
+    let conflicts = |other: &&Node| node.common_prefix(other) < index.min(other.commit).min(other.log.len());
+    let can_lead = |other: &Node| match other.role {
+        Role::Leader if other.term >= node.term => true,
+        Role::Spare => false,
+        _ => state.is_majority(|voter| last(&voter.log) <= last(&other.log)),
+    };
+    let problem = if index > node.log.len() {
+        Problem::CommitBeyondLog
+    } else if let Some(other) = state.nodes.iter().find(conflicts) {
+        Problem::CommitsConflict { other: other.id, index: node.common_prefix(other) + 1 }
+    } else if index > 0 && !state.is_majority(|other| !lacks(other)) {
+        Problem::CommitOnMinority { index }
+    } else {
+        Problem::CommitCanBeLost { other: state.nodes.iter().find(|other| lacks(other) && can_lead(other))?.id, index }
+    };
+    Some(problem.at(node.cell(Column::Commit)))
+}
+
+fn progress(state: &State, node: &Node) -> Option<Finding> {
+    let leader = state.leader().filter(|leader| leader.id != node.id)?;
+    // A later leader may have truncated the follower's log since it acknowledged.
+    let limit = if node.term > leader.term { leader.log.len() } else { node.common_prefix(leader) };
+    (node.matched? as usize > limit).then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
+}
+
+/// Every term that has a leader or an entry was won by a majority.
+fn elections(state: &State, node: &Node) -> Option<Finding> {
+    let election = |term: u32, winner: Option<&Node>| {
+        let is_free = |voter: &Node| winner.is_none_or(|it| voter.vote.map_or(!voter.has_vote, |vote| vote == it.id));
+        let took_part = |voter: &Node| voter.term > term || voter.term == term && is_free(voter);
+        if !state.is_majority(took_part) {
+            return Some(Problem::NoMajority { term });
+        }
+        (!state.is_majority(|voter| took_part(voter) && voter.could_elect(node, term)))
+            .then_some(Problem::ElectionRestriction { term })
+    };
+    if node.role == Role::Leader
+        && let Some(problem) = election(node.term, Some(node))
+    {
+        return Some(problem.at(Cell::Role(node.id.index())));
+    }
+    Some(node.log.chunk_by(u32::eq).find_map(|run| election(run[0], None))?.at(node.cell(Column::Log)))
+}

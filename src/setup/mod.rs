@@ -1,0 +1,14 @@
+//! Turns a typed state table into a run. The table is text; it is parsed, checked against Raft's invariants, and built
+//! from initial disks and ordinary commands, so that the result can be shared like any other run.
+
+mod build;
+mod capture;
+mod finding;
+mod invariants;
+mod parse;
+mod paste;
+mod table;
+
+pub use build::{Outcome, evaluate};
+pub use finding::{Cell, Finding, Problem};
+pub use table::{Column, Role, Row, Table};

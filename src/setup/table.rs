@@ -1,0 +1,118 @@
+//! The state table as it was typed. This is also its stored form.
+
+use crate::raft::REPLICAS_MAX;
+use crate::scenario::document::Document;
+use crate::scenario::link::{self, LinkError};
+use crate::scenario::v1::DocumentKind;
+use crate::scenario::{Code, InputError, Record};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Column {
+    Name,
+    Log,
+    Term,
+    Vote,
+    Commit,
+    Next,
+    Match,
+    Timeout,
+    Side,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Role {
+    #[default]
+    Follower,
+    Candidate,
+    Leader,
+    Crashed,
+    /// Running, but outside the voter set.
+    Spare,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Row {
+    pub role: Role,
+    cells: BTreeMap<Column, String>,
+    /// The delay of the link to each node, by its row.
+    pub delays: BTreeMap<usize, String>,
+}
+
+impl Row {
+    #[must_use]
+    pub fn get(&self, column: Column) -> &str {
+        self.cells.get(&column).map_or("", String::as_str)
+    }
+
+    pub fn set(&mut self, column: Column, text: impl Into<String>) {
+        self.cells.insert(column, text.into());
+        self.cells.retain(|_, text| !text.is_empty());
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Table {
+    /// The link of a run that has the protocol, its settings and the seed.
+    settings: String,
+    pub rows: Vec<Row>,
+}
+
+impl Document for Table {
+    const KIND: DocumentKind = DocumentKind::StateTable;
+
+    fn links(&mut self) -> impl Iterator<Item = &mut String> {
+        std::iter::once(&mut self.settings)
+    }
+}
+
+impl Table {
+    /// Empty nodes with the settings of a run.
+    #[must_use]
+    pub fn empty(run: &Record) -> Self {
+        let mut table = Self { settings: String::new(), rows: vec![Row::default(); run.replicas.into()] };
+        table.set_settings(run);
+        table
+    }
+
+    pub fn set_settings(&mut self, run: &Record) {
+        let Record { seed, links, client, replicas, .. } = *run;
+        let settings = Record { seed, links, client, replicas, protocol: run.protocol.clone(), ..Record::default() };
+        self.settings = link::encode(&settings.with_latest_behaviour());
+    }
+
+    #[must_use]
+    pub fn settings(&self) -> Record {
+        link::decode(&self.settings).ok().flatten().unwrap_or_else(Record::newcomer)
+    }
+
+    /// The delay of a link. An empty cell takes the value of the opposite direction.
+    #[must_use]
+    pub fn delay(&self, from: usize, to: usize) -> Option<&str> {
+        let cell =
+            |from: usize, to| self.rows[from].delays.get(&to).map(|text| text.trim()).filter(|it| !it.is_empty());
+        cell(from, to).or_else(|| cell(to, from))
+    }
+
+    /// The URL fragment that opens this table in the editor.
+    ///
+    /// # Errors
+    /// If the table is too large for a link.
+    pub fn link(&self) -> Result<String, LinkError> {
+        self.encode()
+    }
+
+    pub(crate) fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
+        let Some(table) = Self::decode(fragment)? else { return Ok(None) };
+        link::decode(&table.settings)?.ok_or(LinkError::Damaged)?;
+        if !(1..=REPLICAS_MAX.into()).contains(&table.rows.len()) {
+            return Err(InputError::new(Code::Range, "rows", format!("expected 1 to {REPLICAS_MAX} nodes")).into());
+        }
+        Ok(Some(table))
+    }
+}

@@ -99,14 +99,9 @@ fn append(session: &mut Session, id: u8, value: u64) {
 /// Keeps a scenario, from its start, and opens it again from the file.
 fn kept(name: &str, session: &Session) -> Session {
     let record = session.record().rewound();
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios").join(name);
-    let wanted = to_json(&record) + "\n";
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
-        std::fs::write(&path, &wanted).expect("the file can be written");
-    }
-    let found = std::fs::read_to_string(&path).expect("the file is there");
-    assert!(found == wanted, "{name} is old; run `cargo xtask fix`");
-    Session::open(from_json(&found).expect("a good scenario")).expect("it opens")
+    let json = to_json(&record) + "\n";
+    raftwerk_course::files::check(format!("scenarios/{name}"), &json);
+    Session::open(from_json(&json).expect("a good scenario")).expect("it opens")
 }
 
 /// Steps to the end of what is on record and on until it is so; every sentence speaks of the paper's servers.

@@ -1,15 +1,7 @@
 //! Files that are made from code are what the code makes. `cargo xtask fix` writes them anew.
 
+use raftwerk_course::files::check;
 use std::path::Path;
-
-fn check(name: &str, wanted: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
-        std::fs::write(&path, wanted).expect("the file can be written");
-    }
-    let found = std::fs::read_to_string(&path).expect("the file is there");
-    assert!(found == wanted, "{name} is old; run `cargo xtask fix`");
-}
 
 #[test]
 fn the_links_on_file_are_their_scenarios() {

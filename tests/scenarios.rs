@@ -18,11 +18,7 @@ fn every_scenario_opens_runs_and_elects_a_leader_without_a_violation() {
         count += 1;
         let text = fs::read_to_string(&path).expect("a file");
         let record = from_json(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        if std::env::var_os("RAFTWERK_WRITE").is_some() {
-            fs::write(&path, to_json(&record) + "\n").expect("a file can be written");
-        } else {
-            assert_eq!(to_json(&record), text.trim_end(), "{}: written another way", path.display());
-        }
+        raftwerk_course::files::check(&path, &(to_json(&record) + "\n"));
         let mut session = Session::open(record).expect("it opens");
         let mut led = false;
         for _ in 0..2_000 {

@@ -9,15 +9,12 @@
 //! | `second_half` | snapshots, members, transfer, reads and sessions, as events under their numbers |
 //! | `second_opinion` | the same schedules through another implementation |
 //! | `switches` | what breaks when a rule of Raft is switched off |
-//! | `play` | the language of those events |
 //! | `lab` | servers as values, with a test in the place of network and clock |
 #![cfg(not(target_arch = "wasm32"))]
 
 mod cases;
 mod lab;
 mod paper;
-#[path = "../common/play.rs"]
-mod play;
 mod random;
 mod scripts;
 mod second_half;

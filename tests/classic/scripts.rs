@@ -176,14 +176,7 @@ fn play(name: &str) {
             writeln!(wanted, "{line}").expect("text");
         }
     }
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
-        std::fs::write(&path, &wanted).expect("the script can be written");
-    }
-    let found = std::fs::read_to_string(&path).expect("the script is there");
-    for (index, (is, should)) in wanted.lines().zip(found.lines()).enumerate() {
-        assert_eq!(is, should, "{name}, line {}", index + 1);
-    }
-    assert_eq!(wanted.lines().count(), found.lines().count(), "{name}");
+    raftwerk_course::files::check(path, &wanted);
 }
 
 #[test]

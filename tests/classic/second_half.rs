@@ -3,9 +3,9 @@
 //! Unless a row says otherwise there are three servers with empty disks, and after `T1 *` server 1 leads term 1, all logs are
 //! [1], it knows commit 1, and the others learn that with the next message.
 
-use super::play::{Play, both, of_which, three};
 use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{ReplicaSet, RoleKind};
+use raftwerk_course::play::{Play, both, of_which, three};
 
 fn every_form(plays: impl IntoIterator<Item = Play>, run: impl Fn(&mut Play)) {
     for mut play in plays {

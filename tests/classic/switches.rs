@@ -1,36 +1,11 @@
 //! F01 to F37: what each rule of Raft is for. The same events are played with the rule and without it, or with a fault and
 //! without it: with the rule nothing breaks.
 
-use super::play::{Play, check_runs, usual};
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
-use raftwerk::raft::{Form, ProtocolSettings, ReplicaSet, RoleKind};
+use raftwerk::raft::{Form, ProtocolSettings, RoleKind};
 use raftwerk::sim::Property;
-
-/// What a script starts from.
-struct Given {
-    servers: u8,
-    /// How many of them belong to the cluster at first.
-    members: u8,
-    change: fn(&mut ClassicSettings),
-}
-
-const THREE: Given = Given { servers: 3, members: 3, change: |_| () };
-
-const fn members(members: u8, servers: u8) -> Given {
-    Given { servers, members, change: |_| () }
-}
-
-const LEASES: Given = Given { change: |raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true), ..THREE };
-
-fn settings(given: &Given, off: Option<Rule>) -> ClassicSettings {
-    let mut raft = usual();
-    raft.newcomers = ReplicaSet::first(given.servers).without(ReplicaSet::first(given.members));
-    (given.change)(&mut raft);
-    if let Some(rule) = off {
-        raft.off.set(rule, true);
-    }
-    raft
-}
+use raftwerk_course::demos::raft::{BREAKING, Given, HINDERING, LEASES, THREE, members, settings};
+use raftwerk_course::play::Play;
 
 fn play(given: &Given, form: Form, off: Option<Rule>, events: &str) -> Play {
     let mut play = Play::of(given.servers, form, ProtocolSettings::Classic(settings(given, off)));
@@ -41,12 +16,13 @@ fn play(given: &Given, form: Form, off: Option<Rule>, events: &str) -> Play {
 const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
 
 /// Without the rule the property is broken; with it none is.
-fn breaks(rule: Rule, given: &Given, events: &str, property: Property) {
+fn breaks(rule: Rule) {
+    let (_, given, events, property) = BREAKING.iter().find(|script| script.0 == rule).expect("the rule has a script");
     for form in FORMS {
         let with = play(given, form, None, events);
         assert_eq!((with.broken(), &with.faults), (vec![], &vec![]), "with {rule:?}\n#{}", with.link());
         let without = play(given, form, Some(rule), events);
-        assert!(without.broken().contains(&property), "{:?} without {rule:?}\n#{}", without.broken(), without.link());
+        assert!(without.broken().contains(property), "{:?} without {rule:?}\n#{}", without.broken(), without.link());
     }
 }
 
@@ -62,59 +38,37 @@ fn hinders(rule: Rule, given: &Given, events: &str, is_well: impl Fn(&Play) -> b
 }
 
 macro_rules! switches {
-    ($($name:ident: $rule:ident, $given:expr, $events:expr, $property:ident;)*) => {
-        $(#[test] fn $name() { breaks(Rule::$rule, &$given, $events, Property::$property); })*
-
-        /// The scripts that break a property.
-        const BREAKING: &[(Rule, Given, &str)] = &[$((Rule::$rule, $given, $events),)*];
+    ($($name:ident: $rule:ident;)*) => {
+        $(#[test] fn $name() { breaks(Rule::$rule); })*
     };
 }
 
 switches! {
-    raft_f01_one_vote: OneVote, THREE, "T1 T2 1>3 2>3 *", ElectionSafety;
-    raft_f02_vote_on_disk: VoteOnDisk, THREE, "T1 1>3 K3 U3 T2 2>3 *", ElectionSafety;
-    raft_f03_entries_on_disk: EntriesOnDisk, THREE, "T1 * P1 1>2 2>1 x K2 U2 K1 T3 *23", LeaderCompleteness;
-    raft_f04_compare_logs: CompareLogs, THREE, "T1 * P1 *12 K1 T3 *23", LeaderCompleteness;
-    raft_f05_count_own_term: CountOwnTerm, Given { change: |raft| raft.rules.no_op = false, ..THREE },
-        "T1 * P1 x K1 T3 *23 P3 x K3 U1 T1 *12 T1 *12 K1 U3 T3 *23 T3 *23", LeaderCompleteness;
-    raft_f06_check_prev: CheckPrev, THREE, "T1 * P1 1>2x P1 1>2", LogMatching;
-    raft_f07_cut_at_conflict: CutAtConflict, THREE, "T1 * H1 1>2=a x P1 1>2 2>1 ~a x K1 T3 *23", LeaderCompleteness;
-    raft_f08_refuse_old_term: RefuseOldTerm, THREE, "T1 * P1 1>3=a x K1 T2 2>3 3>2 2>3 3>2 ~a K2 U1 T1 *13 T1 *13",
-        LeaderCompleteness;
-    raft_f09_keep_known: KeepKnown, THREE,
-        "T1 *12 P1 *12 H1 *12 snap1 H1 1>3 3>1 1>3=a ~a 3>1 P1 1>3 3>1 ~a x K1 T3 *23", LeaderCompleteness;
-    raft_f10_sessions_in_snapshot: SessionsInSnapshot, THREE, "T1 * reg@1 * H1 * snap3 K3 U3 2#1@1 * H1 *",
-        StateMachineSafety;
-    raft_f11_config_from_log: ConfigFromLog, members(3, 5),
-        "T1 * cut3 add4@1 * add5@1 * cut2 P1 * K2 U2 heal T2 *23", LeaderCompleteness;
-    raft_f12_config_rolls_back: ConfigRollsBack, members(4, 5),
-        "T1 * rm4@1 x T2 *1234 add5@2 *25 H2 *245 T1 *13 T1 *13", LeaderCompleteness;
-    raft_f13_one_change: OneChange, members(3, 5), "T1 * add4@1 *14 add5@1 *145 T2 *23", LeaderCompleteness;
-    raft_f14_change_after_own_entry: ChangeAfterOwnEntry, members(4, 5),
-        "T1 * rm4@1 x T2 2>3 3>2 2>4 4>2 x add5@2 *25 H2 *245 K1 U1 T1 *13 T1 *13", LeaderCompleteness;
-    raft_f15_joint: Joint, members(3, 5), "T3 * set12345@3 *345 T4 *345 T1 *12", ElectionSafety;
-    raft_f16_both_majorities: BothMajorities, members(3, 5), "T1 * set145@1 *145 T2 *23", LeaderCompleteness;
-    raft_f17_removed_does_not_count: RemovedDoesNotCount, members(4, 4),
-        "T1 * rm1@1 P1 1>3 1>4 1>2 1>2 2>1x 2>1 x K1 T3 *34", LeaderCompleteness;
-    raft_f18_round_for_reads: RoundForReads, THREE, "T1 * P1 * cut1 T2 *23 P2 *23 R1", LinearizableReads;
-    raft_f19_own_entry_for_reads: OwnEntryForReads, THREE, "T1 * P1 1>2 2>1 x K1 T2 2>3 3>2 x R2 2>3 3>2",
-        LinearizableReads;
-    raft_f20_lease_needs_votes: LeaseNeedsVotes, LEASES, "T1 * P1 * H1 * cut13 T3 *23 P3 *23 R1", LinearizableReads;
-    raft_f21_lease_and_restart: LeaseAndRestart, LEASES, "T1 * P1 * H1 * cut13 K2 U2 T3 *23 P3 *23 R1",
-        LinearizableReads;
-    raft_f22_lease_and_terms: LeaseAndTerms, LEASES, "T2 2>3=a x T1 T1 * P1 * H1 * cut13 T3 x ~a 3>2 T3 *23 P3 *23 R1",
-        LinearizableReads;
-    raft_f23_lease_and_transfer: LeaseAndTransfer, LEASES, "T1 * P1 * H1 * to2@1 1>2 cut1 *23 P2 *23 R1",
-        LinearizableReads;
-    raft_f25_run_once: RunOnce, THREE, "T1 * reg@1 * 2#1@1 2#1@1 *", ExactlyOnce;
+    raft_f01_one_vote: OneVote;
+    raft_f02_vote_on_disk: VoteOnDisk;
+    raft_f03_entries_on_disk: EntriesOnDisk;
+    raft_f04_compare_logs: CompareLogs;
+    raft_f05_count_own_term: CountOwnTerm;
+    raft_f06_check_prev: CheckPrev;
+    raft_f07_cut_at_conflict: CutAtConflict;
+    raft_f08_refuse_old_term: RefuseOldTerm;
+    raft_f09_keep_known: KeepKnown;
+    raft_f10_sessions_in_snapshot: SessionsInSnapshot;
+    raft_f11_config_from_log: ConfigFromLog;
+    raft_f12_config_rolls_back: ConfigRollsBack;
+    raft_f13_one_change: OneChange;
+    raft_f14_change_after_own_entry: ChangeAfterOwnEntry;
+    raft_f15_joint: Joint;
+    raft_f16_both_majorities: BothMajorities;
+    raft_f17_removed_does_not_count: RemovedDoesNotCount;
+    raft_f18_round_for_reads: RoundForReads;
+    raft_f19_own_entry_for_reads: OwnEntryForReads;
+    raft_f20_lease_needs_votes: LeaseNeedsVotes;
+    raft_f21_lease_and_restart: LeaseAndRestart;
+    raft_f22_lease_and_terms: LeaseAndTerms;
+    raft_f23_lease_and_transfer: LeaseAndTransfer;
+    raft_f25_run_once: RunOnce;
 }
-
-/// The scripts that end with less done.
-const HINDERING: [(Rule, Given, &str); 3] = [
-    (Rule::PreVoteLease, Given { change: |raft| raft.rules.pre_vote = true, ..THREE }, "T1 * H1 * cut13 T3 *23 H1 *12"),
-    (Rule::CatchUp, Given { servers: 4, ..THREE }, "T1 * K3 add4@1 *12 P1 *12"),
-    (Rule::TransferWhenCaughtUp, THREE, "T1 * P1 *12 to3@1 *"),
-];
 
 #[test]
 fn raft_f24_pre_vote_lease() {
@@ -132,15 +86,6 @@ fn raft_f26_catch_up() {
 fn raft_f27_transfer_when_caught_up() {
     let (rule, given, events) = &HINDERING[2];
     hinders(*rule, given, events, |it| it.leads(3, 2));
-}
-
-#[test]
-fn the_page_has_a_run_for_each_rule() {
-    let shown = |(rule, given, events): &(Rule, Given, &str)| {
-        let protocol = ProtocolSettings::Classic(settings(given, Some(*rule)));
-        (rule.name(), protocol, given.servers, (*events).to_owned())
-    };
-    check_runs("raft", BREAKING.iter().chain(&HINDERING).map(shown).collect());
 }
 
 /// A setting and what differs without it.

@@ -13,9 +13,6 @@ mod garbage;
 mod leader_state;
 mod lone;
 mod peers;
-#[path = "../common/play.rs"]
-#[expect(dead_code, reason = "the tests of the paper's Raft use all of it")]
-mod play;
 mod pre_vote;
 mod quorum_state;
 mod reconfig;

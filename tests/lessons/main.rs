@@ -1,147 +1,19 @@
-//! The lessons: each is played by its script here, which checks every claim and writes its file. `cargo xtask fix` writes them anew.
-//!
-//! A seed on which a claim does not hold is no variant of the lesson. Whatever its variant, exactly one choice of a question is true.
+//! The committed lessons and rule demos match their scripts in `course/`, and the text fits the chapters.
 #![cfg(not(target_arch = "wasm32"))]
 
-mod clients;
-mod faults;
-mod first_hour;
-mod kafka;
-#[path = "../common/plain.rs"]
-mod plain;
-mod rules;
-mod script;
-
-use plain::plain;
 use raftwerk::explain::{Headline, Write};
-use raftwerk::lesson::{Chapter, ChapterWords, Course, Guess, Lesson, LessonStart, Question, Variant, Words};
-use raftwerk::raft::{ReplicaSet, RoleKind};
-use raftwerk::scenario::{from_json, link};
-use raftwerk::session::{Condition, Session};
+use raftwerk::lesson::{self, ChapterWords, Course, Guess, Lesson, LessonStart, Question, Words};
+use raftwerk::raft::ReplicaSet;
+use raftwerk::scenario::link;
+use raftwerk::session::Session;
 use raftwerk::text::TONGUES;
 use raftwerk::view::draw::long;
+use raftwerk_course::lessons::{self, words};
+use raftwerk_course::{demos, files};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 
 /// The most words of a chapter; what follows an answer is counted apart.
 const WORDS_MAX: usize = 45;
-/// How many variants a lesson has.
-const VARIANTS: usize = 12;
-/// How many seeds are tried for them.
-const SEEDS: u64 = 1_000;
-
-/// The scenarios that have a card below the lessons.
-const SCENARIOS: [&str; 7] =
-    ["figure-7", "figure-8d", "figure-8e", "chain-of-three", "tails-on-a-triangle", "one-way-out", "bad-network"];
-
-/// A lesson as its script has it.
-pub struct Plan {
-    /// The name of the lesson.
-    pub name: &'static str,
-    /// The place of its path.
-    pub path: usize,
-    /// How many minutes it takes.
-    pub minutes: u8,
-    /// What its chapters ask and point at.
-    pub chapters: fn() -> Vec<Chapter>,
-    /// The chapter whose moment stands on its card, from 0.
-    pub still: usize,
-    /// The seed that everybody sees first, if it is a variant.
-    pub seed: u64,
-    /// Plays the script; an error says why a seed is no variant.
-    pub play: fn(u64) -> Result<Variant, String>,
-}
-
-/// A node leads; 0 is any.
-pub const fn leads(node: u8) -> Condition {
-    Condition::Role { node, role: RoleKind::Leader }
-}
-
-/// A node knows that the entry at an offset is committed; 0 is any.
-pub const fn committed(node: u8, offset: u64) -> Condition {
-    Condition::Committed { node, offset }
-}
-
-/// A chapter with a task: all of this is to be brought about by hand.
-pub fn task(all: &[Condition]) -> Chapter {
-    Chapter { asks: Some(Question::Task(all.to_vec())), ..Chapter::default() }
-}
-
-/// A chapter that asks for a node.
-pub fn node(condition: Condition, looks_at: &[u8]) -> Chapter {
-    Chapter { asks: Some(Question::Node(condition)), looks_at: looks_at.to_vec(), ..Chapter::default() }
-}
-
-/// A chapter that offers choices.
-pub fn choices(all: &[Condition], looks_at: &[u8]) -> Chapter {
-    Chapter { asks: Some(Question::Choices(all.to_vec())), looks_at: looks_at.to_vec(), ..Chapter::default() }
-}
-
-/// What a script has made: its runs, and where the chapters stand. `is_kept` says whether no promise is broken in any of them.
-pub fn variant(
-    seed: u64,
-    runs: &[&script::Script],
-    places: &[(u64, Option<u64>)],
-    is_kept: bool,
-) -> Result<Variant, String> {
-    script::claim(runs.iter().all(|run| run.is_kept()) == is_kept, "promises are kept, or not")?;
-    Ok(Variant { seed, runs: runs.iter().map(|run| run.link()).collect(), places: places.to_vec() })
-}
-
-/// A chapter in another run of the lesson: the same script with one thing changed.
-pub fn other(chapter: Chapter) -> Chapter {
-    Chapter { run: 1, ..chapter }
-}
-
-/// A chapter in the third run of the lesson.
-pub fn third(chapter: Chapter) -> Chapter {
-    Chapter { run: 2, ..chapter }
-}
-
-/// A chapter that only tells.
-pub fn tells(looks_at: &[u8]) -> Chapter {
-    Chapter { looks_at: looks_at.to_vec(), ..Chapter::default() }
-}
-
-fn file(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
-}
-
-fn check(name: &str, wanted: &str) {
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
-        std::fs::write(file(name), wanted).expect("the file can be written");
-    }
-    let found = std::fs::read_to_string(file(name)).unwrap_or_default();
-    assert!(found == wanted, "{name} is old; run `cargo xtask fix`");
-}
-
-/// The words of all lessons in a language.
-fn words(code: &str) -> BTreeMap<String, Words> {
-    let path = file(&format!("lessons/{code}.json"));
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|_| panic!("the words are missing: {}", path.display()));
-    serde_json::from_str(&text).unwrap_or_else(|error| panic!("lessons/{code}.json: {error}"))
-}
-
-fn build(plan: &Plan, next: Option<&Plan>) -> Lesson {
-    let others = (1..=SEEDS).filter(|&seed| seed != plan.seed);
-    let all = std::iter::once(plan.seed).chain(others).map(|seed| (plan.play)(seed));
-    let variants: Vec<Variant> = all.clone().filter_map(Result::ok).take(VARIANTS).collect();
-    let why = || all.clone().filter_map(Result::err).next();
-    assert!(variants.len() >= 10, "{}: {} variants, {:?}", plan.name, variants.len(), why());
-    let next = next.map_or_else(String::new, |next| next.name.to_owned());
-    let chapters = (plan.chapters)();
-    let (variant, chapter) = (&variants[0], &chapters[plan.still]);
-    let still = variant.at(chapter, variant.places[plan.still].0).expect("a good run");
-    Lesson {
-        name: plan.name.to_owned(),
-        path: plan.path,
-        minutes: plan.minutes,
-        still: plain(&link::encode(&still.record())),
-        next,
-        chapters,
-        variants,
-    }
-}
 
 /// Whatever the variant, each question has an answer, and only one unless several nodes are right.
 fn check_answers(lesson: &Lesson, words: &Words) {
@@ -217,42 +89,35 @@ fn check_course(lesson: &Lesson, words: &Words) {
     assert_eq!(course.place().0 + 1, lesson.chapters.len());
 }
 
+fn all_lessons() -> Vec<(Lesson, Words)> {
+    lesson::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).expect("every lesson has text")
+}
+
 #[test]
-fn every_lesson_is_what_its_script_makes_and_its_claims_hold() {
-    let mut lessons = Vec::new();
-    let english = words("en");
-    let all: Vec<&Plan> =
-        [first_hour::ALL, faults::ALL, rules::ALL, kafka::ALL, clients::ALL].into_iter().flatten().collect();
-    for (place, plan) in all.iter().enumerate() {
-        let lesson = build(plan, all.get(place + 1).copied());
-        let words = english.get(plan.name).unwrap_or_else(|| panic!("lessons/en.json lacks {}", plan.name));
-        check_words(&lesson, words);
-        check_answers(&lesson, words);
-        check_course(&lesson, words);
-        lessons.push(lesson);
+fn every_claim_holds_and_the_generated_files_are_current() {
+    for (name, content) in lessons::generate().into_iter().chain(demos::generate()) {
+        files::check(name, &content);
     }
-    check("src/lesson/first.json", &(serde_json::to_string(&lessons[0]).expect("plain data") + "\n"));
-    for name in SCENARIOS {
-        let text = std::fs::read_to_string(file(&format!("scenarios/{name}.json"))).expect("it is there");
-        let record = from_json(&text).expect("a good scenario");
-        assert_eq!(english.get(name).map(|words| &words.title), Some(&record.title), "lessons/en.json, {name}");
-        lessons.push(Lesson {
-            name: name.to_owned(),
-            path: 5,
-            minutes: 0,
-            still: link::encode(&record),
-            next: String::new(),
-            chapters: Vec::new(),
-            variants: Vec::new(),
-        });
+}
+
+#[test]
+fn every_lesson_fits_its_text_and_can_be_completed() {
+    for (lesson, words) in all_lessons() {
+        if lesson.chapters.is_empty() {
+            let record = link::decode(&lesson.still).expect("a valid link").expect("a link");
+            assert_eq!(words.title, record.title, "lessons/en.json, {}", lesson.name);
+            continue;
+        }
+        check_words(&lesson, &words);
+        check_answers(&lesson, &words);
+        check_course(&lesson, &words);
     }
-    let lines: Vec<String> = lessons.iter().map(|it| serde_json::to_string(it).expect("plain data")).collect();
-    check("lessons/all.json", &format!("[\n{}\n]\n", lines.join(",\n")));
-    for tongue in &TONGUES {
-        let own = words(tongue.code);
-        translated(tongue.code, &own, &english);
-        let first = serde_json::to_string_pretty(&own[&lessons[0].name]).expect("plain data");
-        check(&format!("locales/{}/first-lesson.json", tongue.code), &(first + "\n"));
+}
+
+#[test]
+fn every_lesson_is_translated() {
+    for language in &TONGUES {
+        translated(language.code, &words(language.code), &words("en"));
     }
 }
 

@@ -175,7 +175,7 @@ fn b06_every_option_and_command_has_a_link_for_ever() {
         let record = opened(link);
         said.extend(schema::said(&serde_json::from_str(&to_json(&record)).expect("JSON")));
     }
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
+    if raftwerk_course::files::is_updating() {
         let mut list = std::fs::read_to_string(LIST).expect("the list is there");
         let mut add = |name: String, record: Record| {
             let session = Session::open(record.clone()).expect("it opens");
@@ -194,7 +194,7 @@ fn b06_every_option_and_command_has_a_link_for_ever() {
     assert!(missing.is_empty(), "no link of the list says {missing:?}");
     for (name, _) in wanted() {
         assert!(
-            std::env::var_os("RAFTWERK_WRITE").is_some() || known.contains_key(&name),
+            raftwerk_course::files::is_updating() || known.contains_key(&name),
             "the list has no {name}: cargo xtask fix adds it"
         );
     }
@@ -246,7 +246,7 @@ fn files_of_the_list_open_as_the_runs_of_its_links() {
     let mut files = std::fs::read_to_string(FILES).unwrap_or_default();
     let links = lines().into_iter().map(|(name, link, _)| (name, link));
     let records: Vec<(String, Record)> = links.map(|(name, link)| (name, opened(&link))).collect();
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
+    if raftwerk_course::files::is_updating() {
         for (_, record) in &records[files.lines().count()..] {
             let file: Value = serde_json::from_str(&to_json(record)).expect("JSON");
             files += &format!("{file}\n");

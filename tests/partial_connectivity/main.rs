@@ -58,11 +58,5 @@ fn leaders(session: &mut Session, us: u64) -> Vec<(u8, u32)> {
 /// The set-up of a case as a scenario, from its start.
 fn check_scenario(name: &str, title: &str, session: &Session) {
     let record = Record { title: title.into(), ..session.record().rewound() };
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios").join(name);
-    let wanted = to_json(&record) + "\n";
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
-        std::fs::write(&path, &wanted).expect("the file can be written");
-    }
-    let found = std::fs::read_to_string(&path).expect("the file is there");
-    assert!(found == wanted, "{name} is old; run `cargo xtask fix`");
+    raftwerk_course::files::check(format!("scenarios/{name}"), &(to_json(&record) + "\n"));
 }

@@ -165,7 +165,7 @@ fn the_servers_of_tikv_are_accused_of_nothing() {
 #[test]
 fn a_trace_of_theirs_that_was_kept_is_still_read_to_its_end() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/trace/tikv.ndjson");
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
+    if raftwerk_course::files::is_updating() {
         let mut cluster = Cluster::new(1);
         (0..400).for_each(|_| cluster.step());
         std::fs::write(path, cluster.lines.join("\n") + "\n").expect("the folder is there");

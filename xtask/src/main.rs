@@ -75,6 +75,8 @@ enum Task {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Fix {
+    /// Only the lessons and the rule demos
+    Lessons,
     /// The first picture and the reference screenshots
     Pictures,
 }
@@ -103,6 +105,7 @@ fn execute(task: Task) -> Result<ExitCode> {
         Task::Test(options) => test::test(&options)?,
         Task::Check { part } => check::check(part)?,
         Task::Fix { part: None, .. } => test::regenerate()?,
+        Task::Fix { part: Some(Fix::Lessons), .. } => test::regenerate_lessons()?,
         Task::Fix { part: Some(Fix::Pictures), quick } => test::regenerate_pictures(quick)?,
         Task::Dist { quick, base_url } => {
             let directory = if quick { build::quick_site()? } else { build::release_site(base_url.as_deref())? };

@@ -62,7 +62,9 @@ pub(crate) fn build_packages() -> Result<()> {
     let cargo = |args: &[&str]| run(cargo().current_dir(&source).args(args).env("CARGO_TARGET_DIR", &target));
     step("packaging the crates", || {
         // The install tests compile these archives, which is all that verification would do.
-        cargo(&["package", "--quiet", "--workspace", "--exclude", "xtask", "--allow-dirty", "--no-verify"])?;
+        let mut args = vec!["package", "--quiet", "--allow-dirty", "--no-verify"];
+        args.extend(CRATES.iter().flat_map(|name| ["--package", name]));
+        cargo(&args)?;
         for name in CRATES.map(|name| format!("{name}-{VERSION}.crate")) {
             fs_err::copy(target.join("package").join(&name), release.join(&name))?;
         }

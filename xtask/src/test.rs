@@ -2,7 +2,7 @@
 
 use crate::browsers::{CHROME, CHROMEDRIVER, node_test, set_up_other_engines};
 use crate::build::{package, quick_site, release_site, site_dir};
-use crate::process::{all, cargo, root, run, step};
+use crate::process::{all, cargo, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
@@ -86,11 +86,17 @@ fn everything(options: &Options) -> Result<()> {
     all([rust, built.and_then(|()| step("end-to-end tests", || run(&mut node)))])
 }
 
-/// `cargo test` for the product's crates. Every caller selects the same packages, so that they share one build.
-pub(crate) fn cargo_test() -> Command {
+/// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.
+fn cargo_for_product(subcommand: &str) -> Command {
     let mut cargo = cargo();
-    cargo.args(["test", "--quiet", "--no-fail-fast", "--no-default-features"]);
+    cargo.args([subcommand, "--quiet", "--no-default-features"]);
     cargo.args(["--workspace", "--exclude", "xtask", "--exclude", "raftwerk-site"]);
+    cargo
+}
+
+pub(crate) fn cargo_test() -> Command {
+    let mut cargo = cargo_for_product("test");
+    cargo.arg("--no-fail-fast");
     cargo
 }
 
@@ -173,13 +179,22 @@ fn e2e_command(options: &Options) -> Result<Command> {
     Ok(node)
 }
 
-/// Formats the code and rewrites the files that tests generate.
+/// Formats the code and rewrites the generated files.
 pub(crate) fn regenerate() -> Result<()> {
     run(cargo().args(["fmt", "--all"]))?;
-    let generators =
-        ["figures", "partial_connectivity", "links", "classic", "kraft", "lessons", "scenarios", "trace", "generated"];
+    let generators = ["figures", "partial_connectivity", "links", "classic", "scenarios", "trace", "generated"];
     let tests = generators.into_iter().flat_map(|name| ["--test", name]);
-    run(cargo_test().arg("--lib").args(tests).env("RAFTWERK_WRITE", "1"))
+    run(cargo_test().arg("--lib").args(tests).env("RAFTWERK_WRITE", "1"))?;
+    // The lesson list includes scenarios, so it comes last.
+    regenerate_lessons()
+}
+
+/// Rewrites the lessons and the rule demos from their scripts, then checks them against their text.
+pub(crate) fn regenerate_lessons() -> Result<()> {
+    // `cargo run` would resolve features without the dev-dependencies, and compile the library a second time.
+    run(cargo_for_product("build").args(["--bin", "generate-course", "--test", "lessons"]))?;
+    run(&mut Command::new(target_dir().join("debug/generate-course")))?;
+    run(cargo_test().args(["--test", "lessons"]))
 }
 
 /// Rewrites the first picture and the reference screenshots.

@@ -1,7 +1,7 @@
 //! Under faults: for students who know the first hour.
 
-use super::script::{Patience, Script, claim, id};
-use super::{Plan, choices, committed, leads, other, tells, variant};
+use crate::plan::{Plan, choices, committed, leads, other, tells, variant};
+use crate::script::{Patience, Script, claim, id};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;

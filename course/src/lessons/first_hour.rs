@@ -1,7 +1,7 @@
 //! The first hour: for everybody, from zero.
 
-use super::script::{Claim, Patience, Script, claim, id, start};
-use super::{Plan, choices, committed, leads, node, other, task, tells, variant};
+use crate::plan::{Plan, choices, committed, leads, node, other, task, tells, variant};
+use crate::script::{Claim, Patience, Script, claim, id, start};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;

@@ -1,6 +1,6 @@
 //! A cluster that is driven in the words of a lesson's script.
 
-use super::plain::plain;
+use crate::plain::plain;
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, RoleKind, Timer, TimerKind};

@@ -1,7 +1,7 @@
 //! What somebody sees who only calls the cluster.
 
-use super::script::{Patience, Script, claim, id};
-use super::{Plan, choices, committed, node, other, tells, variant};
+use crate::plan::{Plan, choices, committed, node, other, tells, variant};
+use crate::script::{Patience, Script, claim, id};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::Ask;
 use raftwerk::session::Condition;

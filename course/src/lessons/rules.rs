@@ -1,7 +1,7 @@
 //! Why each rule is there: take it away, and see what breaks.
 
-use super::script::{Patience, Script, claim, id, start};
-use super::{Plan, choices, committed, leads, other, tells, third, variant};
+use crate::plan::{Plan, choices, committed, leads, other, tells, third, variant};
+use crate::script::{Patience, Script, claim, id, start};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::{Family, MemberChange, ProtocolSettings, ReplicaSet, RoleKind};

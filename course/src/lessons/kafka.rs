@@ -1,7 +1,7 @@
 //! Kafka's KRaft: for people who run it, or read its logs.
 
-use super::script::{Patience, Script, claim, id};
-use super::{Plan, choices, committed, leads, node, other, task, tells, third, variant};
+use crate::plan::{Plan, choices, committed, leads, node, other, task, tells, third, variant};
+use crate::script::{Patience, Script, claim, id};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::kraft::{KRaftSettings, VoterSource};
 use raftwerk::raft::{MemberChange, ReplicaSet, RoleKind};

@@ -20,10 +20,6 @@
 //!
 //! An event that finds nothing to act on is left out.
 
-mod plain;
-
-use plain::plain;
-use raftwerk::page::settings::keeps;
 use raftwerk::raft::classic::{ChangeEnd, ClassicReplica, ClassicSettings, Note, Rules, WhenRefused};
 use raftwerk::raft::{
     Answer, AppendError, Ask, ChangeError, ClientSettings, Either, Form, MemberChange, ProtocolSettings, Replica,
@@ -32,7 +28,6 @@ use raftwerk::raft::{
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Fate, LinkConditions, Property, What};
-use raftwerk::view::say::language;
 use std::collections::BTreeMap;
 
 /// So long that no message arrives by itself.
@@ -418,26 +413,4 @@ fn answered(answer: Answer) -> String {
         Answer::Unknown => "UNKNOWN".into(),
         Answer::Expired => "SESSION_EXPIRED".into(),
     }
-}
-
-/// Checks that the page has a run for each rule that can be switched off: `lessons/rules/`. `cargo xtask fix` writes them.
-pub fn check_runs(name: &str, all: Vec<(&str, ProtocolSettings, u8, String)>) {
-    assert_eq!(all.len(), ProtocolSettings::rules(all[0].1.family()).len(), "one for each rule");
-    let run = |(rule, protocol, servers, events): (&str, ProtocolSettings, u8, String)| {
-        assert!(!language().switch(rule).is_empty(), "{rule} has no name");
-        let shown = Play::shown(servers, protocol, &events);
-        let mut session = Session::open(link::decode(&shown).expect("a good link").expect("a link")).expect("it opens");
-        while session.commands().iter().any(|placed| placed.step >= session.position()) {
-            assert!(session.step(), "the script goes on");
-        }
-        assert_eq!(session.sim().violations().is_empty(), keeps(rule).is_none(), "{rule}\n#{shown}");
-        (rule.to_owned(), plain(&shown))
-    };
-    let runs: BTreeMap<String, String> = all.into_iter().map(run).collect();
-    let wanted = serde_json::to_string_pretty(&runs).expect("plain data") + "\n";
-    let path = format!("{}/lessons/rules/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    if std::env::var_os("RAFTWERK_WRITE").is_some() {
-        std::fs::write(&path, &wanted).expect("the file can be written");
-    }
-    assert!(std::fs::read_to_string(&path).unwrap_or_default() == wanted, "{path} is old; run `cargo xtask fix`");
 }

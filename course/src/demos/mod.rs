@@ -1,0 +1,35 @@
+//! The runs behind *Show me what breaks*: one for each rule that can be disabled.
+
+pub mod kraft;
+pub mod raft;
+
+use crate::plain::plain;
+use crate::play::Play;
+use raftwerk::page::settings::keeps;
+use raftwerk::raft::ProtocolSettings;
+use raftwerk::scenario::link;
+use raftwerk::session::Session;
+use raftwerk::view::say::language;
+use std::collections::BTreeMap;
+
+/// The path and content of each protocol's demo file.
+pub fn generate() -> [(String, String); 2] {
+    [file("raft", raft::demos()), file("kraft", kraft::demos())]
+}
+
+/// Each demo is a rule, the settings without that rule, the number of nodes, and the events.
+fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, String) {
+    assert_eq!(all.len(), ProtocolSettings::rules(all[0].1.family()).len(), "one for each rule");
+    let run = |(rule, protocol, servers, events): (&str, ProtocolSettings, u8, &str)| {
+        assert!(!language().switch(rule).is_empty(), "{rule} has no name");
+        let shown = Play::shown(servers, protocol, events);
+        let mut session = Session::open(link::decode(&shown).expect("a good link").expect("a link")).expect("it opens");
+        while session.commands().iter().any(|placed| placed.step >= session.position()) {
+            assert!(session.step(), "the script goes on");
+        }
+        assert_eq!(session.sim().violations().is_empty(), keeps(rule).is_none(), "{rule}\n#{shown}");
+        (rule.to_owned(), plain(&shown))
+    };
+    let runs: BTreeMap<String, String> = all.into_iter().map(run).collect();
+    (format!("lessons/rules/{name}.json"), serde_json::to_string_pretty(&runs).expect("plain data") + "\n")
+}

@@ -1,0 +1,116 @@
+//! A script for each rule of Raft. `tests/classic/switches.rs` runs each one with and without its rule.
+
+use crate::play::usual;
+use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
+use raftwerk::raft::{ProtocolSettings, ReplicaSet};
+use raftwerk::sim::Property;
+
+/// What a script starts from.
+pub struct Given {
+    pub servers: u8,
+    /// How many of them belong to the cluster at first.
+    members: u8,
+    change: fn(&mut ClassicSettings),
+}
+
+pub const THREE: Given = Given { servers: 3, members: 3, change: |_| () };
+
+pub const fn members(members: u8, servers: u8) -> Given {
+    Given { servers, members, change: |_| () }
+}
+
+pub const LEASES: Given =
+    Given { change: |raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true), ..THREE };
+
+pub fn settings(given: &Given, off: Option<Rule>) -> ClassicSettings {
+    let mut raft = usual();
+    raft.newcomers = ReplicaSet::first(given.servers).without(ReplicaSet::first(given.members));
+    (given.change)(&mut raft);
+    if let Some(rule) = off {
+        raft.off.set(rule, true);
+    }
+    raft
+}
+
+/// The scripts that violate a safety property without their rule.
+pub const BREAKING: &[(Rule, Given, &str, Property)] = &[
+    (Rule::OneVote, THREE, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
+    (Rule::VoteOnDisk, THREE, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
+    (Rule::EntriesOnDisk, THREE, "T1 * P1 1>2 2>1 x K2 U2 K1 T3 *23", Property::LeaderCompleteness),
+    (Rule::CompareLogs, THREE, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
+    (
+        Rule::CountOwnTerm,
+        Given { change: |raft| raft.rules.no_op = false, ..THREE },
+        "T1 * P1 x K1 T3 *23 P3 x K3 U1 T1 *12 T1 *12 K1 U3 T3 *23 T3 *23",
+        Property::LeaderCompleteness,
+    ),
+    (Rule::CheckPrev, THREE, "T1 * P1 1>2x P1 1>2", Property::LogMatching),
+    (Rule::CutAtConflict, THREE, "T1 * H1 1>2=a x P1 1>2 2>1 ~a x K1 T3 *23", Property::LeaderCompleteness),
+    (
+        Rule::RefuseOldTerm,
+        THREE,
+        "T1 * P1 1>3=a x K1 T2 2>3 3>2 2>3 3>2 ~a K2 U1 T1 *13 T1 *13",
+        Property::LeaderCompleteness,
+    ),
+    (
+        Rule::KeepKnown,
+        THREE,
+        "T1 *12 P1 *12 H1 *12 snap1 H1 1>3 3>1 1>3=a ~a 3>1 P1 1>3 3>1 ~a x K1 T3 *23",
+        Property::LeaderCompleteness,
+    ),
+    (Rule::SessionsInSnapshot, THREE, "T1 * reg@1 * H1 * snap3 K3 U3 2#1@1 * H1 *", Property::StateMachineSafety),
+    (
+        Rule::ConfigFromLog,
+        members(3, 5),
+        "T1 * cut3 add4@1 * add5@1 * cut2 P1 * K2 U2 heal T2 *23",
+        Property::LeaderCompleteness,
+    ),
+    (
+        Rule::ConfigRollsBack,
+        members(4, 5),
+        "T1 * rm4@1 x T2 *1234 add5@2 *25 H2 *245 T1 *13 T1 *13",
+        Property::LeaderCompleteness,
+    ),
+    (Rule::OneChange, members(3, 5), "T1 * add4@1 *14 add5@1 *145 T2 *23", Property::LeaderCompleteness),
+    (
+        Rule::ChangeAfterOwnEntry,
+        members(4, 5),
+        "T1 * rm4@1 x T2 2>3 3>2 2>4 4>2 x add5@2 *25 H2 *245 K1 U1 T1 *13 T1 *13",
+        Property::LeaderCompleteness,
+    ),
+    (Rule::Joint, members(3, 5), "T3 * set12345@3 *345 T4 *345 T1 *12", Property::ElectionSafety),
+    (Rule::BothMajorities, members(3, 5), "T1 * set145@1 *145 T2 *23", Property::LeaderCompleteness),
+    (
+        Rule::RemovedDoesNotCount,
+        members(4, 4),
+        "T1 * rm1@1 P1 1>3 1>4 1>2 1>2 2>1x 2>1 x K1 T3 *34",
+        Property::LeaderCompleteness,
+    ),
+    (Rule::RoundForReads, THREE, "T1 * P1 * cut1 T2 *23 P2 *23 R1", Property::LinearizableReads),
+    (Rule::OwnEntryForReads, THREE, "T1 * P1 1>2 2>1 x K1 T2 2>3 3>2 x R2 2>3 3>2", Property::LinearizableReads),
+    (Rule::LeaseNeedsVotes, LEASES, "T1 * P1 * H1 * cut13 T3 *23 P3 *23 R1", Property::LinearizableReads),
+    (Rule::LeaseAndRestart, LEASES, "T1 * P1 * H1 * cut13 K2 U2 T3 *23 P3 *23 R1", Property::LinearizableReads),
+    (
+        Rule::LeaseAndTerms,
+        LEASES,
+        "T2 2>3=a x T1 T1 * P1 * H1 * cut13 T3 x ~a 3>2 T3 *23 P3 *23 R1",
+        Property::LinearizableReads,
+    ),
+    (Rule::LeaseAndTransfer, LEASES, "T1 * P1 * H1 * to2@1 1>2 cut1 *23 P2 *23 R1", Property::LinearizableReads),
+    (Rule::RunOnce, THREE, "T1 * reg@1 * 2#1@1 2#1@1 *", Property::ExactlyOnce),
+];
+
+/// The scripts that make less progress without their rule.
+pub const HINDERING: [(Rule, Given, &str); 3] = [
+    (Rule::PreVoteLease, Given { change: |raft| raft.rules.pre_vote = true, ..THREE }, "T1 * H1 * cut13 T3 *23 H1 *12"),
+    (Rule::CatchUp, Given { servers: 4, ..THREE }, "T1 * K3 add4@1 *12 P1 *12"),
+    (Rule::TransferWhenCaughtUp, THREE, "T1 * P1 *12 to3@1 *"),
+];
+
+pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
+    let demo = |rule: Rule, given: &Given, events| {
+        (rule.name(), ProtocolSettings::Classic(settings(given, Some(rule))), given.servers, events)
+    };
+    let breaking = BREAKING.iter().map(|(rule, given, events, _)| demo(*rule, given, *events));
+    breaking.chain(HINDERING.iter().map(|(rule, given, events)| demo(*rule, given, *events))).collect()
+}

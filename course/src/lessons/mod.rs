@@ -1,0 +1,83 @@
+//! Runs each lesson's script with many seeds. A seed becomes a variant only if all of the script's claims hold.
+
+mod clients;
+mod faults;
+mod first_hour;
+mod kafka;
+mod rules;
+
+use crate::files;
+use crate::plain::plain;
+use crate::plan::Plan;
+use raftwerk::lesson::{Lesson, Variant, Words};
+use raftwerk::scenario::{from_json, link};
+use raftwerk::text::TONGUES;
+use std::collections::BTreeMap;
+
+/// How many variants a lesson has.
+const VARIANTS: usize = 12;
+/// How many seeds are tried for them.
+const SEEDS: u64 = 1_000;
+
+/// The scenarios that have a card below the lessons.
+const SCENARIOS: [&str; 7] =
+    ["figure-7", "figure-8d", "figure-8e", "chain-of-three", "tails-on-a-triangle", "one-way-out", "bad-network"];
+
+/// The text of all lessons in a language.
+pub fn words(code: &str) -> BTreeMap<String, Words> {
+    let name = format!("lessons/{code}.json");
+    serde_json::from_str(&files::read(&name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+fn build(plan: &Plan, next: Option<&Plan>) -> Lesson {
+    let others = (1..=SEEDS).filter(|&seed| seed != plan.seed);
+    let all = std::iter::once(plan.seed).chain(others).map(|seed| (plan.play)(seed));
+    let variants: Vec<Variant> = all.clone().filter_map(Result::ok).take(VARIANTS).collect();
+    let why = || all.clone().filter_map(Result::err).next();
+    assert!(variants.len() >= 10, "{}: {} variants, {:?}", plan.name, variants.len(), why());
+    let next = next.map_or_else(String::new, |next| next.name.to_owned());
+    let chapters = (plan.chapters)();
+    let (variant, chapter) = (&variants[0], &chapters[plan.still]);
+    let still = variant.at(chapter, variant.places[plan.still].0).expect("a good run");
+    Lesson {
+        name: plan.name.to_owned(),
+        path: plan.path,
+        minutes: plan.minutes,
+        still: plain(&link::encode(&still.record())),
+        next,
+        chapters,
+        variants,
+    }
+}
+
+/// A card without chapters, which links to `still`.
+fn scenario_card(name: &str) -> Lesson {
+    let record = from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario");
+    Lesson {
+        name: name.to_owned(),
+        path: 5,
+        minutes: 0,
+        still: link::encode(&record),
+        next: String::new(),
+        chapters: Vec::new(),
+        variants: Vec::new(),
+    }
+}
+
+/// The path and content of each generated lesson file.
+pub fn generate() -> Vec<(String, String)> {
+    let plans: Vec<&Plan> =
+        [first_hour::ALL, faults::ALL, rules::ALL, kafka::ALL, clients::ALL].into_iter().flatten().collect();
+    let lessons = plans.iter().enumerate().map(|(index, plan)| build(plan, plans.get(index + 1).copied()));
+    let cards = lessons.chain(SCENARIOS.map(scenario_card));
+    let lines: Vec<String> = cards.map(|card| serde_json::to_string(&card).expect("plain data")).collect();
+    let mut files = vec![
+        ("lessons/all.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n"))),
+        ("src/lesson/first.json".to_owned(), format!("{}\n", lines[0])),
+    ];
+    for language in &TONGUES {
+        let first = serde_json::to_string_pretty(&words(language.code)[plans[0].name]).expect("plain data");
+        files.push((format!("locales/{}/first-lesson.json", language.code), first + "\n"));
+    }
+    files
+}

@@ -1,7 +1,7 @@
 //! Bytes as the payload of a link with a right checksum, as a fragment, and as a scenario file. Nothing may panic; what is read
 //! is written and read again as the same; and its replay may be cut short anywhere. The fuzzer calls this, and so does a test.
 
-#[path = "../tests/common/plain.rs"]
+#[path = "../course/src/plain.rs"]
 pub mod plain;
 
 use plain::seal;

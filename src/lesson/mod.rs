@@ -1,7 +1,7 @@
 //! Lessons: ordinary runs with chapters and questions.
 //!
 //! Nobody writes down which answer is right: each choice carries a condition, and the run decides. `lessons/all.json` is made by
-//! `tests/lessons/`, which plays the scripts and checks every claim; the words are in a file for each language, such as
+//! `course/`, which plays the scripts and checks every claim; the words are in a file for each language, such as
 //! `lessons/en.json`. What comes from a file is checked here, once.
 
 mod course;

@@ -4,7 +4,6 @@ use super::wire::{self, Big};
 use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use std::borrow::Cow;
-use std::{env, fs};
 
 impl JsonSchema for Big {
     fn inline_schema() -> bool {
@@ -27,11 +26,6 @@ pub fn schema() -> Schema {
 
 #[test]
 fn the_schema_in_docs_is_that_of_the_types() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/scenario.schema.json");
     let wanted = serde_json::to_string_pretty(&schema()).expect("a schema is JSON") + "\n";
-    if env::var_os("RAFTWERK_WRITE").is_some() {
-        fs::write(path, &wanted).expect("docs can be written");
-    }
-    let found = fs::read_to_string(path).unwrap_or_default();
-    assert!(found == wanted, "docs/scenario.schema.json is not that of the types: cargo xtask fix writes it");
+    raftwerk_course::files::check("docs/scenario.schema.json", &wanted);
 }

@@ -158,6 +158,7 @@ impl Page {
         if (self.is_hidden || self.look.panel != Panel::Hunt) && self.hunting.stop() {
             outside.hunt("");
         }
+        self.show_lesson_pane();
         self.project();
         self.note_finished(outside);
         Draws::All

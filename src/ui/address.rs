@@ -92,6 +92,9 @@ pub fn of_lesson(name: &str) -> String {
         parameters.set("lesson", name);
         parameters.delete("chapter");
         parameters.delete("variant");
+        // The current lesson may have opened the protocol view. The reader's own choice is in storage.
+        parameters.delete("view");
+        parameters.delete("tab");
         url.set_hash("");
     })
 }

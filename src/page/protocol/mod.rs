@@ -1,6 +1,7 @@
 //! The protocol view: its options, its actions, and its part of a link.
 
 mod bulk;
+mod lessons;
 mod link;
 mod options;
 mod panels;

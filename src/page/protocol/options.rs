@@ -44,6 +44,8 @@ pub struct ProtocolView {
     pub(super) selection: Option<(Chosen, bool)>,
     /// The `select` parameter of a link whose run is still being replayed.
     pub(super) requested: Option<String>,
+    /// The tab that the current lesson chapter has opened.
+    pub(super) lesson_pane: Option<Pane>,
     mirror: Option<Box<Mirror>>,
     pub(super) comparison: Option<Comparison>,
 }
@@ -57,6 +59,7 @@ impl Default for ProtocolView {
             first_entry: None,
             selection: None,
             requested: None,
+            lesson_pane: None,
             mirror: None,
             comparison: None,
         }

@@ -1,12 +1,12 @@
 //! A cluster that is driven in the words of a lesson's script.
 
 use crate::plain::plain;
-use raftwerk::raft::classic::{ClassicSettings, Rules};
+use raftwerk::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, Note, Role, Rules};
 use raftwerk::raft::kraft::KRaftSettings;
-use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, RoleKind, Timer, TimerKind};
+use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, RoleKind, TaskKind, Timer, TimerKind};
 use raftwerk::scenario::{Record, Start, link};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, FlightName, Groups};
+use raftwerk::sim::{Command, EventName, FlightName, Groups, Mail, Property, What};
 
 /// Why a seed is no variant of a lesson.
 pub type Claim = Result<(), String>;
@@ -56,6 +56,14 @@ impl Script {
     pub fn without(self, rule: &str) -> Self {
         let mut record = self.session.settings().clone();
         record.protocol.switch(rule, false);
+        Self::of(record)
+    }
+
+    /// The same Raft cluster with different settings, from its start.
+    pub fn configure(self, change: impl FnOnce(&mut ClassicSettings)) -> Self {
+        let mut record = self.session.settings().clone();
+        let ProtocolSettings::Classic(settings) = &mut record.protocol else { panic!("expected a Raft cluster") };
+        change(settings);
         Self::of(record)
     }
 
@@ -153,6 +161,12 @@ impl Script {
         let &[(from, to, number, is_copy)] = flights.as_slice() else { return Err("there is no such message".into()) };
         self.act(Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } });
         claim(self.session.step(), "it arrives")
+    }
+
+    /// Runs until the messages that are now in flight on a link have arrived.
+    pub fn await_delivery(&mut self, from: u8, to: u8) -> Claim {
+        let last = self.flights(from, to).pop().ok_or(format!("no message is in flight from {from} to {to}"))?;
+        self.until("the delivery", |run| !run.flights(from, to).contains(&last))
     }
 
     /// The only message from one node to another is held.
@@ -256,6 +270,48 @@ impl Script {
     pub fn x(&self, node: u8) -> Option<u64> {
         let map = self.session.sim().replica(id(node))?.listener().map();
         map.first().map(|&(_, value)| value)
+    }
+
+    pub fn raft(&self, node: u8) -> Option<&ClassicReplica> {
+        self.session.sim().replica(id(node))?.classic()
+    }
+
+    pub fn last_applied(&self, node: u8) -> u64 {
+        self.session.sim().replica(id(node)).map_or(0, |replica| replica.listener().next_offset())
+    }
+
+    /// A leader's nextIndex and matchIndex for a follower.
+    pub fn indexes(&self, leader: u8, follower: u8) -> Option<(u64, u64)> {
+        let Role::Leader { progress, .. } = self.raft(leader)?.role() else { return None };
+        progress.get(id(follower)).map(|it| (it.next, it.matched))
+    }
+
+    /// The last Raft message in flight on a link.
+    pub fn message(&self, from: u8, to: u8) -> Option<&ClassicMessage> {
+        let (_, flight) =
+            self.session.sim().flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to))).last()?;
+        let Mail::Peer(Either::Classic(message)) = &flight.message else { return None };
+        Some(message)
+    }
+
+    /// Whether a node gave this reason in the last event.
+    pub fn has_noted(&self, note: Note) -> bool {
+        self.session.last_step().iter().any(|event| event.what == What::Note(Either::Classic(note)))
+    }
+
+    /// The tasks in a node's executor queue, with their deadlines in microseconds.
+    pub fn tasks(&self, node: u8) -> Vec<(u64, TaskKind)> {
+        let queue = self.session.sim().raft_client(id(node)).map(|client| client.queue()).unwrap_or_default();
+        queue.into_iter().map(|(due_us, _, kind)| (due_us, kind)).collect()
+    }
+
+    pub fn deadline_us(&self, node: u8, task: TaskKind) -> Result<u64, String> {
+        let found = self.tasks(node).into_iter().find(|&(_, kind)| kind == task);
+        found.map(|(due_us, _)| due_us).ok_or(format!("node {node} has no task {task:?}"))
+    }
+
+    pub fn violates(&self, property: Property) -> bool {
+        self.session.sim().violations().iter().any(|violation| violation.property == property)
     }
 
     pub fn is_kept(&self) -> bool {

@@ -186,3 +186,20 @@ test("a task is done by hand, undone, or shown, and nothing of the lesson happen
   assert.equal(await page.getByText("You did it.").count(), 0);
   await it.done();
 });
+
+test("a lesson opens the panel that it refers to, and the next lesson returns to the simple view", async () => {
+  const options = { viewport: { width: 390, height: 844 }, reducedMotion: "no-preference" };
+  const it = await open(browser, `${server.address}?lesson=log-repair`, options);
+  const { page } = it;
+  await page.locator(".inspector .state").getByText("nextIndex").waitFor();
+  await it.done();
+
+  const last = await open(browser, `${server.address}?lesson=graceful-shutdown&chapter=3`, options);
+  await last.page.locator(".executors .scheduled").getByText("shutdown timeout").waitFor();
+  await button(last.page, "Advance the clock").click();
+  const next = last.page.locator(".lesson a.solid");
+  await until(last.page, "the link to the next lesson", async () => await next.count() > 0);
+  await next.click();
+  await last.page.locator(".page:not(.protocol) .lesson").getByText(words["no-answer"].title).waitFor();
+  await last.done();
+});

@@ -48,16 +48,19 @@ fn no_text_uses_a_nonstandard_phrase() {
 #[test]
 fn the_lessons_teach_the_standard_terms() {
     let names = "RequestVote, AppendEntries, Fetch, commitIndex, nextIndex, matchIndex, votedFor, Log Matching, \
-        Leader Completeness, Election Safety";
+        Leader Completeness, Election Safety, Leader Append-Only, State Machine Safety, leaderCommit, lastApplied, \
+        InstallSnapshot, lastIncludedIndex, lastIncludedTerm";
     let english = "election timeout, fetch timeout, timer, times out, starts an election, candidate, split vote, \
         steps down, resigns, increments, adopts, committed, entry, index, record, offset, replicates, applies, \
         state machine, more up-to-date, at least as up-to-date, consistency check, conflicts, truncates, partition, \
         side, heal, persists, paused, safety property, holds, violated, configuration, membership change, \
         joint consensus, leadership transfer, stale read, linearizable, request, response, high watermark, Figure 8, \
-        observer, active controller";
+        observer, active controller, not linearizable, consensus, replicated state machines, Figure 3, Figure 4, \
+        fast backtracking, snapshot, learners, redirects, lease, event executor, graceful shutdown, mock time";
     let chinese = "选举超时, 计时器, 发起选举, 候选人, 选票瓜分, 退位, 任期, 已提交, 日志条目, 索引, 复制, 应用到状态机, \
         一样新, 一致性检查, 冲突, 截断, 网络分区, 恢复, 持久化, 暂停, 安全性, 配置, 成员变更, 联合共识, 领导权转移, \
-        线性一致性, 请求, 响应, 提交索引, 高水位, 纪元";
+        线性一致性, 请求, 响应, 提交索引, 高水位, 纪元, 至少一样新, 共识, 复制状态机, 快速回退, 快照, 学习者, 重定向, \
+        租约, 事件执行器, 优雅关闭, 模拟时间";
     for (code, terms) in [("en", english), ("en", names), ("zh", chinese), ("zh", names)] {
         let text = lessons(code).values().flat_map(visible).collect::<Vec<_>>().join("\n");
         let missing: Vec<_> = terms.split(", ").filter(|term| !has(&text, term)).collect();
@@ -92,6 +95,16 @@ fn search_finds_the_names_that_the_paper_and_kafka_use() {
             ("log matching", "late-message"),
             ("election restriction", "longest-log"),
             ("high watermark", "who-asks-whom"),
+            ("snapshot", "snapshots"),
+            ("InstallSnapshot", "snapshots"),
+            ("joint consensus", "joint-consensus"),
+            ("executor", "event-executor"),
+            ("nextIndex", "log-repair"),
+            ("leaderCommit", "why-consensus"),
+            ("Figure 3", "safety-properties"),
+            ("broadcastTime", "timing"),
+            ("lease reads", "redirects-and-leases"),
+            ("mock time", "graceful-shutdown"),
             ("KIP-853", "empty-disk"),
         ] {
             assert!(lessons[name].matches(query), "{}: {query}", language.code);

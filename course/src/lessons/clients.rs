@@ -18,6 +18,7 @@ pub static ALL: &[Plan] = &[
         seed: 1,
         play: leader_reads,
     },
+    super::leases::PLAN,
 ];
 
 // No answer came. Did my write happen?

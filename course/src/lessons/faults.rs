@@ -19,6 +19,10 @@ pub static ALL: &[Plan] = &[
     },
     Plan { name: "late-message", path: 1, minutes: 4, chapters: late_chapters, still: 0, seed: 1, play: late },
     Plan { name: "nobody-can-lead", path: 1, minutes: 5, chapters: nobody_chapters, still: 0, seed: 1, play: nobody },
+    super::log_repair::PLAN,
+    super::safety::PLAN,
+    super::timing::PLAN,
+    super::snapshots::PLAN,
 ];
 
 // Can a leader that was voted out still finish a write?

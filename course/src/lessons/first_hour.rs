@@ -56,6 +56,7 @@ pub static ALL: &[Plan] = &[
         play: may_fail,
     },
     Plan { name: "lose-a-write", path: 0, minutes: 10, chapters: lose_chapters, still: 1, seed: 1, play: lose },
+    super::consensus::PLAN,
 ];
 
 // Who leads when nobody does?

@@ -47,6 +47,8 @@ pub static ALL: &[Plan] = &[
         seed: 1,
         play: replace,
     },
+    super::executor::PLAN,
+    super::shutdown::PLAN,
 ];
 
 // Who asks whom?

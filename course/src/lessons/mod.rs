@@ -1,10 +1,19 @@
 //! Runs each lesson's script with many seeds. A seed becomes a variant only if all of the script's claims hold.
 
 mod clients;
+mod consensus;
+mod executor;
 mod faults;
 mod first_hour;
+mod joint_consensus;
 mod kafka;
+mod leases;
+mod log_repair;
 mod rules;
+mod safety;
+mod shutdown;
+mod snapshots;
+mod timing;
 
 use crate::files;
 use crate::plain::plain;

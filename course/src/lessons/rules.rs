@@ -23,6 +23,7 @@ pub static ALL: &[Plan] = &[
         seed: 1,
         play: three_to_five,
     },
+    super::joint_consensus::PLAN,
 ];
 
 // Why does a returning node topple a healthy leader?

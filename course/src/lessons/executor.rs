@@ -1,0 +1,89 @@
+//! From Kafka's poll loop to an event executor: the same run in both executor modes.
+
+use crate::plan::{Plan, choices, leads, other, tells, variant};
+use crate::script::{Script, claim, id};
+use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::raft::{Form, TaskKind, Timer, TimerKind};
+use raftwerk::session::Condition;
+use raftwerk::sim::What;
+
+pub const PLAN: Plan = Plan { name: "event-executor", path: 3, minutes: 5, chapters, still: 2, seed: 1, play };
+
+fn chapters() -> Vec<Chapter> {
+    vec![
+        tells(&[]),
+        tells(&[]),
+        choices(&[Condition::Entries { node: 2, count: 2 }], &[2]),
+        other(tells(&[2])),
+        other(choices(&[leads(2), leads(3)], &[2, 3])),
+        other(tells(&[])),
+    ]
+}
+
+fn controllers(seed: u64, form: Form) -> Result<Script, String> {
+    let mut record = Script::controllers(seed, 0, true).session.settings().at_start(seed);
+    record.client.form = form;
+    let mut run = Script::of(record);
+    run.on(3_000);
+    claim(run.leaders() == [1] && run.log(2).len() == 1, "node 1 is the leader")?;
+    Ok(run)
+}
+
+/// Writes a record and runs until it is in flight to node 2.
+fn send_record(run: &mut Script) -> Result<(), String> {
+    run.write(1, 1);
+    run.until("a Fetch response with the record", |run| {
+        run.session.sim().flights().any(|(key, flight)| key.to == id(2) && flight.message.summary().entries > 0)
+    })
+}
+
+fn has_run(run: &Script, task: TaskKind) -> bool {
+    run.session.last_step().iter().any(|event| matches!(event.what, What::Task { kind, .. } if kind == task))
+}
+
+/// Crashes the leader and runs until node 2 succeeds it. Returns both positions.
+fn fail_over(run: &mut Script) -> Result<(u64, u64), String> {
+    run.crash(1);
+    let crashed = run.session.position();
+    run.until("an election", |run| !run.leaders().is_empty())?;
+    claim(run.leaders() == [2], "node 2 wins")?;
+    Ok((crashed, run.session.position()))
+}
+
+fn task_count(run: &Script) -> u64 {
+    run.nodes().filter_map(|node| run.session.sim().raft_client(id(node))).map(|it| it.executor().counters().1).sum()
+}
+
+// `Script::here` would move the playhead, and both runs must receive their commands at the same times.
+fn play(seed: u64) -> Result<Variant, String> {
+    let mut poll = controllers(seed, Form::OnePoll)?;
+    let idle = poll.session.position();
+    claim(poll.nodes().all(|node| matches!(poll.tasks(node)[..], [(_, TaskKind::Poll)])), "each queue has one poll")?;
+    send_record(&mut poll)?;
+    let sent = poll.session.position();
+    let scheduled_us = poll.deadline_us(2, TaskKind::Poll)?;
+    poll.await_delivery(1, 2)?;
+    let polled = poll.session.position();
+    let is_early = has_run(&poll, TaskKind::Poll) && poll.session.sim().now_us() < scheduled_us;
+    claim(is_early && poll.log(2).len() == 2, "the poll runs early and appends the record")?;
+    claim(poll.deadline_us(2, TaskKind::Poll)? > poll.session.sim().now_us(), "the poll reschedules itself")?;
+    fail_over(&mut poll)?;
+
+    let mut events = controllers(seed, Form::SeparateEvents)?;
+    send_record(&mut events)?;
+    let fetch_timeout = TaskKind::Timer(Timer::new(TimerKind::Fetch));
+    let before_us = events.deadline_us(2, fetch_timeout)?;
+    events.await_delivery(1, 2)?;
+    let handled = events.session.position();
+    claim(has_run(&events, TaskKind::Message(id(1))) && events.log(2).len() == 2, "a task handles the response")?;
+    claim(events.deadline_us(2, fetch_timeout)? > before_us, "a later fetch timeout replaces the earlier one")?;
+    let (crashed, elected) = fail_over(&mut events)?;
+
+    let outcome = |run: &Script| (run.session.sim().now_us(), run.session.digests().protocol);
+    claim(outcome(&poll) == outcome(&events), "both modes take the same actions at the same times")?;
+    claim(task_count(&events) > task_count(&poll), "separate events need more tasks")?;
+
+    let places =
+        [(idle, None), (idle, None), (sent, Some(polled)), (handled, None), (crashed, Some(elected)), (elected, None)];
+    variant(seed, &[&poll, &events], &places, true)
+}

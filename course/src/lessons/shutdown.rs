@@ -1,0 +1,56 @@
+//! Graceful shutdown on an executor, and testing its timeout with mock time.
+
+use crate::plan::{Plan, choices, leads, other, tells, variant};
+use crate::script::{Script, claim, id};
+use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::raft::{Ended, RoleKind, TaskKind, Timer, TimerKind};
+use raftwerk::session::Condition;
+use raftwerk::sim::Command;
+
+pub const PLAN: Plan = Plan { name: "graceful-shutdown", path: 3, minutes: 4, chapters, still: 0, seed: 1, play };
+
+fn chapters() -> Vec<Chapter> {
+    let waiting = [Condition::Role { node: 1, role: RoleKind::Resigned }];
+    vec![choices(&[leads(0)], &[1]), other(choices(&waiting, &[1])), other(tells(&[1])), other(tells(&[1]))]
+}
+
+/// Asks node 1 to shut down at 3 s. Returns the deadline of its shutdown timeout.
+fn shut_down(run: &mut Script) -> Result<u64, String> {
+    claim(run.leaders() == [1], "node 1 is the leader")?;
+    run.act(Command::Shutdown { replica: id(1), timeout_ms: 5_000 });
+    let announces =
+        run.session.sim().flights().any(|(_, it)| it.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
+    claim(run.role(1) == Some(RoleKind::Resigned) && announces, "node 1 resigns and sends EndQuorumEpoch")?;
+    let deadline_us = run.deadline_us(1, TaskKind::Timer(Timer::new(TimerKind::Shutdown)))?;
+    claim(deadline_us == 8_000_000, "the timeout is scheduled for 8 s")?;
+    Ok(deadline_us)
+}
+
+fn play(seed: u64) -> Result<Variant, String> {
+    let mut run = Script::controllers(seed, 0, true);
+    let deadline_us = shut_down(&mut run)?;
+    let resigned = run.here();
+    run.until("the end of the shutdown", |run| run.role(1).is_none())?;
+    let stopped = run.here();
+    let sim = run.session.sim();
+    claim(sim.ended(id(1)) == Some(Ended::Completed) && sim.now_us() < deadline_us, "the shutdown completes in time")?;
+    claim(run.leaders().len() == 1 && run.tasks(1).is_empty(), "node 1 has a successor and no tasks")?;
+
+    let mut alone = Script::controllers(seed, 0, true);
+    alone.crash(2);
+    alone.crash(3);
+    let deadline_us = shut_down(&mut alone)?;
+    let requested = alone.here();
+    alone.until("the last event before the deadline", |run| run.session.next_due_us() >= deadline_us)?;
+    let waiting = alone.here();
+    claim(alone.role(1) == Some(RoleKind::Resigned), "node 1 is still waiting")?;
+    alone.session.step();
+    let timed_out = alone.here();
+    let sim = alone.session.sim();
+    claim(sim.ended(id(1)) == Some(Ended::TimedOut) && sim.now_us() == deadline_us, "one step reaches the deadline")?;
+    let replay = Script::of(alone.session.record());
+    claim(replay.session.digests() == alone.session.digests(), "a replay is identical")?;
+
+    let places = [(resigned, Some(stopped)), (requested, Some(waiting)), (waiting, None), (timed_out, None)];
+    variant(seed, &[&run, &alone], &places, true)
+}

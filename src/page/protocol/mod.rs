@@ -2,6 +2,7 @@
 
 mod bulk;
 mod demonstrate;
+mod lessons;
 mod link;
 mod options;
 mod panels;

@@ -1,7 +1,7 @@
 //! The first hour: for everybody, from zero.
 
-use super::script::{Claim, Patience, Script, claim, id, start};
-use super::{Plan, choices, committed, leads, node, other, task, tells, variant};
+use crate::plan::{Plan, choices, committed, leads, node, other, task, tells, variant};
+use crate::script::{Claim, Patience, Script, claim, id, start};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;
@@ -56,6 +56,7 @@ pub static ALL: &[Plan] = &[
         play: may_fail,
     },
     Plan { name: "lose-a-write", path: 0, minutes: 10, chapters: lose_chapters, still: 1, seed: 1, play: lose },
+    super::consensus::PLAN,
 ];
 
 // Who leads when nobody does?

@@ -1,0 +1,55 @@
+//! The correct answer to a problem.
+
+use super::case::Kind;
+use super::problem::{Problem, Question};
+
+/// A part of an answer. Each value is a list of numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    /// 1 for true, 0 for false.
+    VoteGranted,
+    /// 1 for true, 0 for false.
+    Success,
+    Term,
+    /// The term of each entry.
+    Log,
+    CommitIndex,
+    /// Node numbers from 1, ascending.
+    Winners,
+    /// The number of a listed event, from 1.
+    Event,
+    /// The number of one of the [rules](Kind::rules) of `bug`, from 1.
+    Rule,
+}
+
+pub type Answer = Vec<(Field, Vec<u64>)>;
+
+impl Problem {
+    #[must_use]
+    pub fn answer(&self) -> Answer {
+        match &self.question {
+            Question::Delivery(delivery) => {
+                let state = &delivery.correct.state;
+                let reply = delivery.correct.reply.into_iter().map(u64::from).collect();
+                let term = (Field::Term, vec![state.term.into()]);
+                let log = (Field::Log, state.log.iter().copied().map(u64::from).collect());
+                let commit = (Field::CommitIndex, vec![state.commit_index]);
+                match self.kind {
+                    Kind::Vote => vec![(Field::VoteGranted, reply), term],
+                    Kind::Append => vec![(Field::Success, reply), term, log, commit],
+                    _ => vec![commit],
+                }
+            }
+            Question::Election(election) => {
+                vec![(Field::Winners, election.winners().iter().map(|id| u64::from(id.0) + 1).collect())]
+            }
+            Question::Bug { violation, .. } => {
+                let rule = (1..).zip(Kind::Bug.rules()).filter(|(_, rule)| *rule == self.case.rule());
+                vec![
+                    (Field::Event, vec![*violation as u64 + 1]),
+                    (Field::Rule, rule.map(|(number, _)| number).collect()),
+                ]
+            }
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! The kinds of problems, and the cases that each kind covers.
+
+use super::random::Draws;
+use crate::raft::Family;
+use crate::raft::checks::ProtocolRule;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Vote = 0,
+    Append = 1,
+    Election = 2,
+    Commit = 3,
+    Bug = 4,
+}
+
+/// The circumstance that decides a problem.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Case {
+    // RequestVote. Each rejection has exactly one reason.
+    StaleCandidate,
+    AlreadyVoted,
+    OlderLastTerm,
+    ShorterLog,
+    NewerLastTerm,
+    LongEnoughLog,
+    VoteInNewTerm,
+    RepeatedRequest,
+    // AppendEntries.
+    StaleLeader,
+    MissingEntry,
+    TermMismatch,
+    Conflict,
+    NewEntries,
+    KnownEntries,
+    CommitLimited,
+    // A successful AppendEntries response.
+    NoMajority,
+    OldTermEntry,
+    MajorityReached,
+    MajorityBehind,
+    IndirectCommit,
+    // An election.
+    LongerLogLoses,
+    ShorterLogLoses,
+    WinsDespiteRejection,
+    TooFewRunning,
+}
+
+impl Kind {
+    pub const ALL: [Self; 5] = [Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
+
+    /// The name in URLs and in storage.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Vote => "vote",
+            Self::Append => "append",
+            Self::Election => "election",
+            Self::Commit => "commit",
+            Self::Bug => "bug",
+        }
+    }
+
+    /// The cases from which a seed selects. In a `bug` problem, a node handles the case incorrectly.
+    #[must_use]
+    pub const fn cases(self) -> &'static [Case] {
+        use Case::*;
+        match self {
+            Self::Vote => &[
+                StaleCandidate,
+                AlreadyVoted,
+                OlderLastTerm,
+                ShorterLog,
+                NewerLastTerm,
+                LongEnoughLog,
+                VoteInNewTerm,
+                RepeatedRequest,
+            ],
+            // One rejection is listed twice, so that half of all requests are rejected.
+            Self::Append => &[
+                StaleLeader,
+                MissingEntry,
+                TermMismatch,
+                TermMismatch,
+                Conflict,
+                NewEntries,
+                KnownEntries,
+                CommitLimited,
+            ],
+            Self::Election => &[LongerLogLoses, ShorterLogLoses, WinsDespiteRejection, TooFewRunning],
+            Self::Commit => &[NoMajority, OldTermEntry, MajorityReached, MajorityBehind, IndirectCommit],
+            Self::Bug => &[AlreadyVoted, OlderLastTerm, StaleLeader, TermMismatch, KnownEntries, OldTermEntry],
+        }
+    }
+
+    /// The rules that decide problems of this kind.
+    #[must_use]
+    pub fn rules(self) -> Vec<&'static ProtocolRule> {
+        let mut rules = Vec::new();
+        for rule in self.cases().iter().map(|case| case.rule()) {
+            if !rules.contains(&rule) {
+                rules.push(rule);
+            }
+        }
+        rules
+    }
+
+    /// The case of a seed, which is known without generating the problem.
+    #[must_use]
+    pub fn case(self, seed: u64) -> Case {
+        self.start(seed).0
+    }
+
+    pub(super) fn start(self, seed: u64) -> (Case, Draws) {
+        let mut draws = Draws::new(seed, self as u8);
+        (self.cases()[draws.index(self.cases().len())], draws)
+    }
+}
+
+impl Case {
+    /// The deciding rule. Its id is part of a storage key.
+    #[must_use]
+    pub fn rule(self) -> &'static ProtocolRule {
+        use Case::*;
+        let id = match self {
+            StaleCandidate => "raft-current-term",
+            AlreadyVoted | RepeatedRequest => "raft-one-vote",
+            OlderLastTerm | ShorterLog | NewerLastTerm | LongEnoughLog | LongerLogLoses | ShorterLogLoses => {
+                "raft-up-to-date"
+            }
+            VoteInNewTerm => "raft-higher-term",
+            StaleLeader => "raft-leader-term",
+            MissingEntry | TermMismatch => "raft-consistency",
+            Conflict | KnownEntries => "raft-conflict",
+            NewEntries => "raft-append",
+            CommitLimited => "raft-follower-commit",
+            NoMajority | MajorityReached | MajorityBehind => "raft-majority-match",
+            OldTermEntry | IndirectCommit => "raft-own-term",
+            WinsDespiteRejection | TooFewRunning => "raft-majority-votes",
+        };
+        let mut rules = Family::Classic.rulebook().iter().flat_map(|(_, rules)| rules.iter());
+        rules.find(|rule| rule.id == id).expect("the rulebook has every deciding rule")
+    }
+}

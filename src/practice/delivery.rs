@@ -1,0 +1,216 @@
+//! One message delivery in the terms of Figure 2, and the case that it illustrates.
+
+use super::case::Case;
+use super::random::NoJitter;
+use super::run::{Run, correct_settings};
+use crate::raft::classic::{AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings};
+use crate::raft::{Context, Effects, Either, ProtocolSettings, Replica, ReplicaId, RoleKind};
+use crate::sim::{EventName, Mail};
+use std::cmp::Ordering;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeState {
+    pub id: ReplicaId,
+    pub role: RoleKind,
+    pub term: u32,
+    pub voted_for: Option<ReplicaId>,
+    /// The term of each entry.
+    pub log: Vec<u32>,
+    pub commit_index: u64,
+    /// By node, with the leader's last index in its own place. Empty unless the node is a leader.
+    pub match_index: Vec<u64>,
+}
+
+impl NodeState {
+    pub(super) fn of(id: ReplicaId, replica: &ClassicReplica) -> Self {
+        Self {
+            id,
+            role: replica.role().kind(),
+            term: replica.term(),
+            voted_for: replica.voted(),
+            log: (1..=replica.last_index()).filter_map(|index| replica.term_at(index)).collect(),
+            commit_index: replica.commit_index(),
+            match_index: replica.peers().iter().flatten().filter_map(|peer| peer.matched).collect(),
+        }
+    }
+
+    /// The term and the index of the last entry.
+    #[must_use]
+    pub fn last(&self) -> (u32, u64) {
+        (self.log.last().copied().unwrap_or(0), self.log.len() as u64)
+    }
+
+    #[must_use]
+    pub fn term_at(&self, index: u64) -> Option<u32> {
+        self.log.get(usize::try_from(index).ok()?.checked_sub(1)?).copied()
+    }
+
+    /// The highest index that the leader knows a majority to store.
+    #[must_use]
+    pub fn majority_index(&self) -> u64 {
+        let all = || self.match_index.iter().copied();
+        all().filter(|&index| 2 * all().filter(|&other| other >= index).count() > all().count()).max().unwrap_or(0)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Message {
+    RequestVote {
+        term: u32,
+        last_term: u32,
+        last_index: u64,
+    },
+    AppendEntries {
+        term: u32,
+        prev_term: u32,
+        prev_index: u64,
+        entries: Vec<u32>,
+        commit: u64,
+    },
+    /// A successful AppendEntries response that confirms the log up to `index`.
+    Acknowledgement {
+        term: u32,
+        index: u64,
+    },
+}
+
+impl Message {
+    /// Heartbeats are left out, because Figure 2 does not say what their "last new entry" is.
+    fn of(message: &ClassicMessage) -> Option<Self> {
+        Some(match *message {
+            ClassicMessage::RequestVote { term, last: (last_term, last_index), .. } => {
+                Self::RequestVote { term, last_term, last_index }
+            }
+            ClassicMessage::AppendEntries { term, prev_term, prev_index, ref records, commit, .. } => {
+                let entries = records.as_ref()?.entries().iter().map(|entry| entry.epoch).collect();
+                Self::AppendEntries { term, prev_term, prev_index, entries, commit }
+            }
+            ClassicMessage::Appended { term, outcome: AppendOutcome::Matches { index }, .. } => {
+                Self::Acknowledgement { term, index }
+            }
+            _ => return None,
+        })
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// voteGranted or success, if the node replies.
+    pub reply: Option<bool>,
+    pub state: NodeState,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Delivery {
+    /// The position of the run just before the delivery.
+    pub position: u64,
+    pub from: ReplicaId,
+    pub message: Message,
+    pub before: NodeState,
+    /// The outcome in the run.
+    pub actual: Outcome,
+    /// The outcome with every rule enabled.
+    pub correct: Outcome,
+    pub case: Case,
+}
+
+impl Delivery {
+    /// The run's next event, if it makes a clear problem. Copies of the receiver compute the outcomes.
+    pub(super) fn next(run: &Run, is_wanted: impl Fn(Case) -> bool) -> Option<Self> {
+        let sim = &run.sim;
+        let EventName::Delivery { from, to, number, .. } = sim.next_event()?.name else { return None };
+        let replica =
+            run.replica(to).filter(|it| it.last_index() >= 2 && it.term() >= 2 && !sim.is_blocked(to, from))?;
+        let (_, flight) = sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
+        let Mail::Peer(Either::Classic(sent)) = &flight.message else { return None };
+        let (message, before) = (Message::of(sent)?, NodeState::of(to, replica));
+        let case = classify(&before, from, &message).filter(|&case| is_wanted(case))?;
+        let outcome = |settings: &ClassicSettings| {
+            let (mut copy, effects, now_us) = (replica.clone(), &mut Effects::default(), sim.next_due_us());
+            copy.handle(from, sent.clone(), &mut Context { now_us, settings, random: &mut NoJitter, effects });
+            let reply = effects.sends.iter().find_map(|(_, reply)| match *reply {
+                Either::Classic(ClassicMessage::Vote { granted, .. }) => Some(granted),
+                Either::Classic(ClassicMessage::Appended { outcome, .. }) => {
+                    Some(matches!(outcome, AppendOutcome::Matches { .. }))
+                }
+                _ => None,
+            });
+            effects.fault.is_none().then(|| Outcome { reply, state: NodeState::of(to, &copy) })
+        };
+        let ProtocolSettings::Classic(settings) = &sim.settings().protocol else { return None };
+        let (actual, correct) = (outcome(settings)?, outcome(correct_settings())?);
+        Some(Self { position: sim.steps(), from, message, before, actual, correct, case })
+    }
+
+    #[must_use]
+    pub fn is_violation(&self) -> bool {
+        self.actual != self.correct
+    }
+}
+
+/// `None` if no single rule decides the outcome, or if Figure 2 leaves it open.
+fn classify(node: &NodeState, from: ReplicaId, message: &Message) -> Option<Case> {
+    match *message {
+        Message::RequestVote { term, last_term, last_index } => vote_case(node, from, term, (last_term, last_index)),
+        Message::AppendEntries { term, prev_term, prev_index, ref entries, commit } => {
+            append_case(node, term, (prev_term, prev_index), entries, commit)
+        }
+        Message::Acknowledgement { term, index } => commit_case(node, from, index).filter(|_| term == node.term),
+    }
+}
+
+fn vote_case(node: &NodeState, from: ReplicaId, term: u32, theirs: (u32, u64)) -> Option<Case> {
+    let (ours, has_rival) = (node.last(), node.voted_for.is_some_and(|id| id != from));
+    match term.cmp(&node.term) {
+        _ if theirs.1 == 0 => None,
+        Ordering::Less => (theirs >= ours).then_some(Case::StaleCandidate),
+        Ordering::Equal if has_rival => (theirs >= ours).then_some(Case::AlreadyVoted),
+        Ordering::Equal if node.voted_for.is_some() => (theirs >= ours).then_some(Case::RepeatedRequest),
+        _ if theirs.0 < ours.0 => (theirs.1 >= ours.1).then_some(Case::OlderLastTerm),
+        _ if theirs.0 > ours.0 => (theirs.1 <= ours.1).then_some(Case::NewerLastTerm),
+        _ if theirs.1 < ours.1 => Some(Case::ShorterLog),
+        _ if has_rival => Some(Case::VoteInNewTerm),
+        _ => Some(Case::LongEnoughLog),
+    }
+}
+
+fn append_case(
+    node: &NodeState,
+    term: u32,
+    (prev_term, prev): (u32, u64),
+    entries: &[u32],
+    commit: u64,
+) -> Option<Case> {
+    let end = prev + entries.len() as u64;
+    // Read literally, Figure 2 would lower commitIndex here.
+    let lowers_commit = commit > node.commit_index && end < node.commit_index;
+    if node.role != RoleKind::Follower || prev == 0 || lowers_commit {
+        return None;
+    }
+    let conflicts = (prev + 1..).zip(entries).any(|(index, &new)| node.term_at(index).is_some_and(|own| own != new));
+    match node.term_at(prev) {
+        own if term < node.term => (own == Some(prev_term)).then_some(Case::StaleLeader),
+        None => Some(Case::MissingEntry),
+        Some(own) if own != prev_term => Some(Case::TermMismatch),
+        _ if conflicts => Some(Case::Conflict),
+        _ if end < node.last().1 => Some(Case::KnownEntries),
+        _ if commit > end && end > node.commit_index => Some(Case::CommitLimited),
+        _ => (end > node.last().1).then_some(Case::NewEntries),
+    }
+}
+
+fn commit_case(node: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
+    if index <= node.commit_index.max(*node.match_index.get(from.index())?) || index > node.last().1 {
+        return None;
+    }
+    let mut updated = node.clone();
+    updated.match_index[from.index()] = index;
+    let is_current = |index| node.term_at(index) == Some(node.term);
+    match updated.majority_index() {
+        stored if stored <= node.commit_index => is_current(index).then_some(Case::NoMajority),
+        stored if !is_current(stored) => Some(Case::OldTermEntry),
+        stored if stored < index => Some(Case::MajorityBehind),
+        _ if !is_current(node.commit_index + 1) => Some(Case::IndirectCommit),
+        _ => Some(Case::MajorityReached),
+    }
+}

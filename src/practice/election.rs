@@ -1,0 +1,107 @@
+//! Which nodes can win an election. Each running node holds one on its own copy of the run.
+
+use super::case::Case;
+use super::delivery::NodeState;
+use super::random::Draws;
+use super::run::Run;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::scenario::Record;
+use crate::sim::Command;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Candidacy {
+    pub id: ReplicaId,
+    /// Includes the candidate's own vote.
+    pub votes: ReplicaSet,
+    pub wins: bool,
+    /// The run up to the end of the election.
+    pub record: Record,
+    /// The position just before the timeout that starts the election.
+    pub position: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Election {
+    pub nodes: Vec<NodeState>,
+    pub crashed: ReplicaSet,
+    pub candidacies: Vec<Candidacy>,
+    /// The index of the candidacy that illustrates the case.
+    pub example: usize,
+}
+
+fn drop_messages(run: &mut Run) {
+    for (from, to, number, is_copy) in run.flights() {
+        run.apply(Command::Drop { from, to, number, is_copy });
+    }
+}
+
+/// Holds an election in `term`, which no node has reached.
+fn candidacy(mut run: Run, id: ReplicaId, term: u32) -> Option<Candidacy> {
+    for _ in run.replica(id)?.term() + 1..term {
+        run.time_out(id);
+        drop_messages(&mut run);
+    }
+    let position = run.sim.steps();
+    run.time_out(id);
+    // The requests, then the responses.
+    for _ in 0..2 {
+        for flight in run.flights() {
+            if !run.is_leader(id) {
+                run.apply(Command::RunNow { event: flight.into() });
+            }
+        }
+    }
+    let votes = run.sim.ids().filter(|&voter| run.replica(voter).is_some_and(|it| it.voted() == Some(id))).collect();
+    Some(Candidacy { id, votes, wins: run.is_leader(id), record: run.record(), position })
+}
+
+/// A running node whose log illustrates the case.
+fn example(running: &[&NodeState], case: Case) -> Option<usize> {
+    const MAJORITY: usize = 3;
+    let support = |node: &NodeState| running.iter().filter(|voter| voter.last() <= node.last()).count();
+    let winners = || running.iter().filter(|node| support(node) >= MAJORITY).map(|node| node.last());
+    running.iter().position(|node| {
+        let ((term, index), votes) = (node.last(), support(node));
+        match case {
+            Case::LongerLogLoses => votes < MAJORITY && winners().any(|winner| winner.1 < index),
+            Case::ShorterLogLoses => votes < MAJORITY && winners().any(|winner| winner.0 == term),
+            Case::WinsDespiteRejection => (MAJORITY..running.len()).contains(&votes),
+            _ => votes < MAJORITY && 2 * votes > running.len(),
+        }
+    })
+}
+
+impl Election {
+    /// Crashes some nodes of a copy of the run and restarts its leaders, if the logs then illustrate the case.
+    pub(super) fn from(run: &Run, case: Case, draws: &mut Draws) -> Option<Self> {
+        let ids = || run.sim.ids();
+        let state = |id| Some(NodeState::of(id, run.replica(id).filter(|it| it.last_index() > 0)?));
+        let nodes: Vec<_> = ids().map(state).collect::<Option<_>>()?;
+        let crashes = if case == Case::TooFewRunning { 2 } else { draws.below(2) };
+        let crashed: ReplicaSet = (0..crashes).filter_map(|_| draws.pick(ids())).collect();
+        let running: Vec<_> = nodes.iter().filter(|node| !crashed.contains(node.id)).collect();
+        let has_one_last_term = nodes.iter().all(|node| node.last().0 == nodes[0].last().0);
+        // A timer that is due right now would start a second election.
+        if has_one_last_term || run.sim.next_due_us() == run.sim.now_us() {
+            return None;
+        }
+        let example = example(&running, case)?;
+        let mut start = run.clone();
+        start.apply(Command::Heal);
+        for replica in ids().filter(|&id| crashed.contains(id) || run.is_leader(id)) {
+            start.apply(Command::Crash { replica, keep_unflushed: false });
+            if !crashed.contains(replica) {
+                start.apply(Command::Restart { replica, is_wiped: false });
+            }
+        }
+        drop_messages(&mut start);
+        let term = nodes.iter().map(|node| node.term).max()? + 1;
+        let candidacies = running.iter().map(|node| candidacy(start.clone(), node.id, term)).collect::<Option<_>>()?;
+        Some(Self { nodes, crashed, candidacies, example })
+    }
+
+    #[must_use]
+    pub fn winners(&self) -> ReplicaSet {
+        self.candidacies.iter().filter(|it| it.wins).map(|it| it.id).collect()
+    }
+}

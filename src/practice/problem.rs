@@ -1,0 +1,130 @@
+//! The search for a seed's problem.
+
+use super::case::{Case, Kind};
+use super::delivery::Delivery;
+use super::election::Election;
+use super::random::Draws;
+use super::run::Run;
+use crate::raft::classic::Rule;
+use crate::scenario::Record;
+use std::ops::Range;
+
+/// Far more runs than the rarest case needs.
+const RUNS_MAX: u32 = 5_000;
+/// The number of events in a `bug` problem.
+const EVENTS: usize = 5;
+/// Logs change slowly, so only some positions are considered for an election.
+const ELECTION_INTERVAL: u64 = 8;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Question {
+    /// What does the receiver do?
+    Delivery(Box<Delivery>),
+    Election(Election),
+    /// Which of these events violates a rule? Exactly one does.
+    Bug {
+        events: Vec<Delivery>,
+        violation: usize,
+    },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    pub kind: Kind,
+    pub seed: u64,
+    pub case: Case,
+    pub question: Question,
+    /// The run from which the question is taken.
+    pub record: Record,
+}
+
+impl Problem {
+    /// `None` if the search gives up, which no tested seed causes.
+    #[must_use]
+    pub fn generate(kind: Kind, seed: u64) -> Option<Self> {
+        let (case, mut draws) = kind.start(seed);
+        let is_disabled = |rule: &Rule| kind == Kind::Bug && case.rule().switch == Some(rule.name());
+        let off = Rule::ALL.into_iter().filter(is_disabled).collect();
+        // Drawn before the search, so that every place is equally likely.
+        let violation = draws.index(EVENTS);
+        (0..RUNS_MAX).find_map(|_| {
+            let mut run = Run::new(draws.below(u32::MAX).into(), off);
+            let question = match kind {
+                Kind::Vote | Kind::Append | Kind::Commit => Question::Delivery(
+                    search(&mut run, &mut draws, |run, _| Delivery::next(run, |it| it == case))?.into(),
+                ),
+                Kind::Election => Question::Election(search(&mut run, &mut draws, |run, draws| {
+                    run.sim.steps().is_multiple_of(ELECTION_INTERVAL).then(|| Election::from(run, case, draws))?
+                })?),
+                Kind::Bug => Question::Bug { events: bug_events(&mut run, &mut draws, case, violation)?, violation },
+            };
+            Some(Self { kind, seed, case, question, record: run.record() })
+        })
+    }
+
+    /// The delivery that the deciding rule applies to; `None` for an election.
+    #[must_use]
+    pub fn delivery(&self) -> Option<&Delivery> {
+        match &self.question {
+            Question::Delivery(delivery) => Some(delivery),
+            Question::Bug { events, violation } => events.get(*violation),
+            Question::Election(_) => None,
+        }
+    }
+
+    /// The runs that demonstrate the answer, each with the positions from which a step is to be played: one run for each
+    /// candidate or listed event.
+    #[must_use]
+    pub fn demonstrations(&self) -> Vec<(&Record, Range<u64>)> {
+        let event = |it: &Delivery| (&self.record, it.position..it.position + 1);
+        match &self.question {
+            Question::Delivery(delivery) => vec![event(delivery)],
+            Question::Bug { events, .. } => events.iter().map(event).collect(),
+            Question::Election(election) => {
+                election.candidacies.iter().map(|it| (&it.record, it.position..it.record.position)).collect()
+            }
+        }
+    }
+
+    /// The index of the demonstration that shows the deciding rule.
+    #[must_use]
+    pub const fn deciding_demonstration(&self) -> usize {
+        match &self.question {
+            Question::Delivery(_) => 0,
+            Question::Bug { violation, .. } => *violation,
+            Question::Election(election) => election.example,
+        }
+    }
+}
+
+/// Plays a run until `inspect`, which is called before each event, finds something.
+fn search<T>(run: &mut Run, draws: &mut Draws, mut inspect: impl FnMut(&Run, &mut Draws) -> Option<T>) -> Option<T> {
+    while !run.is_over() {
+        run.disturb(draws);
+        if let Some(found) = inspect(run, draws) {
+            return Some(found);
+        }
+        run.sim.step();
+    }
+    None
+}
+
+/// Events of a run in their order: a violation at the index `violation`, and correct events of different cases.
+fn bug_events(run: &mut Run, draws: &mut Draws, case: Case, violation: usize) -> Option<Vec<Delivery>> {
+    let (mut events, mut is_found) = (Vec::<Delivery>::new(), false);
+    search(run, draws, |run, draws| {
+        let event = Delivery::next(run, |next| {
+            if next == case { !is_found && events.len() >= violation } else { events.iter().all(|it| it.case != next) }
+        });
+        let event = event.filter(|it| it.is_violation() == (it.case == case))?;
+        if event.is_violation() {
+            is_found = true;
+            while events.len() > violation {
+                events.remove(draws.index(events.len()));
+            }
+        }
+        events.push(event);
+        (is_found && events.len() == EVENTS).then_some(())
+    })?;
+    Some(events)
+}

@@ -1,0 +1,36 @@
+//! The generator's random numbers.
+
+use crate::raft::{Purpose, Random, ReplicaId};
+use crate::sim::{Stream, scale};
+
+/// One of the engine's frozen streams, on a link that no cluster has.
+#[derive(Clone, Debug)]
+pub struct Draws(Stream);
+
+impl Draws {
+    pub fn new(seed: u64, purpose: u8) -> Self {
+        Self(Stream::of_link(seed, ReplicaId(u8::MAX), ReplicaId(purpose)))
+    }
+
+    pub fn below(&mut self, bound: u32) -> u32 {
+        scale(self.0.draw(), bound)
+    }
+
+    pub fn index(&mut self, length: usize) -> usize {
+        self.below(u32::try_from(length).unwrap_or(u32::MAX)) as usize
+    }
+
+    pub fn pick<T: Copy>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
+        let items: Vec<T> = items.into_iter().collect();
+        items.get(self.index(items.len())).copied()
+    }
+}
+
+/// For a copy of a replica, whose timeouts do not matter.
+pub(super) struct NoJitter;
+
+impl Random for NoJitter {
+    fn below(&mut self, _: Purpose, _: u32) -> u32 {
+        0
+    }
+}

@@ -1,0 +1,138 @@
+//! A run of five nodes under random faults, with short logs and single-digit terms.
+
+use super::random::Draws;
+use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, Off};
+use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
+use crate::scenario::{Record, from_json};
+use crate::sim::{Command, FlightName, Groups, Mail, Placed, Sim, SimSettings};
+use std::sync::LazyLock;
+
+const ENTRIES_MAX: u64 = 8;
+const TERM_MAX: u32 = 8;
+const STEPS_MAX: u64 = 400;
+
+static CLUSTER: LazyLock<Record> =
+    LazyLock::new(|| from_json(include_str!("cluster.json")).expect("cluster.json is a valid scenario"));
+
+/// The settings with every rule enabled.
+pub(super) fn correct_settings() -> &'static ClassicSettings {
+    let ProtocolSettings::Classic(settings) = &CLUSTER.protocol else { unreachable!("cluster.json specifies Raft") };
+    settings
+}
+
+#[derive(Clone)]
+pub(super) struct Run {
+    pub sim: Sim,
+    commands: Vec<Placed>,
+    /// The value of the next client command.
+    value: u64,
+}
+
+impl Run {
+    pub fn new(seed: u64, off: Off) -> Self {
+        let Record { replicas, links, client, .. } = *CLUSTER;
+        let protocol = ProtocolSettings::Classic(ClassicSettings { off, ..correct_settings().clone() });
+        let sim = Sim::new(SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() });
+        Self { sim, commands: Vec::new(), value: 1 }
+    }
+
+    /// The run so far, positioned at its end.
+    pub fn record(&self) -> Record {
+        Record {
+            seed: self.sim.settings().seed,
+            protocol: self.sim.settings().protocol.clone(),
+            commands: self.commands.clone(),
+            position: self.sim.steps(),
+            ..CLUSTER.clone()
+        }
+    }
+
+    pub fn replica(&self, id: ReplicaId) -> Option<&ClassicReplica> {
+        if let Either::Classic(replica) = self.sim.replica(id)? { Some(replica) } else { None }
+    }
+
+    pub fn is_leader(&self, id: ReplicaId) -> bool {
+        self.replica(id).is_some_and(|it| it.role().kind() == RoleKind::Leader)
+    }
+
+    /// The messages in flight, in a fixed order.
+    pub fn flights(&self) -> Vec<FlightName> {
+        let mut all: Vec<_> = self.sim.flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
+        all.sort_unstable();
+        all
+    }
+
+    /// Applies a command, unless the state does not allow it.
+    pub fn apply(&mut self, command: Command) {
+        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
+        if self.sim.apply(placed).is_ok() {
+            self.commands.push(placed);
+        }
+    }
+
+    pub fn time_out(&mut self, id: ReplicaId) {
+        if let Some(event) = self.sim.campaign(id) {
+            self.apply(Command::RunNow { event });
+        }
+    }
+
+    /// A node is down only if a disabled rule made it fail.
+    pub fn is_over(&self) -> bool {
+        self.sim.steps() >= STEPS_MAX || self.sim.ids().any(|id| self.replica(id).is_none_or(|it| it.term() > TERM_MAX))
+    }
+
+    /// Sometimes injects a fault or a client command.
+    pub fn disturb(&mut self, draws: &mut Draws) {
+        if let Some(command) = self.draw_command(draws) {
+            self.apply(command);
+        }
+    }
+
+    fn draw_command(&mut self, draws: &mut Draws) -> Option<Command> {
+        let ids = self.sim.ids();
+        Some(match draws.below(100) {
+            0..7 => {
+                let replica = draws.pick(ids.filter(|&id| self.is_leader(id)))?;
+                let (count, value, leader) = (draws.pick([1, 1, 2])?, self.value, self.replica(replica)?);
+                // Early leaders leave room for the entries of later terms.
+                if leader.last_index() + u64::from(count) > ENTRIES_MAX.min(u64::from(leader.term()) + 3) {
+                    return None;
+                }
+                self.value += u64::from(count);
+                Command::Append { replica, key: 0, value, count }
+            }
+            7..9 => Command::RunNow { event: self.sim.campaign(draws.pick(ids)?)? },
+            9..12 => {
+                let mut groups = Groups::default();
+                groups.put(self.sim.leader()?.0, 1);
+                groups.put(draws.pick(ids)?, 1);
+                Command::Partition { groups }
+            }
+            12..15 => Command::Heal,
+            fault @ 15..31 => {
+                let (from, to, number, is_copy) = draws.pick(self.flights())?;
+                let by_us = (1 + draws.below(8)) * 100_000;
+                match fault {
+                    15..23 => Command::Drop { from, to, number, is_copy },
+                    23..29 => Command::Delay { from, to, number, is_copy, by_us },
+                    _ => Command::Duplicate { from, to, number, after_us: by_us },
+                }
+            }
+            // Entries that arrive after their successors are otherwise rare.
+            31..37 => {
+                let has_entries = |name: &FlightName| {
+                    self.sim.flights().any(|(key, flight)| {
+                        (key.from, key.to, key.number, key.is_copy) == *name
+                            && matches!(
+                                flight.message,
+                                Mail::Peer(Either::Classic(ClassicMessage::AppendEntries { records: Some(_), .. }))
+                            )
+                    })
+                };
+                let (from, to, number, _) = draws.pick(self.flights().into_iter().filter(has_entries))?;
+                Command::Duplicate { from, to, number, after_us: (1 + draws.below(4)) * 100_000 }
+            }
+            _ => return None,
+        })
+    }
+}

@@ -3,6 +3,7 @@
 
 use gloo_utils::window;
 use raftwerk::lesson::LessonStart;
+use raftwerk::page::practice::{self, Request};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsValue;
 use web_sys::Url;
@@ -40,7 +41,7 @@ fn replace(href: &str) {
 
 fn put_lesson(url: &Url, lesson: Option<(&str, LessonStart)>) {
     let parameters = url.search_params();
-    LESSON_PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
+    LESSON_PARAMETERS.into_iter().chain(practice::PARAMETERS).for_each(|name| parameters.delete(name));
     let Some((name, start)) = lesson else { return };
     url.set_hash("");
     parameters.set("lesson", name);
@@ -92,6 +93,7 @@ pub fn of_lesson(name: &str) -> String {
         parameters.set("lesson", name);
         parameters.delete("chapter");
         parameters.delete("variant");
+        practice::PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
         url.set_hash("");
     })
 }
@@ -103,6 +105,35 @@ pub fn of_full_page(fragment: &str) -> String {
         url.search_params().delete("embed");
         url.set_hash(fragment);
     })
+}
+
+/// The URL of a practice problem or worksheet; without one, that of the simulator.
+pub fn of_practice(request: Option<Request>) -> String {
+    edited(|url| {
+        put_lesson(url, None);
+        url.set_hash("");
+        raftwerk::page::protocol::PARAMETERS.into_iter().for_each(|name| url.search_params().delete(name));
+        request.iter().flat_map(Request::parameters).for_each(|(name, value)| url.search_params().set(name, &value));
+    })
+}
+
+/// The URL of a problem's run in the protocol view.
+pub fn of_practice_run(fragment: &str) -> String {
+    edited(|url| {
+        url.set_href(&of_full_page(fragment));
+        url.search_params().set("view", "protocol");
+    })
+}
+
+pub fn set_practice(request: Request) {
+    replace(&of_practice(Some(request)));
+}
+
+/// Adds a history entry, so that the back button returns to the previous problem.
+pub fn push_practice(request: Request) {
+    if let Ok(history) = window().history() {
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&of_practice(Some(request))));
+    }
 }
 
 /// Gives an open overlay a history entry, so that the back button closes it, and removes the entry afterwards.
@@ -130,10 +161,18 @@ pub fn finish_back() -> bool {
     true
 }
 
-/// Follows a link in an overlay, replacing the overlay's history entry. Modified clicks are left to the browser.
-pub fn follow_from_overlay(event: &web_sys::MouseEvent, href: &str) {
-    if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+/// Stops the browser from following a link, and returns true. Modified clicks are left to the browser.
+pub fn intercept(event: &web_sys::MouseEvent) -> bool {
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key());
+    if is_plain {
         event.prevent_default();
+    }
+    is_plain
+}
+
+/// Follows a link in an overlay, replacing the overlay's history entry.
+pub fn follow_from_overlay(event: &web_sys::MouseEvent, href: &str) {
+    if intercept(event) {
         let _ = window().location().replace(href);
     }
 }

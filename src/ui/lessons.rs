@@ -4,7 +4,7 @@
 use super::motion::Motion;
 use super::stage::Stage;
 use super::words::{Tells, saved_runs};
-use super::{address, browser};
+use super::{address, browser, practice};
 use raftwerk::lesson::{self, Lesson, Words};
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::store::SavedRun;
@@ -123,6 +123,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             }
         }
     };
+    let kinds = practice::matching_kinds(&search);
 
     html! {
         <main class="marks lessons">
@@ -134,14 +135,18 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 }
             </p>
             <h1 tabindex="-1"><input type="search" aria-label={words.question} placeholder={words.question} value={(*search).clone()} oninput={typed} /></h1>
-            { for words.paths.into_iter().enumerate().map(path) }
+            { for words.paths.into_iter().enumerate().take(1).map(path) }
+            if !all.is_empty() {
+                { practice::section(&kinds) }
+            }
+            { for words.paths.into_iter().enumerate().skip(1).map(path) }
             if !earlier.is_empty() && search.is_empty() {
                 <section>
                     <div><h2>{ labels().panels.earlier }</h2></div>
                     { saved_runs(earlier, on_earlier) }
                 </section>
             }
-            if !all.is_empty() && !all.iter().any(|(_, said)| said.matches(&search)) {
+            if !all.is_empty() && kinds.is_empty() && !all.iter().any(|(_, said)| said.matches(&search)) {
                 <p class="note" role="status">{ words.none_found }</p>
             }
         </main>

@@ -1,0 +1,123 @@
+## Navigation
+
+practice-title = Practice
+practice-intro = Solve problems generated from simulated runs. Rules that you get wrong come up more often.
+practice-keywords = practice practise problems exercises quiz exam homework worksheet
+practice-kinds = Problem types
+practice-election = Elections
+practice-commit = Commitment
+practice-bug = Find the bug
+practice-leave = Simulator
+practice-number = Problem { $seed }
+practice-bad-link = This practice link cannot be opened
+practice-bad-kind = “{ $value }” is not a problem type. Use vote, append, election, commit or bug.
+practice-bad-seed = “{ $value }” is not a valid problem number (seed). Use a whole number from 0 to { $max }.
+practice-bad-count = “{ $value }” is not a valid number of problems. Use a whole number from 1 to { $max }.
+practice-no-problem = No problem could be generated for seed { $seed }. Use another seed.
+
+## Statements
+
+practice-vote-question = Do you grant this vote?
+practice-vote-task = You are the node that receives this request. Decide how to reply, and give your currentTerm afterwards.
+practice-append-question = Do you accept these entries?
+practice-append-task = You are the follower that receives this request. Decide how to reply, and give your state afterwards. The “last new entry” in Figure 2 is the last entry in the request.
+practice-election-question = Which nodes can become leader?
+practice-election-task = There is no leader. Consider each running node in turn as the only candidate in a term that no other node has reached. All messages between running nodes arrive, and crashed nodes stay down.
+practice-commit-question = How far may this leader commit?
+practice-commit-task = You are the leader that receives this response. Update matchIndex, and then advance commitIndex as far as the rules allow.
+practice-bug-question = Which event violates a rule?
+practice-bug-task = One rule is disabled in this run. Each of these selected events shows a node’s state, the message that it receives and the result. Exactly one result is wrong. Find that event, and name the rule.
+practice-assumptions = The cluster has five nodes. Use the rules in Figure 2 of the Raft paper. Each log entry is shown as its term.
+practice-node = Node { $node }
+practice-node-crashed = Node { $node } (crashed)
+practice-receiver = Node { $node } ({ $role })
+practice-request = { $name } from node { $node }
+practice-response = Node { $node }’s response to an AppendEntries request that ended at index { $index }
+practice-event = Event { $number }
+practice-result = Result
+practice-index = Log index
+practice-entries = Request
+
+## The answer form
+
+practice-your-answer = Your answer
+practice-field-reply = Reply
+practice-field-term = currentTerm afterwards
+practice-field-log = Log afterwards
+practice-field-commit = commitIndex afterwards
+practice-field-winners = Nodes that can win
+practice-field-event = Event with the wrong result
+practice-field-rule = Violated rule
+practice-grant = Grant
+practice-accept = Accept
+practice-reject = Reject
+practice-log-hint = List the term of each entry. The field starts with your current log.
+practice-need-option = Select an option.
+practice-need-node = Select at least one node.
+practice-need-number = Enter a whole number, such as 3.
+practice-need-log = Enter 1 to { $max } single-digit terms separated by spaces, such as 1 1 2.
+practice-check = Check answer
+practice-skip = Skip
+practice-next = Next problem
+
+## Feedback
+
+practice-correct = Your answer is correct.
+practice-incorrect = Your answer is not correct.
+practice-given = Your answer: { $answer }
+practice-rule = Deciding rule
+practice-rule-own-term = A leader advances commitIndex only to an entry from its current term.
+practice-rule-majority = A leader commits an entry only when it knows that a majority stores it.
+practice-playback = Playback
+practice-playback-start = This is the cluster just before the event.
+practice-replay = Replay
+practice-play = Play
+practice-pause = Pause
+practice-back = Back
+practice-step = Step
+practice-open = Open this run in the simulator
+practice-progress = Your progress: { $correct } of { $total } correct
+practice-score = { $correct } of { $total } correct
+practice-review = This rule will come up more often.
+practice-not-saved = Your progress could not be saved because browser storage is full, disabled or unreadable. It is kept until you leave this page.
+
+## Explanations
+
+practice-why-adopts = The request’s term ({ $term }) is higher than currentTerm ({ $own }), so the node first adopts term { $term } and clears votedFor.
+practice-why-stale = The request’s term ({ $term }) is lower than currentTerm ({ $own }), so the node must reject the request and keep its term.
+practice-why-voted = The node has already given its vote in term { $term } to node { $voted }, so it must reject the request.
+practice-why-repeated = The node’s vote in term { $term } went to this same candidate, node { $voted }, whose log is at least as up-to-date as its own. The node grants the vote again.
+practice-why-new-term = The vote for node { $voted } applied only to term { $own }. The candidate’s log is at least as up-to-date as the voter’s, so the voter grants the vote.
+practice-why-older = The candidate’s log ends in term { $term }, but the voter’s ends in term { $own }. The later term takes precedence over length, so the voter must reject the request.
+practice-why-newer = The candidate’s log ends in term { $term }, and the voter’s ends in term { $own }. The later term takes precedence over length, so the voter grants the vote.
+practice-why-shorter = Both logs end in term { $term }, but lastLogIndex ({ $index }) is lower than the voter’s last index ({ $own }). The voter must reject the request.
+practice-why-long-enough = Both logs end in term { $term }, and lastLogIndex ({ $index }) is at least the voter’s last index ({ $own }). The voter grants the vote.
+practice-why-missing = The follower’s log ends at index { $own }, so it has no entry at prevLogIndex ({ $index }). The follower must reject the request.
+practice-why-mismatch = The follower’s entry at prevLogIndex ({ $index }) has term { $own }, but prevLogTerm is { $term }. The follower must reject the request.
+practice-why-conflict = The consistency check passes. At index { $index }, the follower’s entry has term { $own }, but the request’s entry has term { $term }. The follower deletes its entries from that index onward and appends the new ones.
+practice-why-known = The consistency check passes, and the follower already has every entry in the request. Nothing conflicts, so the follower must keep its whole log, up to index { $index }.
+practice-why-appends = The follower’s entry at prevLogIndex ({ $index }) has term { $term }, which equals prevLogTerm. The follower accepts the request and appends any entries that it lacks.
+practice-why-unchanged = A rejected request changes neither the log nor commitIndex.
+practice-why-commit-min = The follower sets commitIndex to { $own }, the minimum of leaderCommit ({ $commit }) and the index of the request’s last entry ({ $last }).
+practice-why-commit-same = The follower’s commitIndex stays at { $own } because leaderCommit ({ $commit }) does not exceed it.
+practice-why-stored = The matchIndex values of nodes 1 to 5 are now { $indexes }, counting the leader’s last index as its own value. The highest index that at least three nodes have reached is N = { $index }.
+practice-why-no-majority = N does not exceed commitIndex, which stays at { $commit }.
+practice-why-old-term = That entry is from term { $term }, but currentTerm is { $own }, so commitIndex must stay at { $commit }.
+practice-why-commits = That entry is from the current term ({ $term }), so commitIndex advances to { $index }.
+practice-why-indirect = That entry is from the current term ({ $term }), so commitIndex advances to { $index }. This also commits every preceding entry from an earlier term.
+practice-why-election = A candidate needs three of the five votes, even if some nodes have crashed. Each voter compares the logs by last term and then by length.
+practice-why-wins = Node { $node } (last term { $term }, last index { $index }) wins with its own vote and the votes of { $voters }.
+practice-why-loses = Node { $node } (last term { $term }, last index { $index }) gets only its own vote and the vote of { $voters }.
+practice-why-alone = Node { $node } (last term { $term }, last index { $index }) gets only its own vote.
+practice-why-bug = Node { $node } violates this rule in event { $number }.
+
+## Worksheets
+
+practice-worksheet = Worksheet
+practice-key = Answer key
+practice-make-worksheet = Create a worksheet
+practice-first = First problem number
+practice-count = Number of problems
+practice-update = Update
+practice-print = Print
+practice-student = Name

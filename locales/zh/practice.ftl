@@ -1,0 +1,123 @@
+## Navigation
+
+practice-title = 练习
+practice-intro = 题目由模拟运行生成。答错的规则会更常出现。
+practice-keywords = 练习 习题 测验 考试 作业 练习卷 practice
+practice-kinds = 题型
+practice-election = 选举
+practice-commit = 提交
+practice-bug = 找出错误
+practice-leave = 模拟器
+practice-number = 第 { $seed } 题
+practice-bad-link = 无法打开此练习链接
+practice-bad-kind = “{ $value }”不是有效的题型。请使用 vote、append、election、commit 或 bug。
+practice-bad-seed = “{ $value }”不是有效的题号（种子）。请使用 0 到 { $max } 之间的整数。
+practice-bad-count = “{ $value }”不是有效的题目数量。请使用 1 到 { $max } 之间的整数。
+practice-no-problem = 无法为种子 { $seed } 生成题目。请换一个种子。
+
+## Statements
+
+practice-vote-question = 你会投这一票吗？
+practice-vote-task = 你是收到该请求的节点。请决定如何响应，并给出处理后的 currentTerm。
+practice-append-question = 你会接受这些条目吗？
+practice-append-task = 你是收到该请求的跟随者。请决定如何响应，并给出处理后的状态。图 2 中的“最后一个新条目”指请求中的最后一个条目。
+practice-election-question = 哪些节点能成为领导者？
+practice-election-task = 当前没有领导者。请依次假设每个运行中的节点是唯一的候选人，且其任期高于所有其他节点。运行中的节点之间的消息都能送达，已崩溃的节点不会重启。
+practice-commit-question = 这个领导者能提交到哪里？
+practice-commit-task = 你是收到该响应的领导者。请更新 matchIndex，然后在规则允许的范围内尽量推进 commitIndex。
+practice-bug-question = 哪个事件违反了规则？
+practice-bug-task = 这次运行禁用了一条规则。下面选出的每个事件都给出节点的状态、它收到的消息和处理结果，其中恰好有一个结果是错的。请找出该事件，并指出它违反的规则。
+practice-assumptions = 集群有五个节点。请依据 Raft 论文图 2 的规则作答。每个日志条目用其任期表示。
+practice-node = 节点 { $node }
+practice-node-crashed = 节点 { $node }（已崩溃）
+practice-receiver = 节点 { $node }（{ $role }）
+practice-request = 来自节点 { $node } 的 { $name }
+practice-response = 节点 { $node } 对截至索引 { $index } 的 AppendEntries 请求的响应
+practice-event = 事件 { $number }
+practice-result = 结果
+practice-index = 日志索引
+practice-entries = 请求
+
+## The answer form
+
+practice-your-answer = 你的答案
+practice-field-reply = 响应
+practice-field-term = 处理后的 currentTerm
+practice-field-log = 处理后的日志
+practice-field-commit = 处理后的 commitIndex
+practice-field-winners = 能当选的节点
+practice-field-event = 结果有误的事件
+practice-field-rule = 违反的规则
+practice-grant = 同意
+practice-accept = 接受
+practice-reject = 拒绝
+practice-log-hint = 请列出每个条目的任期。输入框中已填入当前的日志。
+practice-need-option = 请选择一项。
+practice-need-node = 请至少选择一个节点。
+practice-need-number = 请输入一个非负整数，例如 3。
+practice-need-log = 请输入 1 到 { $max } 个一位数的任期，用空格分隔，例如 1 1 2。
+practice-check = 检查答案
+practice-skip = 跳过
+practice-next = 下一题
+
+## Feedback
+
+practice-correct = 回答正确。
+practice-incorrect = 回答有误。
+practice-given = 你的答案：{ $answer }
+practice-rule = 起决定作用的规则
+practice-rule-own-term = 领导者只能把 commitIndex 推进到属于其当前任期的条目。
+practice-rule-majority = 领导者只有确认多数节点已存储某个条目后，才能提交它。
+practice-playback = 回放
+practice-playback-start = 这是事件发生前的集群。
+practice-replay = 重播
+practice-play = 播放
+practice-pause = 暂停
+practice-back = 后退
+practice-step = 单步
+practice-open = 在模拟器中打开这次运行
+practice-progress = 你的进度：共 { $total } 题，答对 { $correct } 题
+practice-score = 共 { $total } 题，答对 { $correct } 题
+practice-review = 这条规则会更常出现。
+practice-not-saved = 浏览器存储已满、被禁用或无法读取，进度未能保存。离开本页之前，进度仍会保留。
+
+## Explanations
+
+practice-why-adopts = 请求的任期（{ $term }）高于 currentTerm（{ $own }），因此节点先采用任期 { $term } 并清空 votedFor。
+practice-why-stale = 请求的任期（{ $term }）低于 currentTerm（{ $own }），因此节点必须拒绝请求，并保持自己的任期。
+practice-why-voted = 节点在任期 { $term } 已投票给节点 { $voted }，因此必须拒绝请求。
+practice-why-repeated = 节点在任期 { $term } 的选票正是投给了该候选人（节点 { $voted }），且候选人的日志至少一样新，因此节点再次同意投票。
+practice-why-new-term = 投给节点 { $voted } 的选票只对任期 { $own } 有效。候选人的日志至少与投票者的一样新，因此投票者同意投票。
+practice-why-older = 候选人日志的最后任期是 { $term }，而投票者的是 { $own }。比较时任期优先于长度，因此投票者必须拒绝请求。
+practice-why-newer = 候选人日志的最后任期是 { $term }，投票者的是 { $own }。比较时任期优先于长度，因此投票者同意投票。
+practice-why-shorter = 两份日志的最后任期都是 { $term }，但 lastLogIndex（{ $index }）小于投票者的最后索引（{ $own }），因此投票者必须拒绝请求。
+practice-why-long-enough = 两份日志的最后任期都是 { $term }，且 lastLogIndex（{ $index }）不小于投票者的最后索引（{ $own }），因此投票者同意投票。
+practice-why-missing = 跟随者的日志止于索引 { $own }，在 prevLogIndex（{ $index }）处没有条目，因此必须拒绝请求。
+practice-why-mismatch = 跟随者在 prevLogIndex（{ $index }）处的条目任期为 { $own }，而 prevLogTerm 是 { $term }，因此必须拒绝请求。
+practice-why-conflict = 一致性检查通过。在索引 { $index } 处，跟随者的条目任期为 { $own }，而请求中的条目任期为 { $term }。跟随者删除从该索引开始的条目，再追加新条目。
+practice-why-known = 一致性检查通过，且跟随者已有请求中的所有条目。由于没有冲突，跟随者必须保留直到索引 { $index } 的全部日志。
+practice-why-appends = 跟随者在 prevLogIndex（{ $index }）处的条目任期为 { $term }，与 prevLogTerm 相同。跟随者接受请求，并追加自己缺少的条目。
+practice-why-unchanged = 被拒绝的请求不会改变日志和 commitIndex。
+practice-why-commit-min = 跟随者把 commitIndex 设为 { $own }，即 leaderCommit（{ $commit }）与请求中最后一个条目的索引（{ $last }）中的较小值。
+practice-why-commit-same = leaderCommit（{ $commit }）没有超过跟随者的 commitIndex，因此后者保持为 { $own }。
+practice-why-stored = 领导者现在知道，节点 1 至 5（包括它自己）与其日志分别匹配到索引 { $indexes }。至少三个节点都达到的最高索引是 N = { $index }。
+practice-why-no-majority = N 没有超过 commitIndex，因此后者保持为 { $commit }。
+practice-why-old-term = 该条目属于任期 { $term }，而 currentTerm 是 { $own }，因此 commitIndex 必须保持为 { $commit }。
+practice-why-commits = 该条目属于当前任期（{ $term }），因此 commitIndex 推进到 { $index }。
+practice-why-indirect = 该条目属于当前任期（{ $term }），因此 commitIndex 推进到 { $index }。它之前属于更早任期的条目也随之提交。
+practice-why-election = 即使有节点崩溃，候选人仍需要五票中的三票。投票者先比较日志的最后任期，再比较长度。
+practice-why-wins = 节点 { $node }（最后任期 { $term }，最后索引 { $index }）获得自己和{ $voters } 的选票，可以当选。
+practice-why-loses = 节点 { $node }（最后任期 { $term }，最后索引 { $index }）只获得自己和{ $voters } 的选票。
+practice-why-alone = 节点 { $node }（最后任期 { $term }，最后索引 { $index }）只获得自己的一票。
+practice-why-bug = 节点 { $node } 在事件 { $number } 中违反了这条规则。
+
+## Worksheets
+
+practice-worksheet = 练习卷
+practice-key = 参考答案
+practice-make-worksheet = 生成练习卷
+practice-first = 起始题号
+practice-count = 题目数量
+practice-update = 更新
+practice-print = 打印
+practice-student = 姓名

@@ -1,0 +1,112 @@
+//! Why an answer is correct, with the values that decide it.
+
+use crate::label;
+use crate::practice::{Candidacy, Case, Delivery, Election, Message, Problem, Question};
+
+/// The paragraphs that apply the deciding rule to the problem.
+#[must_use]
+pub fn explanation(problem: &Problem) -> Vec<String> {
+    match &problem.question {
+        Question::Delivery(delivery) => {
+            let (own, term) = (delivery.before.term, delivery.correct.state.term);
+            let adoption = (term > own).then(|| label!("practice-why-adopts", term = term, own = own));
+            adoption.into_iter().chain([reason(delivery)]).chain(follower_commit(delivery)).collect()
+        }
+        Question::Bug { events, violation } => {
+            let event = &events[*violation];
+            vec![label!("practice-why-bug", number = violation + 1, node = event.before.id.0 + 1), reason(event)]
+        }
+        Question::Election(election) => {
+            let candidates = election.candidacies.iter().map(|it| candidacy(election, it));
+            [label!("practice-why-election")].into_iter().chain(candidates).collect()
+        }
+    }
+}
+
+fn candidacy(election: &Election, it: &Candidacy) -> String {
+    let (term, index) = election.nodes[it.id.index()].last();
+    let others = it.votes.iter().filter(|&id| id != it.id).map(|id| id.to_string()).collect::<Vec<_>>();
+    let voters = match others.as_slice() {
+        [] => String::new(),
+        [number] => label!("name-node", number = number.as_str()),
+        [rest @ .., last] => {
+            let rest = rest.iter().cloned().reduce(|list, next| label!("name-list", list = list, next = next));
+            label!("name-nodes", others = rest.unwrap_or_default(), last = last.as_str())
+        }
+    };
+    let node = it.id.0 + 1;
+    if others.is_empty() {
+        label!("practice-why-alone", node = node, term = term, index = index)
+    } else if it.wins {
+        label!("practice-why-wins", node = node, term = term, index = index, voters = voters)
+    } else {
+        label!("practice-why-loses", node = node, term = term, index = index, voters = voters)
+    }
+}
+
+fn reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String {
+    let (own_term, own_index) = before.last();
+    match *message {
+        Message::RequestVote { term, last_term, last_index } => {
+            let voted = before.voted_for.map_or(0, |id| id.0 + 1);
+            match case {
+                Case::StaleCandidate => label!("practice-why-stale", term = term, own = before.term),
+                Case::AlreadyVoted => label!("practice-why-voted", voted = voted, term = term),
+                Case::RepeatedRequest => label!("practice-why-repeated", voted = voted, term = term),
+                Case::VoteInNewTerm => label!("practice-why-new-term", voted = voted, own = before.term),
+                Case::OlderLastTerm => label!("practice-why-older", term = last_term, own = own_term),
+                Case::NewerLastTerm => label!("practice-why-newer", term = last_term, own = own_term),
+                Case::ShorterLog => {
+                    label!("practice-why-shorter", term = last_term, index = last_index, own = own_index)
+                }
+                _ => label!("practice-why-long-enough", term = last_term, index = last_index, own = own_index),
+            }
+        }
+        Message::AppendEntries { term, prev_term, prev_index, .. } => {
+            let kept = before.log.iter().zip(&correct.state.log).take_while(|(old, new)| old == new).count();
+            match case {
+                Case::StaleLeader => label!("practice-why-stale", term = term, own = before.term),
+                Case::MissingEntry => label!("practice-why-missing", index = prev_index, own = own_index),
+                Case::TermMismatch => {
+                    let own = before.term_at(prev_index).unwrap_or(0);
+                    label!("practice-why-mismatch", index = prev_index, term = prev_term, own = own)
+                }
+                Case::Conflict => {
+                    label!(
+                        "practice-why-conflict",
+                        index = kept + 1,
+                        own = before.log[kept],
+                        term = correct.state.log[kept]
+                    )
+                }
+                Case::KnownEntries => label!("practice-why-known", index = own_index),
+                _ => label!("practice-why-appends", index = prev_index, term = prev_term),
+            }
+        }
+        Message::Acknowledgement { .. } => {
+            let (index, commit) = (correct.state.majority_index(), before.commit_index);
+            let term = before.term_at(index).unwrap_or(0);
+            let stored =
+                label!("practice-why-stored", indexes = format!("{:?}", correct.state.match_index), index = index);
+            let conclusion = match case {
+                Case::NoMajority => label!("practice-why-no-majority", commit = commit),
+                Case::OldTermEntry => label!("practice-why-old-term", term = term, own = before.term, commit = commit),
+                Case::IndirectCommit => label!("practice-why-indirect", term = term, index = index),
+                _ => label!("practice-why-commits", term = term, index = index),
+            };
+            label!("name-sentences", first = stored, second = conclusion)
+        }
+    }
+}
+
+fn follower_commit(Delivery { message, before, correct, .. }: &Delivery) -> Option<String> {
+    let Message::AppendEntries { prev_index, ref entries, commit, .. } = *message else { return None };
+    let (last, own) = (prev_index + entries.len() as u64, correct.state.commit_index);
+    Some(if !correct.reply? {
+        label!("practice-why-unchanged")
+    } else if commit > before.commit_index {
+        label!("practice-why-commit-min", commit = commit, last = last, own = own)
+    } else {
+        label!("practice-why-commit-same", commit = commit, own = own)
+    })
+}

@@ -1,0 +1,18 @@
+//! The model of the practice page. That page replaces the simulator, so no panel, narration or notice can reveal an
+//! answer, and the visitor's own run is never touched.
+
+mod attempt;
+mod explanation;
+mod form;
+mod playback;
+mod progress;
+mod request;
+mod statement;
+
+pub use attempt::Attempt;
+pub use explanation::explanation;
+pub use form::{Control, Input, inputs, rule_wording};
+pub use playback::{Frame, Playback, demonstration_names};
+pub use progress::{Progress, Score};
+pub use request::{PARAMETERS, Request, WORKSHEET_MAX};
+pub use statement::{Exhibit, LogRow, exhibits, instructions, name, question};

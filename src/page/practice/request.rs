@@ -1,0 +1,66 @@
+//! The URL parameters of the practice page.
+
+use crate::label;
+use crate::practice::{Kind, Problem};
+use crate::scenario::plain;
+
+pub const PARAMETERS: [&str; 4] = ["practice", "seed", "worksheet", "key"];
+/// The most problems on a worksheet.
+pub const WORKSHEET_MAX: u64 = 30;
+/// How many characters of an invalid value an error quotes.
+const QUOTE_MAX: usize = 30;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Request {
+    pub kind: Kind,
+    /// `None` lets the page choose.
+    pub seed: Option<u64>,
+    /// The number of problems on a worksheet.
+    pub worksheet: Option<u64>,
+    /// Whether the worksheet's answer key is shown instead of its problems.
+    pub is_key: bool,
+}
+
+impl Request {
+    #[must_use]
+    pub const fn of(kind: Kind) -> Self {
+        Self { kind, seed: None, worksheet: None, is_key: false }
+    }
+
+    /// # Errors
+    /// A message for the user if a parameter is invalid.
+    pub fn parse(query: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
+        let name = query("practice").unwrap_or_default();
+        let kind = Kind::ALL.into_iter().find(|kind| kind.name() == name);
+        let kind = kind.ok_or_else(|| label!("practice-bad-kind", value = plain(&name, QUOTE_MAX)))?;
+        let seed = query("seed").map(|text| {
+            text.trim()
+                .parse()
+                .map_err(|_| label!("practice-bad-seed", value = plain(&text, QUOTE_MAX), max = u64::MAX))
+        });
+        let worksheet = query("worksheet").map(|text| {
+            let count = text.trim().parse().ok().filter(|count| (1..=WORKSHEET_MAX).contains(count));
+            count.ok_or_else(|| label!("practice-bad-count", value = plain(&text, QUOTE_MAX), max = WORKSHEET_MAX))
+        });
+        let is_key = worksheet.is_some() && query("key").is_some();
+        Ok(Self { kind, seed: seed.transpose()?, worksheet: worksheet.transpose()?, is_key })
+    }
+
+    #[must_use]
+    pub fn parameters(&self) -> Vec<(&'static str, String)> {
+        let [seed, worksheet] = [self.seed, self.worksheet].map(|number| number.map(|it| it.to_string()));
+        let values = [Some(self.kind.name().to_owned()), seed, worksheet, self.is_key.then(String::new)];
+        PARAMETERS.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))).collect()
+    }
+
+    /// The problem, or the worksheet's problems, which have consecutive seeds.
+    ///
+    /// # Errors
+    /// A message for the user if a seed has no problem.
+    pub fn problems(&self) -> Result<Vec<Problem>, String> {
+        let seeds = (0..self.worksheet.unwrap_or(1)).map(|offset| self.seed.unwrap_or(0).wrapping_add(offset));
+        seeds
+            .map(|seed| Problem::generate(self.kind, seed).ok_or_else(|| label!("practice-no-problem", seed = seed)))
+            .collect()
+    }
+}

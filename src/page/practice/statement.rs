@@ -1,0 +1,149 @@
+//! Everything that a student sees before answering, on screen and on paper.
+
+use crate::label;
+use crate::practice::{Delivery, Kind, Message, NodeState, Problem, Question};
+use crate::raft::{ReplicaId, RoleKind};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogRow {
+    pub label: String,
+    /// The number of indexes before the first of `terms`.
+    pub offset: u64,
+    pub terms: Vec<u32>,
+}
+
+/// One event, or the logs of a cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Exhibit {
+    pub title: Option<String>,
+    /// Headings, each with variables and their values.
+    pub groups: Vec<(String, Vec<(String, String)>)>,
+    pub logs: Vec<LogRow>,
+}
+
+#[must_use]
+pub fn name(kind: Kind) -> String {
+    match kind {
+        Kind::Vote => "RequestVote".to_owned(),
+        Kind::Append => "AppendEntries".to_owned(),
+        Kind::Election => label!("practice-election"),
+        Kind::Commit => label!("practice-commit"),
+        Kind::Bug => label!("practice-bug"),
+    }
+}
+
+#[must_use]
+pub fn question(kind: Kind) -> String {
+    match kind {
+        Kind::Vote => label!("practice-vote-question"),
+        Kind::Append => label!("practice-append-question"),
+        Kind::Election => label!("practice-election-question"),
+        Kind::Commit => label!("practice-commit-question"),
+        Kind::Bug => label!("practice-bug-question"),
+    }
+}
+
+#[must_use]
+pub fn instructions(kind: Kind) -> String {
+    match kind {
+        Kind::Vote => label!("practice-vote-task"),
+        Kind::Append => label!("practice-append-task"),
+        Kind::Election => label!("practice-election-task"),
+        Kind::Commit => label!("practice-commit-task"),
+        Kind::Bug => label!("practice-bug-task"),
+    }
+}
+
+fn variable(name: &str, value: impl ToString) -> (String, String) {
+    (name.to_owned(), value.to_string())
+}
+
+/// The variables of a node that matter for a message.
+fn variables(node: &NodeState, message: &Message) -> Vec<(String, String)> {
+    let voted_for = node.voted_for.map_or_else(|| label!("value-none"), |id| id.to_string());
+    let second = match message {
+        Message::RequestVote { .. } => variable("votedFor", voted_for),
+        _ => variable("commitIndex", node.commit_index),
+    };
+    let mut all = vec![variable("currentTerm", node.term), second];
+    if let Message::Acknowledgement { .. } = message {
+        let followers = (0..).map(ReplicaId).zip(&node.match_index).filter(|&(id, _)| id != node.id);
+        all.extend(followers.map(|(id, index)| variable(&format!("matchIndex[{id}]"), index)));
+    }
+    all
+}
+
+fn log(label: String, node: &NodeState) -> LogRow {
+    LogRow { label, offset: 0, terms: node.log.clone() }
+}
+
+/// The receiver's state and the message.
+fn arrival(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
+    let (node, sender) = (before.id.0 + 1, from.0 + 1);
+    let mut logs = vec![log(label!("practice-node", node = node), before)];
+    let fields = match *message {
+        Message::RequestVote { term, last_term, last_index } => (
+            label!("practice-request", name = "RequestVote", node = sender),
+            vec![
+                variable("term", term),
+                variable("candidateId", sender),
+                variable("lastLogIndex", last_index),
+                variable("lastLogTerm", last_term),
+            ],
+        ),
+        Message::AppendEntries { term, prev_term, prev_index, ref entries, commit } => {
+            logs.push(LogRow { label: label!("practice-entries"), offset: prev_index, terms: entries.clone() });
+            (
+                label!("practice-request", name = "AppendEntries", node = sender),
+                vec![
+                    variable("term", term),
+                    variable("prevLogIndex", prev_index),
+                    variable("prevLogTerm", prev_term),
+                    variable("entries", format!("{entries:?}")),
+                    variable("leaderCommit", commit),
+                ],
+            )
+        }
+        Message::Acknowledgement { term, index } => (
+            label!("practice-response", node = sender, index = index),
+            vec![variable("term", term), variable("success", true)],
+        ),
+    };
+    let role = match before.role {
+        RoleKind::Leader => label!("role-leader"),
+        RoleKind::Candidate => label!("role-candidate"),
+        _ => label!("role-follower"),
+    };
+    let state = (label!("practice-receiver", node = node, role = role), variables(before, message));
+    Exhibit { title: None, groups: vec![state, fields], logs }
+}
+
+/// An arrival together with its outcome.
+fn event(number: usize, delivery: &Delivery) -> Exhibit {
+    let Delivery { message, actual, .. } = delivery;
+    let mut exhibit = Exhibit { title: Some(label!("practice-event", number = number)), ..arrival(delivery) };
+    let flag = if let Message::RequestVote { .. } = message { "voteGranted" } else { "success" };
+    let reply = actual.reply.map(|reply| variable(flag, reply));
+    exhibit
+        .groups
+        .push((label!("practice-result"), reply.into_iter().chain(variables(&actual.state, message)).collect()));
+    if let Message::AppendEntries { .. } = message {
+        exhibit.logs.push(log(label!("practice-result"), &actual.state));
+    }
+    exhibit
+}
+
+#[must_use]
+pub fn exhibits(problem: &Problem) -> Vec<Exhibit> {
+    match &problem.question {
+        Question::Delivery(delivery) => vec![arrival(delivery)],
+        Question::Bug { events, .. } => (1..).zip(events).map(|(number, delivery)| event(number, delivery)).collect(),
+        Question::Election(election) => {
+            let row = |node: &NodeState| {
+                let id = if election.crashed.contains(node.id) { "practice-node-crashed" } else { "practice-node" };
+                log(label!(id, node = node.id.0 + 1), node)
+            };
+            vec![Exhibit { logs: election.nodes.iter().map(row).collect(), ..Exhibit::default() }]
+        }
+    }
+}

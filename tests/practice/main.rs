@@ -1,0 +1,6 @@
+//! Practice problems. `PRACTICE_SEEDS=1000` tests that many seeds of each kind.
+
+mod figure_2;
+mod golden;
+mod page;
+mod problems;

@@ -10,6 +10,8 @@ pub mod explain;
 pub mod hunt;
 pub mod lesson;
 pub mod page;
+#[doc(hidden)]
+pub mod practice;
 pub mod scenario;
 pub mod session;
 pub mod text;

@@ -27,12 +27,12 @@ const WEB: [&str; 8] =
     ["web_sys", "js_sys", "wasm_bindgen", "serde_wasm_bindgen", "tsify", "yew", "gloo_events", "gloo_timers"];
 
 /// Rooms in which floating-point numbers would end up in a run.
-const EXACT: [&str; 6] = ["executor", "raft", "sim", "scenario", "explain", "session"];
+const EXACT: [&str; 7] = ["executor", "raft", "sim", "scenario", "explain", "session", "practice"];
 
 /// The only files that may name a protocol, with all below them: its own folder, the two lists of protocols, and what is written
 /// anew for each: its part of the record, its section of the catalogue, its settings in the form. Everybody else handles what
 /// those lists put together.
-const NAMES_PROTOCOLS: [&[&str]; 12] = [
+const NAMES_PROTOCOLS: [&[&str]; 13] = [
     &["raft", "kraft"],
     &["raft", "classic"],
     &["raft", "any"],
@@ -42,6 +42,7 @@ const NAMES_PROTOCOLS: [&[&str]; 12] = [
     &["scenario", "validate"],
     &["scenario", "record"],
     &["hunt", "draw"],
+    &["practice"],
     &["text", "catalogue", "kraft"],
     &["text", "catalogue", "classic"],
     &["page", "settings"],

@@ -13,6 +13,9 @@ mod live;
 #[cfg(target_arch = "wasm32")]
 #[path = "common/patience.rs"]
 mod patience;
+#[cfg(target_arch = "wasm32")]
+#[path = "practice/golden.rs"]
+mod practice;
 
 const GOLDEN: &str = include_str!("golden/links.txt");
 

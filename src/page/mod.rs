@@ -42,6 +42,8 @@ mod log_start;
 mod log_update;
 pub mod look;
 pub mod outside;
+#[doc(hidden)]
+pub mod practice;
 mod progress;
 mod projection;
 #[doc(hidden)]

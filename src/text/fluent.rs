@@ -23,7 +23,7 @@ pub(super) struct Source {
 macro_rules! language {
     ($code:literal, $name:literal) => {
         language!($code, $name: "answers", "controls", "events", "explanations", "help", "kraft", "names", "narration",
-            "notices", "page", "protocol", "raft", "rules", "settings", "storage", "trace")
+            "notices", "page", "practice", "protocol", "raft", "rules", "settings", "storage", "trace")
     };
     ($code:literal, $name:literal: $($file:literal),*) => {
         Source {

@@ -10,7 +10,7 @@
 //! | the picture | `stage/`, `picture` (its size), `motion` (what moves in it) |
 //! | time | `time/` |
 //! | the protocol view and its switch | `protocol/`, `header` |
-//! | a page of its own | `marks`, `lessons` |
+//! | a page of its own | `marks`, `lessons`, `practice/` |
 //! | everything outside | `browser`, `address`, `bridge`, `listen`, `keys`, `take`; in a worker `hunter` |
 
 mod address;
@@ -29,6 +29,7 @@ mod marks;
 mod motion;
 mod msg;
 mod picture;
+mod practice;
 mod protocol;
 mod root;
 mod stage;
@@ -43,7 +44,9 @@ use wasm_bindgen::prelude::*;
 pub fn begin() {
     browser::report_panics();
     raftwerk::view::say::speak(&browser::language());
-    root::begin();
+    if !practice::is_requested() {
+        root::begin();
+    }
 }
 
 /// Draws the page in the place of its first picture. To make the model and to draw it takes a small machine a tenth of a second each, so
@@ -51,6 +54,10 @@ pub fn begin() {
 #[wasm_bindgen]
 pub fn show() {
     if let Some(element) = gloo_utils::document().get_element_by_id("page") {
-        yew::Renderer::<root::Root>::with_root(element).render();
+        if practice::is_requested() {
+            yew::Renderer::<practice::Practice>::with_root(element).render();
+        } else {
+            yew::Renderer::<root::Root>::with_root(element).render();
+        }
     }
 }

@@ -55,6 +55,7 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     }
     if wants(Part::Page) {
         step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs")))?;
+        step("practice problems", || run(node()?.arg("tests/e2e/bench-practice.mjs")))?;
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs")))?;
     }
     if wants(Part::Logs) {

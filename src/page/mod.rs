@@ -51,6 +51,8 @@ pub mod look;
 #[doc(hidden)]
 pub mod membership;
 pub mod outside;
+#[doc(hidden)]
+pub mod practice;
 mod progress;
 mod projection;
 #[doc(hidden)]

@@ -39,6 +39,20 @@ pub struct Lesson {
     pub variants: Vec<Variant>,
 }
 
+impl Lesson {
+    /// The URL fragment of a card that has no chapters. A walkthrough takes its title and notes from `words`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fragment(&self, words: &Words) -> String {
+        let translated = walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut it| {
+            it.title.clone_from(&words.title);
+            it.steps.iter_mut().zip(&words.chapters).for_each(|(step, chapter)| step.note.clone_from(&chapter.says));
+            it.link().ok()
+        });
+        translated.unwrap_or_else(|| self.still.clone())
+    }
+}
+
 /// A moment of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

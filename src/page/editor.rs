@@ -70,7 +70,6 @@ impl Page {
 
     fn show_editor(&mut self, mut editor: Editor) {
         editor.outcome = evaluate(&editor.table);
-        self.preview = editor.outcome.run.clone().and_then(|run| Session::open(run).ok()).map(Box::new);
         self.editor = Some(editor);
     }
 

@@ -3,7 +3,7 @@
 
 use super::Session;
 use crate::explain::{Because, holders, prospect};
-use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic};
+use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::sim::{Command, EventName, LinkConditions, Sim};
 
 /// The most events of one phase.
@@ -27,7 +27,7 @@ struct Script {
 fn is_vote_message(sim: &Sim, node: ReplicaId, event: EventName) -> bool {
     sim.flights().any(|(key, flight)| {
         EventName::from((key.from, key.to, key.number, key.is_copy)) == event
-            && [key.from, key.to].contains(&node)
+            && node == if flight.message.summary().verdict == Verdict::Asks { key.from } else { key.to }
             && !sim.is_paused(key.to)
             && flight.message.summary().traffic() == Traffic::Votes
     })

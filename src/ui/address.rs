@@ -96,6 +96,7 @@ pub fn of_lesson(name: &str) -> String {
         // The current lesson may have opened the protocol view. The reader's own choice is in storage.
         parameters.delete("view");
         parameters.delete("tab");
+        parameters.delete("step");
         practice::PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
         url.set_hash("");
     })

@@ -98,7 +98,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         let is_lesson = !lesson.chapters.is_empty();
         let minutes = if is_lesson { language().minutes(lesson.minutes) } else { String::new() };
         let is_finished = finished.contains(&lesson.name);
-        let href = if is_lesson { address::of_lesson(&lesson.name) } else { format!("#{}", lesson.still) };
+        let href = if is_lesson { address::of_lesson(&lesson.name) } else { format!("#{}", lesson.fragment(said)) };
         let target = href.clone();
         html! {
             <li key={lesson.name.clone()}>

@@ -533,24 +533,3 @@ test("for a projector the letters are twice as large", async () => {
   await until(page, "a moment", async () => await position(page) > 0);
   await it.done();
 });
-
-test("a situation of one's own is typed; what cannot be is refused at its field", async () => {
-  const it = await open(browser, server.address);
-  const { page } = it;
-  await menu(page, "Custom initial state");
-  const field = (id, label) => page.getByRole("group", { name: `Node ${id}` }).getByLabel(label);
-  for (const [id, log] of [[1, "1 1 1 1 1"], [2, "1 1 2"], [3, "1 1 2"], [4, "2 1"]]) await field(id, "Log").fill(log);
-  await page.getByRole("group", { name: "Node 4" }).getByRole("alert").waitFor();
-  assert.equal(await field(4, "Log").getAttribute("aria-invalid"), "true");
-  assert.ok(await button(page, "Start from here").isDisabled());
-  await field(4, "Log").fill("1 1 2");
-  await field(1, "Status").selectOption("leader");
-  await page.getByRole("group", { name: "Node 1" }).getByText(/last log term, 1, is lower/).waitFor();
-  await field(1, "Status").selectOption("running");
-  await field(2, "Status").selectOption("leader");
-  await field(5, "Status").selectOption("down");
-  await button(page, "Start from here").click();
-  await until(page, "it leads", async () => /^Node 2, leader, term 3/.test((await names(page))[1]));
-  assert.match((await names(page))[4], /crashed/);
-  await it.done();
-});

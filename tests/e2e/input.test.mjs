@@ -38,11 +38,11 @@ test("W19 the focus stays in the lesson", async (t) => {
 test("W19 W21 a field accepts input methods and dropped files", async (t) => {
   const page = await visit(t);
   await menu(page, /^Custom initial state/);
-  const field = page.locator(".node-form input").first();
+  const field = page.locator(".node-grid .log input").first();
   await field.fill("１\u3000１\u3000２");
   await field.dispatchEvent("keydown", { key: "Escape", keyCode: 229 });
   assert.deepEqual([await field.getAttribute("aria-invalid"), await field.getAttribute("inputmode")], ["false", "text"]);
-  await openScenario(page, { title: "Dropped" }, ".node-form input >> nth=0");
+  await openScenario(page, { title: "Dropped" }, ".node-grid .log input >> nth=0");
 });
 
 test("W13 pinching zooms and does not partition the cluster", async (t) => {

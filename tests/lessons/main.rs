@@ -105,6 +105,10 @@ fn every_claim_holds_and_the_generated_files_are_current() {
 #[test]
 fn every_lesson_fits_its_text_and_can_be_completed() {
     for (lesson, words) in all_lessons() {
+        if let Some(walkthrough) = lesson::walkthrough::Walkthrough::from_link(&lesson.fragment(&words)).unwrap() {
+            assert!(walkthrough.steps.iter().map(|step| &step.note).eq(words.chapters.iter().map(|it| &it.says)));
+            continue;
+        }
         if lesson.chapters.is_empty() {
             let record = link::decode(&lesson.still).expect("a valid link").expect("a link");
             assert_eq!(words.title, record.title, "lessons/en.json, {}", lesson.name);

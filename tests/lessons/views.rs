@@ -29,6 +29,11 @@ impl Outside for NoStorage {
 fn open(name: &str, chapter: usize) -> Page {
     let files = all_lessons().into_iter().find(|(lesson, _)| lesson.name == name).expect("the lesson exists");
     let start = LessonStart { chapter, ..LessonStart::default() };
+    if files.0.chapters.is_empty() {
+        let mut page = Page::new(&files.0.fragment(&files.1), &mut NoStorage);
+        page.restore_view(true, |name| (name == "step").then(|| (chapter + 1).to_string()));
+        return page;
+    }
     let mut page = Page::new("", &mut NoStorage);
     page.update(Msg::School(SchoolMsg::Begin(Box::new(files), start)), 0, &mut NoStorage);
     page

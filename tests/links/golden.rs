@@ -3,7 +3,7 @@
 
 use crate::{common, schema};
 use raftwerk::executor::NEVER;
-use raftwerk::raft::{Encoder, Family, ReplicaId, TimerKind};
+use raftwerk::raft::{Encoder, Family, ReplicaId, StateEdit, TimerKind};
 use raftwerk::scenario::{Chapter, Record, from_json, link, to_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Plan, Sim};
@@ -132,6 +132,20 @@ fn wanted() -> Vec<(String, Record)> {
     let event = pending.into_iter().map(|it| it.name).find(is_linger).expect("it lingers");
     lingers.act(Command::RunNow { event }).expect("it is to come");
     all.push(("linger".into(), lingers.record()));
+    let starts = json!([{ "log": [[1, 1], [3, 2]], "epoch": 3, "voted": 1 }, { "log": [[1, 1], [2, 1]], "epoch": 4, "voted": 2 }, { "log": [[1, 1]], "epoch": 3 }]);
+    let mut edited =
+        Session::open(of(json!({ "format": 1, "protocol": { "classic": {} }, "replicas": 3, "starts": starts })))
+            .unwrap();
+    let edit = |node, edit| Command::Edit { replica: ReplicaId(node), edit };
+    let setup = [
+        Command::NumberEntries,
+        Command::SetTimeout { replica: ReplicaId(2), after_us: 150_000 },
+        edit(1, StateEdit::Candidate),
+        edit(0, StateEdit::Leader),
+        edit(0, StateEdit::Progress { follower: ReplicaId(2), next_index: 3, match_index: 1 }),
+    ];
+    edited.act_all(&setup).unwrap();
+    all.push(("edited-state".into(), played(edited.record()).record()));
     // Long runs with faults of every kind.
     all.extend((1_000..1_030).map(|seed| (format!("run-{seed}"), common::faulty_run(seed, 500).record())));
     all

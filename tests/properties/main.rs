@@ -3,9 +3,11 @@
 
 mod answers;
 mod claims;
+mod forecasts;
 mod kraft_behaviour;
 mod preview;
 mod random;
 mod recovery;
 mod script;
 mod sharing;
+mod tables;

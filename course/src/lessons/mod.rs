@@ -4,6 +4,7 @@ mod clients;
 mod consensus;
 mod executor;
 mod faults;
+mod figures;
 mod first_hour;
 mod joint_consensus;
 mod kafka;
@@ -18,6 +19,7 @@ mod timing;
 use crate::files;
 use crate::plain::plain;
 use crate::plan::Plan;
+use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::lesson::{Lesson, Variant, Words};
 use raftwerk::scenario::{from_json, link};
 use raftwerk::text::TONGUES;
@@ -29,8 +31,16 @@ const VARIANTS: usize = 12;
 const SEEDS: u64 = 1_000;
 
 /// The scenarios that have a card below the lessons.
-const SCENARIOS: [&str; 7] =
-    ["figure-7", "figure-8d", "figure-8e", "chain-of-three", "tails-on-a-triangle", "one-way-out", "bad-network"];
+const SCENARIOS: [&str; 8] = [
+    "figure-7",
+    "figure-8",
+    "figure-8d",
+    "figure-8e",
+    "chain-of-three",
+    "tails-on-a-triangle",
+    "one-way-out",
+    "bad-network",
+];
 
 /// The text of all lessons in a language.
 pub fn words(code: &str) -> BTreeMap<String, Words> {
@@ -61,12 +71,18 @@ fn build(plan: &Plan, next: Option<&Plan>) -> Lesson {
 
 /// A card without chapters, which links to `still`.
 fn scenario_card(name: &str) -> Lesson {
-    let record = from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario");
+    let walkthrough =
+        |steps: Result<_, String>| Walkthrough::new(String::new(), steps.expect(name)).link().expect(name);
+    let still = match name {
+        "figure-7" => walkthrough(figures::seven()),
+        "figure-8" => walkthrough(figures::eight()),
+        _ => link::encode(&from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario")),
+    };
     Lesson {
         name: name.to_owned(),
         path: 5,
         minutes: 0,
-        still: link::encode(&record),
+        still,
         next: String::new(),
         chapters: Vec::new(),
         variants: Vec::new(),

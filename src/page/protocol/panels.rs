@@ -5,7 +5,7 @@ use crate::label;
 use crate::page::Page;
 use crate::raft::{Family, ReplicaId};
 use crate::session::Session;
-use crate::sim::Sim;
+use crate::sim::{Command, Sim, What};
 use crate::view::protocol::Transition;
 use crate::view::protocol::executor::Executors;
 use crate::view::protocol::forecast::{self, Forecast};
@@ -61,6 +61,9 @@ impl Logs {
         let table = log_table(now, first, width);
         let entry = |sim: &Sim, id: ReplicaId, offset: u64| sim.log(id).or_else(|| sim.disk_log(id))?.get(offset);
         let cells = now.ids().flat_map(|id| (table.first..table.first + width).map(move |offset| (id, offset)));
+        // Numbering the initial entries is not a change to the logs.
+        let is_setup = |event: &crate::sim::TraceEvent| matches!(event.what, What::Command(Command::NumberEntries));
+        let before = before.filter(|_| !session.last_step().iter().any(is_setup));
         let changed = cells
             .filter(|&(id, offset)| before.is_some_and(|it| entry(it, id, offset) != entry(now, id, offset)))
             .collect();
@@ -91,15 +94,25 @@ impl Page {
         let (view, playing) = (&self.protocol, usize::from(self.is_moving()));
         let last = Transition::last(session);
         let before = last.as_ref().map(|last| &last.before);
+        // The known future would reveal the answer to an open question.
+        let past = self
+            .school
+            .course()
+            .filter(|course| course.has_question() || course.waits_for_class())
+            .map(|_| session.detached());
         Some(Panels {
             state: Rc::new(state_table(session, before)),
             logs: Rc::new(Logs::new(session, before, view.first_entry, LOG_WIDTH[playing])),
             next: Rc::new(next_events(session, NEXT_ROWS[playing])),
             rules: Rc::new(rules(session, last.as_ref())),
-            sequence: Rc::new(sequence(session, view.event_count(diagram_rem), self.look.hidden)),
+            sequence: Rc::new(sequence(
+                past.as_ref().unwrap_or(session),
+                view.event_count(diagram_rem),
+                self.look.hidden,
+            )),
             executors: Rc::new(self.executors(session, before)),
             forecasts: match view.pane {
-                _ if self.school.course().is_some_and(crate::lesson::Course::has_question) => None,
+                _ if past.is_some() => None,
                 Pane::Election => Some(forecast::elections(session)),
                 Pane::Entries if !self.is_moving() => Some(forecast::entries(session)),
                 _ => None,

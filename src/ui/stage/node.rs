@@ -197,7 +197,9 @@ fn Log(props: &LogProps) -> Html {
     let step = it.step;
     #[expect(clippy::cast_precision_loss, reason = "there are at most six places")]
     let at = |place: usize| (place as f64 - most as f64 / 2.0) * step + (step - it.place) / 2.0;
-    if shown.iter().all(Option::is_none) && strip.behind > most as u64 {
+    // Empty slots would suggest an empty log, although its entries are only outside the window.
+    let is_scrolled = strip.first > 0 || strip.places.len() > most;
+    if shown.iter().all(Option::is_none) && is_scrolled {
         return html! {
             <text class="news" x={px(at(0))} y={px(it.strip + it.place * 0.78)}>{ language().behind(strip.behind) }</text>
         };

@@ -208,7 +208,7 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on_broken, on }: &StateEd
         words.start_here.to_owned()
     };
     html! {
-        <form class={classes!("state-editor", outcome.run.is_none().then_some("invalid"))} aria-label={words.situation} {onsubmit}>
+        <form class="state-editor" aria-label={words.situation} {onsubmit}>
             { back(on) }
             <h1 class="headline" tabindex="-1">{ words.situation }</h1>
             <p class="note">{ words.situation_note }</p>

@@ -144,7 +144,7 @@ fn figure_7_one_leader_and_six_different_logs() {
     assert_eq!((votes("grants its vote to L"), votes("rejects L’s vote request")), (4, 2));
     // One refusal for each step back: no heartbeat comes in between.
     let refusals = |name: &str| {
-        let refuses = format!("{name} rejects AppendEntries. ");
+        let refuses = format!("{name} rejects the AppendEntries request. ");
         said.iter().filter(|said| said.starts_with(&refuses) || said.contains(&format!(" {refuses}"))).count()
     };
     assert_eq!(["a", "b", "c", "d", "e", "f"].map(refusals), [1, 6, 0, 0, 5, 7]);

@@ -197,7 +197,9 @@ fn what_a_run_has_cost_is_what_its_trace_says() {
 fn what_a_switched_off_rule_allows_and_breaks_is_said() {
     for runs in [include_str!("../lessons/rules/raft.json"), include_str!("../lessons/rules/kraft.json")] {
         let runs: BTreeMap<String, String> = serde_json::from_str(runs).expect("a run for each rule");
-        for (rule, says) in [("one_vote", "although it already voted for"), ("compare_logs", "is behind its own")] {
+        for (rule, says) in
+            [("one_vote", "although it already voted for"), ("compare_logs", "is less up-to-date than the voter’s")]
+        {
             let record = link::decode(&runs[rule]).expect("a good link").expect("a link");
             let mut session = Session::open(record).expect("it opens");
             while session.sim().violations().is_empty() && session.step() {}

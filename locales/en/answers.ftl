@@ -3,7 +3,7 @@
 ## KRaft events
 
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
-note-change-uncommitted = { $node } stops waiting for the membership change to be committed and reports an error. The record stays in its log: the change is in effect but not committed.
+note-change-uncommitted = { $node } stops waiting for the membership change to be committed and reports an error. The record stays in the node’s log, so the change is in effect but not committed.
 note-fetch-to-self = { $node } sent this Fetch request to itself because leader discovery picks a bootstrap server at random. The response is NOT_LEADER_OR_FOLLOWER.
 
 ## Fragments
@@ -47,7 +47,7 @@ answer-can-win = This node can win with the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes }.
-answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time. No other obstacle is known.
+answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time. There are no other known obstacles.
 answer-shutting-down = This node is shutting down and will not start an election.
 answer-no-winner = No node can be elected now.
 answer-needs-votes = This node needs { $need } { $need ->
@@ -71,7 +71,7 @@ answer-joint-new = Joint consensus needs two majorities, but there is no majorit
 answer-entry-on = { $entry } of { $term } is on { $nodes }.
 answer-entry-committed = It is committed.
 answer-entry-superseded = The entry can never be committed because it conflicts with the committed log.
-answer-entry-differs = The leader, { $nodes }, does not have the entry and may overwrite it. No conflicting entry is committed yet.
+answer-entry-differs = The leader, { $nodes }, does not have the entry and may overwrite it. No conflicting entry has been committed yet.
 answer-entry-no-leader = There is no leader to commit the entry.
 answer-entry-at-risk = The entry could be overwritten: { $nodes } can win an election without it.
 answer-entry-on-winners = Every node that can currently win an election has the entry.

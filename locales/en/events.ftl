@@ -1,13 +1,13 @@
 ### Events, commands and client requests in either protocol.
 
-event-voted-for-older = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is behind its own ({ $ours }). The election restriction is disabled.
+event-voted-for-older = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). The election restriction is disabled.
 event-voted-again = { $node } votes for { $candidate }, although it already voted for { $previous } in { $term }. The one-vote rule is disabled.
 event-pre-vote-rejected = { $node } rejects { $candidate }’s PreVote request because { $reason }.
 event-vote-rejected = { $node } rejects { $candidate }’s vote request because { $reason }.
-event-vote-counted = { $node } receives a vote from { $voter }. It has { $have } of the { $need } votes it needs.
-event-pre-vote-counted = { $node } receives a pre-vote from { $voter }. It has { $have } of the { $need } pre-votes it needs.
-event-rejection-counted = { $node } receives a rejection from { $voter }. It has { $have } of the { $need } votes it needs.
-event-pre-vote-rejection-counted = { $node } receives a rejection from { $voter }. It has { $have } of the { $need } pre-votes it needs.
+event-vote-counted = { $node } receives a vote from { $voter } and has { $have } of the { $need } votes it needs.
+event-pre-vote-counted = { $node } receives a pre-vote from { $voter } and has { $have } of the { $need } pre-votes it needs.
+event-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } of the { $need } votes it needs.
+event-pre-vote-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } of the { $need } pre-votes it needs.
 event-only-voter = { $node } is the only voter, so it immediately becomes the { GLOSSARY("leader", "leader") } of { $term }.
 event-vote-granted = { $node } grants its { GLOSSARY("vote", "vote") } to { $to } in { $term }. The candidate’s { GLOSSARY("log", "log") } ({ $theirs }) is at least as up-to-date as the voter’s.
 event-election-lost = { $node } has received too many rejections to win the election for { $term }. It waits for its { GLOSSARY("election-timeout", "election timeout") } to expire.
@@ -26,7 +26,7 @@ change-shutting-down = it is shutting down
 change-invalid = the request is invalid
 change-busy = another membership change is in progress
 change-nothing-committed = it has not committed anything since its election (send a write first)
-change-last-not-committed = the previous membership change is not committed yet
+change-last-not-committed = the previous membership change has not been committed yet
 change-configured = this cluster uses a static quorum
 change-is-voter = that node is already a voter
 change-no-such-voter = that node is not a voter or is the only voter
@@ -96,7 +96,7 @@ command-client-options = The client waits up to { $timeout } ms for a response a
         [one] attempt
        *[other] attempts
     } per request.
-command-client-request = { $client } asks to set { $key } to { $value }.
+command-client-request = { $client } sends a request to set { $key } to { $value }.
 command-client-read = { $client } requests the value of { $key }.
 command-stop-writing = { $client } stops writing.
 command-set-rate = { $client } now writes every { $interval }.
@@ -130,14 +130,14 @@ halt-invalid-request = { $node } stops because a peer rejected its request as in
 halt-snapshot-mismatch = { $node } stops because it received a snapshot that it did not request.
 halt-commit-decreased = { $node } stops because its { $commit_word } would have decreased from { $from } to { $to }.
 halt-executor-full = { $node } stops because its executor queue is full and cannot accept a required task.
-halt-task-loop = { $node } stops because it ran too many tasks at one instant of simulated time.
+halt-task-loop = { $node } stops because it ran too many tasks at a single instant of simulated time.
 
 call-sent = { $actor } sends request { $number } to { $to }, which it assumes is the leader.
 call-resent = { $actor } resends request { $number } to { $to } (attempt { $attempt }).
-call-accepted = { $actor } accepts { $client }’s request { $number } at { $offset } and will respond once the request is committed.
+call-accepted = { $actor } accepts { $client }’s request { $number }, assigns it { $offset } and will respond once the request is committed.
 call-declined = { $actor } is not the leader. It rejects request { $number } and redirects { $client } to { $leader }.
-call-no-leader = { $actor } rejects { $client }’s request { $number } because it is not the leader and no leader is known.
-call-full = { $actor } rejects { $client }’s request { $number } because its buffer is full.
+call-no-leader = { $actor } is not the leader and does not know of one, so it rejects { $client }’s request { $number }.
+call-full = { $actor } has a full buffer, so it rejects { $client }’s request { $number }.
 call-committed = { $actor } tells { $client } that request { $number } is committed at { $offset }.
 call-leadership-lost = { $actor } is no longer the leader and tells { $client } that the outcome of request { $number } is unknown.
 call-acknowledged = { $actor } learns that request { $number } is committed at { $offset }.

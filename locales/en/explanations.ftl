@@ -5,7 +5,7 @@ because-no-such-entry = No running node has { $entry }.
 because-no-leader = { $entry } is on { $holders }, but there is no { GLOSSARY("leader", "leader") } to commit it.
 because-not-in-the-leaders-log = The { GLOSSARY("leader", "leader") }, { $leader }, does not have { $entry }. Followers that have it may delete it during replication.
 because-was-committed = { $entry } was committed earlier and is safe. The leader, { $leader }, will learn this when it commits the first { $entry_word } of its { $term_word }, at { $start }.
-because-older-term = A { GLOSSARY("majority", "majority") } has { $entry }, but it is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
+because-older-term = A { GLOSSARY("majority", "majority") } has { $entry }, which is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
 because-too-few-fetched = To be committed, { $entry } must be stored on { $need } { $need ->
         [one] voter
        *[other] voters
@@ -15,8 +15,8 @@ because-too-few-matched = To be committed, { $entry } must be stored on { $need 
        *[other] voters
     }. According to the { GLOSSARY("leader", "leader") }’s matchIndex values, it is on { $holders }.
 because-leads = This node is already the leader.
-because-is-paused = It is paused.
-because-is-down = It is down.
+because-is-paused = This node is paused.
+because-is-down = This node is down.
 because-no-winner = No node can get the required { $need } { $need ->
         [one] vote
        *[other] votes
@@ -35,7 +35,7 @@ because-leaders = { $nodes } { $count ->
     }.
 because-unreachable = { $nodes } cannot contact a majority of the voters.
 because-behind = { $nodes } would be rejected by voters with more up-to-date logs.
-because-rejected = { $nodes } would be rejected by voters that still hear from a leader.
+because-rejected = { $nodes } would be rejected by voters that are still hearing from a leader.
 because-stopped = { $nodes } { $count ->
         [one] is
        *[other] are

@@ -18,12 +18,12 @@ practice-no-problem = No problem could be generated for seed { $seed }. Use anot
 ## Statements
 
 practice-vote-question = Do you grant this vote?
-practice-vote-task = You are the node that receives this request. Decide how to reply, and give your currentTerm afterwards.
+practice-vote-task = You are the node that receives this request. Decide how to reply, and give your resulting currentTerm.
 practice-append-question = Do you accept these entries?
-practice-append-task = You are the follower that receives this request. Decide how to reply, and give your state afterwards. The “last new entry” in Figure 2 is the last entry in the request.
+practice-append-task = You are the follower that receives this request. Decide how to reply, and give your resulting state. The “last new entry” in Figure 2 is the last entry in the request.
 practice-election-question = Which nodes can become leader?
 practice-election-task = There is no leader. Consider each running node in turn as the only candidate in a term that no other node has reached. All messages between running nodes arrive, and crashed nodes stay down.
-practice-commit-question = How far may this leader commit?
+practice-commit-question = Up to which index can this leader commit?
 practice-commit-task = You are the leader that receives this response. Update matchIndex, and then advance commitIndex as far as the rules allow.
 practice-bug-question = Which event violates a rule?
 practice-bug-task = One rule is disabled in this run. Each of these selected events shows a node’s state, the message that it receives and the result. Exactly one result is wrong. Find that event, and name the rule.
@@ -51,7 +51,7 @@ practice-field-rule = Violated rule
 practice-grant = Grant
 practice-accept = Accept
 practice-reject = Reject
-practice-log-hint = List the term of each entry. The field starts with your current log.
+practice-log-hint = List the term of each entry. The field is prefilled with your current log.
 practice-need-option = Select an option.
 practice-need-node = Select at least one node.
 practice-need-number = Enter a whole number, such as 3.
@@ -67,7 +67,7 @@ practice-incorrect = Your answer is not correct.
 practice-given = Your answer: { $answer }
 practice-rule = Deciding rule
 practice-rule-own-term = A leader advances commitIndex only to an entry from its current term.
-practice-rule-majority = A leader commits an entry only when it knows that a majority stores it.
+practice-rule-majority = A leader commits an entry only when it knows that the entry is stored on a majority of the nodes.
 practice-playback = Playback
 practice-playback-start = This is the cluster just before the event.
 practice-replay = Replay
@@ -79,14 +79,14 @@ practice-open = Open this run in the simulator
 practice-progress = Your progress: { $correct } of { $total } correct
 practice-score = { $correct } of { $total } correct
 practice-review = This rule will come up more often.
-practice-not-saved = Your progress could not be saved because browser storage is full, disabled or unreadable. It is kept until you leave this page.
+practice-not-saved = Your progress could not be saved because browser storage is full, disabled or unreadable. Your progress will be kept until you leave this page.
 
 ## Explanations
 
 practice-why-adopts = The request’s term ({ $term }) is higher than currentTerm ({ $own }), so the node first adopts term { $term } and clears votedFor.
 practice-why-stale = The request’s term ({ $term }) is lower than currentTerm ({ $own }), so the node must reject the request and keep its term.
 practice-why-voted = The node has already given its vote in term { $term } to node { $voted }, so it must reject the request.
-practice-why-repeated = The node’s vote in term { $term } went to this same candidate, node { $voted }, whose log is at least as up-to-date as its own. The node grants the vote again.
+practice-why-repeated = In term { $term }, the voter has already voted for this candidate, node { $voted }. The candidate’s log is at least as up-to-date as the voter’s, so the voter grants the vote again.
 practice-why-new-term = The vote for node { $voted } applied only to term { $own }. The candidate’s log is at least as up-to-date as the voter’s, so the voter grants the vote.
 practice-why-older = The candidate’s log ends in term { $term }, but the voter’s ends in term { $own }. The later term takes precedence over length, so the voter must reject the request.
 practice-why-newer = The candidate’s log ends in term { $term }, and the voter’s ends in term { $own }. The later term takes precedence over length, so the voter grants the vote.
@@ -100,7 +100,7 @@ practice-why-appends = The follower’s entry at prevLogIndex ({ $index }) has t
 practice-why-unchanged = A rejected request changes neither the log nor commitIndex.
 practice-why-commit-min = The follower sets commitIndex to { $own }, the minimum of leaderCommit ({ $commit }) and the index of the request’s last entry ({ $last }).
 practice-why-commit-same = The follower’s commitIndex stays at { $own } because leaderCommit ({ $commit }) does not exceed it.
-practice-why-stored = The matchIndex values of nodes 1 to 5 are now { $indexes }, counting the leader’s last index as its own value. The highest index that at least three nodes have reached is N = { $index }.
+practice-why-stored = The matchIndex values of nodes 1 to 5 are now { $indexes }, where the leader’s value is its last log index. The highest index that at least three nodes have reached is N = { $index }.
 practice-why-no-majority = N does not exceed commitIndex, which stays at { $commit }.
 practice-why-old-term = That entry is from term { $term }, but currentTerm is { $own }, so commitIndex must stay at { $commit }.
 practice-why-commits = That entry is from the current term ({ $term }), so commitIndex advances to { $index }.

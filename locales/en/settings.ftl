@@ -34,7 +34,7 @@ setting-snapshot-entries = entries (0 = manual)
 setting-read-mode = Read mode
 setting-no-op-entry = No-op entry
 setting-no-op-hint = at the start of a term
-setting-pre-vote-hint = ask whether a majority would grant a vote before incrementing the term
+setting-pre-vote-hint = before incrementing its term, a node checks whether it could win a majority
 setting-check-quorum-hint = a leader steps down if it cannot contact a majority
 
 option-separate-events = separate events
@@ -57,7 +57,7 @@ switch-entries-on-disk = Entries are persisted before they are acknowledged
 switch-compare-logs = Voters reject candidates with less up-to-date logs
 switch-count-own-term = A leader counts replicas only for current-term entries
 switch-check-prev = New entries must pass the consistency check
-switch-cut-at-conflict = A follower truncates its log only on a conflict
+switch-cut-at-conflict = A follower truncates its log only when entries conflict
 switch-refuse-old-term = Followers reject entries from a stale leader
 switch-keep-known = Followers ignore snapshots that their log already covers
 switch-sessions-in-snapshot = Snapshots include client sessions

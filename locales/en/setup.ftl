@@ -16,7 +16,7 @@ editor-load-moment = Load current state
 editor-load-start = Load initial state
 editor-clear = Clear table
 editor-delays = Link delays
-editor-delays-help = Enter a one-way delay in milliseconds, a range such as 10-20, or x to block the link. A value applies to both directions unless you enter both.
+editor-delays-help = Enter a one-way delay in milliseconds, a range such as 10-20, or x to block the link. A value applies to both directions unless you enter one for each direction.
 editor-settings = Settings
 editor-kraft = In KRaft, the selected leader is elected at the start of the run, which may increase the epoch.
 editor-start-anyway = Start anyway
@@ -35,22 +35,22 @@ finding-unknown-node = There is no node “{ $text }”. Enter a node’s name o
 finding-too-many-entries = An initial log can have at most { $limit } entries.
 finding-too-many-nodes = A cluster can have at most { $limit } nodes. Remove some lines.
 finding-not-elected = This node cannot win an election. Start without a leader, then open “Who can win” to see why.
-finding-gap = Log Matching: a log cannot have a gap at { $index }. A leader appends entries in order, and the consistency check makes a follower reject an entry unless it has the previous one (§5.3).
+finding-gap = Log Matching: a log cannot have a gap at { $index }. A leader appends entries in order, and the consistency check ensures that a follower accepts an entry only after storing the previous one (§5.3).
 finding-term-decreases = Terms never decrease within a log. The leader that created the entry at { $index } already had an entry from { $previous }, so it could no longer have been in { $term } (§5.1, §5.3).
 finding-term-below-log = Monotonic Term: this node has an entry from { $term }, so it must have reached at least { $term } (§5.1).
-finding-prefix = Log Matching: this node and { $other } both have an entry from { $term } at { $index }, so all earlier entries must be identical (§5.3).
+finding-prefix = Log Matching: this node and { $other } both have an entry from { $term } at { $index }, so all earlier entries must be identical (§5.3). These logs differ at { $first }, so Raft cannot produce them.
 finding-term-start = Election Safety and Log Matching: { $term } starts at { $index } here, but at { $other_index } on { $other }. A term has only one leader, so both logs must match that leader’s log (§5.2, §5.3).
 finding-two-leaders = Election Safety: { $other } is already the leader in { $term } (§5.2).
 finding-own-entry = Leader Append-Only: { $other } has an entry from { $term } at { $index }. Only this leader could have created that entry, and a leader never deletes its own entries (§5.3).
-finding-candidate = A candidate in { $term } cannot have an entry from that term. Receiving the entry would have made it a follower (§5.2).
+finding-candidate = A candidate in { $term } cannot have an entry from that term. Receiving the entry would have turned the candidate into a follower (§5.2).
 finding-own-vote = A candidate or leader must have voted for itself (§5.2).
 finding-vote = This vote is impossible because { $other } was never a candidate in { $term } (§5.2).
 finding-majority = Majority vote: too few nodes could have voted for the leader of { $term }. Check the other nodes’ terms and votes (§5.2).
 finding-restriction = Election restriction: the leader of { $term } could not have won because too many voters had a more up-to-date log (§5.4.1).
 finding-commit-beyond = A node cannot commit beyond the end of its own log (Figure 2).
 finding-commit-conflict = State Machine Safety: { $other } has committed a different entry at { $index } (§5.4.3).
-finding-commit-minority = Commit rule: the entry at { $index } is not stored on a majority, so it cannot be committed (§5.3).
-finding-commit-lost = Leader Completeness: the entry at { $index } cannot be committed because { $other } can be the leader without it (§5.4.2).
+finding-commit-minority = Commit rule: the entry at { $index } is not stored on a majority of the voters, so it cannot be committed (§5.3).
+finding-commit-lost = Leader Completeness: the entry at { $index } cannot be committed because { $other } can be the leader without having that entry (§5.4.2).
 finding-match = matchIndex is too high: this node and the leader do not share an entry at { $index } (§5.3).
 
 ## Setup commands
@@ -86,7 +86,7 @@ outlook-safe-reason = No node has marked { $count ->
     } as committed yet, but the election restriction prevents any node without { $count ->
         [one] it
        *[other] them
-    } from winning (§5.4.1).
+    } from winning an election (§5.4.1).
 outlook-overwritable = can be overwritten
 outlook-rival = { $node } can become the leader without { $count ->
         [one] this entry

@@ -28,7 +28,7 @@ trace-event-gap = The log output of { $node } may be missing lines at this point
 trace-event-own-vote = { $node } counts its own vote.
 trace-event-own-entries = { $node } has persisted its entries.
 trace-event-follows = { $node } follows { $peer }.
-trace-event-leads = { $node } leads { $term }.
+trace-event-leads = { $node } is the leader in { $term }.
 trace-event-is-leader = { $node } is the leader.
 trace-event-campaigns = { $node } starts an election for { $term }.
 trace-event-in-term = { $node } is in { $term }.
@@ -40,7 +40,7 @@ trace-event-configuration = { $node } has a configuration with { $count ->
 ## Cluster view
 
 trace-no-leader = There is no leader.
-trace-leader-unknown = The log shows no leader yet.
+trace-leader-unknown = The log files show no leader yet.
 trace-outage = No leader for { $duration }
 trace-silent = silent
 trace-stopped = stopped
@@ -48,7 +48,7 @@ trace-stopped = stopped
 ## Election table
 
 trace-elections = Elections
-trace-no-elections = The log shows no election.
+trace-no-elections = The log files show no elections.
 trace-column-leader = Leader
 trace-column-time = Elected at
 trace-column-cause = Cause
@@ -76,7 +76,7 @@ trace-cause-no-quorum = { $cause }; no quorum without { $nodes }
 ## Report
 
 trace-section = Run { $number }
-trace-summary = Understood { $understood } of { $lines ->
+trace-summary = Recognized { $understood } of { $lines ->
         [one] 1 line
        *[other] { $lines } lines
     }.
@@ -102,15 +102,15 @@ trace-omitted-observers = { $count ->
 trace-unchecked = Not checked
 trace-unchecked-one-leader = Cannot check for two leaders in one term: no line shows a leader’s term.
 trace-unchecked-one-vote = Cannot check for double voting: no line shows a granted vote and its term.
-trace-unchecked-up-to-date = Cannot check the election restriction: the files omit granted votes or the last entries of voters or candidates.
-trace-unchecked-persistence = Cannot check persistence: the files omit node startups or terms.
-trace-unchecked-replication = Cannot check log replication: the files omit replication messages or last log indexes.
-trace-unchecked-commit = Cannot check the commit rules: the files omit replication messages or commit indexes.
-trace-unchecked-apply = Cannot check that entries are applied in order: the files omit node startups or applied entries.
+trace-unchecked-up-to-date = Cannot check the election restriction: the files do not record granted votes or the last entries of voters or candidates.
+trace-unchecked-persistence = Cannot check persistence: the files do not record node restarts or term numbers.
+trace-unchecked-replication = Cannot check log replication: the files do not record replication messages or last log indexes.
+trace-unchecked-commit = Cannot check the commit rules: the files do not record replication messages or commit indexes.
+trace-unchecked-apply = Cannot check that entries are applied in order: the files do not record node restarts or applied entries.
 trace-unchecked-majority = Cannot check the winner’s majority in { $count } of { $total ->
         [one] 1 election
        *[other] { $total } elections
-    }: the files omit the votes or the voter set.
+    }: the files do not record the votes or the voter set.
 trace-unchecked-nodes = Cannot check nodes whose log output is missing: { $nodes }.
 trace-evidence = Evidence
 trace-line = Line { $number }
@@ -148,7 +148,7 @@ trace-fault-second-leader = { $node } becomes leader of term { $term }, but { $p
 trace-fault-term-fell = { $node }’s term decreases from { $from } to { $to }.
 trace-fault-ignored-term = { $node } received a message with term { $told } but remains in term { $term }.
 trace-fault-old-leader = { $node } is in term { $term }, but accepts entries from the leader of term { $old }.
-trace-fault-no-match = { $node } accepts entries after index { $index }, where its log does not match the leader’s.
+trace-fault-no-match = { $node } accepts entries after index { $index }, although its log does not match the leader’s at that index.
 trace-fault-cut-log = { $node } truncates its log without a conflict: its last index drops from { $from } to { $to }.
 trace-fault-commit-too-far = { $node } commits index { $index }, but its log is known to match the leader’s only up to index { $agrees }.
 trace-fault-commit-old-term = { $node } commits an earlier term’s entry at index { $index } without committing an entry from its current term.
@@ -170,8 +170,8 @@ trace-rule-stale = Raft §5.1: requests with a stale term are rejected
 trace-rule-consistency = Raft §5.3: consistency check
 trace-rule-conflict = Raft Figure 2: a follower truncates its log only when entries conflict
 trace-rule-follower-commit = Raft Figure 2: a follower never advances its commit index past the last new entry
-trace-rule-current-term = Raft §5.4.2: only entries of the current term are committed by counting replicas
-trace-rule-commit = Raft §5.3: an entry must be stored on a majority to be committed
+trace-rule-current-term = Raft §5.4.2: only entries from the current term are committed by counting replicas
+trace-rule-commit = Raft §5.3: an entry must be stored on a majority of the voters to be committed
 trace-rule-durable = Raft §5.4: committed entries never change
 trace-rule-persist = Raft Figure 2: a node persists its term, vote and log before responding
 trace-rule-apply-order = Raft §5.3: entries are applied in log order
@@ -180,7 +180,7 @@ trace-rule-apply-committed = Raft §5.3: only committed entries are applied
 ## Page
 
 trace-open = Import logs
-trace-about = See each election with its cause, replay the cluster, and find the lines that prove a violation. The files stay in your browser.
+trace-about = See each election with its cause, replay the cluster’s history, and find the lines that prove a violation. The files stay in your browser.
 trace-kind-systems = etcd, Kafka, Consul, Vault, Nomad and TiKV
 trace-kind-own = Your own Raft implementation: JSON lines, or text that you describe with patterns
 trace-kind-files = Select the log files of all nodes at once (plain text or gzip)
@@ -188,7 +188,7 @@ trace-choose = Choose files
 trace-example = Show an example
 trace-title = Imported logs
 trace-violations = Violations
-trace-no-violation = No violation was found in the log.
+trace-no-violation = No violations were found in the log files.
 trace-violation-count = { $count ->
         [one] 1 violation
        *[other] { $count } violations
@@ -214,7 +214,7 @@ trace-search = Search the logs
 trace-no-match = No line matches.
 trace-more-matches = Only the first { $count } matches are listed.
 trace-partial-search = From { $line } onward, only Raft-related lines are searched.
-trace-unknown-legend = A question mark means that the log does not show the value. In the diagram, a message stays in flight if the log does not show its arrival.
+trace-unknown-legend = A question mark means that the log files do not record the value. In the diagram, a message stays in flight if the log files do not record its arrival.
 trace-position = Event { $number }
 
 ## Errors

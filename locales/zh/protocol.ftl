@@ -42,6 +42,7 @@ state-log = 日志
 state-log-legend = 条目上的数字是{ $term }。实心表示已知提交。
 state-log-differs = 虚线表示不在领导者的日志中。
 state-log-doomed = 划掉表示与已提交的日志冲突。
+state-lease = 租约到期
 state-log-first = 显示的第一个条目
 state-snapshot = 已包含在快照中
 

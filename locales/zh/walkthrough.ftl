@@ -38,3 +38,4 @@ qr-show = 显示二维码
 qr-code = 链接的二维码
 qr-close = 关闭
 qr-too-long = 此链接有 { $length } 个字符，而二维码最多容纳 { $limit } 个。
+walkthrough-link = 此分步讲解的链接

@@ -268,6 +268,13 @@ pub type AnyDisk = Either<kraft::Disk, classic::Disk>;
 pub type AnyReplica = Either<KRaftReplica, ClassicReplica>;
 
 impl AnyReplica {
+    /// When a leader's read lease ends, in local microseconds.
+    #[must_use]
+    pub fn lease_end_us(&self, settings: &ProtocolSettings) -> Option<u64> {
+        let ProtocolSettings::Classic(settings) = settings else { return None };
+        self.classic()?.lease_end_us(settings)
+    }
+
     /// The members that receive the log but do not vote. KRaft's observers are not members.
     #[must_use]
     pub fn learners(&self) -> ReplicaSet {

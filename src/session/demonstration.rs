@@ -8,8 +8,8 @@ use crate::sim::{Command, EventName, LinkConditions, Sim};
 
 /// The most events of one phase.
 const EVENTS_MAX: u32 = 4_000;
-/// A candidate may need one election to learn the current term, and another to win.
-const ELECTIONS_MAX: u32 = 4;
+/// A candidate may need several elections to learn the current term before it wins.
+const ELECTIONS_MAX: u32 = 12;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demonstration {

@@ -101,9 +101,9 @@ fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
 }
 
 fn roles(state: &State) -> Vec<Command> {
-    // The safety checks expect to see the newest leader before a stale one.
+    // The safety checks would compare a stale leader with any later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
-    nodes.sort_by_key(|node| std::cmp::Reverse(node.term));
+    nodes.sort_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
     let roles = nodes.into_iter().filter_map(|node| match node.role {
         Role::Leader => Some((node.id, StateEdit::Leader)),
         Role::Candidate => Some((node.id, StateEdit::Candidate)),

@@ -40,6 +40,7 @@ pub enum Problem {
         term: u32,
     },
     PrefixDiffers {
+        first: usize,
         other: ReplicaId,
         index: usize,
         term: u32,

@@ -21,7 +21,12 @@ fn logs(state: &State, node: &Node) -> Option<Finding> {
     let compare = |other: &Node| {
         let common = node.common_prefix(other);
         if let Some(offset) = (common..node.log.len()).find(|&offset| other.log.get(offset) == node.log.get(offset)) {
-            return Some(Problem::PrefixDiffers { other: other.id, index: offset + 1, term: node.log[offset] });
+            return Some(Problem::PrefixDiffers {
+                first: common + 1,
+                other: other.id,
+                index: offset + 1,
+                term: node.log[offset],
+            });
         }
         let &term = node.log[common..].iter().find(|term| other.log[common..].binary_search(term).is_ok())?;
         let [index, other_index] = [node, other].map(|it| it.before(term).len() + 1);

@@ -30,8 +30,8 @@ pub fn finding(problem: &Problem, family: Family) -> Sentence {
             tr!("finding-term-decreases", index = at(index), term = of(term), previous = of(previous))
         }
         Problem::TermBelowLog { term } => tr!("finding-term-below-log", term = of(term)),
-        Problem::PrefixDiffers { other, index, term } => {
-            tr!("finding-prefix", other = node(other), index = at(index), term = of(term))
+        Problem::PrefixDiffers { first, other, index, term } => {
+            tr!("finding-prefix", first = at(first), other = node(other), index = at(index), term = of(term))
         }
         Problem::TermStartsTwice { other, index, other_index, term } => tr!(
             "finding-term-start",

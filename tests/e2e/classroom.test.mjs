@@ -52,7 +52,7 @@ test("a setting is changed without retyping the state", async (t) => {
     await click(page, "Start from here");
     const sentences = [];
     while ((await logs(page))[1] !== "4 6 6 6") assert.ok(sentences.push((await ask(page, "step")).sentence) < 50);
-    return sentences.filter((text) => text.includes("F rejects AppendEntries")).length;
+    return sentences.filter((text) => text.includes("F rejects the AppendEntries request")).length;
   };
   await paste(page, "Leader: 4 6 6 6\nF: 4 5 5\nG: 4 6 6 6");
   assert.equal(await repair(), 3);
@@ -89,7 +89,7 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   await click(page, "Start joint change");
   await button(page, "Play").click();
   await shows(page, /^old voters/);
-  await until(page, "a new leader", async () => /^Node [456] leads/.test(await headline(page)), 120);
+  await until(page, "a new leader", async () => /^Node [456] is the leader/.test(await headline(page)), 120);
   await menu(page, "Membership");
   await click(page, "Commit an entry");
   await until(page, "the commit", () => button(page, "Commit an entry").isHidden());

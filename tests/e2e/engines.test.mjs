@@ -9,7 +9,7 @@ import { ask, closeBrowsers, engines, has, press, recordErrors, text, wait } fro
 /** What stands on the page, language by language. */
 const languages = {
   en: {
-    begin: "Run the election", leads: /^Node (\d) leads term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
+    begin: "Run the election", leads: /^Node (\d) is the leader in term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
     cut: "Isolate", two: /^Two leaders/, mend: "Heal partition",
     question: "Which node will time out first?", guessed: "You said node 2. The answer is node 1.", next: ["Count the votes", "What does a leader do?", "Crash the leader"],
     second: "Which node will be the next leader?", right: "You said node 2. Correct!", task: "Make it impossible to elect a leader.", did: "You did it.", free: "Sandbox",

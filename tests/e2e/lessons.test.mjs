@@ -34,7 +34,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await node(page, 2).focus();
   await page.keyboard.press("Enter");
   await until(page, "the answer", async () => await page.getByText("You said node 2. Correct!").count() > 0);
-  assert.match(await headline(page), /^Node 2 leads term 2\.$/);
+  assert.match(await headline(page), /^Node 2 is the leader in term 2\.$/);
   await solid(page).click();
   await page.getByText("Make it impossible to elect a leader.").waitFor();
   for (const number of [2, 3]) {

@@ -523,7 +523,7 @@ test("D40 a link that some programs cut says so; one that the page would not ope
   await paste(page, JSON.stringify(classic({ replicas: 25, names: letters })));
   await count(page, 25);
   await button(page, "Share").click();
-  await notice(page, /This link has \d+ characters/);
+  await notice(page, /This link is \d+ characters long/);
   await it.done();
 });
 

@@ -28,19 +28,19 @@ test("L17 logs open on the election table, and a row leads to the protocol view 
   const { page, done } = await visit();
   const log = (node) => data(`etcd-json/n${node}.log`);
   await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });
-  await page.getByText("No violation was found in the log.").waitFor();
+  await page.getByText("No violations were found in the log files.").waitFor();
   assert.equal(await page.locator(".elections tbody tr").count(), 6);
   await page.getByRole("searchbox").fill("TRANSFER FINISHED");
   await page.locator(".log-lines").getByText(/^n1\.log:\d+$/).waitFor();
   await page.getByRole("row", { name: /12\.5 s.*no quorum/ }).getByRole("button").press("Enter");
   await page.locator(".diagram .call").first().waitFor({ state: "attached" });
-  assert.equal(await page.locator(".headline:focus").textContent(), "n1 leads term 6.");
+  assert.equal(await page.locator(".headline:focus").textContent(), "n1 is the leader in term 6.");
   assert.match(await page.locator(".clock").textContent(), /23:01:31\.187/);
   assert.match(await page.locator(".time .outage").first().textContent(), /12\.5 s/);
   await page.keyboard.press("ArrowLeft");
   assert.equal(await headline(page), "There is no leader.");
   await button(page, "Play").click();
-  await page.getByRole("heading", { name: "n1 leads term 6." }).waitFor();
+  await page.getByRole("heading", { name: "n1 is the leader in term 6." }).waitFor();
   await button(page, "Pause").click();
   await button(page, "Simulate from here").click();
   await page.locator(".log-replay").waitFor({ state: "detached" });
@@ -59,7 +59,7 @@ test("L05 L18 a test run can be selected, and a violation quotes its evidence", 
   assert.match(await page.locator(".violation").textContent(), /^Node 3 becomes leader of term 2/);
   await page.keyboard.press("Escape");
   await page.getByRole("combobox").selectOption({ index: 0 });
-  await page.getByText("No violation was found in the log.").waitFor();
+  await page.getByText("No violations were found in the log files.").waitFor();
   await done();
 });
 
@@ -91,7 +91,7 @@ test("L21 a large import shows progress and can be cancelled", async () => {
   await page.getByRole("progressbar").waitFor({ state: "detached" });
   assert.equal(await headline(page), before);
   await drop(page, { "big.log": `${"unrelated ".repeat(10_000)}\na became leader at term 2\n` }, 250);
-  await page.getByText("Understood 250 of 500 lines.").waitFor();
+  await page.getByText("Recognized 250 of 500 lines.").waitFor();
   await done();
 });
 

@@ -34,7 +34,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   await button(page, "Run the election").click();
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
   assert.match(await says(page), /election timeout expires/);
-  await until(page, "a leader", async () => /^Node \d leads term 1\.$/.test(await headline(page)));
+  await until(page, "a leader", async () => /^Node \d is the leader in term 1\.$/.test(await headline(page)));
   assert.match(await says(page), /Node \d won with at least 3 of 5 votes/);
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
@@ -55,7 +55,7 @@ test("the leader crashes, and the next one is elected; undo brings it back", asy
   assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), new RegExp(`^Node ${first}, crashed`), "D25: the focus is on the node");
   const second = await elect(page);
   assert.notEqual(second, first);
-  assert.match(await headline(page), new RegExp(`^Node ${second} leads term \\d\\.$`));
+  assert.match(await headline(page), new RegExp(`^Node ${second} is the leader in term \\d\\.$`));
   await button(page, "Undo the crash").click();
   assert.deepEqual(await leaders(page), [`Node ${first}, leader, term 1`]);
   await it.done();

@@ -195,8 +195,8 @@ impl Anything {
             "format" => return 1,
             "behaviour" => return u64::from(1 + self.draw(2)),
             "replicas" => return self.replicas.into(),
-            "replica" | "who" | "newcomers" | "voted" | "leader" | "observers" | "moved" | "peer" | "from" | "to"
-            | "link" | "node" | "groups" => {
+            "replica" | "follower" | "who" | "newcomers" | "voted" | "leader" | "observers" | "moved" | "peer"
+            | "from" | "to" | "link" | "node" | "groups" => {
                 return self.node().into();
             }
             "client" => return u64::from(101 + self.draw(9)),

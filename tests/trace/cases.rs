@@ -103,7 +103,7 @@ fn l07_times_are_read_in_every_layout() {
 #[test]
 fn l08_followers_name_the_leader_and_a_log_may_end_without_one() {
     let replay = at_end(text(case("L08-follower-only.log")));
-    assert_eq!(plain(&replay.trace, &narration(&replay).headline), "c3c0ffee00000003 leads term 5.");
+    assert_eq!(plain(&replay.trace, &narration(&replay).headline), "c3c0ffee00000003 is the leader in term 5.");
     let stuck = table(&text(case("L08-pre-vote-only.log")));
     assert_eq!(stuck, ["– | none | end of log | at least 4.0 s | timeout waiting for the leader"]);
 }
@@ -141,7 +141,7 @@ fn etcd_may_lose_a_term_that_it_logged_but_had_not_persisted() {
 #[test]
 fn l09_kafka_has_voters_observers_and_causes() {
     let replay = at_end(text(case("L09-kafka-broker.log")));
-    assert_eq!(plain(&replay.trace, &narration(&replay).headline), "Node 2 leads epoch 4.");
+    assert_eq!(plain(&replay.trace, &narration(&replay).headline), "Node 2 is the leader in epoch 4.");
     assert_eq!(scene(&replay).observers, 1);
     assert_eq!(text(case("L09-kafka-30-brokers.log")).sections[0].omitted_observers, 8);
     for (line, cause) in [

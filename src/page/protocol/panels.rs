@@ -25,6 +25,8 @@ pub struct Logs {
     pub table: LogTable,
     /// The name of each node, and the offset at which its snapshot ends.
     pub nodes: Vec<(String, u64)>,
+    /// The custom names of the nodes, for sentences.
+    pub names: Vec<String>,
     /// The entries that the last event appended, replaced or removed.
     pub changed: Vec<(ReplicaId, u64)>,
     pub family: Family,
@@ -69,7 +71,7 @@ impl Logs {
             .collect();
         let start = |id: ReplicaId| now.log(id).or_else(|| now.disk_log(id)).map_or(0, |log| log.start().end_offset);
         let nodes = now.ids().map(|id| (say::short(session, id), start(id))).collect();
-        Self { table, nodes, changed, family: session.settings().protocol.family() }
+        Self { table, nodes, names: session.names().to_vec(), changed, family: session.settings().protocol.family() }
     }
 }
 

@@ -10,7 +10,7 @@ use super::note::Note;
 use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
-use super::settings::Reads;
+use super::settings::{ClassicSettings, Reads};
 use super::state::Role;
 use super::waiting::{Read, Reader, Until, Waiting};
 use crate::executor::MICROS_PER_MILLI;
@@ -19,6 +19,10 @@ use crate::raft::ids::ReplicaId;
 use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
 use crate::raft::request::{Answer, Ask};
+
+fn lease_us(settings: &ClassicSettings) -> u64 {
+    u64::from(settings.election_min_ms) * 100 / (100 + u64::from(settings.lease_drift_percent)) * MICROS_PER_MILLI
+}
 
 impl ClassicReplica {
     /// Takes what a client asks. It is answered by its ticket, now or later.
@@ -88,11 +92,20 @@ impl ClassicReplica {
     /// them votes for another yet.
     fn has_lease(&mut self, cx: &Cx<'_>) -> bool {
         let settings = cx.settings;
-        if settings.reads != Reads::Lease || self.duties.has_told && settings.has(Rule::LeaseAndTransfer) {
+        if !self.may_hold_lease(settings) {
             return false;
         }
-        let lease_ms = u64::from(settings.election_min_ms) * 100 / (100 + u64::from(settings.lease_drift_percent));
-        self.latest_answered_us().is_some_and(|sent_us| cx.now_us < sent_us + lease_ms * MICROS_PER_MILLI)
+        self.latest_answered_us().is_some_and(|sent_us| cx.now_us < sent_us + lease_us(settings))
+    }
+
+    fn may_hold_lease(&self, settings: &ClassicSettings) -> bool {
+        settings.reads == Reads::Lease && !(self.duties.has_told && settings.has(Rule::LeaseAndTransfer))
+    }
+
+    /// When a leader's lease ends, by its own clock.
+    pub(crate) fn lease_end_us(&self, settings: &ClassicSettings) -> Option<u64> {
+        let &(_, sent_us) = self.duties.sent_us.iter().rfind(|&&(round, _)| self.is_answered(round))?;
+        self.may_hold_lease(settings).then(|| sent_us + lease_us(settings))
     }
 
     /// When the latest round was sent that a majority has answered. Those before it are forgotten.

@@ -263,7 +263,7 @@ pub enum ClassicSwitch {
     CountOwnTerm,
     /// New entries must pass the consistency check (§5.3).
     CheckPrev,
-    /// A follower truncates its log only on a conflict (§5.3).
+    /// A follower truncates its log only when entries conflict (§5.3).
     CutAtConflict,
     /// Followers reject entries from a stale leader (§5.1).
     RefuseOldTerm,

@@ -21,7 +21,7 @@ pub struct LogGridProps {
     pub on: Callback<Msg>,
 }
 
-fn entry(cell: &Cell, chosen: Chosen, has_command: bool, on: &Callback<Msg>) -> Html {
+fn entry(cell: &Cell, names: &[String], chosen: Chosen, has_command: bool, on: &Callback<Msg>) -> Html {
     let state = match cell.state {
         CellState::Committed | CellState::Applied => "committed",
         CellState::WillGo => "doomed",
@@ -30,7 +30,7 @@ fn entry(cell: &Cell, chosen: Chosen, has_command: bool, on: &Callback<Msg>) -> 
     };
     html! {
         <button class={classes!("entry", hue(cell.epoch), state)} type="button" title={cell.label.clone()}
-            aria-label={cell.says.plain(&[])} onclick={send(Msg::Look(LookMsg::Show(Panel::Details(chosen))), on)}>
+            aria-label={cell.says.plain(names)} onclick={send(Msg::Look(LookMsg::Show(Panel::Details(chosen))), on)}>
             { cell.epoch }
             if has_command {
                 <span>{ cell.label.clone() }</span>
@@ -53,7 +53,7 @@ pub fn LogGrid(LogGridProps { logs, on }: &LogGridProps) -> Html {
             html! {
                 <td key={offset} class={logs.changed.contains(&(row.id, offset)).then_some("changed")}>
                     if let Some(cell) = cell {
-                        { entry(cell, Chosen::EntryOn(row.id, offset), table.end <= WITH_COMMANDS, on) }
+                        { entry(cell, &logs.names, Chosen::EntryOn(row.id, offset), table.end <= WITH_COMMANDS, on) }
                     } else if offset < *start {
                         <span role="img" aria-label={label!("state-snapshot")}>{ "…" }</span>
                     }

@@ -90,7 +90,7 @@ pub fn lesson(props: &LessonProps) -> Html {
     html! {
         <section class={classes!("lesson", is_walkthrough.then_some("walkthrough"))} aria-label={format!("{title} {} / {of}", at + 1)}>
             if *is_walkthrough {
-                <h1 class="title">{ title.clone() }{ " " }<span>{ format!("{} / {of}", at + 1) }</span></h1>
+                <h1 class="title">{ title.clone() }{ " " }<span>{ format!("({}/{of})", at + 1) }</span></h1>
             } else {
                 <p class="title">{ title.clone() }</p>
             }

@@ -147,7 +147,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={words.question.1} value={asks.text.clone()} oninput={ask(|asks, text| asks.text = text)} />
             </p>
             { picker }
-            { link_controls(links.get(*place).unwrap_or(&links[0]), &copied) }
+            { link_controls(links.get(*place).unwrap_or(&links[0]), labels().link, &copied) }
             if walkthrough.is_none() {
                 <p class="acts"><button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-create") }</button></p>
             }
@@ -173,7 +173,7 @@ pub fn Share(props: &ShareProps) -> Html {
     }
 }
 
-fn link_controls(link: &str, copied: &UseStateHandle<String>) -> Html {
+fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
     html! {
         if link.len() > LONGEST {
             <p class="note">{ language().link_is_long(link.len()) }</p>
@@ -186,7 +186,7 @@ fn link_controls(link: &str, copied: &UseStateHandle<String>) -> Html {
                 <Qr link={link.to_owned()} />
             </div>
             <p class="field">
-                <label for="link">{ labels().link }</label>
+                <label for="link">{ label.to_owned() }</label>
                 <input id="link" readonly=true value={link.to_owned()} />
             </p>
         }
@@ -198,7 +198,7 @@ fn share_walkthrough(shared: &SharedWalkthrough, on_author: &Callback<()>, copie
     html! {
         <>
             { match &shared.link_and_code {
-                Ok((link, _)) => link_controls(link, copied),
+                Ok((link, _)) => link_controls(link, &label!("walkthrough-link"), copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="acts">

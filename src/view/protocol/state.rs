@@ -65,6 +65,12 @@ pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
         add("highWatermark", &committed);
     }
 
+    if session.settings().protocol.has_leases() {
+        add(&label!("state-lease"), &|sim, id| {
+            Some(language().time(sim.clock(id).global_us(sim.replica(id)?.lease_end_us(&sim.settings().protocol)?)))
+        });
+    }
+
     let is_leader = |id: &ReplicaId| running(now, *id).is_some_and(|status| status.role == RoleKind::Leader);
     let leaders: Vec<ReplicaId> = now.ids().filter(is_leader).collect();
     for &leader in &leaders {

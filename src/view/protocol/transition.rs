@@ -36,6 +36,7 @@ impl Transition {
         debug_assert_eq!(sim.digests(), session.digests(), "the replay reaches the current state");
         let node =
             sim.last_step().iter().find(|event| matches!(event.what, What::Task { .. })).map(|event| event.replica);
+        let node = node.or(command.filter(|_| !checks.is_empty()).map(|placed| placed.command.place()));
         Some(Self { before, node, checks })
     }
 }

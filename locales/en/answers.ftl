@@ -47,7 +47,7 @@ answer-can-win = This node can win with the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes }.
-answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time. There are no other known obstacles.
+answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time.
 answer-shutting-down = This node is shutting down and will not start an election.
 answer-no-winner = No node can be elected now.
 answer-needs-votes = This node needs { $need } { $need ->
@@ -62,13 +62,13 @@ answer-new-disks = { $count ->
        *[other] { $nodes } have new directory IDs after losing their disks and no longer count as voters.
     }
 answer-lease-active = { $nodes } would not vote for this node because a leader may still be active.
-answer-too-slow = A round trip to a majority takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
+answer-too-slow = A round trip to a majority of the voters takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
 answer-joint-old = Joint consensus needs two majorities, but there is no majority among the old voters ({ $nodes }). The counts that follow include only the old voters.
 answer-joint-new = Joint consensus needs two majorities, but there is no majority among the new voters ({ $nodes }). The counts that follow include only the new voters.
 
 ## Log entries
 
-answer-entry-on = { $entry } of { $term } is on { $nodes }.
+answer-entry-on = { $entry } from { $term } is stored on { $nodes }.
 answer-entry-committed = It is committed.
 answer-entry-superseded = The entry can never be committed because it conflicts with the committed log.
 answer-entry-differs = The leader, { $nodes }, does not have the entry and may overwrite it. No conflicting entry has been committed yet.

@@ -91,7 +91,7 @@ command-partition = The network is partitioned into { $count } groups. New messa
 command-heal = The network is healed, and all links are restored.
 command-add-client = A client joins.
 command-add-counter = A counter client joins.
-command-add-session-counter = A counter client with a session joins.
+command-add-session-counter = A client that updates a counter is added. It uses a session.
 command-client-options = The client waits up to { $timeout } ms for a response and makes at most { $attempts } { $attempts ->
         [one] attempt
        *[other] attempts
@@ -112,7 +112,7 @@ cannot-is-paused = { $node } is paused
 cannot-is-not-paused = { $node } is not paused
 cannot-no-such-event = that event is no longer pending
 cannot-is-held = that message is held
-cannot-is-not-held = that message is not held
+cannot-is-not-held = that message is not being held
 cannot-cannot-swap = a swap requires two in-flight messages
 cannot-no-such-client = there is no such client
 cannot-too-many-clients = the limit of { $limit } clients has been reached

@@ -3,7 +3,7 @@
 because-is-committed = { $entry } is { GLOSSARY("committed", "committed") } and stored on { $holders }.
 because-no-such-entry = No running node has { $entry }.
 because-no-leader = { $entry } is on { $holders }, but there is no { GLOSSARY("leader", "leader") } to commit it.
-because-not-in-the-leaders-log = The { GLOSSARY("leader", "leader") }, { $leader }, does not have { $entry }. Followers that have it may delete it during replication.
+because-not-in-the-leaders-log = The { GLOSSARY("leader", "leader") }, { $leader }, does not have { $entry }. Followers that have the entry may delete it during replication.
 because-was-committed = { $entry } was committed earlier and is safe. The leader, { $leader }, will learn this when it commits the first { $entry_word } of its { $term_word }, at { $start }.
 because-older-term = A { GLOSSARY("majority", "majority") } has { $entry }, which is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
 because-too-few-fetched = To be committed, { $entry } must be stored on { $need } { $need ->

@@ -1,9 +1,9 @@
 ### Decisions of a KRaft node, and the rules behind them.
 
-kraft-fetch-timeout = { $node } could not fetch from { $leader } within the fetch timeout, so it becomes prospective and requests pre-votes without leaving { $epoch }.
-kraft-named-successor = The leader resigned, and { $node }’s backoff has expired. The node becomes prospective and requests pre-votes without leaving { $epoch }.
+kraft-fetch-timeout = { $node } could not fetch from { $leader } within the fetch timeout, so it becomes prospective and requests pre-votes while remaining in { $epoch }.
+kraft-named-successor = The leader resigned, and { $node }’s backoff has expired. The node becomes prospective and requests pre-votes while remaining in { $epoch }.
 kraft-election-expired = { $node } was not elected in time. It becomes prospective again and requests pre-votes.
-kraft-pre-vote-starts = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired. The node becomes prospective and requests pre-votes without leaving { $epoch }.
+kraft-pre-vote-starts = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired. The node becomes prospective and requests pre-votes while remaining in { $epoch }.
 kraft-no-pre-vote = PreVote is disabled, so { $node } immediately becomes a { GLOSSARY("candidate", "candidate") } in { $epoch }, votes for itself and requests { GLOSSARY("vote", "votes") }.
 kraft-elected = { $node } has votes from a { GLOSSARY("majority", "majority") }. It becomes the { GLOSSARY("leader", "leader") } of { $epoch } and sends BeginQuorumEpoch.
 kraft-restarts-resigned = { $node } was the leader of { $epoch } before it stopped. It restarts in the resigned state because it may have lost unflushed records.
@@ -68,7 +68,7 @@ kraft-listener-notified = { $node } notifies its state machine that { $leader } 
 kraft-listener-no-leader = { $node } notifies its state machine that { $epoch } has no known leader.
 kraft-resign-ignored = { $node } ignores the request to resign as the leader of { $epoch } because it is already in { $current }.
 kraft-resign-asked = { $node } will resign as the leader of { $epoch }.
-kraft-shutdown-asked = { $node } will stop once another node becomes the leader, or after { $timeout_ms } ms at the latest.
+kraft-shutdown-asked = { $node } will stop once another node becomes the leader, or after { $timeout_ms } ms, whichever comes first.
 kraft-shutdown-expired = { $node } stops because its graceful shutdown timed out.
 kraft-shutdown-ended = { $node } completes its shutdown because { $leader } is the leader.
 kraft-shutdown-alone = { $node } shuts down without waiting for a successor.
@@ -94,12 +94,12 @@ kraft-why-membership = Each node uses the latest voter set in its log, committed
 kraft-why-snapshot = A snapshot replaces the committed records before its end offset. A follower that needs those records downloads the snapshot in chunks, then resumes fetching from that offset.
 kraft-why-batching = The leader briefly accumulates client records and writes them as one batch, which the followers then fetch.
 kraft-why-listener = The state machine is notified of leader changes and receives records once they are committed.
-kraft-why-timeout = A voter starts an election if it times out without hearing from a leader. With PreVote, it first becomes prospective and increments its epoch only after winning a majority of pre-votes.
+kraft-why-timeout = A voter starts an election if it times out without hearing from a leader. With PreVote, it first enters the Prospective state. It increments its epoch only after winning a majority of pre-votes.
 kraft-why-removed = A leader that removes itself resigns once a majority of the remaining voters has replicated the change.
 kraft-why-higher-epoch = Epochs never decrease. A node that sees a higher epoch adopts that epoch and resets its role, known leader and vote.
-kraft-why-leader-named = An epoch has at most one leader. A node follows that leader as soon as a request or response identifies it.
+kraft-why-leader-named = An epoch has at most one leader. As soon as a request or response identifies that leader, the receiving node becomes its follower.
 kraft-why-pre-vote-lost = A pre-vote fails once the rejections make a majority impossible. The node has not incremented its epoch, so the cluster is not disrupted.
 kraft-why-majority-granted = A majority of pre-votes makes a node a candidate, and a majority of votes makes it the leader. Any two majorities overlap and each voter votes at most once per epoch, so an epoch has at most one leader.
-kraft-why-quorum-lost = A leader resigns unless a majority of the voters fetches from it within 1.5 times the fetch timeout. This keeps clients from waiting on an isolated leader.
+kraft-why-quorum-lost = A leader resigns if it does not receive Fetch requests from a majority of the voters within 1.5 times the fetch timeout. This keeps clients from waiting on an isolated leader.
 kraft-why-restart = A node persists its epoch, known leader and vote before acting on them. A restarted leader never resumes leadership in the same epoch.
 kraft-why-only-voter = In a cluster with one voter, that voter forms a majority by itself.

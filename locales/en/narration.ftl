@@ -3,12 +3,12 @@
 violated-write-lost = { $write } was committed, but the new leader lacks it.
 violated-election-safety = { $term } has two leaders.
 violated-leader-append-only = A leader deleted or overwrote part of its log.
-violated-log-matching = Two logs differ before a matching { $entry_word }.
+violated-log-matching = Two logs have a matching { $entry_word } but differ at an earlier position.
 violated-leader-completeness = A new leader lacks a committed { $entry_word }.
 violated-state-machine-safety = Two nodes committed different { $entries_word } at the same { $index_word }.
 violated-monotonic-epoch = A node’s { $term_word } decreased.
 violated-monotonic-commit = A node’s { $commit_word } decreased.
-violated-high-watermark-on-majority = A leader committed data not stored on a majority.
+violated-high-watermark-on-majority = A leader committed data that was not stored on a majority of the voters.
 violated-leader-high-watermark = A leader’s { $commit_word } is below an earlier leader’s.
 violated-linearizable-reads = A client read a stale value.
 violated-exactly-once = A retried command was applied twice.
@@ -43,7 +43,7 @@ headline-node-count = { $count ->
 headline-replicating = { $write } is on { $nodes }. It must be on { $need } to commit.
 headline-older-term = { $write } is on { $nodes } but is from an older { $term_word }.
 headline-replicated = { $write } is on { $nodes }, a majority.
-headline-leads-alone = { $leader } is the only voter and the leader in { $term }.
+headline-leads-alone = { $leader } is the only voter and is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
 
 brief-elected-alone = The node’s own vote forms a majority.

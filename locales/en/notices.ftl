@@ -15,7 +15,7 @@ link-unknown-help = This page cannot read link format { $version }. Try a newer 
 link-invalid = This link contains an invalid scenario
 link-invalid-help = Error in { $path }: { $error }.
 
-notice-cannot-open = The input cannot be opened: { $reason }. Nothing has changed.
+notice-cannot-open = The input cannot be opened: { $reason }. No changes were made.
 notice-field-error = { $path }: { $error }
 notice-damaged = the link is incomplete or damaged
 notice-unknown-version = link format version { $version } is not supported
@@ -24,7 +24,7 @@ notice-the-start = the start
 notice-command = command { $number }
 notice-the-shared-moment = the shared moment
 notice-differs = This is not the run that was shared. The replay diverges between { $from } and { $to }.
-notice-not-opened = The run was not opened. Nothing has changed.
+notice-not-opened = The run was not opened. No changes were made.
 notice-replaced = Your previous run is saved.
 notice-no-lesson = That lesson does not exist or could not be loaded.
 notice-left-lesson = You are in the sandbox. The lesson is paused.

@@ -38,7 +38,7 @@ view-altered = not { $protocol }: { $count } { $count ->
         [one] rule
        *[other] rules
     } disabled
-view-altered-rules = This is not { $protocol }. Disabled rules: { $rules }.
+view-altered-rules = This run deviates from { $protocol }. Disabled rules: { $rules }.
 view-scheduled = { $time }: { $command }
 view-original = Original
 view-branch = Branch { $number }

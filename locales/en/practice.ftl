@@ -20,14 +20,14 @@ practice-no-problem = No problem could be generated for seed { $seed }. Use anot
 practice-vote-question = Do you grant this vote?
 practice-vote-task = You are the node that receives this request. Decide how to reply, and give your resulting currentTerm.
 practice-append-question = Do you accept these entries?
-practice-append-task = You are the follower that receives this request. Decide how to reply, and give your resulting state. The “last new entry” in Figure 2 is the last entry in the request.
+practice-append-task = You are the follower that receives this request. Decide how to reply, and enter your resulting state. The “last new entry” in Figure 2 is the last entry in the request.
 practice-election-question = Which nodes can become leader?
 practice-election-task = There is no leader. Consider each running node in turn as the only candidate in a term that no other node has reached. All messages between running nodes arrive, and crashed nodes stay down.
 practice-commit-question = Up to which index can this leader commit?
-practice-commit-task = You are the leader that receives this response. Update matchIndex, and then advance commitIndex as far as the rules allow.
+practice-commit-task = You are the leader and have received this response. Update matchIndex, and then advance commitIndex as far as the rules allow.
 practice-bug-question = Which event violates a rule?
-practice-bug-task = One rule is disabled in this run. Each of these selected events shows a node’s state, the message that it receives and the result. Exactly one result is wrong. Find that event, and name the rule.
-practice-assumptions = The cluster has five nodes. Use the rules in Figure 2 of the Raft paper. Each log entry is shown as its term.
+practice-bug-task = One rule is disabled in this run. Each of these selected events shows a node’s state, the message that it receives and the result. Exactly one event has the wrong result. Find that event and name the rule.
+practice-assumptions = The cluster has five nodes. Use the rules in Figure 2 of the Raft paper. Each log entry is labeled with its term.
 practice-node = Node { $node }
 practice-node-crashed = Node { $node } (crashed)
 practice-receiver = Node { $node } ({ $role })
@@ -79,16 +79,16 @@ practice-open = Open this run in the simulator
 practice-progress = Your progress: { $correct } of { $total } correct
 practice-score = { $correct } of { $total } correct
 practice-review = This rule will come up more often.
-practice-not-saved = Your progress could not be saved because browser storage is full, disabled or unreadable. Your progress will be kept until you leave this page.
+practice-not-saved = Your progress could not be saved because browser storage is full, disabled or unreadable. Your progress will be lost when you leave this page.
 
 ## Explanations
 
 practice-why-adopts = The request’s term ({ $term }) is higher than currentTerm ({ $own }), so the node first adopts term { $term } and clears votedFor.
 practice-why-stale = The request’s term ({ $term }) is lower than currentTerm ({ $own }), so the node must reject the request and keep its term.
-practice-why-voted = The node has already given its vote in term { $term } to node { $voted }, so it must reject the request.
+practice-why-voted = The node has already voted for node { $voted } in term { $term }, so it must reject the request.
 practice-why-repeated = In term { $term }, the voter has already voted for this candidate, node { $voted }. The candidate’s log is at least as up-to-date as the voter’s, so the voter grants the vote again.
 practice-why-new-term = The vote for node { $voted } applied only to term { $own }. The candidate’s log is at least as up-to-date as the voter’s, so the voter grants the vote.
-practice-why-older = The candidate’s log ends in term { $term }, but the voter’s ends in term { $own }. The later term takes precedence over length, so the voter must reject the request.
+practice-why-older = The candidate’s log ends in term { $term }, but the voter’s ends in term { $own }. The last entry’s term takes precedence over log length, so the voter must reject the request.
 practice-why-newer = The candidate’s log ends in term { $term }, and the voter’s ends in term { $own }. The later term takes precedence over length, so the voter grants the vote.
 practice-why-shorter = Both logs end in term { $term }, but lastLogIndex ({ $index }) is lower than the voter’s last index ({ $own }). The voter must reject the request.
 practice-why-long-enough = Both logs end in term { $term }, and lastLogIndex ({ $index }) is at least the voter’s last index ({ $own }). The voter grants the vote.
@@ -100,14 +100,14 @@ practice-why-appends = The follower’s entry at prevLogIndex ({ $index }) has t
 practice-why-unchanged = A rejected request changes neither the log nor commitIndex.
 practice-why-commit-min = The follower sets commitIndex to { $own }, the minimum of leaderCommit ({ $commit }) and the index of the request’s last entry ({ $last }).
 practice-why-commit-same = The follower’s commitIndex stays at { $own } because leaderCommit ({ $commit }) does not exceed it.
-practice-why-stored = The matchIndex values of nodes 1 to 5 are now { $indexes }, where the leader’s value is its last log index. The highest index that at least three nodes have reached is N = { $index }.
+practice-why-stored = The matchIndex values of nodes 1 to 5 are now { $indexes } (the leader uses its own last log index). The highest index that at least three nodes have reached is N = { $index }.
 practice-why-no-majority = N does not exceed commitIndex, which stays at { $commit }.
 practice-why-old-term = That entry is from term { $term }, but currentTerm is { $own }, so commitIndex must stay at { $commit }.
 practice-why-commits = That entry is from the current term ({ $term }), so commitIndex advances to { $index }.
 practice-why-indirect = That entry is from the current term ({ $term }), so commitIndex advances to { $index }. This also commits every preceding entry from an earlier term.
 practice-why-election = A candidate needs three of the five votes, even if some nodes have crashed. Each voter compares the logs by last term and then by length.
 practice-why-wins = Node { $node } (last term { $term }, last index { $index }) wins with its own vote and the votes of { $voters }.
-practice-why-loses = Node { $node } (last term { $term }, last index { $index }) gets only its own vote and the vote of { $voters }.
+practice-why-loses = Node { $node } (last term { $term }, last index { $index }) gets votes only from itself and { $voters }.
 practice-why-alone = Node { $node } (last term { $term }, last index { $index }) gets only its own vote.
 practice-why-bug = Node { $node } violates this rule in event { $number }.
 

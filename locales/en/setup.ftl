@@ -16,7 +16,7 @@ editor-load-moment = Load current state
 editor-load-start = Load initial state
 editor-clear = Clear table
 editor-delays = Link delays
-editor-delays-help = Enter a one-way delay in milliseconds, a range such as 10-20, or x to block the link. A value applies to both directions unless you enter one for each direction.
+editor-delays-help = Enter a one-way delay in milliseconds, a range such as 10-20, or “x” to block the link. A value applies to both directions unless you enter one for each direction.
 editor-settings = Settings
 editor-kraft = In KRaft, the selected leader is elected at the start of the run, which may increase the epoch.
 editor-start-anyway = Start anyway
@@ -30,7 +30,7 @@ editor-status = { $count ->
 
 finding-number = Expected a whole number from { $min } to { $max }, but found “{ $text }”.
 finding-time = Expected a time from 0 to 600,000 ms, but found “{ $text }”.
-finding-delay = Expected a delay from 0.1 to 600,000 ms, a range or x, but found “{ $text }”.
+finding-delay = Expected a delay (0.1 to 600,000 ms), a delay range or “x”, but found “{ $text }”.
 finding-unknown-node = There is no node “{ $text }”. Enter a node’s name or number, or a hyphen for no vote.
 finding-too-many-entries = An initial log can have at most { $limit } entries.
 finding-too-many-nodes = A cluster can have at most { $limit } nodes. Remove some lines.
@@ -50,7 +50,7 @@ finding-restriction = Election restriction: the leader of { $term } could not ha
 finding-commit-beyond = A node cannot commit beyond the end of its own log (Figure 2).
 finding-commit-conflict = State Machine Safety: { $other } has committed a different entry at { $index } (§5.4.3).
 finding-commit-minority = Commit rule: the entry at { $index } is not stored on a majority of the voters, so it cannot be committed (§5.3).
-finding-commit-lost = Leader Completeness: the entry at { $index } cannot be committed because { $other } can be the leader without having that entry (§5.4.2).
+finding-commit-lost = Leader Completeness: the entry at { $index } cannot be committed because { $other } could be the leader without that entry (§5.4.2).
 finding-match = matchIndex is too high: this node and the leader do not share an entry at { $index } (§5.3).
 
 ## Setup commands

@@ -1,11 +1,11 @@
 ### Saved runs, files and exports.
 
-failure-file-unreadable = Cannot read { $detail }. Nothing has changed.
+failure-file-unreadable = Cannot read { $detail }. No changes were made.
 failure-picture = The image could not be exported ({ $detail }).
 failure-video = The video could not be exported ({ $detail }).
 failure-video-unsupported = This browser cannot record videos. Export an image instead.
 failure-worker-blocked = The search needs a web worker, which this site’s security policy blocks ({ $detail }). Ask the site’s administrator to allow web workers.
-failure-export-time = Nothing was exported. Enter a time in seconds, such as 1.5, in “{ $detail }”.
+failure-export-time = Nothing was exported. In “{ $detail }”, enter a time in seconds, such as 1.5.
 failure-export-empty = Nothing was exported: there are no events in this time range.
 failure-export-too-far = Nothing was exported: the range starts more than 100,000 events after the current event. Advance the run, then try again.
 failure-export-too-long = Nothing was exported: the limit is 100,000 events. End the range at { $detail } s and export the rest separately.

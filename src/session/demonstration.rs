@@ -58,8 +58,8 @@ impl Script {
             let sim = self.run.sim();
             let Some(next) = sim.next_event().filter(|_| !is_reached(sim)) else { return };
             let is_rival = next.replica != self.node && sim.campaign(next.replica) == Some(next.name);
-            if !(is_rival && self.attempt(Command::PushBack { event: next.name, by_us: after_us })) && !self.run.step()
-            {
+            let is_postponed = is_rival && self.attempt(Command::PushBack { event: next.name, by_us: after_us });
+            if !is_postponed && !self.run.step() {
                 return;
             }
         }

@@ -41,15 +41,20 @@ fn split_name(line: &str, has_name_column: bool) -> (String, Vec<String>) {
         return (clean(name), entries(log));
     }
     let mut words = entries(line.trim_start());
-    let mut length = words.iter().take_while(|word| !is_number(word) && *word != GAP).count();
+    // An invalid entry must stay in the log, where it is reported, instead of becoming part of the name.
+    let first_cell = entries(line.trim_start().split(SEPARATORS).next().unwrap_or_default());
+    let mut length = first_cell.iter().take_while(|word| !word.starts_with(char::is_numeric) && *word != GAP).count();
     // In "Server 2 1 1 3", the first number belongs to the name.
-    let first_cell = line.split(SEPARATORS).next().unwrap_or_default();
     let is_numbered = |word: &str| word != "follower" && NODE_WORDS.contains(&word);
-    if length == 1 && is_numbered(&words[0].to_lowercase()) && entries(first_cell).len() > 1 {
+    if length == 1 && is_numbered(&words[0].to_lowercase()) && first_cell.len() > 1 {
         length = 2;
     }
     let log = words.split_off(length);
     (words.join(" "), log)
+}
+
+fn is_leader(name: &str) -> bool {
+    name.to_lowercase().contains("leader") || name.contains("领导者")
 }
 
 fn is_rule(line: &str) -> bool {
@@ -64,10 +69,16 @@ fn is_header(line: &str, next: &str) -> bool {
     let counts = log.len() > 1 && (1..).zip(&log).all(|(index, text)| *text == format!("{index}"));
     let is_generic =
         NODE_WORDS.iter().any(|word| *word != "follower" && [*word, &format!("{word} log")].contains(&name.as_str()));
+    let next_name = split_name(next, false).0;
+    let is_column_title = name.chars().count() > 1
+        && !name.contains(char::is_numeric)
+        && !is_leader(&name)
+        && next_name.contains(char::is_numeric)
+        && !line.contains(':');
     is_rule(next) && next.contains('|')
         || INDEX_WORDS.iter().any(|word| name.contains(word))
-        || is_generic && (counts || log.is_empty())
-        || counts && name.is_empty() && !split_name(next, false).0.is_empty()
+        || is_generic && (counts || log.iter().all(|entry| !is_number(entry)))
+        || counts && (is_column_title || name.is_empty() && !next_name.is_empty())
 }
 
 impl Table {
@@ -77,9 +88,15 @@ impl Table {
     /// If there are too many lines; then the table is unchanged.
     pub fn paste(&mut self, text: &str) -> Result<(), Problem> {
         let text = if text.trim().contains(['\n', '\r']) { text.to_owned() } else { text.replace([';', '；'], "\n") };
-        let is_blank = |line: &str| line.replace(SEPARATORS, "").trim().is_empty();
+        let is_blank = |line: &str| {
+            line.replace(SEPARATORS, "").trim().is_empty() || line.starts_with("# ") || line.starts_with("sep=")
+        };
         let mut lines: Vec<&str> =
             text.split(['\n', '\r']).filter(|line| !is_blank(line)).skip_while(|line| is_rule(line)).collect();
+        if matches!(lines[..], [title, header, next, ..] if !is_rule(header) && is_header(header, next) && !title.contains(char::is_numeric))
+        {
+            lines.remove(0);
+        }
         let header = matches!(lines[..], [first, next, ..] if is_header(first, next)).then(|| lines.remove(0));
         let has_name_column = header
             .and_then(|it| it.trim_start_matches([' ', '|']).split_once(SEPARATORS).map(|(first, _)| (it, first)))
@@ -92,7 +109,7 @@ impl Table {
         for line in lines {
             let (name, log) = split_name(line, has_name_column);
             let mut row = Row::default();
-            if name.to_lowercase().contains("leader") || name.contains("领导者") {
+            if is_leader(&name) {
                 row.role = Role::Leader;
             }
             if !is_number(&name) && rows.iter().all(|other| other.get(Column::Name) != name) {

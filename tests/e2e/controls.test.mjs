@@ -297,7 +297,7 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   await page.getByText("Disable a rule", { exact: true }).click();
   await page.getByLabel("A node votes at most once per term").uncheck();
   await button(page, "Start").click();
-  const band = page.getByText("This is not Raft. Disabled rules: “A node votes at most once per term”.");
+  const band = page.getByText("This run deviates from Raft. Disabled rules: “A node votes at most once per term”.");
   await band.waitFor();
   assert.equal(await page.locator(".stage .altered").textContent(), "not Raft: 1 rule disabled");
   assert.match(await commands(page), /^1\./);

@@ -393,7 +393,7 @@ test("a long replay asks first, can be refused, and goes on when asked to", asyn
   await goTo(page, link);
   await page.getByText("This run is long").waitFor();
   await button(page, "Cancel").click();
-  await notice(page, "The run was not opened. Nothing has changed.");
+  await notice(page, "The run was not opened. No changes were made.");
   assert.equal(await moment(page), own);
   await goTo(page, link);
   await button(page, "Continue").click();
@@ -443,7 +443,7 @@ test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong
   for (const [text, word] of bad) {
     for (const give of [() => paste(page, text), () => drop(page, "scenario.json", text)]) {
       await give();
-      await notice(page, new RegExp(`The input cannot be opened: .*${word}.*Nothing has changed`));
+      await notice(page, new RegExp(`The input cannot be opened: .*${word}.*No changes were made`));
       assert.equal(await moment(page), here);
     }
   }

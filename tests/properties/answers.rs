@@ -71,7 +71,7 @@ fn e05_a_snapshot_holds_the_entries_that_it_covers() {
     run.append(1, 4);
     assert_eq!(
         answer(&run, Question::WhyNotCommitted { offset: 1 }),
-        "Entry 2 of term 1 is on node 1. It is committed."
+        "Entry 2 from term 1 is stored on node 1. It is committed."
     );
 }
 
@@ -122,7 +122,7 @@ fn u06_figure_7_is_explained_by_the_last_term() {
 fn u07_the_selected_entry_is_described() {
     let run = open_link(DIVERGED_LOGS);
     let selected = |offset| details(&run, Chosen::EntryOn(id(1), offset)).expect("an entry");
-    assert_has(&selected(2).reason.plain(&[]), "Entry 3 of term 2 is on nodes 1, 3, 5.");
+    assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3, 5.");
     assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
     assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has the entry");

@@ -63,6 +63,7 @@ fn logs_are_read_as_people_write_them() {
         "S1: 1 1 2\nS2: 1 3",
         "1 1 2\r\n1 3\r\n",
         "1,1,2; 1,3",
+        "sep=,\nHomework,,,\nMachine,1,2,3\nS1,1,1,2\nS2,1,3",
         "\u{feff}S1 = [1, 1, 2]\nS2 = [1, 3]",
         "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t3\t",
         "S1:\t1\t1\t2\nS2:\t1\t3",
@@ -78,6 +79,7 @@ fn logs_are_read_as_people_write_them() {
     }
     assert_eq!(column(&table("1 2 3\n1 2"), Column::Log), ["1 2 3", "1 2"]);
     assert_eq!(column(&table("S1:\nS2: 1"), Column::Log), ["", "1"]);
+    assert_eq!(column(&table("S1,n/a,2\nS2 1.5 2"), Column::Log), ["n/a 2", "1.5 2"]);
     let mut kept = table("1");
     assert!(kept.paste(&"1\n".repeat(26)).is_err());
     assert_eq!(kept, table("1"));

@@ -43,7 +43,7 @@ test("an entry on a majority is overwritten in a new branch", async (t) => {
   await click(page, "Show me: Entries 3–4");
   await until(page, "the overwrite", async () => (await logs(page)).every((log) => !log.includes("2")));
   await click(page, "Go there");
-  assert.equal((await logs(page))[0], "1 1 2 2 2 4");
+  await until(page, "the original branch", async () => (await logs(page))[0] === "1 1 2 2 2 4");
 });
 
 test("a setting is changed without retyping the state", async (t) => {

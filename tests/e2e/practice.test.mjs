@@ -70,7 +70,7 @@ test("the Lessons page offers practice and shows the progress of all tabs", asyn
   const { page, context, done } = await start("");
   await button(page, "Lessons").click();
   await page.getByRole("searchbox").fill("practice commit");
-  await link(page, "How far may this leader commit?").click();
+  await link(page, "Up to which index can this leader commit?").click();
   await page.waitForURL(/\?practice=commit&seed=\d+$/);
   const other = await context.newPage();
   await other.goto(`${server.address}?practice=commit&seed=20261234567`);

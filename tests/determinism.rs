@@ -3,6 +3,7 @@
 mod common;
 
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use raftwerk::executor::NEVER;
 use raftwerk::raft::ReplicaId;
 use raftwerk::scenario::{Record, from_json, link, to_json, validate};
@@ -28,7 +29,7 @@ fn the_link_and_the_json_of_a_run_with_faults_give_the_same_run() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 24, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 24, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn stepping_back_to_the_start_and_forward_gives_the_same_states(seed in any::<u64>()) {

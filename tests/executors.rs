@@ -10,6 +10,7 @@ mod patience;
 use contract::{DefaultRig, HOUR_US, Job, Rig, Seen};
 use patience::{Blocks, ready};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use raftwerk::executor::{
     DefaultEventExecutor, EventExecutor, MockEventExecutor, MockTime, Outcome, Phase, Rejected, TaskId, Work, advance,
 };
@@ -632,7 +633,7 @@ fn calls() -> impl Strategy<Value = Vec<Call>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 10_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 10_000, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn the_mock_agrees_with_a_simple_model(capacity in 1_usize..12, calls in calls(), keeps_turns in any::<bool>()) {

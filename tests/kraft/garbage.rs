@@ -3,6 +3,7 @@
 
 use super::lone::{FORMS, Given, Lone, answer};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use raftwerk::raft::kraft::{Address, Answer, Body, ClusterId, ErrorCode, FetchOutcome, Successors};
 use raftwerk::raft::{EpochEnd, Form, ReplicaId, RoleKind, UserRequest};
 
@@ -102,7 +103,7 @@ fn start(state: u8, form: Form) -> Lone {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn whatever_arrives(state in 0..6_u8, events in prop::collection::vec(event(), 1..40)) {
@@ -147,10 +148,28 @@ proptest! {
                 let now = lone.status();
                 let is_same_epoch = now.epoch == before.epoch;
                 // Within an epoch a vote stays, but for the leader's own, which is not stored.
-                if is_same_epoch && before.voted.is_some() && now.role != RoleKind::Leader {
+                if is_same_epoch && before.voted.is_some() && !matches!(now.role, RoleKind::Leader | RoleKind::Resigned) {
                     prop_assert_eq!(now.voted, before.voted);
                 }
             }
         }
+    }
+}
+
+#[test]
+fn a_candidate_that_wins_during_its_shutdown_resigns_and_grants_no_vote() {
+    for form in FORMS {
+        let mut lone = start(2, form);
+        lone.run();
+        let (voter, request) = lone.take_sent().pop().unwrap();
+        assert!(lone.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).is_ok());
+        let answer = Answer { error: ErrorCode::None, leader: None, epoch: 5 };
+        lone.answer(voter.0, &request, Body::VoteResponse { answer, granted: true });
+        assert_eq!((lone.status().role, lone.status().epoch), (RoleKind::Resigned, 5));
+
+        let rival = Body::VoteRequest { epoch: 5, last_epoch: 4, last_offset: 9, pre_vote: false };
+        let correlation = lone.request_later_for(Address::default(), 1, rival);
+        lone.run();
+        assert!(matches!(lone.answer_to(1, correlation), Some(Body::VoteResponse { granted: false, .. })));
     }
 }

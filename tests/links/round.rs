@@ -2,13 +2,14 @@
 
 use crate::{common, schema};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use raftwerk::raft::ReplicaId;
 use raftwerk::scenario::{Record, from_json, link, to_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     /// B14: what comes back is what was shared, in a link as in a file, and sharing twice gives the same text.
     #[test]

@@ -73,7 +73,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
 }
 
 fn everything(options: &Options) -> Result<()> {
-    eprintln!("On two cores, expect about 20 minutes, and about 30 on the first run.");
+    eprintln!("On two cores, expect about 20 minutes, and about 35 on the first run.");
     // Anything that may ask a question comes before the long steps.
     let mut node = e2e_command(options)?;
     CHROMEDRIVER.require()?;

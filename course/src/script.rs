@@ -44,12 +44,12 @@ impl Script {
             ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, rules, ..ClassicSettings::default() };
         let protocol = ProtocolSettings::Classic(settings);
         let record = Record { replicas, seed, protocol, starts, ..Record::of(Family::Classic) };
-        Self { session: Session::open(record).expect("a good record") }
+        Self::of(record)
     }
 
-    /// The paper's Raft with a rule beyond it.
+    /// A run with the rules that new runs on the page have.
     pub fn of(record: Record) -> Self {
-        Self { session: Session::open(record).expect("a good record") }
+        Self { session: Session::open(record.into_new_run()).expect("a good record") }
     }
 
     /// The same cluster without a rule, from its start.

@@ -32,6 +32,8 @@ setting-spare-nodes = Spare nodes
 setting-spare-nodes-hint = can be added as voters later
 setting-snapshot-entries = entries (0 = manual)
 setting-read-mode = Read mode
+setting-pipelining = Pipelining
+setting-pipelining-hint = nextIndex advances on sending, unlike in Figure 2
 setting-no-op-entry = No-op entry
 setting-no-op-hint = at the start of a term
 setting-pre-vote-hint = before incrementing its term, a node checks whether it could win a majority

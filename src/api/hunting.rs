@@ -7,7 +7,7 @@ use crate::app::find_violation::view::needs;
 use crate::hunt;
 use crate::hunt::{Found, Hunt, Shown, Shrink};
 use crate::raft::{Family, ProtocolSettings};
-use crate::scenario::{Code, into_record, v1};
+use crate::scenario::{Code, from_current, v1};
 use crate::session::{Condition, Session};
 use wasm_bindgen::prelude::*;
 
@@ -48,7 +48,7 @@ impl Hunter {
     #[wasm_bindgen(constructor)]
     pub fn new(wanted: WantedValue) -> Result<Self, JsValue> {
         let Wanted { scenario, protocol, off, condition, seed } = read("options", &wanted)?;
-        let cluster = scenario.map(into_record).transpose().map_err(|error| input_error(&error))?;
+        let cluster = scenario.map(from_current).transpose().map_err(|error| input_error(&error))?;
         suits(condition, cluster.as_ref().map_or(NODES, |cluster| cluster.replicas))?;
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
         // Entries are counted as the protocol does; without one, as KRaft does.

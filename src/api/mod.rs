@@ -19,7 +19,7 @@ use crate::app::statistics::view::costs;
 use crate::executor::NEVER;
 use crate::explain::{Question, explain};
 use crate::raft::ReplicaId;
-use crate::scenario::{Code, Record, command_to_wire, into_command, link, read_json, read_scenario, to_wire, v1};
+use crate::scenario::{Code, Record, command_to_wire, into_command, link, read_json, read_scenario, to_current, v1};
 use crate::session::{Condition, Difference, Search, Session};
 use crate::sim::{Command, EventName};
 use crate::text::STABLE;
@@ -155,8 +155,12 @@ impl Simulation {
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: Option<ScenarioValue>) -> Result<Self, JsValue> {
         let given = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
-        let Some(value) = given else { return Ok(Self(Session::newcomer())) };
-        let record = read_scenario("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?;
+        let record = match given {
+            Some(value) => {
+                read_scenario("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
+            }
+            None => crate::scenario::Record::newcomer().with_unspecified_behaviour(),
+        };
         Session::open(record).map(Self).map_err(|error| input_error(&error))
     }
 
@@ -433,7 +437,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn scenario(&self) -> Result<ScenarioValue, JsValue> {
-        write(&to_wire(&self.0.record()))
+        write(&to_current(&self.0.record()))
     }
 
     /// A link to the run at this moment: a whole address.

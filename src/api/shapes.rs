@@ -389,8 +389,8 @@ pub struct Differs {
 #[serde(default, deny_unknown_fields)]
 pub struct Wanted {
     /// Only in this cluster, with other chance each time; without it, in clusters of every kind.
-    #[tsify(optional)]
-    pub scenario: Option<v1::Scenario>,
+    #[tsify(optional, type = "Scenario")]
+    pub scenario: Option<v1::CurrentScenario>,
     /// Only in clusters with this protocol.
     #[tsify(optional)]
     pub protocol: Option<v1::ProtocolName>,

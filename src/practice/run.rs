@@ -1,7 +1,7 @@
 //! A run of five nodes under random faults, with short logs and single-digit terms.
 
 use super::random::Draws;
-use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, Off};
+use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
 use crate::scenario::{Record, from_json};
 use crate::sim::{Command, FlightName, Groups, Mail, Placed, Sim, SimSettings};
@@ -29,7 +29,7 @@ pub(super) struct Run {
 }
 
 impl Run {
-    pub fn new(seed: u64, off: Off) -> Self {
+    pub fn new(seed: u64, off: RuleOptions) -> Self {
         let Record { replicas, links, client, .. } = *CLUSTER;
         let protocol = ProtocolSettings::Classic(ClassicSettings { off, ..correct_settings().clone() });
         let sim = Sim::new(SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() });

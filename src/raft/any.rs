@@ -109,7 +109,10 @@ impl ProtocolSettings {
                 Self::KRaft(KRaftSettings { behaviour: kraft::Behaviour::Preview, ..it.clone() })
             }
             Self::Classic(it)
-                if it.newcomers.is_empty() && it.snapshot_every == 0 && it.reads == classic::Reads::Index =>
+                if it.newcomers.is_empty()
+                    && it.snapshot_every == 0
+                    && it.reads == classic::Reads::Index
+                    && it.off.has_pipelining() =>
             {
                 self.clone()
             }

@@ -30,7 +30,7 @@ pub fn from_json(text: &str) -> Result<Record, InputError> {
 /// # Errors
 /// As with [`from_json`].
 pub fn read_scenario(what: &str, text: &str) -> Result<Record, InputError> {
-    let record = into_record(
+    let record = from_current(
         read_json(what, text).or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
     )?;
     Ok(if omits_behaviour(text) { record.with_unspecified_behaviour() } else { record })
@@ -98,6 +98,10 @@ fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> O
 /// # Errors
 /// [`InputError`] if it says something that cannot be.
 pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
+    from_current(wire.into())
+}
+
+pub(crate) fn from_current(wire: v1::CurrentScenario) -> Result<Record, InputError> {
     let record = v1::into_record(wire)?;
     validate(&record)?;
     Ok(record)
@@ -112,9 +116,13 @@ pub fn into_command(wire: &v1::Command) -> Result<Command, InputError> {
     v1::command_in("command", wire)
 }
 
-/// A record as the types that JSON and the JavaScript package have.
+/// A record as the types of version 1.1, which lack later options such as `pipelining`. [`to_json`] keeps them all.
 #[must_use]
 pub fn to_wire(record: &Record) -> v1::Scenario {
+    to_current(record).into()
+}
+
+pub(crate) fn to_current(record: &Record) -> v1::CurrentScenario {
     v1::out(record)
 }
 

@@ -20,6 +20,8 @@ pub use json::{
     command_from_json, command_to_wire, from_json, into_command, into_record, read_json, read_scenario, to_json,
     to_wire,
 };
+#[cfg(all(feature = "api", target_arch = "wasm32"))]
+pub(crate) use json::{from_current, to_current};
 pub use plain::{plain, plain_names};
 pub use record::{Chapter, Record, Start};
 pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};

@@ -1,10 +1,10 @@
 //! The record of a run.
 
 use crate::executor::in_order;
-use crate::raft::classic::ClassicSettings;
+use crate::raft::classic::{ClassicSettings, Revision};
 use crate::raft::kraft::Behaviour;
-use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId};
-use crate::sim::{LinkConditions, Placed, Plan};
+use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
+use crate::sim::{Command, LinkConditions, Placed, Plan};
 
 /// How a replica starts, where it does not start empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -85,31 +85,71 @@ impl Record {
         }
     }
 
-    /// The same record under the latest revision of the rules, as the basis of a new run.
+    /// The same record under the latest revision of the rules.
     #[must_use]
     pub fn with_latest_behaviour(self) -> Self {
-        self.with_behaviour(Behaviour::default())
+        self.with_behaviour(Behaviour::default(), Revision::Repairing)
     }
 
-    /// Leaves the revision of the rules to the replay, if there is anything to replay or compare.
-    pub(super) fn with_unspecified_behaviour(self) -> Self {
-        let is_recorded = !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0);
-        if is_recorded { self.with_behaviour(Behaviour::Unspecified) } else { self }
+    /// The same record as the basis of a new run on the page or in a lesson. Pipelining stays only if it was chosen:
+    /// runs under the older revisions had it by default.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn into_new_run(mut self) -> Self {
+        if let ProtocolSettings::Classic(settings) = &mut self.protocol
+            && settings.off.revision() != Revision::Repairing
+        {
+            settings.off.set_pipelining(false);
+        }
+        self.with_latest_behaviour()
+    }
+
+    /// Whether there is anything to replay or compare.
+    fn is_recorded(&self) -> bool {
+        !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0)
+    }
+
+    /// Whether a follower may come to lack entries that its leader counts as acknowledged. Raft's revisions differ in
+    /// no other run.
+    pub(super) fn can_lose_entries(&self) -> bool {
+        let planned = self.plans.iter().map(|plan| plan.command);
+        let mut commands = self.commands.iter().map(|placed| placed.command).chain(planned);
+        !self.protocol.switched_off().is_empty()
+            || commands.any(|command| {
+                matches!(
+                    command,
+                    Command::Restart { is_wiped: true, .. }
+                        | Command::Edit { edit: StateEdit::Progress { match_index: 1.., .. }, .. }
+                )
+            })
+    }
+
+    /// Leaves the revision of the rules to the replay. A Raft run with disabled rules keeps the original one.
+    pub(crate) fn with_unspecified_behaviour(self) -> Self {
+        let kraft = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::default() };
+        let raft = if self.protocol.switched_off().is_empty() { Revision::Unspecified } else { Revision::Original };
+        self.with_behaviour(kraft, raft)
     }
 
     /// The record to replay first and, if its revision is unspecified, the one to try if that replay does not match.
     pub(crate) fn into_candidates(self) -> (Self, Option<Self>) {
-        match &self.protocol {
-            ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
-                (self.clone().with_behaviour(Behaviour::V2), Some(self.with_behaviour(Behaviour::V1)))
+        let is_ambiguous = match &self.protocol {
+            ProtocolSettings::KRaft(settings) => settings.behaviour == Behaviour::Unspecified,
+            ProtocolSettings::Classic(settings) => {
+                settings.off.revision() == Revision::Unspecified && self.is_recorded() && self.can_lose_entries()
             }
-            _ => (self, None),
+        };
+        if is_ambiguous {
+            (self.clone().with_latest_behaviour(), Some(self.with_behaviour(Behaviour::V1, Revision::Original)))
+        } else {
+            (self, None)
         }
     }
 
-    fn with_behaviour(mut self, behaviour: Behaviour) -> Self {
-        if let ProtocolSettings::KRaft(settings) = &mut self.protocol {
-            settings.behaviour = behaviour;
+    fn with_behaviour(mut self, kraft: Behaviour, raft: Revision) -> Self {
+        match &mut self.protocol {
+            ProtocolSettings::KRaft(settings) => settings.behaviour = kraft,
+            ProtocolSettings::Classic(settings) => settings.off.set_revision(raft),
         }
         self
     }

@@ -83,7 +83,7 @@ impl Table {
     pub fn set_settings(&mut self, run: &Record) {
         let Record { seed, links, client, replicas, .. } = *run;
         let settings = Record { seed, links, client, replicas, protocol: run.protocol.clone(), ..Record::default() };
-        self.settings = link::encode(&settings.with_latest_behaviour());
+        self.settings = link::encode(&settings.into_new_run());
     }
 
     #[must_use]

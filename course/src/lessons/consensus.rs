@@ -34,8 +34,8 @@ fn play(seed: u64) -> Result<Variant, String> {
     claim(run.leaders() == [1], "one more vote elects node 1")?;
     run.land();
 
-    run.write(1, 1);
-    run.write(1, 2);
+    // One request carries both entries, so the followers learn of no commit in between.
+    run.act(Command::Append { replica: id(1), key: 0, value: 1, count: 2 });
     let appended = run.here();
     run.land();
     let committed = run.here();

@@ -90,7 +90,8 @@ fn late_chapters() -> Vec<Chapter> {
 }
 
 /// All three writes are done, and an old message is still on its way. Gives what happened before.
-fn overtaken(mut run: Script) -> Result<(Script, [u64; 2], raftwerk::sim::FlightName), String> {
+fn overtaken(run: Script) -> Result<(Script, [u64; 2], raftwerk::sim::FlightName), String> {
+    let mut run = run.configure(|raft| raft.off.set_pipelining(true));
     run.t(1);
     run.land();
     run.write(1, 1);

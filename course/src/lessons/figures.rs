@@ -96,6 +96,7 @@ pub fn eight() -> Result<Vec<Step>, String> {
     drop_messages(&mut run, 1, &[4]);
     run.land();
     run.write(1, 4);
+    drop_messages(&mut run, 1, &[4]);
     claim(has_logs(&run, &[&[1, 2, 4], &[1, 2], &[1, 2], &[1], &[1, 3]]) && run.done(1) < 2, "(c)")?;
     steps.push(step(&run, "simple"));
 

@@ -19,7 +19,7 @@ fn chapters() -> Vec<Chapter> {
 }
 
 fn play(seed: u64) -> Result<Variant, String> {
-    let mut run = Script::new(3, seed, Patience::Slow);
+    let mut run = Script::new(3, seed, Patience::Slow).configure(|raft| raft.off.set_pipelining(true));
     run.t(1);
     run.t(2);
     let rivals = run.here();

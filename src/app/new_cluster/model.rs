@@ -165,7 +165,7 @@ const KRAFT: [Field; 8] = [
     number("protocol.kraft.snapshot_every", part!(KRaft, kraft => kraft.snapshot_every)),
 ];
 
-const CLASSIC: [Field; 12] = [
+const CLASSIC: [Field; 13] = [
     number("protocol.classic.election_min_ms", part!(Classic, raft => raft.election_min_ms)),
     number("protocol.classic.election_max_ms", part!(Classic, raft => raft.election_max_ms)),
     number("protocol.classic.heartbeat_ms", part!(Classic, raft => raft.heartbeat_ms)),
@@ -246,6 +246,20 @@ const CLASSIC: [Field; 12] = [
     tick("protocol.classic.rules.no_op", part!(Classic, raft => raft.rules.no_op)),
     tick("protocol.classic.rules.pre_vote", part!(Classic, raft => raft.rules.pre_vote)),
     tick("protocol.classic.rules.check_quorum", part!(Classic, raft => raft.rules.check_quorum)),
+    Field {
+        path: "protocol.classic.pipelining",
+        kind: Kind::Tick(
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => Some(raft.off.has_pipelining()),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, is_enabled| {
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.off.set_pipelining(is_enabled);
+                }
+            },
+        ),
+    },
 ];
 
 const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
@@ -405,5 +419,5 @@ pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record
         // So that voters can be added and removed, as in clusters that people set up today.
         kraft.voters_from = VoterSource::Log;
     }
-    record
+    record.into_new_run()
 }

@@ -1,8 +1,4 @@
-//! Log replication: AppendEntries and its answer (§5.3), and what is committed (§5.4.2).
-//!
-//! A leader first tries out where a follower's log agrees with its own, one AppendEntries at a time; from then on it
-//! streams. The paper leaves both open. A follower that refuses names a place to go on from; the settings say how good a
-//! hint that is.
+//! Log replication on a follower: the AppendEntries handler (§5.3).
 
 use super::members::Configuration;
 use super::message::{AppendOutcome, ClassicMessage};
@@ -17,79 +13,10 @@ use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
-use crate::raft::voters::reached_by;
-
-/// How many AppendEntries with entries are on their way to a follower at most, before one is acknowledged.
-const WINDOW: u64 = 16;
 
 impl ClassicReplica {
-    /// Whether there are entries for a follower that need not wait.
-    pub(super) fn has_more_for(&self, peer: ReplicaId, batch: u8) -> bool {
-        let window = WINDOW * u64::from(batch);
-        let Role::Leader { progress, .. } = &self.role else { return false };
-        let Some(it) = progress.get(peer) else { return false };
-        let may_go = || if it.is_streaming { it.next - it.matched <= window } else { !it.is_waiting };
-        it.next <= self.last_index() && it.sending.is_none() && may_go()
-    }
-
-    /// Sends the next entries to a follower; none if it has them all, and a snapshot if they are no longer in the log.
-    pub(super) fn send_append(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let Some(it) = progress.get_mut(peer) else { return };
-        let prev_index = it.next - 1;
-        if it.sending.is_some() || prev_index < self.log.start().end_offset {
-            self.send_chunk(peer, cx);
-            return;
-        }
-        let records = self.log.read_at_most(prev_index, cx.settings.batch);
-        if records.is_some() {
-            applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);
-        }
-        if it.is_streaming {
-            it.next += records.as_ref().map_or(0, |records| records.entries().len() as u64);
-        } else {
-            it.is_waiting = true;
-        }
-        let (term, commit, round) = (self.term, self.commit, self.duties.round);
-        let prev_term = self.term_at(prev_index).unwrap_or(0);
-        cx.send(peer, ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round });
-    }
-
-    /// Commits up to the largest index that a majority has, if it is of this term; what is before it goes with it.
-    pub(super) fn advance_commit(&mut self, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &self.role else { return };
-        let last = self.last_index();
-        let reached = |id: ReplicaId| if id == self.id { last } else { progress.get(id).map_or(0, |it| it.matched) };
-        let index = if cx.settings.has(Rule::RemovedDoesNotCount) || self.servers.contains(self.id) {
-            self.servers.agreed(reached)
-        } else {
-            // As if its own copy were that of one of the voters.
-            let mut ends: Vec<u64> = self.servers.all().iter().chain([self.id]).map(reached).collect();
-            reached_by(self.servers.majority(), &mut ends)
-        };
-        if last <= self.commit
-            || !check!(rulebook::MAJORITY_MATCH, index > self.commit, ["N" = index, "commitIndex" = self.commit])
-        {
-            return;
-        }
-        match self.term_at(index) {
-            Some(term)
-                if check!(rulebook::OWN_TERM, term == self.term, ["log[N].term" = term, "currentTerm" = self.term])
-                    || !cx.settings.has(Rule::CountOwnTerm) =>
-            {
-                self.commit = index;
-                cx.note(Note::Committed { to: index, by_counting: true });
-                cx.notify();
-                self.on_commit_moved(cx);
-                self.follow_up_change(cx);
-                self.serve_reads(cx);
-            }
-            term => cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.term }),
-        }
-    }
-
     /// Without the rule that the latest configuration in the log counts, another one may count now.
-    fn on_commit_moved(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn on_commit_moved(&mut self, cx: &mut Cx<'_>) {
         if !cx.settings.has(Rule::ConfigFromLog) {
             self.go_by_members(cx);
         }
@@ -255,98 +182,12 @@ impl ClassicReplica {
     }
 
     /// The last entry up to `index` whose term is not above `term`. What a snapshot stands for agrees.
-    fn last_not_above(&self, index: u64, term: u32) -> Place {
+    pub(super) fn last_not_above(&self, index: u64, term: u32) -> Place {
         let base = self.log.start();
         let place = (base.end_offset..=index).rev().find_map(|index| {
             let own = self.term_at(index)?;
             (own <= term).then_some((own, index))
         });
         place.unwrap_or((base.epoch, base.end_offset))
-    }
-
-    /// Up to where a leader next tries whether the logs agree.
-    fn tried_next(&self, hint: Place, how: Backtracking) -> u64 {
-        match (how, hint) {
-            (Backtracking::OneByOne, (_, index)) | (Backtracking::TermHint, (0, index)) => index,
-            (Backtracking::TermHint, (_, first)) => first.saturating_sub(1),
-            (Backtracking::TwoSidedHint, (term, index)) => self.last_not_above(index.min(self.last_index()), term).1,
-        }
-    }
-
-    /// Hears from a follower in this server's term, whatever it answers. False if the answer is of no use.
-    pub(super) fn hear_follower(&mut self, from: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
-        if term > self.term {
-            self.become_follower(term, None, Cause::HigherTerm, cx);
-            return false;
-        }
-        let Role::Leader { progress, heard, .. } = &mut self.role else {
-            cx.note(Note::Late { from });
-            return false;
-        };
-        if !check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]) {
-            cx.note(Note::Late { from });
-            return false;
-        }
-        heard.insert(from);
-        let Some(it) = progress.get_mut(from) else { return false };
-        it.heard_us = Some(cx.now_us);
-        if round > it.round {
-            it.round = round;
-            self.serve_reads(cx);
-        }
-        true
-    }
-
-    pub(super) fn on_appended(&mut self, from: ReplicaId, outcome: AppendOutcome, cx: &mut Cx<'_>) {
-        let tried = match outcome {
-            AppendOutcome::Refused { hint, .. } => self.tried_next(hint, cx.settings.backtracking),
-            AppendOutcome::Matches { .. } | AppendOutcome::Stale => 0,
-        };
-        let (last, base) = (self.last_index(), self.log.start().end_offset);
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let Some(it) = progress.get_mut(from) else { return };
-        match outcome {
-            AppendOutcome::Matches { index } if index > it.matched => {
-                it.matched = index.min(last);
-                it.next = it.next.max(it.matched + 1);
-                let index = it.matched;
-                if it.sending.as_ref().is_none_or(|sending| sending.snapshot.last.1 <= index || base <= index) {
-                    it.sending = None;
-                    (it.is_streaming, it.is_waiting) = (true, false);
-                }
-                applied!(rulebook::MATCH_INDEX, ["follower" = from], ["matchIndex" = index], ["nextIndex" = it.next]);
-                cx.note(Note::Matched { by: from, index });
-                self.advance_commit(cx);
-                self.joiner_got_on(from, cx);
-                self.tell_successor(cx);
-            }
-            // Until the snapshot has arrived, other answers say nothing that matters.
-            _ if it.sending.is_some() => cx.note(Note::NothingNew { by: from }),
-            AppendOutcome::Matches { .. } => {
-                it.is_waiting = false;
-                // They agree up to the entry before the next, so what follows need not be tried out.
-                it.is_streaming |= it.matched + 1 == it.next;
-                cx.note(Note::NothingNew { by: from });
-            }
-            // A late refusal of entries that are known to match by now: ignore it. Or the follower has lost its disk, for which
-            // Raft has no remedy as long as this server leads.
-            AppendOutcome::Refused { prev, .. } if prev <= it.matched => {
-                it.is_waiting = false;
-                cx.note(Note::Contradicts { by: from, matched: it.matched });
-            }
-            // Not what was asked last.
-            AppendOutcome::Refused { prev, .. } if !it.is_streaming && prev + 1 != it.next => {
-                cx.note(Note::NothingNew { by: from });
-            }
-            AppendOutcome::Refused { prev, .. } => {
-                let to = if it.is_streaming { it.matched } else { tried.min(prev - 1).max(it.matched) };
-                applied!(rulebook::NEXT_INDEX, ["follower" = from], ["new" = to + 1, "nextIndex" = it.next]);
-                it.next = to + 1;
-                (it.is_streaming, it.is_waiting) = (false, false);
-                cx.note(Note::Back { by: from, next: to + 1 });
-                self.send_append(from, cx);
-            }
-            AppendOutcome::Stale => cx.note(Note::NothingNew { by: from }),
-        }
     }
 }

@@ -46,7 +46,8 @@ pub enum ClassicMessage {
         records: Option<Records>,
         /// The leader's commit index.
         commit: u64,
-        /// The number of the latest heartbeat that has to prove something (dissertation §6.4); 0 before the first.
+        /// The number of the latest heartbeat that has to prove something (dissertation §6.4); 0 before the first. From
+        /// behaviour 3 on, the highest bit says that the follower has acknowledged `prev_index`.
         round: u32,
     },
     /// The answer to AppendEntries.
@@ -99,6 +100,41 @@ pub enum ClassicMessage {
         /// Up to where the server must have applied its log; nothing if the asked one does not lead.
         index: Option<u64>,
     },
+}
+
+/// The content of the `round` field of AppendEntries, which the response repeats.
+///
+/// In the paper, a leader knows which request a response belongs to. Here `round` is the only field that returns
+/// unchanged, and the released message type cannot gain another. Only `number` is displayed and part of digests.
+#[derive(Clone, Copy)]
+pub(super) struct Round {
+    pub number: u32,
+    /// Whether the follower had already acknowledged prevLogIndex. If so, a rejection proves that it has lost entries.
+    pub is_acknowledged: bool,
+}
+
+impl Round {
+    /// A run is too short for this many rounds.
+    const ACKNOWLEDGED: u32 = 1 << 31;
+}
+
+impl From<u32> for Round {
+    fn from(field: u32) -> Self {
+        Self { number: field & !Self::ACKNOWLEDGED, is_acknowledged: field & Self::ACKNOWLEDGED != 0 }
+    }
+}
+
+impl From<Round> for u32 {
+    fn from(round: Round) -> Self {
+        if round.is_acknowledged { round.number | Round::ACKNOWLEDGED } else { round.number }
+    }
+}
+
+fn encode_round(round: u32, out: &mut Encoder) {
+    let Round { number, .. } = round.into();
+    if number > 0 {
+        out.u32(number);
+    }
 }
 
 /// What came of an AppendEntries.
@@ -222,9 +258,7 @@ impl ClassicMessage {
                 for &entry in records.iter().flat_map(Records::entries) {
                     encode_entry(entry, out);
                 }
-                if *round > 0 {
-                    out.u32(*round);
-                }
+                encode_round(*round, out);
             }
             Self::Appended { term, count, outcome, round } => {
                 out.u8(3);
@@ -242,9 +276,7 @@ impl ClassicMessage {
                     }
                     AppendOutcome::Stale => out.u8(2),
                 }
-                if *round > 0 {
-                    out.u32(*round);
-                }
+                encode_round(*round, out);
             }
             Self::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
                 out.u8(4);
@@ -385,8 +417,9 @@ impl ClassicMessage {
 
 /// The round of a heartbeat, where there are any.
 fn put_round(round: u32, put: &mut Fields<'_>) {
-    if round > 0 {
-        put("round", Value::Number(round.into()));
+    let Round { number, .. } = round.into();
+    if number > 0 {
+        put("round", Value::Number(number.into()));
     }
 }
 

@@ -10,13 +10,14 @@
 //! | `message` | requests and answers |
 //! | `state` | roles, the transition table, what is kept on disk |
 //! | `replica` | the server itself: transitions, and what each role does when looked at |
-//! | `vote`, `append` | what it does with each message |
+//! | `vote` | elections |
+//! | `replicate`, `append` | log replication on the leader and on a follower |
 //! | `members`, `change` | who belongs to the cluster, and how a leader changes that |
 //! | `snapshot`, `install` | what stands in the place of old entries, and how a follower gets it |
 //! | `transfer` | a leader hands over |
 //! | `reads`, `waiting` | reads that need no entry, and what clients wait for |
 //! | `duties` | what a leader keeps for all that |
-//! | `rule` | rules that can be switched off, to see what they are for |
+//! | `rule`, `options` | the rules that can be disabled, and the choices of a run |
 //! | `note` | reason codes |
 //!
 //! The shared log counts offsets from 0: the entry with index `i` stands at offset `i - 1`, and the last index is the
@@ -31,8 +32,10 @@ mod install;
 mod members;
 pub(super) mod message;
 pub(super) mod note;
+mod options;
 mod reads;
 mod replica;
+mod replicate;
 mod rule;
 pub(super) mod rulebook;
 mod settings;
@@ -45,8 +48,9 @@ mod waiting;
 pub use members::{Configuration, Members};
 pub use message::{AppendOutcome, ClassicMessage, MessageKind};
 pub use note::{Cause, ChangeEnd, Note, Refusal};
+pub use options::{Revision, RuleOptions, RuleOptions as Off};
 pub use replica::ClassicReplica;
-pub use rule::{Off, Rule};
+pub use rule::Rule;
 pub use settings::{Backtracking, ClassicSettings, Reads, Rules, WhenRefused};
 pub use snapshot::{Place, Snapshot};
 pub use state::{Disk, Progress, Role, Tally};

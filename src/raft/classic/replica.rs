@@ -6,7 +6,7 @@
 
 use super::duties::{Change, Duties};
 use super::members::Members;
-use super::message::ClassicMessage;
+use super::message::{ClassicMessage, Round};
 use super::note::{Cause, ChangeEnd, Note};
 use super::rule::Rule;
 use super::rulebook;
@@ -324,38 +324,6 @@ impl ClassicReplica {
         self.arm_check_quorum(cx);
         false
     }
-
-    /// Sends entries to whoever lacks some, and heartbeats when they are due.
-    fn replicate(&mut self, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &self.role else { return };
-        // Usually nobody lacks anything, and then there is nobody to look at more closely.
-        let last = self.last_index();
-        let lacking: ReplicaSet = progress.iter().filter(|(_, it)| it.next <= last).map(|(id, _)| id).collect();
-        let is_beat = self.timers.is_expired(HEARTBEAT, cx.now_us);
-        if is_beat {
-            applied!(rulebook::HEARTBEAT, ["term" = self.term], ["leaderCommit" = self.commit]);
-            self.begin_round(cx);
-        }
-        let mut told = 0;
-        let peers = if is_beat { self.receivers } else { self.receivers.intersection(lacking) };
-        for peer in peers.iter() {
-            let mut has_sent = false;
-            while self.has_more_for(peer, cx.settings.batch) {
-                self.send_append(peer, cx);
-                has_sent = true;
-            }
-            if is_beat && !has_sent {
-                self.send_append(peer, cx);
-                told += 1;
-            }
-        }
-        if is_beat {
-            cx.arm(&mut self.timers, HEARTBEAT, u64::from(cx.settings.heartbeat_ms) * MICROS_PER_MILLI);
-            if told > 0 {
-                cx.note(Note::Heartbeats { told });
-            }
-        }
-    }
 }
 
 impl Replica for ClassicReplica {
@@ -432,8 +400,9 @@ impl Replica for ClassicReplica {
                 self.on_append(from, (term, round), (prev_term, prev_index), entries, commit, cx);
             }
             ClassicMessage::Appended { term, outcome, round, .. } => {
-                if self.hear_follower(from, term, round, cx) {
-                    self.on_appended(from, outcome, cx);
+                let Round { number, is_acknowledged } = round.into();
+                if self.hear_follower(from, term, number, cx) {
+                    self.on_appended(from, outcome, is_acknowledged, cx);
                 }
             }
             ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks } => {

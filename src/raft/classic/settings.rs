@@ -1,7 +1,8 @@
 //! The settings of the paper's Raft, and of what the dissertation and its followers add.
 
 use super::members::Configuration;
-use super::rule::{Off, Rule};
+use super::options::RuleOptions;
+use super::rule::Rule;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
 
@@ -87,8 +88,8 @@ pub struct ClassicSettings {
     pub lease_drift_percent: u8,
     /// How many sessions of clients are kept.
     pub sessions_max: u8,
-    /// Rules of Raft that are switched off.
-    pub off: Off,
+    /// The disabled rules and the other choices that change a rule.
+    pub off: RuleOptions,
 }
 
 impl Default for ClassicSettings {
@@ -109,7 +110,7 @@ impl Default for ClassicSettings {
             reads: Reads::default(),
             lease_drift_percent: 10,
             sessions_max: 8,
-            off: Off::default(),
+            off: RuleOptions::default(),
         }
     }
 }

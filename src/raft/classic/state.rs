@@ -27,10 +27,9 @@ pub struct Progress {
     pub next: u64,
     /// matchIndex: up to where its log is known to agree; 0 while unknown.
     pub matched: u64,
-    /// Whether entries are sent one after the other without waiting; otherwise one AppendEntries at a time tries out where
-    /// the logs agree.
+    /// Whether the leader knows where the logs match. With pipelining, it then sends entries without waiting.
     pub is_streaming: bool,
-    /// While not streaming: whether one is out.
+    /// Whether the leader awaits a response before it sends more entries.
     pub is_waiting: bool,
     /// When it was last heard, in local microseconds.
     pub heard_us: Option<u64>,

@@ -2,7 +2,7 @@
 //! a file out there.
 
 use super::wire::{self, Big};
-use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
+use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Revision, Rule, RuleOptions, WhenRefused};
 use crate::raft::kraft::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
     Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit,
@@ -551,8 +551,17 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
             lease_drift_percent: c.lease_drift_percent,
             sessions_max: c.sessions_max,
             off: RULES.iter().filter(|(rule, _)| c.off.contains(*rule)).map(|(_, name)| name.clone()).collect(),
+            pipelining: c.off.has_pipelining(),
         }),
     }
+}
+
+fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
+    let disabled = RULES.iter().filter(|(_, name)| settings.off.contains(name));
+    let mut options: RuleOptions = disabled.map(|(rule, _)| *rule).collect();
+    options.set_pipelining(settings.pipelining);
+    options.set_revision(if behaviour < 3 { Revision::Original } else { Revision::Repairing });
+    options
 }
 
 fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSettings, InputError> {
@@ -624,7 +633,7 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
             },
             lease_drift_percent: c.lease_drift_percent,
             sessions_max: c.sessions_max,
-            off: RULES.iter().filter(|(_, name)| c.off.contains(name)).map(|(rule, _)| *rule).collect(),
+            off: options_in(&c, behaviour),
         }),
     })
 }
@@ -664,8 +673,12 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
         format: FORMAT,
         behaviour: match protocol {
             ProtocolSettings::KRaft(settings) => settings.behaviour.min(Behaviour::default()) as u16,
-            // Raft's rules are the same in both revisions, and every release reads the first.
-            ProtocolSettings::Classic(_) => 1,
+            ProtocolSettings::Classic(settings) => match settings.off.revision() {
+                Revision::Original => 1,
+                // Every release reads the first.
+                Revision::Unspecified if settings.off.has_pipelining() && !record.can_lose_entries() => 1,
+                _ => 3,
+            },
         },
         title: title.clone(),
         protocol: protocol_out(protocol),
@@ -690,7 +703,7 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
 
 /// Whether this module knows what these numbers mean.
 pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
-    format == FORMAT && matches!(behaviour, 1 | 2)
+    format == FORMAT && matches!(behaviour, 1..=3)
 }
 
 pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, InputError> {

@@ -107,6 +107,7 @@ sparse! {
         LeaseDrift(lease_drift_percent: u8),
         SessionsMax(sessions_max: u8),
         Off(off: Vec<wire::ClassicSwitch>),
+        Pipelining(pipelining: bool),
     } and rules
 }
 

@@ -3,6 +3,7 @@
 //! | file | holds |
 //! | --- | --- |
 //! | `wire` | the types, as JSON and the JavaScript package have them |
+//! | `released` | the public types that the ones in `wire` have outgrown |
 //! | `layout` | how they lie in a link |
 //! | `bundle` | links that hold a walkthrough or a state table |
 //! | `convert` | from and to the simulation's own types |
@@ -18,6 +19,7 @@ mod bundle;
 mod convert;
 mod layout;
 mod preview;
+mod released;
 #[cfg(test)]
 mod schema;
 mod wire;
@@ -28,4 +30,6 @@ pub use convert::shown;
 pub(super) use convert::{command_in, command_out, into_record, out};
 pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};
 pub(super) use preview::upgrade_file;
+pub use released::{Classic, Protocol, Scenario};
+pub(crate) use wire::Scenario as CurrentScenario;
 pub use wire::*;

@@ -227,6 +227,16 @@ pub struct Classic {
     #[serde(deserialize_with = "at_most::<27, _, _>")]
     #[cfg_attr(test, schemars(length(max = 27)))]
     pub off: Vec<ClassicSwitch>,
+    /// Whether a leader advances nextIndex when it sends entries. If false, it does so on the response, as in Figure 2.
+    #[serde(skip_serializing_if = "is_true")]
+    #[cfg_attr(test, schemars(extend("default" = true)))]
+    pub pipelining: bool,
+}
+
+/// Omitting a later option at its default keeps a file readable for earlier releases.
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+const fn is_true(value: &bool) -> bool {
+    *value
 }
 
 /// The read mode.
@@ -880,7 +890,7 @@ pub struct View {
 pub struct Scenario {
     /// The format version: 1.
     pub format: u16,
-    /// The revision of the simulated rules: 1 or 2. They differ only for KRaft.
+    /// The revision of the simulated rules: 1 to 3. The second changed KRaft, and the third changed Raft.
     #[serde(default = "behaviour")]
     pub behaviour: u16,
     /// The title, as plain text.
@@ -936,17 +946,17 @@ const fn writes() -> Writes {
 }
 
 /// The behaviour of a file that names none.
-const fn behaviour() -> u16 {
+pub(super) const fn behaviour() -> u16 {
     2
 }
 
 /// How many nodes a file has that names no number.
-const fn replicas() -> u8 {
+pub(super) const fn replicas() -> u8 {
     5
 }
 
 /// The seed of a file that names none.
-const fn seed() -> Big {
+pub(super) const fn seed() -> Big {
     Big(1)
 }
 
@@ -1013,6 +1023,7 @@ impl Default for Classic {
             lease_drift_percent: 10,
             sessions_max: 8,
             off: Vec::new(),
+            pipelining: true,
         }
     }
 }

@@ -40,6 +40,7 @@ pub fn setting(locale: Locale, path: &str) -> (&'static str, &'static str) {
         "protocol.classic.rules.no_op" => (locale.label("setting-no-op-entry"), locale.label("setting-no-op-hint")),
         "protocol.classic.rules.pre_vote" => ("PreVote", locale.label("setting-pre-vote-hint")),
         "protocol.classic.rules.check_quorum" => ("CheckQuorum", locale.label("setting-check-quorum-hint")),
+        "protocol.classic.pipelining" => (locale.label("setting-pipelining"), locale.label("setting-pipelining-hint")),
         _ => ("", ""),
     }
 }

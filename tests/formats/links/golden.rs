@@ -123,6 +123,13 @@ fn wanted() -> Vec<(String, Record)> {
     wiped.act(Command::Restart { replica: ReplicaId(4), is_wiped: true }).expect("it is down");
     wiped.seek(wiped.position() + 30);
     all.push(("wiped".into(), wiped.record()));
+    let mut repaired = played(Record::of(Family::Classic).with_latest_behaviour());
+    let (replica, _) = repaired.leader().expect("a leader");
+    let replica = ReplicaId(if replica.0 == 4 { 3 } else { 4 });
+    let wipe = [Command::Crash { replica, keep_unflushed: false }, Command::Restart { replica, is_wiped: true }];
+    repaired.act_all(&wipe).expect("it is running");
+    repaired.seek(repaired.position() + 100);
+    all.push(("wiped-and-repaired".into(), repaired.record()));
     // A leader gathers records for a moment, which no random run cuts short.
     let mut lingers = Session::open(Record::of(Family::KRaft)).expect("it opens");
     assert!(lingers.elect(ReplicaId(0)));

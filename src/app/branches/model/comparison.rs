@@ -31,7 +31,7 @@ fn open(session: &Session, which: Which) -> Option<Session> {
         Which::Future(id) => session.beside(id),
         Which::Protocol => {
             let record = session.record();
-            Session::open(record.under(record.protocol.family().other())).ok()
+            Session::open(record.under(record.protocol.family().other()).into_new_run()).ok()
         }
     }
 }

@@ -89,7 +89,7 @@ fn first_choices(record: &Record, on: &Callback<Record>) -> Html {
 #[component]
 pub fn NewCluster(props: &NewClusterProps) -> Html {
     let NewClusterProps { base, on_preview, on_start, on_broken, on } = props;
-    let chosen = use_state_eq(|| Record { seed: browser::fresh_seed(), ..base.clone() }.with_latest_behaviour());
+    let chosen = use_state_eq(|| Record { seed: browser::fresh_seed(), ..base.clone() }.into_new_run());
     let has_all = use_state_eq(|| false);
     // Shown on the stage from the beginning.
     use_effect_with((*chosen).clone(), {

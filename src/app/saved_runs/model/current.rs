@@ -269,7 +269,8 @@ impl Runs {
     }
 
     fn show_newcomer(&mut self, is_guest: bool) {
-        self.put(Previous { session: Box::new(Session::newcomer()), is_guest, identity: Identity::default() });
+        let session = Session::open(Record::newcomer().into_new_run()).expect("the default cluster is valid");
+        self.put(Previous { session: Box::new(session), is_guest, identity: Identity::default() });
     }
 
     /// Shows nothing but what is wrong.

@@ -27,7 +27,8 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
 /// What is wrong with a link. Nothing else is shown in its place.
 pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Html {
     let (heading, says) = language().bad_link(error);
-    let newcomer = on.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer())));
+    let newcomer =
+        on.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
     html! {
         <div role="alert">
             <h1 class="headline" tabindex="-1">{ heading }</h1>

@@ -53,7 +53,7 @@ impl Page {
             Msg::SwitchProtocol(family) => {
                 let start = self.at_start();
                 if start.protocol.family() != family {
-                    self.open(RunsMsg::Begin(Box::new(start.under(family).with_latest_behaviour())), outside);
+                    self.open(RunsMsg::Begin(Box::new(start.under(family).into_new_run())), outside);
                 }
             }
             Msg::Runs(msg) => self.open(msg, outside),

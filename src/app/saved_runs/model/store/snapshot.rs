@@ -116,7 +116,8 @@ impl Snapshot {
     pub(super) fn is_blank(&self) -> bool {
         matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
             && self.record().is_some_and(|record| {
-                record.position == 0 && Record { seed: record.seed, ..Record::newcomer() } == record.rewound()
+                let default = Record { seed: record.seed, ..Record::newcomer() }.into_new_run();
+                record.position == 0 && default == record.rewound().into_new_run()
             })
     }
 

@@ -1,0 +1,99 @@
+//! The choices of a run that change Raft's rules.
+
+use super::rule::Rule;
+
+/// The revision of the rules, which is stored as `behaviour`. A stored run keeps the revision that it was recorded with.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Revision {
+    /// Behaviours 1 and 2: a leader never lowers matchIndex, so it cannot repair a follower that has lost entries.
+    #[default]
+    Original,
+    /// Behaviour 3: a leader resends the entries that a follower has lost.
+    Repairing,
+    /// The file names no behaviour. The run follows the latest rules, and is stored under the oldest revision that
+    /// reproduces it.
+    Unspecified,
+}
+
+/// The disabled rules, the replication mode and the revision of the rules. The default disables nothing, and is what
+/// a link without these options means.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RuleOptions {
+    disabled: u32,
+    awaits_response: bool,
+    revision: Revision,
+}
+
+impl RuleOptions {
+    /// Whether a rule is disabled.
+    #[must_use]
+    #[inline]
+    pub const fn contains(self, rule: Rule) -> bool {
+        self.disabled & (1 << rule as u8) != 0
+    }
+
+    /// Disables or enables a rule.
+    pub const fn set(&mut self, rule: Rule, is_off: bool) {
+        if is_off {
+            self.disabled |= 1 << rule as u8;
+        } else {
+            self.disabled &= !(1 << rule as u8);
+        }
+    }
+
+    /// Whether no rule is disabled.
+    #[must_use]
+    pub const fn is_empty(self) -> bool {
+        self.disabled == 0
+    }
+
+    /// The disabled rules.
+    pub fn iter(self) -> impl Iterator<Item = Rule> {
+        Rule::ALL.into_iter().filter(move |rule| self.contains(*rule))
+    }
+
+    /// Whether a leader advances nextIndex when it sends entries (dissertation §10.2.2). Otherwise it does so on the
+    /// response, as in Figure 2.
+    #[must_use]
+    #[inline]
+    pub const fn has_pipelining(self) -> bool {
+        !self.awaits_response
+    }
+
+    pub const fn set_pipelining(&mut self, is_enabled: bool) {
+        self.awaits_response = !is_enabled;
+    }
+
+    #[must_use]
+    #[inline]
+    pub const fn revision(self) -> Revision {
+        self.revision
+    }
+
+    pub const fn set_revision(&mut self, revision: Revision) {
+        self.revision = revision;
+    }
+}
+
+impl FromIterator<Rule> for RuleOptions {
+    /// The default options with these rules disabled.
+    fn from_iter<I: IntoIterator<Item = Rule>>(rules: I) -> Self {
+        let mut options = Self::default();
+        rules.into_iter().for_each(|rule| options.set(rule, true));
+        options
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_rule_has_the_number_of_its_position() {
+        for (position, rule) in Rule::ALL.into_iter().enumerate() {
+            assert_eq!(rule as usize, position);
+            assert_eq!(RuleOptions::from_iter([rule]).iter().collect::<Vec<_>>(), [rule]);
+        }
+    }
+}

@@ -1,0 +1,245 @@
+//! Log replication on the leader: sending AppendEntries, handling the responses (§5.3), and committing (§5.4.2).
+//!
+//! The leader has one request with entries in flight per follower, and repeats it with each heartbeat. With pipelining,
+//! it sends further entries without waiting once it knows where the logs match.
+
+use super::message::{AppendOutcome, ClassicMessage, Round};
+use super::note::{Cause, Note};
+use super::options::Revision;
+use super::replica::{ClassicReplica, Cx, HEARTBEAT};
+use super::rule::Rule;
+use super::rulebook;
+use super::settings::{Backtracking, ClassicSettings};
+use super::snapshot::Place;
+use super::state::{Progress, Role};
+use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{applied, check};
+use crate::raft::ids::{ReplicaId, ReplicaSet};
+use crate::raft::voters::reached_by;
+
+/// With pipelining, the most unacknowledged AppendEntries with entries per follower.
+const WINDOW: u64 = 16;
+
+const fn is_pipelined(progress: &Progress, settings: &ClassicSettings) -> bool {
+    progress.is_streaming && settings.off.has_pipelining()
+}
+
+impl ClassicReplica {
+    /// Sends entries to the followers that lack some, and heartbeats when they are due.
+    pub(super) fn replicate(&mut self, cx: &mut Cx<'_>) {
+        let Role::Leader { progress, .. } = &self.role else { return };
+        // Usually no follower lacks an entry.
+        let last = self.last_index();
+        let lacking: ReplicaSet = progress.iter().filter(|(_, it)| it.next <= last).map(|(id, _)| id).collect();
+        let is_beat = self.timers.is_expired(HEARTBEAT, cx.now_us);
+        if is_beat {
+            applied!(rulebook::HEARTBEAT, ["term" = self.term], ["leaderCommit" = self.commit]);
+            self.begin_round(cx);
+        }
+        let mut told = 0;
+        let peers = if is_beat { self.receivers } else { self.receivers.intersection(lacking) };
+        for peer in peers.iter() {
+            let mut has_sent = false;
+            while self.has_more_for(peer, cx.settings) {
+                self.send_append(peer, cx);
+                has_sent = true;
+            }
+            if is_beat && !has_sent {
+                self.send_append(peer, cx);
+                told += 1;
+            }
+        }
+        if is_beat {
+            cx.arm(&mut self.timers, HEARTBEAT, u64::from(cx.settings.heartbeat_ms) * MICROS_PER_MILLI);
+            if told > 0 {
+                cx.note(Note::Heartbeats { told });
+            }
+        }
+    }
+
+    /// Whether entries can be sent to a follower without waiting for a response.
+    fn has_more_for(&self, peer: ReplicaId, settings: &ClassicSettings) -> bool {
+        let window = WINDOW * u64::from(settings.batch);
+        let Role::Leader { progress, .. } = &self.role else { return false };
+        let Some(it) = progress.get(peer) else { return false };
+        let may_send = || if is_pipelined(it, settings) { it.next - it.matched <= window } else { !it.is_waiting };
+        it.next <= self.last_index() && it.sending.is_none() && may_send()
+    }
+
+    /// Sends a follower its next entries, if any, or a snapshot if they are no longer in the log.
+    fn send_append(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
+        let Role::Leader { progress, .. } = &mut self.role else { return };
+        let Some(it) = progress.get_mut(peer) else { return };
+        let prev_index = it.next - 1;
+        if it.sending.is_some() || prev_index < self.log.start().end_offset {
+            self.send_chunk(peer, cx);
+            return;
+        }
+        let records = self.log.read_at_most(prev_index, cx.settings.batch);
+        let count = records.as_ref().map_or(0, |records| records.entries().len() as u64);
+        if count > 0 {
+            applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);
+        }
+        if is_pipelined(it, cx.settings) {
+            it.next += count;
+        } else {
+            // In Figure 2, a heartbeat in flight does not delay a new entry.
+            it.is_waiting = count > 0 || cx.settings.off.has_pipelining();
+        }
+        let is_acknowledged = prev_index <= it.matched && cx.settings.off.revision() != Revision::Original;
+        let round = Round { number: self.duties.round, is_acknowledged }.into();
+        let (term, commit) = (self.term, self.commit);
+        let prev_term = self.term_at(prev_index).unwrap_or(0);
+        cx.send(peer, ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round });
+    }
+
+    /// Commits up to the highest index that a majority stores, if that entry is from the current term.
+    pub(super) fn advance_commit(&mut self, cx: &mut Cx<'_>) {
+        let Role::Leader { progress, .. } = &self.role else { return };
+        let last = self.last_index();
+        let reached = |id: ReplicaId| if id == self.id { last } else { progress.get(id).map_or(0, |it| it.matched) };
+        let index = if cx.settings.has(Rule::RemovedDoesNotCount) || self.servers.contains(self.id) {
+            self.servers.agreed(reached)
+        } else {
+            // As if its own copy were that of one of the voters.
+            let mut ends: Vec<u64> = self.servers.all().iter().chain([self.id]).map(reached).collect();
+            reached_by(self.servers.majority(), &mut ends)
+        };
+        if last <= self.commit
+            || !check!(rulebook::MAJORITY_MATCH, index > self.commit, ["N" = index, "commitIndex" = self.commit])
+        {
+            return;
+        }
+        match self.term_at(index) {
+            Some(term)
+                if check!(rulebook::OWN_TERM, term == self.term, ["log[N].term" = term, "currentTerm" = self.term])
+                    || !cx.settings.has(Rule::CountOwnTerm) =>
+            {
+                self.commit = index;
+                cx.note(Note::Committed { to: index, by_counting: true });
+                cx.notify();
+                self.on_commit_moved(cx);
+                self.follow_up_change(cx);
+                self.serve_reads(cx);
+            }
+            term => cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.term }),
+        }
+    }
+
+    /// The prevLogIndex of the next attempt, given a follower's hint.
+    fn tried_next(&self, hint: Place, how: Backtracking) -> u64 {
+        match (how, hint) {
+            (Backtracking::OneByOne, (_, index)) | (Backtracking::TermHint, (0, index)) => index,
+            (Backtracking::TermHint, (_, first)) => first.saturating_sub(1),
+            (Backtracking::TwoSidedHint, (term, index)) => self.last_not_above(index.min(self.last_index()), term).1,
+        }
+    }
+
+    /// Handles the term and the round of any response from a follower. False if the rest must be ignored.
+    pub(super) fn hear_follower(&mut self, from: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
+        if term > self.term {
+            self.become_follower(term, None, Cause::HigherTerm, cx);
+            return false;
+        }
+        let Role::Leader { progress, heard, .. } = &mut self.role else {
+            cx.note(Note::Late { from });
+            return false;
+        };
+        if !check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]) {
+            cx.note(Note::Late { from });
+            return false;
+        }
+        heard.insert(from);
+        let Some(it) = progress.get_mut(from) else { return false };
+        it.heard_us = Some(cx.now_us);
+        if round > it.round {
+            it.round = round;
+            self.serve_reads(cx);
+        }
+        true
+    }
+
+    /// `is_acknowledged` says that the follower had acknowledged the request's prevLogIndex before it was sent.
+    pub(super) fn on_appended(
+        &mut self,
+        from: ReplicaId,
+        outcome: AppendOutcome,
+        is_acknowledged: bool,
+        cx: &mut Cx<'_>,
+    ) {
+        match outcome {
+            AppendOutcome::Matches { index } => self.on_match(from, index, cx),
+            AppendOutcome::Refused { prev, hint } => self.on_mismatch(from, (prev, hint), is_acknowledged, cx),
+            AppendOutcome::Stale => ignore_response(from, cx),
+        }
+    }
+
+    fn on_match(&mut self, from: ReplicaId, index: u64, cx: &mut Cx<'_>) {
+        let (last, base) = (self.last_index(), self.log.start().end_offset);
+        let has_pipelining = cx.settings.off.has_pipelining();
+        let Role::Leader { progress, .. } = &mut self.role else { return };
+        let Some(it) = progress.get_mut(from) else { return };
+        if index <= it.matched {
+            if has_pipelining && it.sending.is_none() {
+                it.is_waiting = false;
+                it.is_streaming |= it.matched + 1 == it.next;
+            }
+            ignore_response(from, cx);
+            return;
+        }
+        let index = index.min(last);
+        // A response to an earlier heartbeat leaves the request with entries in flight.
+        let is_awaited = has_pipelining || index >= it.next;
+        (it.matched, it.next) = (index, it.next.max(index + 1));
+        if it.sending.as_ref().is_none_or(|sending| sending.snapshot.last.1 <= index || base <= index) {
+            it.sending = None;
+            (it.is_streaming, it.is_waiting) = (true, it.is_waiting && !is_awaited);
+        }
+        applied!(rulebook::MATCH_INDEX, ["follower" = from], ["matchIndex" = index], ["nextIndex" = it.next]);
+        cx.note(Note::Matched { by: from, index });
+        self.advance_commit(cx);
+        self.joiner_got_on(from, cx);
+        self.tell_successor(cx);
+    }
+
+    /// A follower rejected the request whose prevLogIndex was `prev`.
+    fn on_mismatch(&mut self, from: ReplicaId, (prev, hint): (u64, Place), is_acknowledged: bool, cx: &mut Cx<'_>) {
+        let hinted = self.tried_next(hint, cx.settings.backtracking);
+        let Role::Leader { progress, .. } = &mut self.role else { return };
+        let Some(it) = progress.get_mut(from) else { return };
+        if it.sending.is_some() {
+            // Only the snapshot's responses matter until it has arrived.
+            ignore_response(from, cx);
+            return;
+        }
+        let retry_after = if prev > it.matched {
+            if is_pipelined(it, cx.settings) {
+                it.matched
+            } else if prev + 1 == it.next {
+                hinted.min(prev - 1).max(it.matched)
+            } else {
+                // The response belongs to an earlier attempt.
+                ignore_response(from, cx);
+                return;
+            }
+        } else if is_acknowledged {
+            // The follower has lost entries.
+            it.matched = 0;
+            hinted.min(prev.saturating_sub(1))
+        } else {
+            // The rejection may be older than the acknowledgement.
+            it.is_waiting &= !cx.settings.off.has_pipelining();
+            cx.note(Note::Contradicts { by: from, matched: it.matched });
+            return;
+        };
+        let next = retry_after + 1;
+        applied!(rulebook::NEXT_INDEX, ["follower" = from], ["new" = next, "nextIndex" = it.next]);
+        (it.next, it.is_streaming, it.is_waiting) = (next, false, false);
+        cx.note(Note::Back { by: from, next });
+        self.send_append(from, cx);
+    }
+}
+
+fn ignore_response(from: ReplicaId, cx: &mut Cx<'_>) {
+    cx.note(Note::NothingNew { by: from });
+}

@@ -47,8 +47,17 @@ answer-can-win = This node can win with the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes }.
+answer-can-win-after = This node can win after the timeout of { $after } for the previous leader, with the votes of { $nodes }.
+answer-timer-cancelled = This node’s timer task was cancelled, so it starts no new election until the timer is set again.
+answer-loyal-voters = { $nodes } will not time out on the previous leader, and will therefore reject every pre-vote.
+answer-stale-leader = This leader is stale: { $leader } leads { $term }. It steps down when it learns of that.
+answer-unaware = This node has not learned that it is a voter, so it never starts an election.
+answer-unaware-voters = { $count ->
+        [one] { $nodes } has not learned of becoming a voter. It never times out on the previous leader, and rejects every pre-vote.
+       *[other] { $nodes } have not learned of becoming voters. They never time out on the previous leader, and reject every pre-vote.
+    }
 answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time.
-answer-shutting-down = This node is shutting down and will not start an election.
+answer-shutting-down = This node is shutting down and will make no new attempt to be elected.
 answer-no-winner = No node can be elected now.
 answer-needs-votes = This node needs { $need } { $need ->
         [one] vote
@@ -71,6 +80,7 @@ answer-joint-new = Joint consensus needs two majorities, but there is no majorit
 answer-entry-on = { $entry } from { $term } is stored on { $nodes }.
 answer-entry-committed = It is committed.
 answer-entry-superseded = The entry can never be committed because it conflicts with the committed log.
+answer-entry-conflicts = The entry conflicts with the committed log.
 answer-entry-differs = The leader, { $nodes }, does not have the entry and may overwrite it. No conflicting entry has been committed yet.
 answer-entry-no-leader = There is no leader to commit the entry.
 answer-entry-at-risk = The entry could be overwritten: { $nodes } can win an election without it.

@@ -3,9 +3,11 @@
 violated-write-lost = { $write } was committed, but the new leader lacks it.
 violated-election-safety = { $term } has two leaders.
 violated-leader-append-only = A leader deleted or overwrote part of its log.
-violated-log-matching = Two logs have a matching { $entry_word } but differ at an earlier position.
+violated-log-matching = Two logs have the same { $term_word } at one position, but differ in that { $entry_word } or before it.
 violated-leader-completeness = A new leader lacks a committed { $entry_word }.
-violated-state-machine-safety = Two nodes committed different { $entries_word } at the same { $index_word }.
+violated-state-machine-safety = Different { $entries_word } were committed at the same { $index_word }.
+violated-same-state = Two state machines differ after applying the same number of { $entries_word }.
+violated-discarded = { $node } discarded { $entry }, which was committed and is now on too few voters.
 violated-monotonic-epoch = A node’s { $term_word } decreased.
 violated-monotonic-commit = A node’s { $commit_word } decreased.
 violated-high-watermark-on-majority = A leader committed data that was not stored on a majority of the voters.
@@ -43,6 +45,28 @@ headline-node-count = { $count ->
 headline-replicating = { $write } is on { $nodes }. It must be on { $need } to commit.
 headline-older-term = { $write } is on { $nodes } but is from an older { $term_word }.
 headline-replicated = { $write } is on { $nodes }, a majority.
+headline-voter-count = { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }
+headline-mixed-count = { $all } { $all ->
+        [one] node
+       *[other] nodes
+    }, including { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }
+headline-needs-voters = { $write } is on { $nodes }. It must be on { $need } { $need ->
+        [one] voter
+       *[other] voters
+    } to commit.
+headline-voters-older-term = { $write } is on { $nodes }, but is from an older { $term_word }.
+headline-joint-replicating = { $write } is on { $old } of { $old_size } old voters and { $new } of { $new_size } new voters. It needs { $old_need } old and { $new_need } new to commit.
+headline-joint-replicated = { $write } is on a majority of both the old and the new voters.
+headline-joint-older-term = { $write } is on a majority of both the old and the new voters but is from an older { $term_word }.
+headline-joint-candidate = { $node } is a candidate with { $old } of { $old_need } required old votes and { $new } of { $new_need } new ones.
+headline-joint-pre-vote = { $node } has { $old } of { $old_need } required old pre-votes and { $new } of { $new_need } new ones.
+headline-joint-candidates = { $nodes } are candidates.
 headline-leads-alone = { $leader } is the only voter and is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
 
@@ -63,6 +87,7 @@ brief-bare-quorum = { $node } is down. That leaves { $left } { $left ->
        *[other] voters
     }, just enough for a majority.
 brief-stopped = { $node } is down. That leaves { $left } voters running.
+brief-down = { $nodes } is down.
 brief-started = { $node } is running again in { $term }.
 brief-healed = All nodes can reach each other again.
 brief-partitioned = The network is partitioned.
@@ -81,6 +106,78 @@ brief-truncates = { $node } deletes its conflicting { $entries_word }.
 brief-start-alone = This cluster has one voter, which elects itself when its { GLOSSARY("election-timeout", "election timeout") } expires.
 brief-start-kraft = These { $count } controllers replicate one log and need a leader. The one whose { GLOSSARY("election-timeout", "election timeout") } expires first requests { GLOSSARY("vote", "votes") }.
 brief-start-raft = These { $count } nodes replicate one log and need a leader. The one whose { GLOSSARY("election-timeout", "election timeout") } expires first requests { GLOSSARY("vote", "votes") }.
+
+## Stalls
+
+stall = { $symptom }: { $cause }. { $advice }
+stall-cannot-commit = No new write can commit
+stall-no-leader = No leader is being elected
+stall-unstable-leader = No leader lasts
+stall-no-commits = Writes are not committing
+
+stall-too-few = { $running ->
+        [0] no voter is running
+        [one] only 1 voter is running, and { $need } are needed
+       *[other] only { $running } voters are running, and { $need } are needed
+    }
+stall-too-few-old = { $running } of the old voters { $running ->
+        [one] is
+       *[other] are
+    } running, and { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed
+stall-too-few-new = { $running } of the new voters { $running ->
+        [one] is
+       *[other] are
+    } running, and { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed
+stall-lost-disks = { $nodes } lost { $count ->
+        [one] its disk
+       *[other] their disks
+    }, so too few voters remain
+stall-partitioned = no side of the partition has enough running voters for a majority
+stall-disconnected = no voter can exchange messages with a majority in both directions
+stall-isolated-leader = { $node } remains the leader, but cannot exchange messages with a majority
+stall-outdated-log = { $node } can reach a majority, but its log is less up-to-date than that of { $nodes }
+stall-unaware-voters = { $nodes } { $count ->
+        [one] has not learned of becoming a voter, and rejects
+       *[other] have not learned of becoming voters, and reject
+    } every pre-vote
+stall-disruptive = messages from { $leader } do not reach { $node }, which keeps starting elections
+stall-removed-node = { $node } is no longer a voter, but keeps starting elections
+stall-latency = a round trip takes up to { $trip } ms, but a timeout can expire after { $timeout } ms
+stall-heartbeats = heartbeats are { $interval } ms apart, but an election timeout can expire after { $timeout } ms
+stall-fetch-wait = a Fetch can wait { $interval } ms at the leader, but times out after { $timeout } ms
+stall-narrow-timeouts = the election timeouts differ by at most { $spread } ms, so the vote keeps splitting
+stall-clocks = { $count ->
+        [one] the clock of { $nodes } runs
+       *[other] the clocks of { $nodes } run
+    } too fast or too slow for the timeouts
+stall-loss = links lose up to { $percent }% of the messages
+stall-cancelled-timer = a timer task of { $nodes } was cancelled
+stall-older-entries = the uncommitted entries are from earlier terms, and commit only with a newer one
+stall-unrepaired = { $nodes } lost acknowledged entries, which the leader does not resend under this run’s older rules
+stall-client = client { $client } cannot reach the leader
+
+stall-restart = Restart { $nodes }.
+stall-resume = Resume { $nodes }.
+stall-crash = Crash { $node }.
+stall-heal = Heal the partition.
+stall-restore-links = Restore the blocked links.
+stall-reduce-loss = Reduce the message loss.
+stall-lower-latency = Lower the latency, or use longer timeouts.
+stall-shorten-heartbeats = Start a cluster with a shorter heartbeat interval.
+stall-shorten-fetch-wait = Start a cluster with a shorter fetch wait or longer timeouts.
+stall-widen-timeouts = Start a cluster with a wider range of election timeouts.
+stall-reset-clocks = Reset the clock rates.
+stall-submit = Submit a new write.
+stall-no-known-repair = No repair is known.
+stall-no-repair = No restart can repair this.
+
+## Reasons for a node's state
 
 reason-down-empty = This node is down. It has persisted { $term }.
 reason-down = This node is down. It has persisted { $term } and { $entries }.

@@ -176,8 +176,27 @@ executor-ready = Ready
 executor-scheduled = Scheduled
 executor-cancelled = Cancelled
 executor-empty = empty
-executor-down = not running
+executor-down = stopped
+executor-last = Last task
+executor-dropped = Dropped
+executor-waiting = Waiting
+executor-cancel = Cancel the task “{ $task }”
+executor-queue = Messages
+executor-messages = RaftMessageQueue: { $count ->
+        [0] empty
+       *[other] { $count } waiting
+    }
+executor-message-taken = RaftMessageQueue: the poll took a message from { $from }
+executor-phase-state = Check the state and the timers.
+executor-phase-wait = Wait on the RaftMessageQueue, then handle at most one message.
+executor-phase-listeners = Notify the listeners.
+executor-virtual-time = The wait in virtual time
+executor-virtual-wait = Kafka’s poll blocks its thread until a message arrives or a timer is due. Nothing blocks in a simulation, so the wait is a task for that deadline, which runs earlier if a message arrives.
+executor-no-queue = There is no RaftMessageQueue, and no task waits. Each message and each timer is a task.
 executor-diverged = The two executor modes produce different states at this event.
 executor-too-long = The comparison covers the first { $count } events of a run.
 task-message = inbound-message from { $from }
-task-request = client request
+task-request = request
+task-append = append request
+task-resign = resign request
+task-shutdown = shutdown request

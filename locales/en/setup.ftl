@@ -21,7 +21,9 @@ editor-settings = Settings
 editor-kraft = In KRaft, the selected leader is elected at the start of the run, which may increase the epoch.
 editor-start-anyway = Start anyway
 editor-copy = Copy link to table
+editor-status-changed-voters = Majorities are not checked, because the membership changed or a disk was lost in this state’s run.
 editor-status = { $count ->
+        [0] No problems found. This does not prove that Raft can reach the state.
         [one] 1 problem found
        *[other] { $count } problems found
     }
@@ -79,7 +81,10 @@ outlook-subject = { $entries } ({ $term }): { $verdict }
 outlook-holders = Stored on { $nodes }.
 outlook-committed = { $entries }: committed
 outlook-committed-reason = Every future leader will have all committed entries, provided that no disk is lost (Leader Completeness).
-outlook-no-guarantee = A rule is disabled or a safety property was violated, so committed entries might be lost.
+outlook-no-guarantee = A rule is disabled, a disk was lost or a safety property was violated, so committed entries might be lost.
+outlook-lost = No copy remains of { $entry }.
+outlook-conflicting = conflicts with the committed log
+outlook-conflicting-reason = A rule is disabled, a disk was lost or a safety property was violated, so there is no guarantee that it stays uncommitted.
 outlook-safe = safe
 outlook-safe-reason = No node has marked { $count ->
         [one] this entry

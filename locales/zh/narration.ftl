@@ -3,9 +3,11 @@
 violated-write-lost = { $write } 已提交，新领导者却没有它。
 violated-election-safety = { $term } 出现两个领导者。
 violated-leader-append-only = 领导者删除或覆盖了自己的部分日志。
-violated-log-matching = 两份日志在相同{ $entry_word }之前不一致。
+violated-log-matching = 两份日志在同一位置的{ $term_word }相同，但该{ $entry_word }或更早的内容不一致。
 violated-leader-completeness = 新领导者缺少已提交的{ $entry_word }。
-violated-state-machine-safety = 两个节点在同一{ $index_word }提交了不同的{ $entries_word }。
+violated-state-machine-safety = 同一{ $index_word }提交了不同的{ $entries_word }。
+violated-same-state = 两个状态机应用了同样多的{ $entries_word }，状态却不同。
+violated-discarded = { $node } 丢弃了已提交的{ $entry }，持有它的投票者已不足多数派。
 violated-monotonic-epoch = 节点的{ $term_word }回退了。
 violated-monotonic-commit = 节点的提交位置（{ $commit_word }）回退了。
 violated-high-watermark-on-majority = 领导者未达多数派就提交了。
@@ -28,6 +30,16 @@ headline-node-count = { $count } 个节点
 headline-replicating = { $write } 在 { $nodes }上，提交需要 { $need } 个。
 headline-older-term = { $write } 在 { $nodes }上，但属于旧{ $term_word }。
 headline-replicated = { $write } 在 { $nodes }上，已达多数派。
+headline-voter-count = { $count } 个投票者
+headline-mixed-count = { $all } 个节点（其中 { $count } 个是投票者）
+headline-needs-voters = { $write } 在 { $nodes }上，提交需要 { $need } 个投票者。
+headline-voters-older-term = { $write } 在 { $nodes }上，但属于旧{ $term_word }。
+headline-joint-replicating = { $write } 在 { $old }/{ $old_size } 个旧投票者和 { $new }/{ $new_size } 个新投票者上，提交需要 { $old_need } 个旧投票者和 { $new_need } 个新投票者。
+headline-joint-replicated = { $write } 已在新旧两组投票者的多数派上。
+headline-joint-older-term = { $write } 已在新旧两组投票者的多数派上，但属于旧{ $term_word }。
+headline-joint-candidate = { $node } 是候选人，旧投票者的选票 { $old }/{ $old_need }，新投票者的选票 { $new }/{ $new_need }。
+headline-joint-pre-vote = { $node } 在请求预投票：旧投票者 { $old }/{ $old_need }，新投票者 { $new }/{ $new_need }。
+headline-joint-candidates = { $nodes } 是候选人。
 headline-leads-alone = { $leader } 作为唯一投票者担任{ $term } 的领导者。
 headline-leads = { $leader } 是{ $term } 的领导者。
 
@@ -42,6 +54,7 @@ brief-vote-rejected = { $voter } 拒绝投票给{ $to }。
 brief-quorum-lost = { $node } 已宕机。多数派需要 { $need } 个投票者，现在只有 { $left } 个。
 brief-bare-quorum = { $node } 已宕机。剩余 { $left } 个投票者，刚好构成多数派。
 brief-stopped = { $node } 已宕机，还有 { $left } 个投票者在运行。
+brief-down = { $nodes } 已宕机。
 brief-started = { $node } 在{ $term } 恢复运行。
 brief-healed = 所有节点恢复互通。
 brief-partitioned = 网络出现分区。
@@ -60,6 +73,56 @@ brief-truncates = { $node } 删除冲突的{ $entries_word }。
 brief-start-alone = 此集群只有一个投票者，它在{ GLOSSARY("election-timeout", "选举超时") }后选举自己。
 brief-start-kraft = 这 { $count } 个控制器复制同一份日志，需要一个领导者。最先{ GLOSSARY("election-timeout", "选举超时") }的会请求{ GLOSSARY("vote", "选票") }。
 brief-start-raft = 这 { $count } 个节点复制同一份日志，需要一个领导者。最先{ GLOSSARY("election-timeout", "选举超时") }的会请求{ GLOSSARY("vote", "选票") }。
+
+## Stalls
+
+stall = { $symptom }：{ $cause }。{ $advice }
+stall-cannot-commit = 新的写入无法提交
+stall-no-leader = 一直选不出领导者
+stall-unstable-leader = 领导者不断更换
+stall-no-commits = 写入一直没有提交
+
+stall-too-few = { $running ->
+        [0] 没有投票者在运行
+       *[other] 只有 { $running } 个投票者在运行，需要 { $need } 个
+    }
+stall-too-few-old = 旧投票者中有 { $running } 个在运行，需要 { $need } 个
+stall-too-few-new = 新投票者中有 { $running } 个在运行，需要 { $need } 个
+stall-lost-disks = { $nodes } 丢失了磁盘，剩余的投票者不足
+stall-partitioned = 分区的任何一侧都没有足够的投票者构成多数派
+stall-disconnected = 没有投票者能与多数派双向通信
+stall-isolated-leader = { $node } 仍是领导者，但无法与多数派双向通信
+stall-outdated-log = { $node } 能联系到多数派，但它的日志不如{ $nodes } 的新
+stall-unaware-voters = { $nodes } 还不知道自己已是投票者，拒绝所有预投票
+stall-disruptive = { $leader } 的消息到不了{ $node }，后者不断发起选举
+stall-removed-node = { $node } 已不是投票者，却不断发起选举
+stall-latency = 一次往返最长需要 { $trip } 毫秒，而超时最短只有 { $timeout } 毫秒
+stall-heartbeats = 心跳间隔为 { $interval } 毫秒，而选举超时最短只有 { $timeout } 毫秒
+stall-fetch-wait = Fetch 可在领导者处等待 { $interval } 毫秒，却在 { $timeout } 毫秒后超时
+stall-narrow-timeouts = 选举超时最多相差 { $spread } 毫秒，选票不断被瓜分
+stall-clocks = { $nodes } 的时钟相对于超时设置过快或过慢
+stall-loss = 链路最多丢失 { $percent }% 的消息
+stall-cancelled-timer = { $nodes } 的一个计时器任务被取消了
+stall-older-entries = 未提交的条目属于较早的任期，只能随更新的条目一起提交
+stall-unrepaired = { $nodes } 丢失了已确认的条目，而按本次运行的旧规则，领导者不会重发
+stall-client = 客户端 { $client } 联系不上领导者
+
+stall-restart = 请重启{ $nodes }。
+stall-resume = 请恢复{ $nodes }。
+stall-crash = 请让{ $node } 宕机。
+stall-heal = 请恢复网络连通。
+stall-restore-links = 请恢复被阻断的链路。
+stall-reduce-loss = 请降低丢包率。
+stall-lower-latency = 请降低延迟，或使用更长的超时。
+stall-shorten-heartbeats = 请新建一个心跳间隔更短的集群。
+stall-shorten-fetch-wait = 请新建一个 Fetch 等待更短或超时更长的集群。
+stall-widen-timeouts = 请新建一个选举超时范围更宽的集群。
+stall-reset-clocks = 请重置时钟速率。
+stall-submit = 请提交一次新的写入。
+stall-no-known-repair = 没有已知的修复方法。
+stall-no-repair = 重启无法修复。
+
+## Reasons for a node's state
 
 reason-down-empty = 该节点已宕机，已持久化{ $term }。
 reason-down = 该节点已宕机，已持久化{ $term } 和 { $entries }。

@@ -160,8 +160,27 @@ executor-ready = 就绪
 executor-scheduled = 已调度
 executor-cancelled = 已取消
 executor-empty = 空
-executor-down = 未运行
+executor-down = 已停止
+executor-last = 最后任务
+executor-dropped = 已丢弃
+executor-waiting = 等待中
+executor-cancel = 取消任务“{ $task }”
+executor-queue = 消息
+executor-messages = RaftMessageQueue：{ $count ->
+        [0] 空
+       *[other] { $count } 条在等待
+    }
+executor-message-taken = RaftMessageQueue：poll 取出了来自 { $from } 的消息
+executor-phase-state = 检查状态和计时器。
+executor-phase-wait = 在 RaftMessageQueue 上等待，然后最多处理一条消息。
+executor-phase-listeners = 通知监听器。
+executor-virtual-time = 虚拟时间中的等待
+executor-virtual-wait = Kafka 的 poll 会阻塞线程，直到消息到达或计时器到期。模拟中没有阻塞，所以这段等待是一个在该时刻到期的任务；消息到达时它会提前执行。
+executor-no-queue = 没有 RaftMessageQueue，也没有任务会等待。每条消息和每个计时器都是一个任务。
 executor-diverged = 在此事件处，两种模式的状态不同。
 executor-too-long = 比较仅覆盖一次运行的前 { $count } 个事件。
 task-message = inbound-message（来自 { $from }）
-task-request = 客户端请求
+task-request = 请求
+task-append = 追加请求
+task-resign = 退位请求
+task-shutdown = 关闭请求

@@ -21,7 +21,11 @@ editor-settings = 设置
 editor-kraft = 在 KRaft 中，所选领导者会在运行开始时经选举产生，纪元可能因此增加。
 editor-start-anyway = 仍然开始
 editor-copy = 复制表格链接
-editor-status = 发现 { $count } 个问题
+editor-status-changed-voters = 该状态来自发生过成员变更或磁盘丢失的运行，因此不检查多数派。
+editor-status = { $count ->
+        [0] 未发现问题。这并不证明 Raft 能到达该状态。
+       *[other] 发现 { $count } 个问题
+    }
 
 ## Findings. $index and $term include their nouns, as in “index 3” and “term 2”.
 
@@ -76,7 +80,10 @@ outlook-subject = { $entries }（{ $term }）：{ $verdict }
 outlook-holders = 存储于 { $nodes }。
 outlook-committed = { $entries }：已提交
 outlook-committed-reason = 只要不丢失磁盘，今后的每个领导者都会持有全部已提交条目（领导者完整性）。
-outlook-no-guarantee = 有规则被禁用或安全性已被违反，因此已提交的条目可能丢失。
+outlook-no-guarantee = 有规则被禁用、磁盘丢失或安全性已被违反，因此已提交的条目可能丢失。
+outlook-lost = { $entry } 已没有任何副本。
+outlook-conflicting = 与已提交的日志冲突
+outlook-conflicting-reason = 有规则被禁用、磁盘丢失或安全性已被违反，因此无法保证它不会被提交。
 outlook-safe = 安全
 outlook-safe-reason = 尚无节点将其标记为已提交，但选举限制使缺少这些条目的节点无法当选（§5.4.1）。
 outlook-overwritable = 可能被覆盖

@@ -159,7 +159,7 @@ impl Simulation {
             Some(value) => {
                 read_scenario("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
             }
-            None => crate::scenario::Record::newcomer().with_unspecified_behaviour(),
+            None => Record::newcomer().with_unspecified_behaviour(),
         };
         Session::open(record).map(Self).map_err(|error| input_error(&error))
     }

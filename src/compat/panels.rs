@@ -89,7 +89,10 @@ impl Page {
             next: contents.next?,
             rules: contents.rules?,
             sequence: contents.sequence?,
-            executors: contents.executors.unwrap_or_default(),
+            executors: contents
+                .executors
+                .map(|it| Rc::new((it.0.iter().cloned().map(Executors::of).collect(), it.1.clone())))
+                .unwrap_or_default(),
             forecasts: contents.forecasts,
         })
     }

@@ -10,7 +10,7 @@
 use super::election::votes_cast;
 use super::entry::{holders, stored_log};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
-use crate::sim::Sim;
+use crate::sim::{Command, Placed, Sim};
 use std::collections::BTreeMap;
 
 /// Consecutive entries of one term that the same nodes hold.
@@ -58,16 +58,30 @@ pub(crate) fn segments(sim: &Sim) -> Vec<Segment> {
     all
 }
 
-/// Whether the argument applies: all rules are enabled and have held, and no membership change is pending.
+/// Whether Raft's guarantees apply: all rules are enabled and have held, and no disk has been lost.
+pub(crate) fn has_guarantees(sim: &Sim) -> bool {
+    sim.settings().protocol.switched_off().is_empty() && sim.violations().is_empty() && !sim.has_lost_a_disk()
+}
+
+/// Whether the argument applies: the cluster [`has_guarantees`], and no membership change is pending.
 pub(crate) fn is_provable(sim: &Sim) -> bool {
     let changes_members = |id| {
         let mut entries = (uncommitted_from(sim, id)..).map_while(|offset| stored_log(sim, id)?.get(offset));
         entries.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }))
     };
-    sim.settings().protocol.switched_off().is_empty() && sim.violations().is_empty() && !sim.ids().any(changes_members)
+    has_guarantees(sim) && !sim.ids().any(changes_members)
 }
 
-/// Whether every future leader holds a segment, in a cluster that [`is_provable`] and loses no disk.
+/// The cluster with all nodes restarted from their disks, whose configurations are then known.
+pub(crate) fn restarted(sim: &Sim) -> Sim {
+    let mut fork = sim.clone();
+    for replica in sim.ids().filter(|&id| sim.replica(id).is_none()) {
+        let _ = fork.apply(Placed::by_hand(fork.steps(), fork.now_us(), Command::Restart { replica, is_wiped: false }));
+    }
+    fork
+}
+
+/// Whether every future leader holds a segment, in a cluster that [`is_provable`].
 pub(crate) fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) -> bool {
     let Some(voters) = holders.iter().find_map(|id| sim.votes(id)).map(|it| it.voters) else { return false };
     let lacking: ReplicaSet = sim.ids().filter(|&id| !holders.contains(id)).collect();

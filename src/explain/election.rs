@@ -4,8 +4,8 @@
 //! candidate is judged by its own configuration (dissertation §4.1).
 
 use super::because::{Because, small};
-use super::trial::Trial;
-use crate::raft::{AnyReplica, Ballot, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
+use super::trial::{Trial, is_counted, is_loyal_until_timer};
+use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::{PPM, Sim};
 
 /// The prospects of one node.
@@ -16,20 +16,57 @@ pub struct Prospect {
     pub because: Because,
     /// The voters that it can count on.
     pub votes: ReplicaSet,
+    /// The voters that vote for it only after they have timed out on a leader that is gone.
+    pub(crate) after: ReplicaSet,
+}
+
+impl Prospect {
+    fn new(because: Because, votes: ReplicaSet) -> Self {
+        Self { because, votes, after: ReplicaSet::default() }
+    }
+}
+
+pub(super) fn is_running(sim: &Sim, id: ReplicaId) -> bool {
+    sim.replica(id).is_some() && !sim.is_paused(id)
+}
+
+pub(super) fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
+    !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM
 }
 
 /// The voters with which a node can exchange messages, itself included.
 #[must_use]
 pub fn reach(sim: &Sim, replica: ReplicaId, voters: Voters) -> ReplicaSet {
-    let delivers = |from, to| !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM;
-    let responds =
-        |id| sim.replica(id).is_some() && !sim.is_paused(id) && delivers(replica, id) && delivers(id, replica);
+    let responds = |id| is_running(sim, id) && delivers(sim, replica, id) && delivers(sim, id, replica);
     voters.all().iter().filter(|&id| id == replica || responds(id)).collect()
 }
 
 /// The voters of a replica's configuration that no longer have the disk that it lists.
 pub(crate) fn wiped_voters(sim: &Sim, replica: &AnyReplica) -> ReplicaSet {
     replica.votes().voters.all().iter().filter(|&id| !replica.counts_as_voter(id, sim.directory(id))).collect()
+}
+
+/// Whether the task of the timer that would start a node's next election was cancelled.
+pub(crate) fn is_timer_cancelled(sim: &Sim, id: ReplicaId) -> bool {
+    sim.raft_client(id).is_some_and(|client| {
+        client.replica().campaigns_on().is_some_and(|timer| client.waking().all(|(waking, _)| waking != timer))
+    })
+}
+
+/// The running voters whose own logs do not list them as voters yet.
+pub(crate) fn unaware_voters(sim: &Sim) -> ReplicaSet {
+    sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some_and(|it| !it.may_campaign())).collect()
+}
+
+/// Whether a node is a running leader, or keeps hearing from one.
+pub(crate) fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
+    let followed = sim.status(id).and_then(|status| status.leader);
+    followed.or_else(|| Some(sim.leader()?.0)).is_some_and(|leader| {
+        // A KRaft follower hears from its leader only in response to its own requests.
+        let is_pushed = sim.settings().protocol.family() == Family::PAPER;
+        let is_in_touch = id == leader || delivers(sim, leader, id) && (is_pushed || delivers(sim, id, leader));
+        is_running(sim, leader) && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader) && is_in_touch
+    })
 }
 
 /// Whether a node leads or may campaign, and `available` includes a majority of its own voters.
@@ -53,17 +90,34 @@ pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
         Some(_) if sim.is_paused(id) => Because::IsPaused,
         Some(it) if it.status().role == RoleKind::Leader => Because::Leads,
         Some(it) if !it.may_campaign() => Because::IsObserver,
-        Some(it) => return campaign(sim, now_us, id, it),
+        Some(it) => return campaign_after_timeouts(sim, now_us, id, it),
     };
-    Prospect { because, votes: ReplicaSet::default() }
+    Prospect::new(because, ReplicaSet::default())
 }
 
-fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
+/// Loyalty to a leader that is gone ends with a timeout, so it is not what prevents an election.
+fn campaign_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
+    let immediate = campaign(sim, now_us, id, candidate, ReplicaSet::default());
+    let (Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing }) = immediate.because else {
+        return immediate;
+    };
+    let never_times_out = |voter| is_timer_cancelled(sim, voter) && is_loyal_until_timer(sim, voter, id);
+    let lapsing: ReplicaSet =
+        refusing.iter().filter(|&voter| !has_active_leader(sim, voter) && !never_times_out(voter)).collect();
+    if lapsing.is_empty() {
+        return immediate;
+    }
+    let later = campaign(sim, now_us, id, candidate, lapsing);
+    Prospect { after: lapsing.intersection(later.votes), ..later }
+}
+
+fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsing: ReplicaSet) -> Prospect {
     let (status, tally) = (candidate.status(), candidate.votes());
     let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));
-    let wins = |votes| Prospect { because: too_slow(sim, now_us, id, votes).unwrap_or(Because::Nothing), votes };
+    let wins = |votes| Prospect::new(too_slow(sim, now_us, id, votes).unwrap_or(Because::Nothing), votes);
     let mut trial = Trial::new(sim, now_us, id, candidate, reach);
-    if matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
+    trial.let_time_out(lapsing);
+    if lapsing.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
         trial.finish_current_round();
         if trial.is_won() {
             return wins(trial.supporters());
@@ -71,7 +125,7 @@ fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Pr
     }
     if let Some(set) = voters.lacking(reach) {
         let because = Because::TooFewInReach { reach: reach.intersection(set.all()), need: small(set.majority()) };
-        return Prospect { because, votes: reach };
+        return Prospect::new(because, reach);
     }
     // A round can end with the candidate learning one later term or its leader, so the number of rounds is bounded.
     let mut obstacle = None;
@@ -86,13 +140,13 @@ fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Pr
     }
     let votes = trial.supporters();
     if !trial.is_won() {
-        return obstacle.unwrap_or(Prospect { because: Because::Unknown, votes });
+        return obstacle.unwrap_or_else(|| Prospect::new(Because::Unknown, votes));
     }
     let gone = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
     let left = votes.without(gone).union(tally.granted);
     match (wins(votes), voters.lacking(left)) {
         (Prospect { because: Because::Nothing, .. }, Some(set)) if status.role == RoleKind::Candidate => {
-            Prospect { because: Because::VotesAreGone { gone, need: small(set.majority()) }, votes: left }
+            Prospect::new(Because::VotesAreGone { gone, need: small(set.majority()) }, left)
         }
         (prospect, _) => prospect,
     }
@@ -103,13 +157,13 @@ fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) ->
     let wiped = trial.with(Ballot::WrongDisk);
     let votes = reach.without(wiped);
     if let Some(set) = voters.lacking(votes) {
-        return Some(Prospect { because: Because::DisksReplaced { wiped, need: small(set.majority()) }, votes });
+        return Some(Prospect::new(Because::DisksReplaced { wiped, need: small(set.majority()) }, votes));
     }
     let (ahead, refusing) = (trial.with(Ballot::LogBehind), trial.with(Ballot::HasLeader));
     if let Some(set) = voters.lacking(votes.without(ahead)) {
         let rest = trial.supporters().intersection(votes.without(ahead)).intersection(set.all());
         let because = Because::LogBehind { ahead, rest, need: small(set.majority()) };
-        return Some(Prospect { because, votes: votes.without(ahead) });
+        return Some(Prospect::new(because, votes.without(ahead)));
     }
     let votes = votes.without(ahead).without(refusing);
     voters.lacking(votes)?;
@@ -118,7 +172,7 @@ fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) ->
         Some(leader) if leaders.all(|other| other == Some(leader)) => Because::OthersFollow { refusing, leader },
         _ => Because::LeaseActive { refusing },
     };
-    Some(Prospect { because, votes })
+    Some(Prospect::new(because, votes))
 }
 
 /// Compares the shortest round trip to a majority of `votes` with the longest time that the candidate waits (§5.6).
@@ -141,10 +195,7 @@ fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<
         // The user may have delivered messages early or delayed the timer, so the current election can still succeed.
         let deadline_us = clock.global_us(candidate.timers().deadline_us(candidate.campaigns_on()?));
         let arriving = sim.flights().filter(|(key, flight)| {
-            let it = flight.message.summary();
-            key.to == id
-                && key.at_us < deadline_us
-                && (it.traffic(), it.verdict, it.epoch) == (Traffic::Votes, Verdict::Granted, status.epoch)
+            key.to == id && key.at_us < deadline_us && is_counted(sim, now_us, id, key.from, &flight.message)
         });
         let in_time = tally.granted.union(arriving.map(|(key, _)| key.from).collect());
         if tally.voters.is_majority(in_time.union(within(deadline_us.saturating_sub(now_us)))) {

@@ -12,16 +12,18 @@ mod election;
 mod entry;
 mod moment;
 mod reason;
+pub(crate) mod stall;
 mod trial;
 
 pub use ask::{Question, ask};
 pub use because::Because;
 pub use election::{Prospect, prospect, reach};
-pub(crate) use election::{has_quorum, wiped_voters};
+pub(crate) use election::{has_active_leader, has_quorum, is_timer_cancelled, unaware_voters, wiped_voters};
 pub(crate) use entry::{acknowledged, committed_entry, is_same, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
 pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
+pub(crate) use trial::is_loyal_until_timer;
 
 use crate::raft::{
     AnyKind, AnyNote, Fault, MessageSummary, NoteSummary, ReplicaId, RequestError, TaskKind, Theme, Timer,

@@ -1,10 +1,10 @@
 //! A trial election on copies of the replicas, so that explanations use the protocol's own vote and quorum logic.
 //!
-//! No time passes in a trial, and only the candidate's vote requests and their responses are delivered.
+//! No time passes for the candidate, and only the candidate's vote requests and their responses are delivered.
 
 use crate::raft::{
     AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, Purpose, Random, Replica, ReplicaId, ReplicaSet,
-    RoleKind, Traffic, Verdict,
+    RoleKind, Theme, Traffic, Verdict,
 };
 use crate::sim::{Mail, Sim};
 use std::collections::VecDeque;
@@ -32,6 +32,10 @@ pub(super) struct Trial<'a> {
     /// The voters that were asked since the candidate's last transition. KRaft would retry some requests without end.
     asked: ReplicaSet,
     responses: VecDeque<(ReplicaId, AnyMessage)>,
+    /// The voters that are asked only after their timeouts.
+    timed_out: ReplicaSet,
+    /// Whether the candidate has stopped with a fatal error, as it can after losing its disk.
+    has_failed: bool,
 }
 
 impl<'a> Trial<'a> {
@@ -47,11 +51,38 @@ impl<'a> Trial<'a> {
             counted: candidate.votes().granted,
             asked: ReplicaSet::default(),
             responses: VecDeque::new(),
+            timed_out: ReplicaSet::default(),
+            has_failed: false,
+        }
+    }
+
+    /// Lets voters time out on their leader. A voter that stays loyal until its timer fires becomes prospective.
+    pub(super) fn let_time_out(&mut self, voters: ReplicaSet) {
+        self.timed_out = voters;
+        for id in voters.iter() {
+            let now_us = self.time_of(id);
+            let Some(voter) = &mut self.voters[id.index()] else { continue };
+            if let Some(timer) = voter.campaigns_on().filter(|_| is_loyal_until_timer(self.sim, id, self.id)) {
+                with_context(self.sim, now_us, id, |cx| {
+                    voter.fire(timer, cx);
+                    while voter.poll_state(cx) {}
+                });
+            }
+        }
+    }
+
+    /// When a voter is asked, in global microseconds.
+    fn time_of(&self, voter: ReplicaId) -> u64 {
+        let (clock, timeout_us) = (self.sim.clock(voter), self.sim.settings().protocol.longest_timeout_us());
+        if self.timed_out.contains(voter) {
+            clock.global_us(clock.local_us(self.now_us) + timeout_us)
+        } else {
+            self.now_us
         }
     }
 
     pub(super) fn is_won(&self) -> bool {
-        self.candidate.status().role == RoleKind::Leader
+        self.candidate.status().role == RoleKind::Leader && !self.has_failed
     }
 
     /// The voters that gave this response in the last round.
@@ -76,7 +107,7 @@ impl<'a> Trial<'a> {
             match (summary.traffic(), summary.verdict) {
                 (Traffic::Votes, Verdict::Asks) if key.from == self.id => self.ask(key.to, message.clone()),
                 (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.id => {
-                    if summary.verdict == Verdict::Granted && summary.epoch == self.candidate.status().epoch {
+                    if is_counted(self.sim, self.now_us, self.id, key.from, &flight.message) {
                         self.counted.insert(key.from);
                     }
                     self.responses.push_back((key.from, message.clone()));
@@ -109,6 +140,7 @@ impl<'a> Trial<'a> {
             call(&mut self.candidate, cx);
             while self.candidate.status().role != RoleKind::Leader && self.candidate.poll_state(cx) {}
         });
+        self.has_failed |= effects.fault.is_some();
         let mut transitions = effects.notes.iter().filter_map(AnyNote::role_change);
         if transitions.any(|change| matches!(change.to, RoleKind::Prospective | RoleKind::Candidate)) {
             self.ballots.fill(None);
@@ -123,12 +155,28 @@ impl<'a> Trial<'a> {
     }
 
     fn ask(&mut self, id: ReplicaId, request: AnyMessage) {
+        let now_us = self.time_of(id);
         let Some(voter) = &mut self.voters[id.index()] else { return };
-        let effects = with_context(self.sim, self.now_us, id, |cx| voter.handle(self.id, request, cx));
+        let effects = with_context(self.sim, now_us, id, |cx| voter.handle(self.id, request, cx));
         self.ballots[id.index()] = effects.notes.iter().find_map(AnyNote::ballot);
         let responses =
             effects.sends.into_iter().filter(|(to, it)| *to == self.id && it.summary().traffic() == Traffic::Votes);
         self.responses.extend(responses.map(|(_, message)| (id, message)));
+    }
+}
+
+/// Whether a voter rejects a candidate, however much time passes, until its own timer fires.
+pub(crate) fn is_loyal_until_timer(sim: &Sim, voter: ReplicaId, candidate: ReplicaId) -> bool {
+    sim.replica(voter).is_some_and(|it| it.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
+}
+
+/// Whether a node would count a message as a vote in its current round. A late pre-vote looks much like a vote.
+pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId, mail: &Mail) -> bool {
+    let (Mail::Peer(message), Some(candidate)) = (mail, sim.replica(id)) else { return false };
+    let summary = message.summary();
+    (summary.traffic(), summary.verdict) == (Traffic::Votes, Verdict::Granted) && {
+        let effects = with_context(sim, now_us, id, |cx| candidate.clone().handle(from, message.clone(), cx));
+        effects.notes.iter().any(|note| note.summary().theme == Theme::Count)
     }
 }
 

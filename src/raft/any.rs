@@ -233,6 +233,25 @@ impl ProtocolSettings {
         u64::from(ms) * crate::executor::MICROS_PER_MILLI
     }
 
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timing(&self) -> Timing {
+        match self {
+            Self::KRaft(it) => Timing {
+                shortest_timeout_ms: it.election_timeout_ms.min(it.request_timeout_ms).min(it.fetch_timeout_ms),
+                idle_interval_ms: it.fetch_max_wait_ms,
+                idle_timeout_ms: it.fetch_timeout_ms.min(it.request_timeout_ms),
+                timeout_spread_ms: None,
+            },
+            Self::Classic(it) => Timing {
+                shortest_timeout_ms: it.election_min_ms,
+                idle_interval_ms: it.heartbeat_ms,
+                idle_timeout_ms: it.election_min_ms,
+                timeout_spread_ms: Some(it.election_max_ms.saturating_sub(it.election_min_ms)),
+            },
+        }
+    }
+
     /// A disk in the middle of a run; what is on an empty one is the default.
     #[must_use]
     pub fn disk_of(&self, contents: DiskContents) -> AnyDisk {
@@ -350,6 +369,20 @@ macro_rules! drive {
             }
         }
     };
+}
+
+/// The settings that decide whether a leader can last, in terms that apply to both protocols.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Timing {
+    pub shortest_timeout_ms: u32,
+    /// The longest time for which an idle leader sends nothing to a follower.
+    pub idle_interval_ms: u32,
+    /// The shortest time after which a follower gives up waiting for that message.
+    pub idle_timeout_ms: u32,
+    /// The width of the range of election timeouts, if it can be set.
+    pub timeout_spread_ms: Option<u32>,
 }
 
 impl AnyDisk {

@@ -4,7 +4,8 @@
 //! they reach no trace and no digest, and are recovered by replaying an event.
 
 use super::ids::{ReplicaId, ReplicaSet};
-use super::projection::Value;
+use super::projection::{RoleKind, Value};
+use super::voters::Voters;
 use std::cell::{Cell, RefCell};
 
 /// A rule of a protocol.
@@ -44,6 +45,17 @@ pub fn record<T>(run: impl FnOnce() -> T) -> (T, Vec<Check>) {
     (result, CHECKS.take())
 }
 
+/// Calls `run`, which evaluates a request for the second time, and omits the conditions that hold again.
+#[inline]
+pub(super) fn reevaluate<T>(run: impl FnOnce() -> T) -> T {
+    let first = is_recording().then(|| CHECKS.with_borrow(Vec::len));
+    let result = run();
+    if let Some(first) = first {
+        CHECKS.with_borrow_mut(|checks| checks.extract_if(first.., |check| check.passed == Some(true)).for_each(drop));
+    }
+    result
+}
+
 #[inline]
 pub(super) fn is_recording() -> bool {
     IS_RECORDING.get()
@@ -57,6 +69,8 @@ pub(super) fn push(rule: &'static ProtocolRule, passed: Option<bool>, values: &[
         Operand::Signed(number) => (name, Value::Signed(number)),
         Operand::Node(id) => (name, Value::Node(id)),
         Operand::Nodes(ids) => (name, Value::Nodes(ids)),
+        Operand::Flag(is_set) => (name, Value::Yes(is_set)),
+        Operand::Word(word) => (name, Value::Word(word)),
     };
     let values = values.iter().map(|group| group.iter().map(value).collect()).collect();
     CHECKS.with_borrow_mut(|checks| checks.push(Check { rule, passed, values }));
@@ -69,6 +83,8 @@ pub(super) enum Operand {
     Signed(i64),
     Node(Option<ReplicaId>),
     Nodes(ReplicaSet),
+    Flag(bool),
+    Word(&'static str),
 }
 
 macro_rules! operands {
@@ -85,33 +101,77 @@ operands! {
     Signed: i32, i64;
     Node: ReplicaId, Option<ReplicaId>;
     Nodes: ReplicaSet;
+    Flag: bool;
+    Word: &'static str;
+}
+
+impl From<Option<u64>> for Operand {
+    fn from(value: Option<u64>) -> Self {
+        value.map_or(Self::Node(None), Self::Number)
+    }
 }
 
 impl From<Option<u32>> for Operand {
     fn from(value: Option<u32>) -> Self {
-        value.map_or(Self::Node(None), Self::from)
+        value.map(u64::from).into()
+    }
+}
+
+impl From<RoleKind> for Operand {
+    fn from(role: RoleKind) -> Self {
+        Self::Word(match role {
+            RoleKind::Unattached => "unattached",
+            RoleKind::Prospective => "prospective",
+            RoleKind::Candidate => "candidate",
+            RoleKind::Leader => "leader",
+            RoleKind::Follower => "follower",
+            RoleKind::Resigned => "resigned",
+        })
     }
 }
 
 /// Records that a rule's action is taken: `applied!(RULE, ["term" = term, "currentTerm" = own], ["leaderId" = id])`.
 macro_rules! applied {
-    (@ $passed:expr, $rule:expr $(, [$($name:literal = $value:expr),+])*) => {
+    (@ $passed:expr, $rule:expr $(, [$($name:tt = $value:expr),+])*) => {
         if $crate::raft::checks::is_recording() {
             $crate::raft::checks::push(&$rule, $passed, &[$(&[$(($name, $value.into())),+]),*]);
         }
     };
-    ($rule:expr $(, [$($name:literal = $value:expr),+])*) => {
+    ($rule:expr $(, [$($name:tt = $value:expr),+])*) => {
         $crate::raft::checks::applied!(@ None, $rule $(, [$($name = $value),+])*)
     };
 }
 
 /// Evaluates a rule's condition, records it with its values, and returns it.
 macro_rules! check {
-    ($rule:expr, $condition:expr $(, [$($name:literal = $value:expr),+])*) => {{
+    ($rule:expr, $condition:expr $(, [$($name:tt = $value:expr),+])*) => {{
         let passed: bool = $condition;
         $crate::raft::checks::applied!(@ Some(passed), $rule $(, [$($name = $value),+])*);
         passed
     }};
+}
+
+/// Checks that `nodes`, which are shown under `name`, are a majority of each voter set.
+pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, nodes: ReplicaSet, voters: Voters) -> bool {
+    match voters.both() {
+        None => check!(*rule, voters.is_majority(nodes), [name = nodes], ["voters" = voters.all()]),
+        Some([old, new]) => check!(*rule, voters.is_majority(nodes), [name = nodes], ["C_old" = old], ["C_new" = new]),
+    }
+}
+
+/// Checks that a candidate has a majority. A candidate that is being removed does not count its own vote.
+pub(super) fn check_votes(rule: &'static ProtocolRule, [granted, rejected]: [ReplicaSet; 2], voters: Voters) -> bool {
+    let granted = granted.intersection(voters.all());
+    if voters.both().is_some() {
+        return check_quorum(rule, "grantedBy", granted, voters);
+    }
+    check!(
+        *rule,
+        voters.is_majority(granted),
+        ["votes" = granted.len(), "majority" = voters.majority()],
+        ["grantedBy" = granted],
+        ["rejectedBy" = rejected]
+    )
 }
 
 /// Declares each rule as a static, and `RULEBOOK` with all of them.

@@ -27,6 +27,8 @@ mod task;
 mod timers;
 mod voters;
 
+#[doc(hidden)]
+pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};
 pub use client::{ClientSettings, Environment, Form, RaftClient, Upcoming};
 pub use clock::LocalClock;

@@ -2,14 +2,16 @@
 //! Raft tolerates are used: timeouts, delayed or lost messages, crashes and restarts.
 
 use super::Session;
-use crate::explain::{Because, holders, prospect};
+use crate::explain::{Because, holders, is_loyal_until_timer, prospect};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
-use crate::sim::{Command, EventName, LinkConditions, Sim};
+use crate::sim::{Command, EventName, LinkConditions, Marked, PPM, Sim};
 
 /// The most events of one phase.
 const EVENTS_MAX: u32 = 4_000;
 /// A candidate may need several elections to learn the current term before it wins.
 const ELECTIONS_MAX: u32 = 12;
+/// An election takes four waves of messages with a pre-vote, and those of an earlier one may precede them.
+const WAVES_MAX: u32 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demonstration {
@@ -22,6 +24,8 @@ pub enum Demonstration {
 struct Script {
     run: Session,
     node: ReplicaId,
+    /// Whether messages are dropped while it waits, so that no log changes before the election.
+    is_undisturbed: bool,
 }
 
 fn is_vote_message(sim: &Sim, node: ReplicaId, event: EventName) -> bool {
@@ -33,8 +37,8 @@ fn is_vote_message(sim: &Sim, node: ReplicaId, event: EventName) -> bool {
     })
 }
 
-fn next_vote_message(sim: &Sim, node: ReplicaId) -> Option<EventName> {
-    sim.pending().into_iter().map(|next| next.name).find(|&event| is_vote_message(sim, node, event))
+fn vote_messages(sim: &Sim, node: ReplicaId) -> Vec<EventName> {
+    sim.pending().into_iter().map(|next| next.name).filter(|&event| is_vote_message(sim, node, event)).collect()
 }
 
 fn role(sim: &Sim, node: ReplicaId) -> Option<RoleKind> {
@@ -58,9 +62,53 @@ impl Script {
             let sim = self.run.sim();
             let Some(next) = sim.next_event().filter(|_| !is_reached(sim)) else { return };
             let is_rival = next.replica != self.node && sim.campaign(next.replica) == Some(next.name);
-            let is_postponed = is_rival && self.attempt(Command::PushBack { event: next.name, by_us: after_us });
-            if !is_postponed && !self.run.step() {
+            let diversion = match next.name {
+                event if is_rival => Some(Command::PushBack { event, by_us: after_us }),
+                EventName::Delivery { from, to, number, is_copy } if self.is_undisturbed => {
+                    Some(Command::Drop { from, to, number, is_copy })
+                }
+                _ => None,
+            };
+            if !diversion.is_some_and(|command| self.attempt(command)) && !self.run.step() {
                 return;
+            }
+        }
+    }
+
+    /// Waits until the voters that the node needs have timed out on a leader that is gone.
+    fn await_timeouts(&mut self) {
+        let node = self.node;
+        let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).after;
+        for voter in waiting(self.run.sim()).iter() {
+            let sim = self.run.sim();
+            if let Some(event) = sim.campaign(voter).filter(|_| is_loyal_until_timer(sim, voter, node)) {
+                self.attempt(Command::RunNow { event });
+                self.drop_messages(|from| from == voter);
+            }
+        }
+        self.run_until(|sim| waiting(sim).is_empty());
+    }
+
+    /// Makes the node's links deliver every message, unless they are down altogether.
+    fn stop_random_loss(&mut self) {
+        let node = self.node;
+        for (from, to) in self.run.sim().ids().filter(|&id| id != node).flat_map(|id| [(node, id), (id, node)]) {
+            let link = self.run.sim().link(from, to);
+            if (1..PPM).contains(&link.loss_ppm) {
+                self.attempt(Command::SetLink {
+                    link: Some((from, to)),
+                    conditions: LinkConditions { loss_ppm: 0, ..link },
+                });
+            }
+        }
+    }
+
+    fn drop_messages(&mut self, is_from: impl Fn(ReplicaId) -> bool) {
+        for next in self.run.sim().pending() {
+            if let EventName::Delivery { from, to, number, is_copy } = next.name
+                && is_from(from)
+            {
+                self.attempt(Command::Drop { from, to, number, is_copy });
             }
         }
     }
@@ -79,16 +127,20 @@ impl Script {
                 continue;
             }
             if is_instant {
-                for _ in 0..8 * u32::from(self.run.sim().replicas()) {
-                    let Some(event) = next_vote_message(self.run.sim(), node).filter(|_| !self.leads()) else { break };
-                    self.attempt(Command::RunNow { event });
+                // In waves, so that a request that is retried without end does not hold up the others.
+                for _ in 0..WAVES_MAX {
+                    for event in vote_messages(self.run.sim(), node) {
+                        if !self.leads() {
+                            self.attempt(Command::RunNow { event });
+                        }
+                    }
                 }
             } else {
                 let limit_us = self.run.playhead_us() + self.run.settings().protocol.longest_timeout_us();
                 self.run_until(|sim| {
                     role(sim, node) == Some(RoleKind::Leader)
                         || sim.now_us() > limit_us
-                        || next_vote_message(sim, node).is_none()
+                        || vote_messages(sim, node).is_empty()
                 });
             }
             if self.leads() {
@@ -108,12 +160,8 @@ impl Script {
             }
             self.attempt(Command::Restart { replica, is_wiped: false });
         }
-        for next in self.run.sim().pending() {
-            if let EventName::Delivery { from, to, number, is_copy } = next.name
-                && (is_thorough || !self.leads())
-            {
-                self.attempt(Command::Drop { from, to, number, is_copy });
-            }
+        if is_thorough || !self.leads() {
+            self.drop_messages(|_| true);
         }
         self.attempt(Command::Heal);
         if is_thorough {
@@ -145,7 +193,7 @@ impl Session {
     /// A continuation in which `node` leads and every voter has its log, or `is_enough` holds before that.
     pub(crate) fn takeover(&self, node: ReplicaId, is_enough: impl Fn(&Sim) -> bool) -> Option<Self> {
         [false, true].into_iter().find_map(|is_thorough| {
-            let mut script = Script { run: self.detached(), node };
+            let mut script = Script { run: self.detached(), node, is_undisturbed: false };
             script.clear_the_way(is_thorough);
             if !script.leads() {
                 let because = prospect(script.run.sim(), script.run.playhead_us(), node).because;
@@ -170,10 +218,21 @@ impl Session {
         match demonstration {
             Demonstration::Election(node) => {
                 let wins = prospect(self.sim(), self.playhead_us(), node).because == Because::Nothing;
-                [false, true].into_iter().find_map(|is_instant| {
-                    let mut script = Script { run: self.detached(), node };
+                [(false, false), (true, false), (true, true)].into_iter().find_map(|(is_instant, is_undisturbed)| {
+                    let mut script = Script { run: self.detached(), node, is_undisturbed };
+                    if is_undisturbed {
+                        script.stop_random_loss();
+                    }
+                    if wins {
+                        script.await_timeouts();
+                    }
                     script.elect(if wins { ELECTIONS_MAX } else { 1 }, is_instant);
-                    (script.leads() == wins && script.run.position() > self.position()).then_some(script.run)
+                    // A node that is shutting down resigns in the event that elects it.
+                    let mut marks = script.run.marks().iter().filter(|mark| mark.step > self.position());
+                    let has_won = marks.any(|mark| {
+                        mark.replica == node && matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+                    });
+                    (has_won == wins && script.run.position() > self.position()).then_some(script.run)
                 })
             }
             Demonstration::Overwrite { by, offset, entry } => {

@@ -24,7 +24,7 @@ pub fn evaluate(table: &Table) -> Outcome {
         Ok(state) => state,
         Err(findings) => return Outcome { findings, ..Outcome::default() },
     };
-    let (mut findings, run) = (check(&state), build(table, &state));
+    let (mut findings, run) = (check(&state, table.has_fixed_voters()), build(table, &state));
     if findings.is_empty() {
         findings.extend(run.as_ref().err().cloned());
     }

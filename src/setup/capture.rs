@@ -1,9 +1,11 @@
 //! Fills a table from a run.
 
+use super::build::evaluate;
+use super::finding::Problem;
 use super::parse::{BLOCKED, ENTRIES_MAX};
 use super::table::{Column, Role, Row, Table};
-use crate::explain::entry_on;
-use crate::raft::{Family, Replica, ReplicaId, RoleKind};
+use crate::explain::{entry_on, stored_log};
+use crate::raft::{Family, Payload, Replica, ReplicaId, RoleKind};
 use crate::scenario::Record;
 use crate::scenario::number::shown;
 use crate::session::Session;
@@ -21,7 +23,26 @@ impl Table {
         let links = links.unwrap_or(session.settings().links);
         let mut table = Self::empty(&Record { links, ..session.settings().clone() });
         table.rows = session.sim().ids().map(|id| row(session, id, links)).collect();
+        table.voters_changed = session.sim().has_lost_a_disk() || has_changed_membership(session.sim());
+        table.omit_what_cannot_start();
         table
+    }
+
+    /// A run cannot start with every state that it can reach: KRaft has to elect its leader, and commit indexes and
+    /// replication progress must fit the initial voters and the logs.
+    fn omit_what_cannot_start(&mut self) {
+        let has =
+            |table: &Self, test: fn(&Problem) -> bool| evaluate(table).findings.iter().any(|it| test(&it.problem));
+        let is_refused =
+            |table: &Self| table.voters_changed && has(table, |problem| matches!(problem, Problem::Invalid(_)));
+        for columns in [&[Column::Commit][..], &[Column::Next, Column::Match]] {
+            if is_refused(self) {
+                self.rows.iter_mut().for_each(|row| columns.iter().for_each(|&column| row.set(column, "")));
+            }
+        }
+        if self.settings().protocol.family() != Family::PAPER && has(self, |problem| *problem == Problem::NotElected) {
+            self.rows.iter_mut().filter(|row| row.role == Role::Leader).for_each(|row| row.role = Role::Follower);
+        }
     }
 
     /// The state after the commands that set up the run.
@@ -31,6 +52,17 @@ impl Table {
         start.seek(setup(session).count() as u64);
         Self::at_moment(&start)
     }
+}
+
+fn has_changed_membership(sim: &Sim) -> bool {
+    let initial = sim.settings().protocol.voters(sim.replicas());
+    let logs = sim.ids().filter_map(|id| stored_log(sim, id)).chain([sim.committed_log()]);
+    let mut entries =
+        logs.flat_map(|log| (log.start().end_offset..log.end_offset()).filter_map(|offset| log.get(offset)));
+    entries.any(|entry| match entry.payload {
+        Payload::Voters { members, .. } => members != initial.all(),
+        payload => matches!(payload, Payload::Members { .. }),
+    })
 }
 
 /// The first commands of a run, as far as a table can have produced them. Faults precede timers and roles.

@@ -4,16 +4,22 @@
 use super::finding::{Cell, Finding, Problem};
 use super::parse::{Node, State, last};
 use super::table::{Column, Role};
+use crate::raft::ReplicaSet;
 
 type Check = fn(&State, &Node) -> Option<Finding>;
 
 /// The findings of the first group of checks that has any, because later groups assume that the earlier ones pass.
-pub(super) fn check(state: &State) -> Vec<Finding> {
-    let groups: [&[Check]; 3] = [&[logs, term], &[role, vote, commit, progress], &[elections]];
+/// Without `has_fixed_voters`, the checks that rely on majorities and on intact disks are left out.
+pub(super) fn check(state: &State, has_fixed_voters: bool) -> Vec<Finding> {
+    let groups: &[&[Check]] = if has_fixed_voters {
+        &[&[logs, term], &[role, vote, commit, progress], &[elections]]
+    } else {
+        &[&[logs, term], &[role]]
+    };
     let run = |checks: &[Check]| -> Vec<Finding> {
         state.nodes.iter().flat_map(|node| checks.iter().filter_map(move |check| check(state, node))).collect()
     };
-    groups.into_iter().map(run).find(|findings| !findings.is_empty()).unwrap_or_default()
+    groups.iter().copied().map(run).find(|findings| !findings.is_empty()).unwrap_or_default()
 }
 
 /// Two logs that contain a term are identical up to its first entry.
@@ -99,6 +105,20 @@ fn progress(state: &State, node: &Node) -> Option<Finding> {
     (node.matched? as usize > limit).then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
 }
 
+/// Nodes in later terms that stand for the voters which must have rejected the leader of `term`.
+///
+/// Such a node may have received a more up-to-date log after voting. But that log came from a node which already had it
+/// when `term` began, and one node cannot have had two diverging logs. So each of them accounts for one rejection.
+fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
+    let is_ahead =
+        |it: &Node| it.role != Role::Spare && it.term > term && last(it.before(term)) > last(witness.before(term));
+    let covers = |other: &Node, it: &Node| {
+        let (own, theirs) = (it.before(term), other.before(term));
+        theirs.starts_with(own) && (theirs.len() > own.len() || other.id < it.id)
+    };
+    state.those(|it| is_ahead(it) && !state.nodes.iter().any(|other| is_ahead(other) && covers(other, it)))
+}
+
 /// Every term that has a leader or an entry was won by a majority.
 fn elections(state: &State, node: &Node) -> Option<Finding> {
     let election = |term: u32, winner: Option<&Node>| {
@@ -107,7 +127,8 @@ fn elections(state: &State, node: &Node) -> Option<Finding> {
         if !state.is_majority(took_part) {
             return Some(Problem::NoMajority { term });
         }
-        (!state.is_majority(|voter| took_part(voter) && voter.could_elect(node, term)))
+        let objectors = objectors(state, node, term);
+        (!state.is_majority(|voter| took_part(voter) && voter.could_elect(node, term) && !objectors.contains(voter.id)))
             .then_some(Problem::ElectionRestriction { term })
     };
     if node.role == Role::Leader

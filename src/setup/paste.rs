@@ -119,7 +119,7 @@ impl Table {
             rows.push(row);
         }
         if !rows.is_empty() {
-            self.rows = rows;
+            (self.rows, self.voters_changed) = (rows, false);
         }
         Ok(())
     }

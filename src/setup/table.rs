@@ -61,6 +61,9 @@ pub struct Table {
     /// The link of a run that has the protocol, its settings and the seed.
     settings: String,
     pub rows: Vec<Row>,
+    /// Whether it was taken from a run in which the membership changed or a disk was lost.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) voters_changed: bool,
 }
 
 impl Document for Table {
@@ -75,9 +78,14 @@ impl Table {
     /// Empty nodes with the settings of a run.
     #[must_use]
     pub fn empty(run: &Record) -> Self {
-        let mut table = Self { settings: String::new(), rows: vec![Row::default(); run.replicas.into()] };
+        let mut table =
+            Self { settings: String::new(), rows: vec![Row::default(); run.replicas.into()], voters_changed: false };
         table.set_settings(run);
         table
+    }
+
+    pub(crate) const fn has_fixed_voters(&self) -> bool {
+        !self.voters_changed
     }
 
     pub fn set_settings(&mut self, run: &Record) {

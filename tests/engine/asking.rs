@@ -7,6 +7,7 @@ use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, Repli
 use raftwerk::scenario::{Record, Start, from_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, What};
+use raftwerk::view::protocol::forecast::elections;
 
 fn ids(all: &[u8]) -> ReplicaSet {
     let mut set = ReplicaSet::default();
@@ -126,11 +127,10 @@ fn d64_answers_look_at_the_time_that_is_shown() {
         let (leader, _) = session.leader().expect("just seen");
         session.act(Command::Crash { replica: leader, keep_unflushed: true }).expect("it runs");
         let replica = session.sim().ids().find(|&id| id != leader).expect("two are left");
-        let why =
-            |session: &Session| ask(session.sim(), session.playhead_us(), [], Question::WhyNotElected { replica });
-        let is_refused = matches!(why(&session), Because::OthersFollow { .. });
+        let why = |session: &Session| elections(session).remove(replica.index()).reason;
+        let has_to_wait = why(&session).contains("can win after");
         session.set_playhead(session.next_due_us() - 1);
-        is_refused && why(&session) == Because::Nothing
+        has_to_wait && why(&session).contains("can win with")
     };
     assert!((1..20).any(is_over_before_the_next_event));
 }

@@ -7,6 +7,7 @@ mod common;
 mod patience;
 
 mod asking;
+mod audit;
 mod branches;
 mod classic;
 mod determinism;

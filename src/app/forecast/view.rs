@@ -2,11 +2,12 @@
 
 use crate::app::common::view::answers::Candidacy;
 use crate::app::common::view::wording::{self, language};
-use crate::explain::durability::{Segment, committed_end, is_protected, is_provable, segments};
-use crate::explain::{Because, is_superseded, prospect, stored_log};
+use crate::explain::durability::{
+    Segment, committed_end, has_guarantees, is_protected, is_provable, restarted, segments,
+};
+use crate::explain::{Because, committed_entry, holders, is_superseded, is_timer_cancelled, prospect, stored_log};
 use crate::raft::{Log, ReplicaSet};
 use crate::session::{Demonstration, Session};
-use crate::sim::Command;
 use crate::text::{Phrases, Sentence, capital};
 use crate::{label, tr};
 use std::cell::OnceCell;
@@ -46,7 +47,8 @@ pub struct EntryOutlook {
 pub fn elections(session: &Session) -> Vec<Forecast> {
     let forecast = |Candidacy { id, can_win, says }| {
         let because = prospect(session.sim(), session.playhead_us(), id).because;
-        let can_run = session.sim().campaign(id).is_some()
+        let can_run = (session.sim().campaign(id).is_some() || because == Because::Nothing)
+            && !is_timer_cancelled(session.sim(), id)
             && !matches!(because, Because::IsPaused | Because::VotesAreGone { .. });
         Forecast {
             subject: format!("{} {}", if can_win { '✓' } else { '✗' }, wording::node(session, id)),
@@ -60,11 +62,11 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
 #[must_use]
 pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
     let (sim, all) = (session.sim(), segments(session.sim()));
-    let mut past = session.commands().iter().take_while(|placed| placed.step < session.position());
-    let can_prove =
-        is_provable(sim) && !past.any(|placed| matches!(placed.command, Command::Restart { is_wiped: true, .. }));
-    let protected =
-        all.iter().rev().find(|it| can_prove && !is_superseded(sim, it.last, it.entry) && is_protected(sim, it));
+    let running = is_provable(sim).then(|| restarted(sim));
+    let is_safe = |it: &&Segment| {
+        !is_superseded(sim, it.last, it.entry) && running.as_ref().is_some_and(|sim| is_protected(sim, it))
+    };
+    let protected = all.iter().rev().find(is_safe);
     let mut rivals: Vec<_> = sim.ids().map(|id| (id, OnceCell::new())).collect();
     let is_leader = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
     rivals.sort_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
@@ -112,6 +114,9 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         let count = it.offsets.end() - it.offsets.start() + 1;
         let (verdict, reason, demonstration) = match it.outlook {
             Outlook::Safe => (label!("outlook-safe"), tr!("outlook-safe-reason", count = count), None),
+            Outlook::Superseded if !has_guarantees(sim) => {
+                (label!("outlook-conflicting"), tr!("outlook-conflicting-reason"), None)
+            }
             Outlook::Superseded => (label!("outlook-superseded"), tr!("outlook-superseded-reason"), None),
             Outlook::Overwritable(run @ Demonstration::Overwrite { by, .. }) => {
                 let node = language().who(by);
@@ -129,8 +134,13 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         row(subject, phrases.join([tr!("outlook-holders", nodes = phrases.nodes(it.holders)), reason]), demonstration)
     };
     let committed = committed_end(sim).checked_sub(1).map(|last| {
-        let is_intact = sim.violations().is_empty() && sim.settings().protocol.switched_off().is_empty();
-        let reason = if is_intact { tr!("outlook-committed-reason") } else { tr!("outlook-no-guarantee") };
+        let reason = if committed_entry(sim, last).is_some_and(|entry| holders(sim, last, entry).is_empty()) {
+            tr!("outlook-lost", entry = phrases.entry(last))
+        } else if has_guarantees(sim) {
+            tr!("outlook-committed-reason")
+        } else {
+            tr!("outlook-no-guarantee")
+        };
         row(label!("outlook-committed", entries = range(&(0..=last))), reason, None)
     });
     let all = outlooks(session);

@@ -12,7 +12,7 @@ pub struct AppliedRule {
     pub rule: &'static ProtocolRule,
     /// Whether the condition held; `None` for an action.
     pub passed: Option<bool>,
-    /// The values compared, such as `term 2 > currentTerm 1`. A rule applied several times in a row has several.
+    /// The values compared, such as `term 2 > currentTerm 1`. A rule that was applied several times has several.
     pub values: Vec<String>,
 }
 
@@ -31,10 +31,15 @@ fn relation(left: &Value, right: &Value) -> &'static str {
         Some(Ordering::Less) => " < ",
         Some(Ordering::Equal) => " = ",
         Some(Ordering::Greater) => " > ",
-        None => " ≠ ",
+        None => match (left, right) {
+            (Value::Node(left), Value::Node(right)) if left == right => " = ",
+            (Value::Nodes(left), Value::Nodes(right)) if left == right => " = ",
+            _ => " ≠ ",
+        },
     }
 }
 
+/// One row for each rule and outcome, in the order of first use.
 #[must_use]
 pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
     let operand = |(name, it): &(&str, Value)| {
@@ -49,12 +54,14 @@ pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
         let separator = if let [(_, left), (_, right)] = group.as_slice() { relation(left, right) } else { ", " };
         group.iter().map(operand).collect::<Vec<_>>().join(separator)
     };
-    let repeated = checks.chunk_by(|a, b| (a.rule, a.passed) == (b.rule, b.passed));
-    repeated
-        .map(|checks| AppliedRule {
-            rule: checks[0].rule,
-            passed: checks[0].passed,
-            values: checks.iter().map(|check| check.values.iter().map(group).collect::<Vec<_>>().join(", ")).collect(),
-        })
-        .collect()
+    let mut rows: Vec<AppliedRule> = Vec::new();
+    for &Check { rule, passed, ref values } in checks {
+        let values = values.iter().map(group).collect::<Vec<_>>().join(", ");
+        match rows.iter_mut().find(|row| (row.rule, row.passed) == (rule, passed)) {
+            Some(row) if row.values.contains(&values) => {}
+            Some(row) => row.values.push(values),
+            None => rows.push(AppliedRule { rule, passed, values: vec![values] }),
+        }
+    }
+    rows
 }

@@ -248,6 +248,9 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on_broken, on }: &StateEd
                     <CopyButton class="quiet" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
                 }
                 <span class="note" role="status">{ label!("editor-status", count = outcome.findings.len() + usize::from(editor.settings.error.is_some())) }</span>
+                if !editor.table.has_fixed_voters() {
+                    <span class="note">{ label!("editor-status-changed-voters") }</span>
+                }
             </p>
         </form>
     }

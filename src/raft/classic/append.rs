@@ -18,14 +18,30 @@ impl ClassicReplica {
     /// Without the rule that the latest configuration in the log counts, another one may count now.
     pub(super) fn on_commit_moved(&mut self, cx: &mut Cx<'_>) {
         if !cx.settings.has(Rule::ConfigFromLog) {
+            let before = self.servers;
             self.go_by_members(cx);
+            if self.servers != before {
+                applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.servers.all()]);
+            }
+        }
+    }
+
+    /// Adopts leaderCommit, up to the last index at which the log is known to match the leader's.
+    fn follow_commit(&mut self, leader_commit: u64, matched: u64, cx: &mut Cx<'_>) {
+        let new = leader_commit.min(matched);
+        if new > self.commit {
+            applied!(
+                rulebook::FOLLOWER_COMMIT,
+                ["leaderCommit" = leader_commit],
+                ["new" = new, "commitIndex" = self.commit]
+            );
+            self.learn_commit(new, cx);
         }
     }
 
     /// A leader says that everything up to `to` is committed, and this server has it.
     pub(super) fn learn_commit(&mut self, to: u64, cx: &mut Cx<'_>) {
         if to > self.commit {
-            applied!(rulebook::FOLLOWER_COMMIT, ["new" = to, "commitIndex" = self.commit]);
             self.commit = to;
             cx.note(Note::Committed { to, by_counting: false });
             cx.notify();
@@ -40,6 +56,9 @@ impl ClassicReplica {
         let is_stale = !check!(rulebook::LEADER_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]);
         if is_stale && !leads && !cx.settings.has(Rule::RefuseOldTerm) {
             return true;
+        }
+        if is_rival {
+            check!(rulebook::ONE_LEADER, false, ["leaderId" = from, "own" = self.id]);
         }
         if is_stale || is_rival {
             cx.note(if is_rival { Note::Rival { from, term } } else { Note::Stale { from, term } });
@@ -81,7 +100,7 @@ impl ClassicReplica {
             if !self.may_follow(base, entries) || !self.append(base, entries, cx) {
                 return;
             }
-            self.learn_commit(commit.min(index), cx);
+            self.follow_commit(commit, index, cx);
             AppendOutcome::Matches { index: index.max(base) }
         } else if (check!(
             rulebook::CONSISTENCY,
@@ -94,19 +113,23 @@ impl ClassicReplica {
             if !self.append(prev_index.min(self.last_index()), entries, cx) {
                 return;
             }
-            self.learn_commit(commit.min(index).min(self.last_index()), cx);
+            self.follow_commit(commit, index.min(self.last_index()), cx);
             AppendOutcome::Matches { index }
         } else {
             cx.note(Note::Mismatch { prev, has: self.term_at(prev_index).unwrap_or(0) });
             AppendOutcome::Refused { prev: prev_index, hint: self.hint(prev, cx.settings.backtracking) }
         };
+        if let AppendOutcome::Matches { index } = outcome {
+            applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
+        }
         cx.send(from, ClassicMessage::Appended { term: self.term, count, outcome, round });
     }
 
     /// Whether entries can stand after the one at `prev`. Terms never fall within a log; that entries come that would make them
     /// fall takes a rule that is switched off.
     fn may_follow(&self, prev: u64, entries: &[Entry]) -> bool {
-        entries.first().is_none_or(|first| self.term_at(prev).is_none_or(|term| term <= first.epoch))
+        let terms = entries.first().map(|first| first.epoch).zip(self.term_at(prev));
+        terms.is_none_or(|(new, own)| new >= own || check!(rulebook::TERM_ORDER, false, ["term" = new, "own" = own]))
     }
 
     /// Appends what is new of `entries`, which follow the entry at `prev`. What it has already is left alone; the first that
@@ -118,6 +141,7 @@ impl ClassicReplica {
         let new = &entries[known..];
         let at = prev + known as u64;
         if !cx.settings.has(Rule::CutAtConflict) && new.is_empty() && at.max(self.commit) < self.last_index() {
+            applied!(rulebook::CONFLICT, ["index" = at.max(self.commit) + 1]);
             self.cut_log(at.max(self.commit), cx);
         }
         if new.is_empty() {
@@ -125,6 +149,7 @@ impl ClassicReplica {
             return true;
         }
         if at < self.commit {
+            check!(rulebook::KEEP_COMMITTED, false, ["index" = at + 1, "commitIndex" = self.commit]);
             let fault = Fault::TruncationBelowHighWatermark { offset: at, high_watermark: self.commit };
             cx.fail(fault);
             return false;
@@ -164,6 +189,7 @@ impl ClassicReplica {
         self.log.truncate(last);
         if cx.settings.has(Rule::ConfigRollsBack) && self.members.latest().0 > last {
             self.members.truncate(last);
+            applied!(rulebook::REVERT_CONFIGURATION, ["voters" = self.members.latest().1.voters]);
             self.go_by_members(cx);
         }
     }

@@ -38,6 +38,14 @@ impl ClassicReplica {
         if cx.settings.has(Rule::ConfigFromLog) { latest } else { self.members.as_of(self.commit).1 }
     }
 
+    /// The new members that are catching up.
+    fn joining(&self) -> ReplicaSet {
+        match &self.duties.change {
+            Some(Change::CatchingUp { joiners, .. }) => joiners.iter().map(|(id, _)| id).collect(),
+            Some(Change::Appended) | None => ReplicaSet::default(),
+        }
+    }
+
     /// Goes by the latest configuration: whom it asks, whom it counts and, as a leader, to whom it sends. A leader forgets what
     /// it knew of those who left.
     pub(super) fn go_by_members(&mut self, cx: &mut Cx<'_>) {
@@ -45,11 +53,7 @@ impl ClassicReplica {
         self.servers =
             if cx.settings.has(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
         let me = ReplicaSet::only(self.id);
-        let joining = match &self.duties.change {
-            Some(Change::CatchingUp { joiners, .. }) => joiners.iter().map(|(id, _)| id).collect(),
-            Some(Change::Appended) | None => ReplicaSet::default(),
-        };
-        self.receivers = it.all().union(self.members.latest().1.all()).union(joining).without(me);
+        self.receivers = it.all().union(self.members.latest().1.all()).union(self.joining()).without(me);
         let next = self.last_index() + 1;
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let new = Progress::unknown(next);
@@ -65,19 +69,22 @@ impl ClassicReplica {
         who: ReplicaSet,
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
+        self.check_leading();
         let Role::Leader { first, .. } = self.role else { return Err(ChangeError::NotLeader.into()) };
         let (index, now) = self.members.latest();
         let next = changed(now, how, who);
-        let target = self.duties.transfer.map(|transfer| transfer.to);
-        if let Some(to) = target.filter(|&to| next.with_a_vote().contains(to)) {
+        if let Some(to) = self.blocking_transfer(|to| next.with_a_vote().contains(to)) {
             return Err(RequestError::Transferring { to });
         }
-        let is_open = !check!(
+        let is_settled = check!(
             rulebook::ONE_CHANGE,
             index <= self.commit && !now.is_joint(),
-            ["index" = index, "commitIndex" = self.commit]
+            ["index" = index, "commitIndex" = self.commit],
+            ["joint" = now.is_joint()]
         );
-        if matches!(self.duties.change, Some(Change::CatchingUp { .. })) || is_open && cx.settings.has(Rule::OneChange)
+        let joining = self.joining();
+        if !is_settled && cx.settings.has(Rule::OneChange)
+            || !check!(rulebook::NO_CATCH_UP, joining.is_empty(), ["catchingUp" = joining])
         {
             return Err(ChangeError::Busy.into());
         }
@@ -91,10 +98,17 @@ impl ClassicReplica {
         }
         let changes = next.voters.without(now.voters).union(now.voters.without(next.voters));
         let is_same = (next.voters, next.learners) == (now.voters, now.learners);
-        if is_same || next.voters.is_empty() || how != MemberChange::Replace && changes.len() > 1 {
+        let is_joint = how == MemberChange::Replace;
+        if !check!(
+            rulebook::VALID_CHANGE,
+            !is_same && !next.voters.is_empty() && (is_joint || changes.len() <= 1),
+            ["voters" = now.voters, "newVoters" = next.voters],
+            ["learners" = now.learners, "newLearners" = next.learners],
+            ["joint" = is_joint]
+        ) {
             return Err(ChangeError::Invalid.into());
         }
-        if target.is_some() {
+        if self.duties.transfer.is_some() {
             self.end_transfer(cx);
         }
         let new = next.voters.without(now.voters);
@@ -134,6 +148,7 @@ impl ClassicReplica {
         let index = self.last_index();
         self.members.push(index, configuration);
         cx.persist();
+        applied!(rulebook::APPEND_CONFIGURATION, ["index" = index]);
         applied!(rulebook::LATEST_CONFIGURATION, ["voters" = configuration.voters]);
         cx.note(Note::Members { index, configuration });
         self.go_by_members(cx);
@@ -146,6 +161,7 @@ impl ClassicReplica {
         let Some(Change::CatchingUp { joiners, .. }) = &mut self.duties.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         joiner.moved_us = cx.now_us;
+        applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.goal]);
         let waits = joiners.iter().filter(|(_, joiner)| !joiner.is_ready).map(|(_, joiner)| joiner.moved_us);
         let patience_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
         let left_us = (waits.min().unwrap_or(cx.now_us) + patience_us).saturating_sub(cx.now_us);
@@ -182,6 +198,7 @@ impl ClassicReplica {
 
     /// A new voter does not catch up: nothing was appended.
     pub(super) fn give_up_change(&mut self, cx: &mut Cx<'_>) {
+        applied!(rulebook::CATCH_UP_FAILED, ["catchingUp" = self.joining()]);
         cx.disarm(&mut self.timers, CATCH_UP);
         self.duties.change = None;
         cx.note(Note::ChangeEnded { how: ChangeEnd::TimedOut });

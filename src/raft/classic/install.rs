@@ -26,7 +26,10 @@ impl ClassicReplica {
     /// Takes a snapshot of what the state machine has applied, and forgets the entries that led there but for the last few.
     pub(super) fn take_snapshot(&mut self, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
         let index = self.listener.next_offset();
-        let Some(term) = self.term_at(index).filter(|_| index > self.snapshot_index()) else {
+        let last = self.snapshot_index();
+        let is_new =
+            check!(rulebook::SNAPSHOT_PROGRESS, index > last, ["lastApplied" = index, "lastIncludedIndex" = last]);
+        let Some(term) = self.term_at(index).filter(|_| is_new) else {
             return Err(RequestError::NothingNew);
         };
         let sessions = if cx.settings.has(Rule::SessionsInSnapshot) { self.listener.sessions() } else { &[] };
@@ -102,6 +105,7 @@ impl ClassicReplica {
         );
         if !is_new && cx.settings.has(Rule::KeepKnown) {
             self.partial = None;
+            applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.1]);
             cx.note(Note::SnapshotKnown { last: last.1 });
             self.learn_commit(last.1, cx);
         } else {
@@ -117,6 +121,7 @@ impl ClassicReplica {
                 None => 0,
             };
             if stored < chunks {
+                applied!(rulebook::STORE_CHUNK, ["stored" = stored, "chunks" = chunks]);
                 cx.note(Note::ChunkStored { last: last.1, stored, chunks });
                 cx.send(from, ClassicMessage::Stored { term: self.term, round, last, chunk, stored });
                 return;
@@ -129,6 +134,7 @@ impl ClassicReplica {
 
     fn install(&mut self, snapshot: &Arc<Snapshot>, cx: &mut Cx<'_>) {
         let (epoch, end_offset) = snapshot.last;
+        applied!(rulebook::INSTALL_SNAPSHOT, ["lastIncludedIndex" = end_offset], ["lastIncludedTerm" = epoch]);
         self.partial = None;
         self.log = Log::after(EpochEnd { epoch, end_offset });
         self.commit = end_offset;

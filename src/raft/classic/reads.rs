@@ -14,8 +14,8 @@ use super::settings::{ClassicSettings, Reads};
 use super::state::Role;
 use super::waiting::{Read, Reader, Until, Waiting};
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::checks::{applied, check};
-use crate::raft::ids::ReplicaId;
+use crate::raft::checks::{applied, check, check_quorum};
+use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
 use crate::raft::request::{Answer, Ask};
@@ -36,12 +36,12 @@ impl ClassicReplica {
             Ask::Register => Payload::Register,
             Ask::Add { session, number, key, by } => Payload::Add { session, number, key, by },
         };
-        if !matches!(self.role, Role::Leader { .. }) {
+        if !self.check_leading() {
             self.answer(ticket, Answer::NotLeader { leader: self.leader() }, cx);
             return;
         }
-        if let Some(transfer) = self.duties.transfer {
-            self.answer(ticket, Answer::Transferring { to: transfer.to }, cx);
+        if let Some(to) = self.blocking_transfer(|_| true) {
+            self.answer(ticket, Answer::Transferring { to }, cx);
             return;
         }
         self.log.append_batch(self.term, &[payload]);
@@ -54,12 +54,18 @@ impl ClassicReplica {
     }
 
     pub(super) fn answer(&self, ticket: u32, answer: Answer, cx: &mut Cx<'_>) {
+        match answer {
+            Answer::Done { offset, .. } => applied!(rulebook::RESPOND, ["index" = offset]),
+            Answer::Expired => applied!(rulebook::SESSION_EXPIRED),
+            Answer::NotLeader { .. } | Answer::Transferring { .. } | Answer::Unknown => {}
+        }
         cx.note(Note::Answered { answer });
         cx.answer(ticket, answer);
     }
 
     fn take_read(&mut self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
         if cx.settings.reads == Reads::Local {
+            applied!(rulebook::LOCAL_READ);
             self.answer_read(ticket, key, cx);
         } else if matches!(self.role, Role::Leader { .. }) {
             self.duties.reads.push(Read { reader: Reader::Client { ticket, key }, begun: None });
@@ -67,7 +73,8 @@ impl ClassicReplica {
             if self.duties.reads.iter().any(|read| read.begun.is_none()) {
                 cx.note(Note::ReadWaits);
             }
-        } else if let Some(leader) = self.leader() {
+        } else if let Some(leader) = self.known_leader() {
+            applied!(rulebook::ASK_READ_INDEX, ["leaderId" = leader]);
             self.waiting.push(Waiting { ticket, until: Until::LeaderSays { key } });
             cx.note(Note::AsksForReadIndex { to: leader });
             cx.send(leader, ClassicMessage::ReadIndex { ticket });
@@ -81,21 +88,26 @@ impl ClassicReplica {
         self.answer(ticket, answer, cx);
     }
 
-    /// Whether enough servers have answered a round, or a later one.
-    fn is_answered(&self, round: u32) -> bool {
-        let Role::Leader { progress, .. } = &self.role else { return false };
-        let answered = progress.iter().filter(|(id, it)| *id == self.id || it.round >= round).map(|(id, _)| id);
-        self.servers.is_majority(answered.collect())
+    /// The nodes that have responded to a round or a later one, and the leader itself.
+    fn confirming(&self, round: u32) -> ReplicaSet {
+        let Role::Leader { progress, .. } = &self.role else { return ReplicaSet::default() };
+        progress.iter().filter(|(id, it)| *id == self.id || it.round >= round).map(|(id, _)| id).collect()
     }
 
-    /// Whether nobody else can have been elected by now: a majority has answered a heartbeat that was sent so lately that none of
-    /// them votes for another yet.
+    fn is_answered(&self, round: u32) -> bool {
+        self.servers.is_majority(self.confirming(round))
+    }
+
+    /// Whether no other leader can have been elected yet: a majority has responded to a heartbeat so recent that none
+    /// of its members grants a vote.
     fn has_lease(&mut self, cx: &Cx<'_>) -> bool {
         let settings = cx.settings;
-        if !self.may_hold_lease(settings) {
+        if settings.reads != Reads::Lease {
             return false;
         }
-        self.latest_answered_us().is_some_and(|sent_us| cx.now_us < sent_us + lease_us(settings))
+        let sent_us = if self.may_hold_lease(settings) { self.latest_answered_us() } else { None };
+        let remaining_us = sent_us.map_or(0, |sent_us| (sent_us + lease_us(settings)).saturating_sub(cx.now_us));
+        check!(rulebook::LEASE, remaining_us > 0, ["remainingMs" = remaining_us.div_ceil(MICROS_PER_MILLI)])
     }
 
     fn may_hold_lease(&self, settings: &ClassicSettings) -> bool {
@@ -127,13 +139,15 @@ impl ClassicReplica {
         {
             return;
         }
-        let needs_no_round = !cx.settings.has(Rule::RoundForReads) || self.has_lease(cx);
+        let needs_round = cx.settings.has(Rule::RoundForReads);
+        let has_lease = needs_round && self.has_lease(cx);
         let mut reads = std::mem::take(&mut self.duties.reads);
         reads.retain_mut(|read| {
             let is_new = read.begun.is_none();
             let (index, round) = *read.begun.get_or_insert((self.commit, self.duties.round + 1));
-            let is_ready = needs_no_round && is_new
-                || check!(rulebook::READ_QUORUM, self.is_answered(round), ["readIndex" = index], ["round" = round]);
+            let is_ready = has_lease && is_new
+                || check_quorum(&rulebook::READ_QUORUM, "confirmedBy", self.confirming(round), self.servers)
+                || !needs_round;
             if !is_ready {
                 if is_new {
                     cx.arm(&mut self.timers, HEARTBEAT, 0);
@@ -143,6 +157,7 @@ impl ClassicReplica {
             match read.reader {
                 Reader::Client { ticket, key } => self.wait_for_applied(ticket, index, key, cx),
                 Reader::Server { id, ticket } => {
+                    applied!(rulebook::SEND_READ_INDEX, ["follower" = id], ["readIndex" = index]);
                     cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: Some(index) });
                 }
             }
@@ -175,7 +190,7 @@ impl ClassicReplica {
 
     /// Another server wants to know what is committed, to answer a read itself.
     pub(super) fn on_read_index(&mut self, from: ReplicaId, ticket: u32, cx: &mut Cx<'_>) {
-        if matches!(self.role, Role::Leader { .. }) {
+        if self.check_leading() {
             self.duties.reads.push(Read { reader: Reader::Server { id: from, ticket }, begun: None });
             self.serve_reads(cx);
         } else {
@@ -190,7 +205,10 @@ impl ClassicReplica {
         let Waiting { until: Until::LeaderSays { key }, .. } = self.waiting.remove(place) else { return };
         match index {
             Some(index) => self.wait_for_applied(ticket, index, key, cx),
-            None => self.answer(ticket, Answer::NotLeader { leader: None }, cx),
+            None => {
+                applied!(rulebook::ABORT_REQUESTS);
+                self.answer(ticket, Answer::NotLeader { leader: None }, cx);
+            }
         }
     }
 
@@ -216,6 +234,9 @@ impl ClassicReplica {
     /// The server follows somebody else from now on, or is in another term: it answers whoever waited for the leader.
     pub(super) fn answer_orphans(&mut self, cx: &mut Cx<'_>) {
         let reads = std::mem::take(&mut self.duties.reads);
+        if !reads.is_empty() || self.waiting.iter().any(|it| !matches!(it.until, Until::Applied { .. })) {
+            applied!(rulebook::ABORT_REQUESTS);
+        }
         for read in reads {
             match read.reader {
                 Reader::Client { ticket, .. } => self.answer(ticket, Answer::NotLeader { leader: self.leader() }, cx),

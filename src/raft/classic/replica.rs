@@ -15,7 +15,7 @@ use super::snapshot::{Partial, Place, Snapshot};
 use super::state::{Disk, Progress, Role, Tally};
 use super::waiting::Waiting;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
-use crate::raft::checks::{applied, check};
+use crate::raft::checks::{applied, check, check_quorum, check_votes};
 use crate::raft::context::{Context, Purpose};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -148,6 +148,17 @@ impl ClassicReplica {
         self.servers.is_majority(ReplicaSet::only(self.id))
     }
 
+    /// Checks that it may handle a request that only a leader accepts.
+    pub(super) fn check_leading(&self) -> bool {
+        let state = match self.role {
+            Role::Follower { .. } => "follower",
+            Role::PreCandidate(_) => "pre-candidate",
+            Role::Candidate(_) => "candidate",
+            Role::Leader { .. } => "leader",
+        };
+        check!(rulebook::ONLY_LEADER, matches!(self.role, Role::Leader { .. }), ["state" = state])
+    }
+
     /// Whether this server has heard a leader within the shortest election timeout, or leads itself. A candidate that was that leader
     /// has come back from a crash, and does not count.
     pub(super) fn hears_another_leader(&self, candidate: ReplicaId, settings: &ClassicSettings, now_us: u64) -> bool {
@@ -167,6 +178,7 @@ impl ClassicReplica {
 
     fn arm_check_quorum(&mut self, cx: &mut Cx<'_>) {
         let window_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
+        applied!(rulebook::QUORUM_TIMER, ["timeoutMs" = cx.settings.election_min_ms]);
         cx.arm(&mut self.timers, CHECK_QUORUM, window_us);
     }
 
@@ -223,6 +235,7 @@ impl ClassicReplica {
             self.answer_orphans(cx);
         }
         if from == RoleKind::Leader {
+            applied!(rulebook::STEP_DOWN, ["currentTerm" = self.term]);
             self.lay_down_duties(cx);
             self.duties = Duties::default();
             self.arm_election(cx);
@@ -233,6 +246,7 @@ impl ClassicReplica {
     fn campaign(&mut self, cx: &mut Cx<'_>) {
         let from = self.role.kind();
         if !self.members.may_campaign(self.id, self.commit) {
+            applied!(rulebook::NON_VOTER, ["voters" = self.servers.all()]);
             cx.note(Note::NoVote);
             self.arm_election(cx);
             return;
@@ -263,6 +277,7 @@ impl ClassicReplica {
         self.note_role(Some(from), cause, cx);
         self.answer_orphans(cx);
         if self.decides_alone() {
+            check_votes(&rulebook::MAJORITY_VOTES, [ReplicaSet::only(self.id), ReplicaSet::default()], self.servers);
             self.lead(Cause::OnlyServer, cx);
         } else {
             self.ask_for_votes(self.term, (false, cause == Cause::Told), cx);
@@ -310,12 +325,7 @@ impl ClassicReplica {
         let (servers, need) = (self.servers, small(self.servers.majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
         let have = small(heard.len());
-        if !check!(
-            rulebook::CHECK_QUORUM,
-            servers.is_majority(*heard),
-            ["heardFrom" = *heard],
-            ["voters" = servers.all()]
-        ) {
+        if !check_quorum(&rulebook::CHECK_QUORUM, "heardFrom", *heard, servers) {
             self.become_follower(self.term, None, Cause::QuorumLost, cx);
             return true;
         }
@@ -363,6 +373,7 @@ impl Replica for ClassicReplica {
         if let Some(snapshot) = &me.snapshot {
             me.listener.load(known, &snapshot.map, &snapshot.sessions);
         }
+        applied!(rulebook::RESTART, ["currentTerm" = me.term], ["votedFor" = me.voted], ["commitIndex" = me.commit]);
         me.go_by_members(cx);
         me.arm_election(cx);
         me.note_role(None, Cause::Restart, cx);
@@ -429,6 +440,9 @@ impl Replica for ClassicReplica {
         let before = self.listener.next_offset();
         let rules = SessionRules { most: cx.settings.sessions_max.into(), runs_once: cx.settings.has(Rule::RunOnce) };
         let every = u64::from(cx.settings.snapshot_every);
+        if before < self.commit {
+            applied!(rulebook::APPLY, ["commitIndex" = self.commit, "lastApplied" = before]);
+        }
         while let Some(entry) =
             self.log.get(self.listener.next_offset()).filter(|_| self.listener.next_offset() < self.commit)
         {
@@ -442,7 +456,6 @@ impl Replica for ClassicReplica {
             }
         }
         if self.listener.next_offset() > before {
-            applied!(rulebook::APPLY, ["commitIndex" = self.commit, "lastApplied" = before]);
             cx.note(Note::Applied { to: self.listener.next_offset() });
         }
     }
@@ -466,11 +479,15 @@ impl Replica for ClassicReplica {
                 if epoch > self.term {
                     return Err(AppendError::Ahead { epoch }.into());
                 }
-                if epoch < self.term || !matches!(self.role, Role::Leader { .. }) {
+                if !self.check_leading() {
                     return Err(AppendError::NotLeader { epoch }.into());
                 }
-                if let Some(transfer) = self.duties.transfer {
-                    return Err(RequestError::Transferring { to: transfer.to });
+                if epoch < self.term {
+                    check!(rulebook::CURRENT_TERM, false, ["term" = epoch, "currentTerm" = self.term]);
+                    return Err(AppendError::NotLeader { epoch }.into());
+                }
+                if let Some(to) = self.blocking_transfer(|_| true) {
+                    return Err(RequestError::Transferring { to });
                 }
                 if count == 0 {
                     return Err(AppendError::Nothing.into());

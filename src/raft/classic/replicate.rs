@@ -81,6 +81,9 @@ impl ClassicReplica {
             applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);
         }
         if is_pipelined(it, cx.settings) {
+            if count > 0 {
+                applied!(rulebook::PIPELINE, ["follower" = peer], ["nextIndex" = it.next + count]);
+            }
             it.next += count;
         } else {
             // In Figure 2, a heartbeat in flight does not delay a new entry.
@@ -115,6 +118,7 @@ impl ClassicReplica {
                 if check!(rulebook::OWN_TERM, term == self.term, ["log[N].term" = term, "currentTerm" = self.term])
                     || !cx.settings.has(Rule::CountOwnTerm) =>
             {
+                applied!(rulebook::COMMIT, ["commitIndex" = index]);
                 self.commit = index;
                 cx.note(Note::Committed { to: index, by_counting: true });
                 cx.notify();
@@ -142,6 +146,7 @@ impl ClassicReplica {
             return false;
         }
         let Role::Leader { progress, heard, .. } = &mut self.role else {
+            self.check_leading();
             cx.note(Note::Late { from });
             return false;
         };
@@ -223,12 +228,13 @@ impl ClassicReplica {
                 return;
             }
         } else if is_acknowledged {
-            // The follower has lost entries.
+            applied!(rulebook::LOST_ENTRIES, ["follower" = from], ["prevLogIndex" = prev, "matchIndex" = it.matched]);
             it.matched = 0;
             hinted.min(prev.saturating_sub(1))
         } else {
             // The rejection may be older than the acknowledgement.
             it.is_waiting &= !cx.settings.off.has_pipelining();
+            applied!(rulebook::NO_PROGRESS, ["follower" = from]);
             cx.note(Note::Contradicts { by: from, matched: it.matched });
             return;
         };
@@ -241,5 +247,6 @@ impl ClassicReplica {
 }
 
 fn ignore_response(from: ReplicaId, cx: &mut Cx<'_>) {
+    applied!(rulebook::NO_PROGRESS, ["follower" = from]);
     cx.note(Note::NothingNew { by: from });
 }

@@ -8,15 +8,29 @@ use super::rule::Rule;
 use super::rulebook;
 use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::checks::check;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::request::RequestError;
 
 impl ClassicReplica {
+    /// The target of the transfer in progress, if that prevents a request.
+    pub(super) fn blocking_transfer(&self, is_affected: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
+        let target = self.duties.transfer.map(|transfer| transfer.to).filter(|&to| is_affected(to))?;
+        check!(rulebook::NO_TRANSFER, false, ["target" = target]);
+        Some(target)
+    }
+
+    /// The leader to which a follower can forward a request.
+    pub(super) fn known_leader(&self) -> Option<ReplicaId> {
+        check!(rulebook::KNOWN_LEADER, self.leader().is_some(), ["leaderId" = self.leader()]);
+        self.leader()
+    }
+
     /// Hands leadership over: to `to`, or to whoever has most of the log. Whoever does not lead passes the request on.
     pub(super) fn hand_over(&mut self, to: Option<ReplicaId>, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
         let Role::Leader { progress, .. } = &self.role else {
-            let Some(leader) = self.leader() else { return Err(RequestError::NotLeader { epoch: self.term }) };
+            let Some(leader) = self.known_leader() else { return Err(RequestError::NotLeader { epoch: self.term }) };
+            applied!(rulebook::FORWARD_TRANSFER, ["target" = to]);
             cx.note(Note::PassedOn { to: leader });
             cx.send(leader, ClassicMessage::Transfer { to });
             return Ok(None);
@@ -26,23 +40,28 @@ impl ClassicReplica {
         let others = members.voters.iter().filter(|&id| id != self.id);
         // Of equals the first.
         let best = || others.min_by_key(|&id| (u64::MAX - matched(id), id));
-        let Some(to) = to.or_else(best).filter(|&to| members.voters.contains(to)) else {
-            return Err(RequestError::NotATarget);
-        };
-        let pending = self.duties.transfer.map(|transfer| transfer.to);
-        if to == self.id {
-            if pending.is_none() {
-                return Err(RequestError::NotATarget);
-            }
+        let (target, pending) = (to.or_else(best), self.duties.transfer.map(|transfer| transfer.to));
+        // A transfer to the leader itself aborts the one in progress.
+        if target == Some(self.id) && members.voters.contains(self.id) && pending.is_some() {
             self.end_transfer(cx);
             return Ok(None);
         }
+        let valid = target.filter(|&to| to != self.id && members.voters.contains(to));
+        check!(
+            rulebook::TRANSFER_TARGET,
+            valid.is_some(),
+            ["target" = target],
+            ["leaderId" = self.id],
+            ["voters" = members.voters]
+        );
+        let to = valid.ok_or(RequestError::NotATarget)?;
         if pending == Some(to) {
             return Ok(None);
         }
         let is_behind = matched(to) < self.last_index();
         self.duties.transfer = Some(Transfer { to, is_told: false });
         cx.arm(&mut self.timers, TRANSFER, u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI);
+        applied!(rulebook::START_TRANSFER, ["target" = to]);
         cx.note(Note::HandsOver { to, is_behind });
         if is_behind {
             cx.arm(&mut self.timers, HEARTBEAT, 0);
@@ -61,6 +80,7 @@ impl ClassicReplica {
         });
         if has_all || !cx.settings.has(Rule::TransferWhenCaughtUp) {
             (transfer.is_told, self.duties.has_told) = (true, true);
+            applied!(rulebook::TIMEOUT_NOW, ["target" = transfer.to]);
             cx.note(Note::ToldToStand { to: transfer.to });
             cx.send(transfer.to, ClassicMessage::TimeoutNow { term: self.term });
         }
@@ -70,6 +90,7 @@ impl ClassicReplica {
     pub(super) fn end_transfer(&mut self, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, TRANSFER);
         if let Some(Transfer { to, .. }) = self.duties.transfer.take() {
+            applied!(rulebook::ABORT_TRANSFER, ["target" = to]);
             cx.note(Note::KeepsLeading { to });
             self.follow_up_change(cx);
         }
@@ -80,7 +101,8 @@ impl ClassicReplica {
         if term > self.term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
         }
-        if term < self.term || matches!(self.role, Role::Leader { .. }) || !self.servers.contains(self.id) {
+        let is_current = check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]);
+        if !is_current || matches!(self.role, Role::Leader { .. }) || !self.servers.contains(self.id) {
             cx.note(Note::Late { from });
             return;
         }

@@ -8,7 +8,8 @@ use super::rulebook;
 use super::settings::WhenRefused;
 use super::snapshot::Place;
 use super::state::{Role, Tally};
-use crate::raft::checks::{applied, check};
+use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{ProtocolRule, applied, check, check_votes};
 use crate::raft::ids::ReplicaId;
 use crate::raft::projection::LogEnd;
 
@@ -22,24 +23,22 @@ impl ClassicReplica {
         (pre_vote, transfer): (bool, bool),
         cx: &mut Cx<'_>,
     ) {
-        let rules = cx.settings.rules;
-        let minds_leader = cx.settings.has(if pre_vote { Rule::PreVoteLease } else { Rule::LeaseNeedsVotes });
-        // A leader that hands over wants another to stand (dissertation §4.2.3).
-        let hears_leader = minds_leader && !transfer && self.hears_another_leader(from, cx.settings, cx.now_us);
-        // With CheckQuorum a working leader is not disturbed by a server that cannot hear it (dissertation §6.2).
-        if !pre_vote
-            && rules.check_quorum
-            && term > self.term
-            && !check!(rulebook::LEADER_CONTACT, !hears_leader, ["leader" = self.leader()])
-        {
-            cx.note(Note::Ignored { from, term });
-            return;
+        // With CheckQuorum, a node that cannot hear the leader does not depose it (dissertation §4.2.3).
+        if !pre_vote && cx.settings.rules.check_quorum && term > self.term {
+            if transfer {
+                applied!(rulebook::TRANSFER_VOTE, ["candidateId" = from]);
+            } else if !self.check_leader_contact(&rulebook::LEADER_CONTACT, from, cx)
+                && cx.settings.has(Rule::LeaseNeedsVotes)
+            {
+                cx.note(Note::Ignored { from, term });
+                return;
+            }
         }
         if !pre_vote && term > self.term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
         }
         let ours = self.last();
-        let why = self.vote_refusal(from, term, theirs, pre_vote.then_some(hears_leader), cx);
+        let why = self.vote_refusal(from, term, theirs, pre_vote, cx);
         let granted = why.is_none();
         // A last index, counted from 1, is an end offset, counted from 0.
         let [their_end, our_end] = [theirs, ours].map(|(epoch, end)| LogEnd { epoch, end });
@@ -48,15 +47,16 @@ impl ClassicReplica {
         match why {
             None if pre_vote => {
                 answer_term = term;
+                applied!(rulebook::GRANT_PRE_VOTE, ["candidateId" = from]);
                 cx.note(Note::Granted { to: from, term, pre_vote, theirs: their_end, ours: our_end });
             }
             None => {
                 if self.voted.is_none() {
-                    applied!(rulebook::GRANT_VOTE, ["votedFor" = from]);
                     self.voted = Some(from);
                     self.is_vote_unsaved = !cx.settings.has(Rule::VoteOnDisk);
                     cx.persist();
                 }
+                applied!(rulebook::GRANT_VOTE, ["votedFor" = self.voted]);
                 if !matches!(self.role, Role::Leader { .. }) {
                     self.arm_election(cx);
                 }
@@ -72,19 +72,27 @@ impl ClassicReplica {
         cx.send(from, ClassicMessage::Vote { term: answer_term, asked: term, granted, pre_vote });
     }
 
-    /// Why a vote is rejected, if it is. `hears_leader` is given for a pre-vote only.
-    fn vote_refusal(
-        &self,
-        from: ReplicaId,
-        term: u32,
-        theirs: Place,
-        hears_leader: Option<bool>,
-        cx: &Cx<'_>,
-    ) -> Option<Refusal> {
+    fn check_leader_contact(&self, rule: &'static ProtocolRule, candidate: ReplicaId, cx: &Cx<'_>) -> bool {
+        let heard_us = if matches!(self.role, Role::Leader { .. }) { Some(cx.now_us) } else { self.heard_us };
+        check!(
+            *rule,
+            !self.hears_another_leader(candidate, cx.settings, cx.now_us),
+            ["leaderId" = self.leader()],
+            ["candidateId" = candidate],
+            ["sinceContactMs" = heard_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI)],
+            ["minTimeoutMs" = cx.settings.election_min_ms]
+        )
+    }
+
+    /// Why a vote is rejected, if it is.
+    fn vote_refusal(&self, from: ReplicaId, term: u32, theirs: Place, pre_vote: bool, cx: &Cx<'_>) -> Option<Refusal> {
         if !check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]) {
             return Some(Refusal::OldTerm);
         }
-        if hears_leader.is_some_and(|hears| !check!(rulebook::PRE_VOTE_CONTACT, !hears, ["leader" = self.leader()])) {
+        if pre_vote
+            && !self.check_leader_contact(&rulebook::PRE_VOTE_CONTACT, from, cx)
+            && cx.settings.has(Rule::PreVoteLease)
+        {
             return Some(Refusal::LeaderLives);
         }
         // A pre-vote for a later term is not bound by the vote in this one.
@@ -120,18 +128,22 @@ impl ClassicReplica {
             self.become_follower(term, None, Cause::HigherTerm, cx);
             return;
         }
-        // An answer belongs to its request: what was asked in an earlier campaign says nothing about this one.
-        let is_asked = asked == self.term + u32::from(pre_vote);
+        // A pre-vote is for the next term, until its majority starts the election in that term.
+        let is_elected_or_standing = matches!(self.role, Role::Candidate(_) | Role::Leader { .. });
+        let has_won_pre_vote = pre_vote && asked == self.term && is_elected_or_standing;
+        let is_current = if pre_vote && !has_won_pre_vote {
+            check!(rulebook::CURRENT_ELECTION, asked == self.term + 1, ["term" = asked, "nextTerm" = self.term + 1])
+        } else {
+            check!(rulebook::CURRENT_ELECTION, asked == self.term, ["term" = asked, "currentTerm" = self.term])
+        };
+        let has_won = has_won_pre_vote || !pre_vote && matches!(self.role, Role::Leader { .. });
         let tally = match &mut self.role {
-            Role::PreCandidate(tally) if pre_vote && is_asked && (is_next || !granted) => tally,
-            Role::Candidate(tally) if !pre_vote && is_asked && term == self.term => tally,
+            Role::PreCandidate(tally) if pre_vote && is_current && (is_next || !granted) => tally,
+            Role::Candidate(tally) if !pre_vote && is_current && term == self.term => tally,
             Role::Follower { .. } | Role::PreCandidate(_) | Role::Candidate(_) | Role::Leader { .. } => {
-                check!(
-                    rulebook::CURRENT_ELECTION,
-                    false,
-                    ["term" = asked, "currentTerm" = self.term],
-                    ["leader" = self.leader()]
-                );
+                if is_current {
+                    applied!(*if has_won { &rulebook::ALREADY_WON } else { &rulebook::LEFT_ELECTION });
+                }
                 cx.note(Note::Late { from });
                 return;
             }
@@ -145,25 +157,12 @@ impl ClassicReplica {
         } else {
             tally.refused.insert(from);
         }
-        let (have, need) = (small(tally.granted.len()), small(servers.majority()));
-        let (is_won, is_over) = (servers.is_majority(tally.granted), is_lost(tally) && !was_lost);
-        cx.note(Note::Counted { from, granted, pre_vote, have, need });
-        let is_won = match servers.both() {
-            None => check!(
-                rulebook::MAJORITY_VOTES,
-                is_won,
-                ["votes" = have, "majority" = need],
-                ["grantedBy" = tally.granted],
-                ["rejectedBy" = tally.refused]
-            ),
-            Some([old, new]) => check!(
-                rulebook::MAJORITY_VOTES,
-                is_won,
-                ["grantedBy" = tally.granted],
-                ["C_old" = old],
-                ["C_new" = new]
-            ),
-        };
+        let is_over = is_lost(tally) && !was_lost;
+        let (have, need) = (tally.granted.intersection(servers.all()).len(), servers.needed_with(tally.granted));
+        let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
+        let is_won = check_votes(rule, [tally.granted, tally.refused], servers);
+        let need = if is_won && servers.both().is_some() { have } else { need };
+        cx.note(Note::Counted { from, granted, pre_vote, have: small(have), need: small(need) });
         if is_won {
             if pre_vote {
                 self.stand(Cause::MajorityWould, cx);
@@ -172,7 +171,10 @@ impl ClassicReplica {
             }
         } else if is_over {
             match cx.settings.refused {
-                WhenRefused::StepsDown => self.become_follower(self.term, None, Cause::MajorityRefused, cx),
+                WhenRefused::StepsDown => {
+                    applied!(rulebook::CONCEDE);
+                    self.become_follower(self.term, None, Cause::MajorityRefused, cx);
+                }
                 WhenRefused::Waits => cx.note(Note::Lost { term: self.term }),
             }
         }

@@ -19,6 +19,7 @@ impl KRaftReplica {
         count: u8,
         cx: &mut Cx<'_>,
     ) -> Result<u64, AppendError> {
+        self.check_leading(i32::try_from(epoch).unwrap_or(i32::MAX));
         let Role::Leader { is_first_record_due, .. } = &self.role else {
             return Err(AppendError::NotLeader { epoch });
         };
@@ -44,6 +45,7 @@ impl KRaftReplica {
         if self.timers.deadline_us(LINGER) == NEVER {
             cx.arm(&mut self.timers, LINGER, u64::from(cx.settings.linger_ms) * MICROS_PER_MILLI);
         }
+        applied!(rulebook::ACCUMULATE, ["records" = count], ["offset" = offset]);
         cx.note(Note::AppendTaken { offset, count });
         Ok(offset)
     }

@@ -5,9 +5,11 @@
 
 use super::message::{Answer, Body, ErrorCode};
 use super::note::Note;
-use super::replica::{Cx, FETCH, KRaftReplica};
+use super::replica::{Cx, KRaftReplica};
+use super::rulebook;
 use super::snapshot::{Download, PIECE, Snapshot};
 use super::state::Role;
+use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
 use crate::raft::request::{Fault, RequestError};
@@ -18,8 +20,13 @@ impl KRaftReplica {
     pub(super) fn take_snapshot(&mut self, keeps_previous: bool, cx: &mut Cx<'_>) -> Result<u64, RequestError> {
         let end_offset = self.listener.next_offset();
         let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
-        // A snapshot ends where a batch does.
-        if end_offset <= newest || self.log.batch_start(end_offset) != end_offset {
+        let ends_batch = end_offset <= newest || self.log.batch_start(end_offset) == end_offset;
+        if !check!(
+            rulebook::SNAPSHOT_PROGRESS,
+            end_offset > newest && ends_batch,
+            ["appliedOffset" = end_offset, "snapshotEndOffset" = newest],
+            ["endsBatch" = ends_batch]
+        ) {
             return Err(RequestError::NothingNew);
         }
         let Some(last) = self.log.get(end_offset - 1) else { return Err(RequestError::NothingNew) };
@@ -35,6 +42,7 @@ impl KRaftReplica {
             // With a rule switched off the log may have changed below the older snapshot, and another batch lies there.
             self.log.drop_before(self.log.batch_start(self.snapshots[0].id.end_offset));
         }
+        applied!(rulebook::TAKE_SNAPSHOT, ["endOffset" = end_offset], ["logStartOffset" = self.log.start().end_offset]);
         cx.note(Note::SnapshotTaken { end_offset, log_start: self.log.start().end_offset });
         Ok(end_offset)
     }
@@ -44,7 +52,19 @@ impl KRaftReplica {
         let (first, latest) = (self.snapshots.first()?.id, self.snapshots.last()?.id);
         let start = self.log.start().end_offset;
         let is_before = offset < start || (offset == start && epoch != first.epoch) || epoch < first.epoch;
-        (offset == 0 || is_before).then_some(latest)
+        let is_in_log = check!(
+            rulebook::IN_LOG,
+            offset > 0 && !is_before,
+            ["fetchOffset" = offset, "logStartOffset" = start],
+            ["lastFetchedEpoch" = epoch, "snapshotEpoch" = first.epoch]
+        );
+        (!is_in_log).then_some(latest)
+    }
+
+    fn find_snapshot(&self, id: EpochEnd) -> Option<&Arc<Snapshot>> {
+        let found = self.snapshots.iter().find(|snapshot| snapshot.id == id);
+        check!(rulebook::SNAPSHOT_EXISTS, found.is_some(), ["endOffset" = id.end_offset], ["exists" = found.is_some()]);
+        found
     }
 
     /// Answers a request for a piece of a snapshot.
@@ -59,7 +79,7 @@ impl KRaftReplica {
     ) -> Body {
         let found = match self.check_leader_request(from, epoch, cx) {
             Err(error) => Err(error),
-            Ok(()) => match self.snapshots.iter().find(|snapshot| snapshot.id == id) {
+            Ok(()) => match self.find_snapshot(id) {
                 None => Err(ErrorCode::SnapshotNotFound),
                 Some(snapshot) if u32::try_from(position).is_ok_and(|position| position < snapshot.size()) => {
                     Ok(Arc::clone(snapshot))
@@ -68,6 +88,7 @@ impl KRaftReplica {
             },
         };
         if found.is_ok() {
+            applied!(rulebook::SERVE_SNAPSHOT, ["endOffset" = id.end_offset], ["position" = position]);
             cx.note(Note::SnapshotServed { to: from, end_offset: id.end_offset });
             // It counts as a sign of life, and says nothing of how far the follower is.
             self.note_contact(from, directory, cx);
@@ -79,6 +100,7 @@ impl KRaftReplica {
     pub(super) fn send_snapshot_fetch(&mut self, leader: ReplicaId, download: Download, cx: &mut Cx<'_>) {
         let Download { id, position } = download;
         let position = i32::try_from(position).unwrap_or(i32::MAX);
+        applied!(rulebook::FETCH_SNAPSHOT, ["endOffset" = id.end_offset], ["position" = position]);
         self.send_request(leader, Body::FetchSnapshotRequest { epoch: self.signed_epoch(), id, position }, cx);
     }
 
@@ -104,7 +126,10 @@ impl KRaftReplica {
         snapshot: Option<Arc<Snapshot>>,
         cx: &mut Cx<'_>,
     ) -> bool {
-        let Role::Follower { download, has_fetched, leader_resigned, .. } = &mut self.role else {
+        if matches!(self.role, Role::Follower { download: Some(_), .. }) {
+            self.reset_fetch_timer(cx);
+        }
+        let Role::Follower { download, .. } = &mut self.role else {
             cx.note(Note::LateAnswer { from });
             return true;
         };
@@ -112,8 +137,6 @@ impl KRaftReplica {
             cx.fail(Fault::SnapshotMismatch);
             return true;
         };
-        (*has_fetched, *leader_resigned) = (true, false);
-        cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
         if answer.error == ErrorCode::SnapshotNotFound {
             // The leader has a newer one by now; the next fetch names it.
             *download = None;
@@ -142,6 +165,7 @@ impl KRaftReplica {
             cx.fail(Fault::SnapshotMismatch);
             return;
         }
+        applied!(rulebook::INSTALL_SNAPSHOT, ["endOffset" = id.end_offset], ["epoch" = id.epoch]);
         self.log = Log::after(id);
         self.flushed = id.end_offset;
         self.high_watermark = Some(id.end_offset);

@@ -6,13 +6,13 @@
 use super::message::{Address, Answer, Body, Change, ChangeKind, ErrorCode, KRaftMessage};
 use super::note::Note;
 use super::pending::{Pending, Stage};
-use super::replica::{Cx, FETCH, KRaftReplica, UPDATE_VOTER, VOTER_CHANGE};
+use super::replica::{Cx, KRaftReplica, UPDATE_VOTER, VOTER_CHANGE};
 use super::rulebook;
 use super::settings::Behaviour;
 use super::state::Role;
-use super::voter_set::VoterInfo;
+use super::voter_set::{Membership, VoterInfo};
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::checks::{applied, check};
+use crate::raft::checks::{ProtocolRule, applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::{ChangeError, RequestError};
@@ -46,6 +46,29 @@ impl KRaftReplica {
     pub(super) fn is_voter_key(&self, id: ReplicaId, directory: u16) -> bool {
         let info = self.membership.as_ref().and_then(|membership| membership.latest().get(id));
         self.voters.contains(id) && info.is_none_or(|info| info.directory == 0 || info.directory == directory)
+    }
+
+    /// Checks [`is_voter_key`](Self::is_voter_key), and shows the node under `name`.
+    pub(super) fn check_voter(
+        &self,
+        rule: &'static ProtocolRule,
+        name: &'static str,
+        id: ReplicaId,
+        directory: u16,
+    ) -> bool {
+        let is_voter = self.is_voter_key(id, directory);
+        let voters = self.voters.all();
+        if is_voter || !voters.contains(id) {
+            return check!(*rule, is_voter, [name = id], ["voters" = voters]);
+        }
+        let listed = self.address_of(id).directory;
+        check!(*rule, is_voter, [name = id], ["voters" = voters], ["directoryId" = directory, "listed" = listed])
+    }
+
+    /// Checks that it leads `epoch`.
+    pub(super) fn check_leading(&self, epoch: i32) -> bool {
+        let is_leader = epoch == self.signed_epoch() && matches!(self.role, Role::Leader { .. });
+        check!(rulebook::ONLY_LEADER, is_leader, ["state" = self.role.kind()], ["epoch" = epoch, "own" = self.epoch])
     }
 
     /// The directory id that its messages carry.
@@ -122,13 +145,7 @@ impl KRaftReplica {
             cx.note(Note::Fenced { from, epoch: u32::try_from(epoch).unwrap_or(0) });
             return Err(ErrorCode::FencedLeaderEpoch);
         }
-        let is_leader = epoch == self.signed_epoch() && matches!(self.role, Role::Leader { .. });
-        if !check!(
-            rulebook::ONLY_LEADER,
-            is_leader,
-            ["leaderId" = self.leader()],
-            ["epoch" = epoch, "own" = self.epoch]
-        ) {
+        if !self.check_leading(epoch) {
             if epoch > self.signed_epoch() {
                 return Err(ErrorCode::UnknownLeaderEpoch);
             }
@@ -169,12 +186,15 @@ impl KRaftReplica {
         is_added: bool,
         cx: &mut Cx<'_>,
     ) -> Result<(), RequestError> {
+        self.check_leading(self.signed_epoch());
         let Role::Leader { followers, .. } = &self.role else { return Err(ChangeError::NotLeader.into()) };
         if self.is_shutting_down() {
             return Err(ChangeError::ShuttingDown.into());
         }
         // The leader would count records that the new voter has fetched but not flushed. Auto-join never asks for this.
-        if is_added && !cx.settings.observers_flush && !self.voters.contains(voter) && self.behaviour >= Behaviour::V2 {
+        let flushes = cx.settings.observers_flush;
+        let must_flush = is_added && !self.voters.contains(voter) && self.behaviour >= Behaviour::V2;
+        if must_flush && !check!(rulebook::FLUSHES, flushes, ["observersFlush" = flushes]) {
             return Err(ChangeError::DoesNotFlush.into());
         }
         let change = if is_added {
@@ -205,17 +225,24 @@ impl KRaftReplica {
             return Err(ChangeError::Invalid);
         }
         let one_change = cx.settings.rules.one_change;
-        if self.change.is_some() && one_change {
-            check!(rulebook::ONE_CHANGE, false);
+        let pending = self.change.map(|pending| pending.voter);
+        if !check!(rulebook::NO_PENDING_CHANGE, pending.is_none(), ["pendingVoter" = pending]) && one_change {
             return Err(ChangeError::Busy);
         }
+        check!(rulebook::CHANGE_AFTER_COMMIT, self.high_watermark.is_some(), ["highWatermark" = self.high_watermark]);
         let high_watermark = self.high_watermark.ok_or(ChangeError::NothingCommitted)?;
-        let Some(membership) = &mut self.membership else { return Err(ChangeError::Configured) };
-        if !membership.is_in_log() {
-            let Change::Update { listeners: Some(listeners), .. } = change else { return Err(ChangeError::Configured) };
+        let is_dynamic = self.membership.as_ref().is_some_and(Membership::is_in_log);
+        if let (Change::Update { listeners: Some(listeners), .. }, Some(membership)) = (change, &mut self.membership)
+            && !is_dynamic
+        {
+            let voters = self.voters.all();
+            check!(rulebook::KNOWN_VOTER, voters.contains(voter), ["voterId" = voter], ["voters" = voters]);
             *membership.configured_info(voter).ok_or(ChangeError::NoSuchVoter)? = VoterInfo { directory, listeners };
+            applied!(rulebook::UPDATE_VOTER, ["voterId" = voter]);
             return Ok(true);
         }
+        check!(rulebook::DYNAMIC_QUORUM, is_dynamic, ["kraft.version" = u8::from(is_dynamic)]);
+        let membership = self.membership.as_ref().filter(|_| is_dynamic).ok_or(ChangeError::Configured)?;
         let is_committed = |offset: u64| {
             check!(rulebook::ONE_CHANGE, offset < high_watermark, ["offset" = offset, "highWatermark" = high_watermark])
         };
@@ -226,25 +253,34 @@ impl KRaftReplica {
         let mut without = members;
         without.remove(voter);
         match change {
-            Change::Add { .. } if known.is_some() => return Err(ChangeError::IsVoter),
             Change::Add { acks_when_committed, .. } => {
-                if !self.connections.is_ready(voter) || voter == self.id {
+                if !check!(rulebook::NEW_VOTER, known.is_none(), ["voterId" = voter], ["voters" = members]) {
+                    return Err(ChangeError::IsVoter);
+                }
+                let is_free = self.connections.is_ready(voter) && voter != self.id;
+                if !check!(rulebook::CONNECTION, is_free, ["voterId" = voter], ["free" = is_free]) {
                     return Err(ChangeError::Unreachable);
                 }
+                applied!(rulebook::ASK_VERSIONS, ["voterId" = voter]);
                 self.send_request(voter, Body::ApiVersionsRequest, cx);
                 let stage = Stage::Asked { directory, acks_when_committed };
                 self.change = Some(Pending { asked_by, kind: ChangeKind::Add, voter, stage });
             }
             Change::Remove { .. } => {
-                let info = known.filter(|info| info.directory == directory && !without.is_empty());
-                let info = info.ok_or(ChangeError::NoSuchVoter)?;
+                let is_removable = self.check_voter(&rulebook::KNOWN_VOTER, "voterId", voter, directory)
+                    && check!(rulebook::VOTER_REMAINS, !without.is_empty(), ["voters" = members]);
+                let info = known.filter(|_| is_removable).ok_or(ChangeError::NoSuchVoter)?;
+                applied!(rulebook::REMOVE_VOTER, ["voterId" = voter]);
                 let offset = self.prepare_voter(without, voter, info);
                 let stage = Stage::Written { offset };
                 self.change = Some(Pending { asked_by, kind: ChangeKind::Remove, voter, stage });
             }
             Change::Update { supports, .. } if supports < SUPPORTED => return Err(ChangeError::NotSupported),
             Change::Update { listeners, .. } => {
-                known.filter(|info| info.directory == directory).ok_or(ChangeError::NoSuchVoter)?;
+                if !self.check_voter(&rulebook::KNOWN_VOTER, "voterId", voter, directory) {
+                    return Err(ChangeError::NoSuchVoter);
+                }
+                applied!(rulebook::UPDATE_VOTER, ["voterId" = voter]);
                 let listeners = listeners.unwrap_or(0);
                 self.prepare_voter(members, voter, VoterInfo { directory, listeners });
                 // It is answered before it is committed, and counts as a sign of life.
@@ -282,11 +318,12 @@ impl KRaftReplica {
         }
         if supports < SUPPORTED {
             self.end_change(Err(ChangeError::NotSupported), cx);
-        } else if !is_caught_up {
+        } else if !check!(rulebook::CAUGHT_UP, is_caught_up, ["voterId" = from], ["caughtUp" = is_caught_up]) {
             self.end_change(Err(ChangeError::Behind), cx);
         } else {
             let mut members = self.voters.all();
             members.insert(from);
+            applied!(rulebook::ADD_VOTER, ["voters" = members]);
             let offset = self.prepare_voter(members, from, VoterInfo { directory, listeners: 0 });
             if !acks_when_committed {
                 self.answer_change(&pending, ErrorCode::None, cx);
@@ -322,6 +359,7 @@ impl KRaftReplica {
         let is_committed =
             |pending: &Pending| matches!(pending.stage, Stage::Written { offset } if offset < high_watermark);
         if self.change.as_ref().is_some_and(is_committed) {
+            applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);
             let is_voter = self.is_voter();
             if let Role::Leader { must_resign, .. } = &mut self.role {
@@ -335,10 +373,11 @@ impl KRaftReplica {
         if epoch > self.epoch {
             return Err(ChangeError::Invalid.into());
         }
-        if epoch < self.epoch || !matches!(self.role, Role::Leader { .. }) {
+        if !self.check_leading(i32::try_from(epoch).unwrap_or(i32::MAX)) {
             return Err(ChangeError::NotLeader.into());
         }
         let (me, info) = (self.id, VoterInfo { directory: self.directory, listeners: self.listeners });
+        check!(rulebook::UPGRADABLE, self.membership.is_some(), ["upgradable" = self.membership.is_some()]);
         let Some(membership) = &mut self.membership else { return Err(ChangeError::Configured.into()) };
         if membership.is_in_log() || self.has_upgraded {
             return Ok(None);
@@ -347,7 +386,9 @@ impl KRaftReplica {
             *own = info;
         }
         let voters = membership.latest().clone();
-        if voters.ids().iter().any(|id| voters.get(id).is_none_or(|info| info.directory == 0)) {
+        let is_unknown = |id: &ReplicaId| voters.get(*id).is_none_or(|info| info.directory == 0);
+        let unknown: ReplicaSet = voters.ids().iter().filter(is_unknown).collect();
+        if !check!(rulebook::KNOWN_DIRECTORIES, unknown.is_empty(), ["unknown" = unknown]) {
             return Err(ChangeError::NotSupported.into());
         }
         let mut records = vec![Payload::Upgraded];
@@ -399,6 +440,7 @@ impl KRaftReplica {
     fn restart_update_period(&mut self, cx: &mut Cx<'_>) {
         if let Some(membership) = &mut self.membership {
             membership.is_update_due = false;
+            applied!(rulebook::UPDATE_PERIOD);
             cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us().max(MICROS_PER_MILLI));
         }
     }
@@ -411,6 +453,7 @@ impl KRaftReplica {
         self.restart_update_period(cx);
         let change = self.own_change(cx);
         if let Some(change) = change {
+            applied!(rulebook::REQUEST_CHANGE, ["leaderId" = leader]);
             self.send_request(leader, Body::ChangeRequest(change), cx);
         }
         change.is_some()
@@ -433,10 +476,7 @@ impl KRaftReplica {
             if let Some(membership) = &mut self.membership {
                 membership.told_in = Some(epoch);
             }
-            if let Role::Follower { has_fetched, leader_resigned, .. } = &mut self.role {
-                (*has_fetched, *leader_resigned) = (true, false);
-                cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
-            }
+            self.reset_fetch_timer(cx);
         }
         true
     }

@@ -64,6 +64,11 @@ impl Connections {
         self.waiting.contains(peer) && self.in_flight[peer.index()] == correlation
     }
 
+    /// The correlation id of the request in flight to `peer`.
+    pub(super) fn expected(&self, peer: ReplicaId) -> Option<u32> {
+        self.waiting.contains(peer).then(|| self.in_flight[peer.index()])
+    }
+
     #[inline]
     pub(super) fn encode(&self, out: &mut Encoder) {
         // The preview release gave up an overdue request at once.

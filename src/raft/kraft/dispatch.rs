@@ -4,9 +4,11 @@ use super::message::{Address, Body, ClusterId, ErrorCode, KRaftMessage};
 use super::note::Note;
 use super::parked::ParkedFetch;
 use super::replica::{Cx, ELECTION, FETCH, KRaftReplica, SHUTDOWN, Shutdown};
+use super::rulebook;
 use super::settings::KRaftSettings;
 use super::state::{Disk, Role};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
+use crate::raft::checks::applied;
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Listener;
@@ -60,7 +62,10 @@ impl Replica for KRaftReplica {
                 Some(answer) => answer,
                 None => return,
             },
-            Body::ApiVersionsRequest => Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 },
+            Body::ApiVersionsRequest => {
+                applied!(rulebook::REPORT_VERSIONS);
+                Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 }
+            }
             Body::VoteResponse { .. }
             | Body::BeginQuorumEpochResponse { .. }
             | Body::EndQuorumEpochResponse { .. }
@@ -80,6 +85,10 @@ impl Replica for KRaftReplica {
 
     fn poll_listeners(&mut self, cx: &mut Cx<'_>) {
         if let Some(high_watermark) = self.high_watermark {
+            let applied = self.listener.next_offset();
+            if applied < high_watermark {
+                applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied]);
+            }
             // After a restart it begins with a snapshot, if there is one.
             if let Some(snapshot) = self.snapshots.last().filter(|it| it.id.end_offset <= high_watermark) {
                 self.listener.load(snapshot.id.end_offset, &snapshot.map, &[]);
@@ -137,6 +146,7 @@ impl Replica for KRaftReplica {
                     cx.disarm(&mut self.timers, ELECTION);
                     cx.arm(&mut self.timers, SHUTDOWN, timeout_us);
                     let timeout_ms = u32::try_from(timeout_us / MICROS_PER_MILLI).unwrap_or(u32::MAX);
+                    applied!(rulebook::SHUTDOWN, ["timeoutMs" = timeout_ms]);
                     cx.note(Note::ShutdownAsked { timeout_ms });
                 }
                 Ok(None)

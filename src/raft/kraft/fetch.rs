@@ -6,12 +6,12 @@
 use super::message::{Address, Body, ErrorCode, FetchOutcome, KRaftMessage};
 use super::note::Note;
 use super::parked::ParkedFetch;
-use super::replica::{CHECK_QUORUM, Cx, FETCH, KRaftReplica, LONG_POLL};
+use super::replica::{Cx, KRaftReplica, LONG_POLL};
 use super::rulebook;
 use super::settings::Behaviour;
 use super::state::{Follower, Role};
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::checks::{applied, check};
+use crate::raft::checks::{applied, check, reevaluate};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
@@ -71,6 +71,7 @@ impl KRaftReplica {
             self.arm_long_poll(cx);
             return None;
         }
+        report_response(fetch.from, &body);
         Some(body)
     }
 
@@ -86,7 +87,6 @@ impl KRaftReplica {
         let offset = fetch.offset.unsigned_abs();
         let last_epoch = fetch.last_epoch.unsigned_abs();
         if let Some(id) = self.needed_snapshot(offset, last_epoch) {
-            applied!(rulebook::SEND_SNAPSHOT, ["fetchOffset" = offset, "logStartOffset" = self.log.start().end_offset]);
             cx.note(Note::ToldSnapshot { to: fetch.from, end_offset: id.end_offset });
             return Body::FetchResponse {
                 answer: self.answer(ErrorCode::None),
@@ -144,6 +144,9 @@ impl KRaftReplica {
         if let Some(before) = follower.end_offset.filter(|&before| offset < before) {
             cx.note(Note::FellBack { from, before, now: offset });
         }
+        if follower.end_offset != Some(offset) {
+            applied!(rulebook::FETCH_OFFSET, ["replicaId" = from], ["fetchOffset" = offset]);
+        }
         follower.end_offset = Some(offset);
         if offset >= leader_end {
             follower.caught_up_us = Some(cx.now_us);
@@ -152,9 +155,7 @@ impl KRaftReplica {
         }
         follower.last_fetch_us = Some(cx.now_us);
         follower.leader_end = leader_end;
-        if check!(rulebook::ONLY_VOTERS, self.is_voter_key(from, directory), ["replicaId" = from])
-            || !cx.settings.rules.only_voters
-        {
+        if self.check_voter(&rulebook::ONLY_VOTERS, "replicaId", from, directory) || !cx.settings.rules.only_voters {
             self.note_contact(from, directory, cx);
             self.update_high_watermark(cx);
         }
@@ -171,7 +172,7 @@ impl KRaftReplica {
         if voters.is_majority(fetched.union(ReplicaSet::only(me))) {
             *fetched = ReplicaSet::default();
             if cx.settings.rules.check_quorum && (voters.all().len() > 1 || self.behaviour < Behaviour::V2) {
-                cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
+                self.arm_check_quorum(cx);
             }
         }
     }
@@ -203,6 +204,9 @@ impl KRaftReplica {
                 cx.note(Note::HighWatermarkWaits { majority, epoch_start: *epoch_start });
             }
             return;
+        }
+        if let Some(known) = self.high_watermark.filter(|&known| known < self.log.end_offset()) {
+            check!(rulebook::MAJORITY_OFFSET, majority > known, ["majorityOffset" = majority, "highWatermark" = known]);
         }
         match self.high_watermark {
             Some(known) if majority <= known => {
@@ -256,6 +260,7 @@ impl KRaftReplica {
                     high_watermark: fetch.arrival_high_watermark,
                     outcome: FetchOutcome::Records(None),
                 };
+                applied!(rulebook::LONG_POLL_END, ["replicaId" = fetch.from]);
                 cx.note(Note::WaitOver { to: fetch.from });
                 self.answer_parked(&fetch, body, cx);
             } else {
@@ -270,7 +275,8 @@ impl KRaftReplica {
     pub(super) fn complete_parked(&mut self, cx: &mut Cx<'_>) {
         while !self.parked.is_empty() {
             let fetch = self.parked.remove(0);
-            let body = self.serve_fetch(&fetch, cx);
+            let body = reevaluate(|| self.serve_fetch(&fetch, cx));
+            report_response(fetch.from, &body);
             self.answer_parked(&fetch, body, cx);
         }
         self.arm_long_poll(cx);
@@ -280,6 +286,7 @@ impl KRaftReplica {
     pub(super) fn fail_parked(&mut self, cx: &mut Cx<'_>) {
         while !self.parked.is_empty() {
             let fetch = self.parked.remove(0);
+            applied!(rulebook::ABORT_REQUESTS);
             let body = self.fetch_error(ErrorCode::NotLeaderOrFollower);
             self.answer_parked(&fetch, body, cx);
         }
@@ -304,6 +311,11 @@ impl KRaftReplica {
                 // What a snapshot stands for is committed, too.
                 let committed = self.committed.max(self.log.start().end_offset);
                 if known.end_offset < committed || to < committed {
+                    check!(
+                        rulebook::KEEP_COMMITTED,
+                        false,
+                        ["offset" = to.min(known.end_offset), "committedOffset" = committed]
+                    );
                     cx.fail(Fault::TruncationBelowHighWatermark { offset: to, high_watermark: committed });
                     return true;
                 }
@@ -330,9 +342,11 @@ impl KRaftReplica {
                 if self.is_voter() || cx.settings.observers_flush {
                     self.flushed = self.log.end_offset();
                 }
-                self.read_voters(before, cx);
                 let end_offset = self.log.end_offset();
-                applied!(rulebook::APPEND, ["records" = count], ["logEndOffset" = end_offset]);
+                if count > 0 {
+                    applied!(rulebook::APPEND, ["records" = count], ["logEndOffset" = end_offset]);
+                }
+                self.read_voters(before, cx);
                 cx.note(if count == 0 { Note::UpToDate { end_offset } } else { Note::Appended { count, end_offset } });
                 if let Ok(theirs) = u64::try_from(high_watermark) {
                     let to = theirs.min(end_offset);
@@ -350,12 +364,22 @@ impl KRaftReplica {
                 }
             }
         }
-        if let Role::Follower { has_fetched, leader_resigned, .. } = &mut self.role {
-            *has_fetched = true;
-            *leader_resigned = false;
-        }
-        cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
+        self.reset_fetch_timer(cx);
         true
+    }
+}
+
+/// Reports a successful Fetch response. For any other, a failed check gives the reason.
+fn report_response(to: ReplicaId, body: &Body) {
+    if let Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(records) } = body
+        && answer.error == ErrorCode::None
+    {
+        applied!(
+            rulebook::SERVE_FETCH,
+            ["replicaId" = to],
+            ["records" = records.as_ref().map_or(0, |records| records.entries().len() as u64)],
+            ["highWatermark" = *high_watermark]
+        );
     }
 }
 

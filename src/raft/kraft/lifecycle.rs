@@ -5,9 +5,11 @@ use super::connections::Connections;
 use super::message::Successors;
 use super::note::{Cause, Note};
 use super::replica::{Cx, KRaftReplica, SHUTDOWN, Shutdown};
+use super::rulebook;
 use super::settings::{Behaviour, VoterSource};
 use super::state::{Disk, Role, Tally};
 use super::voter_set::Membership;
+use crate::raft::checks::applied;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Listener;
 use crate::raft::log::Log;
@@ -63,6 +65,7 @@ impl KRaftReplica {
             me.voters = Voters::new(membership.latest().ids());
         }
         let voters = me.voters;
+        applied!(rulebook::RESTART, ["epoch" = quorum.epoch], ["votedId" = quorum.voted], ["leaderId" = quorum.leader]);
         // Spec 3.2, in this order.
         if quorum.epoch < me.log.last_epoch() {
             me.epoch = me.log.last_epoch();
@@ -118,6 +121,7 @@ impl KRaftReplica {
                 Role::Leader { must_resign, .. } => *must_resign = true,
                 Role::Resigned { .. } => {}
                 Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => {
+                    self.check_leading(self.signed_epoch());
                     return Err(RequestError::NotLeader { epoch });
                 }
             }
@@ -140,6 +144,7 @@ impl KRaftReplica {
         } else {
             return false;
         };
+        applied!(rulebook::SHUTDOWN_END, ["leaderId" = self.leader()], ["timedOut" = ended == Ended::TimedOut]);
         self.shutdown = Some(Shutdown::Ended(ended));
         for index in 0..Timer::table_len(self.connections.len()) {
             cx.disarm(&mut self.timers, Timer::at_index(index));

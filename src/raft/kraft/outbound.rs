@@ -3,8 +3,10 @@
 use super::message::{Body, KRaftMessage};
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica};
+use super::rulebook;
 use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::applied;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::timers::{Timer, TimerKind};
 
@@ -21,6 +23,7 @@ impl KRaftReplica {
         if self.connections.overdue.contains(peer) {
             self.connections.overdue.remove(peer);
             self.connections.waiting.remove(peer);
+            applied!(rulebook::REQUEST_TIMEOUT, ["replicaId" = peer]);
             cx.note(Note::RequestTimedOut { peer });
         }
     }
@@ -59,6 +62,7 @@ impl KRaftReplica {
         self.connections.waiting.remove(peer);
         self.connections.overdue.remove(peer);
         if !is_handled {
+            applied!(rulebook::BACKOFF, ["replicaId" = peer], ["backoffMs" = cx.settings.retry_backoff_ms]);
             self.connections.backing_off.insert(peer);
             let backoff_us = u64::from(cx.settings.retry_backoff_ms) * MICROS_PER_MILLI;
             cx.arm(&mut self.timers, Timer::of(TimerKind::RetryBackoff, peer), backoff_us);

@@ -88,6 +88,7 @@ impl KRaftReplica {
                     last_offset: i64::try_from(end).unwrap_or(i64::MAX),
                     pre_vote,
                 };
+                applied!(rulebook::REQUEST_VOTES, ["voterId" = peer]);
                 self.send_request(peer, body, cx);
             }
         }
@@ -99,6 +100,9 @@ impl KRaftReplica {
             return true;
         }
         if matches!(self.role, Role::Leader { must_resign: true, .. }) {
+            if !self.is_voter() {
+                applied!(rulebook::REMOVED_LEADER, ["voters" = self.voters.all()]);
+            }
             self.become_resigned(if self.is_voter() { Cause::ResignAsked } else { Cause::Removed }, cx);
             return true;
         }
@@ -108,6 +112,7 @@ impl KRaftReplica {
             return true;
         }
         if self.timers.is_expired(VOTER_CHANGE, cx.now_us) {
+            applied!(rulebook::CHANGE_TIMEOUT);
             self.end_change(Err(ChangeError::TimedOut), cx);
         }
         self.drain(cx);
@@ -122,6 +127,7 @@ impl KRaftReplica {
         self.end_quorum_round(cx);
         let is_over = self.timers.is_expired(ELECTION, cx.now_us);
         if is_over {
+            applied!(rulebook::RESIGNED_TIMEOUT, ["epoch" = self.epoch + 1]);
             self.become_unattached(self.epoch + 1, Cause::ElectionTimeout, cx);
         }
         is_over
@@ -151,7 +157,10 @@ impl KRaftReplica {
             }
             match self.role {
                 Role::Follower { download: Some(download), .. } => self.send_snapshot_fetch(leader, download, cx),
-                _ => self.send_fetch(leader, cx),
+                _ => {
+                    applied!(rulebook::FETCH, ["fetchOffset" = self.log.end_offset()]);
+                    self.send_fetch(leader, cx);
+                }
             }
         }
         false

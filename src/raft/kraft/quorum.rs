@@ -47,8 +47,17 @@ impl KRaftReplica {
 
     /// Whether a request names this replica, as far as it names one (KIP-853).
     pub(super) fn is_meant(&self, address: Address) -> bool {
-        address.voter.is_none_or(|voter| voter == self.id)
-            && (address.directory == 0 || address.directory == self.directory)
+        let Address { voter, directory, .. } = address;
+        let has_id = voter.is_none_or(|voter| voter == self.id);
+        if directory == 0 {
+            return check!(rulebook::VOTER_KEY, has_id, ["voterId" = voter, "own" = self.id]);
+        }
+        check!(
+            rulebook::VOTER_KEY,
+            has_id && directory == self.directory,
+            ["voterId" = voter, "own" = self.id],
+            ["directoryId" = directory, "own" = self.directory]
+        )
     }
 
     pub(super) fn on_begin_quorum_request(
@@ -67,7 +76,7 @@ impl KRaftReplica {
             }
             Err(error) => error,
         };
-        Body::BeginQuorumEpochResponse { answer: self.answer(error) }
+        Body::BeginQuorumEpochResponse { answer: self.acknowledge(error) }
     }
 
     pub(super) fn on_end_quorum_request(
@@ -93,7 +102,14 @@ impl KRaftReplica {
             }
             Err(error) => error,
         };
-        Body::EndQuorumEpochResponse { answer: self.answer(error) }
+        Body::EndQuorumEpochResponse { answer: self.acknowledge(error) }
+    }
+
+    fn acknowledge(&self, error: ErrorCode) -> Answer {
+        if error == ErrorCode::None {
+            applied!(rulebook::ACKNOWLEDGE, ["epoch" = self.epoch], ["leaderId" = self.leader()]);
+        }
+        self.answer(error)
     }
 
     /// A leader makes itself known to voters that have not fetched for half the fetch timeout.
@@ -134,6 +150,7 @@ impl KRaftReplica {
         for peer in unacked.iter() {
             if self.connections.is_ready(peer) {
                 let body = Body::EndQuorumEpochRequest { leader: self.id, epoch: self.signed_epoch(), successors };
+                applied!(rulebook::END_QUORUM, ["voterId" = peer]);
                 self.send_request(peer, body, cx);
             }
         }
@@ -144,7 +161,7 @@ impl KRaftReplica {
         if !check!(
             rulebook::EXPECTED_RESPONSE,
             self.connections.expects(from, correlation),
-            ["correlationId" = correlation]
+            ["correlationId" = correlation, "expected" = self.connections.expected(from)]
         ) {
             cx.note(Note::LateAnswer { from });
             return;

@@ -9,7 +9,7 @@ use super::rulebook;
 use super::settings::Behaviour;
 use super::state::{Follower, QuorumRecord, Role, Tally};
 use crate::executor::{MICROS_PER_MILLI, NEVER, in_order};
-use crate::raft::checks::applied;
+use crate::raft::checks::{applied, check_votes};
 use crate::raft::context::Purpose;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::projection::RoleKind;
@@ -51,12 +51,27 @@ impl KRaftReplica {
 
     /// What ends with leadership: its timers, and what clients had appended and was not written (spec 3.3).
     fn leave_leadership(&mut self, cx: &mut Cx<'_>) {
+        applied!(rulebook::ABORT_REQUESTS);
         self.accumulator.clear();
         self.has_upgraded = false;
         self.end_change(Err(ChangeError::NotLeader), cx);
         cx.disarm(&mut self.timers, LINGER);
         cx.disarm(&mut self.timers, CHECK_QUORUM);
         cx.disarm(&mut self.timers, BEGIN_QUORUM);
+    }
+
+    pub(super) fn arm_check_quorum(&mut self, cx: &mut Cx<'_>) {
+        applied!(rulebook::QUORUM_TIMER, ["timeoutMs" = cx.settings.check_quorum_us() / MICROS_PER_MILLI]);
+        cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
+    }
+
+    /// The leader has sent a valid response.
+    pub(super) fn reset_fetch_timer(&mut self, cx: &mut Cx<'_>) {
+        if let Role::Follower { has_fetched, leader_resigned, .. } = &mut self.role {
+            (*has_fetched, *leader_resigned) = (true, false);
+            applied!(rulebook::FETCH_TIMER, ["timeoutMs" = cx.settings.fetch_timeout_ms]);
+            cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
+        }
     }
 
     /// Starts or stops a leader's check-quorum timer after the voters changed. It never expires with one voter (KAFKA-16144).
@@ -67,7 +82,7 @@ impl KRaftReplica {
         if self.voters.all().len() == 1 {
             cx.disarm(&mut self.timers, CHECK_QUORUM);
         } else if cx.settings.rules.check_quorum && self.timers.deadline_us(CHECK_QUORUM) == NEVER {
-            cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
+            self.arm_check_quorum(cx);
         }
     }
 
@@ -75,6 +90,7 @@ impl KRaftReplica {
     pub(super) fn arm_following(&mut self, cx: &mut Cx<'_>) {
         cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
         if self.membership.is_some() {
+            applied!(rulebook::UPDATE_PERIOD);
             cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us());
         }
     }
@@ -107,6 +123,7 @@ impl KRaftReplica {
             self.leave_leadership(cx);
         }
         self.epoch = epoch;
+        applied!(rulebook::UNATTACHED, ["epoch" = epoch]);
         self.role = Role::Unattached { leader };
         self.disarm_following(cx);
         if !self.is_voter() {
@@ -141,7 +158,9 @@ impl KRaftReplica {
         let leader = self.leader();
         self.was_unattached = from == RoleKind::Unattached;
         self.disarm_following(cx);
-        applied!(rulebook::PRE_VOTE, ["epoch" = self.epoch]);
+        if cx.settings.rules.pre_vote {
+            applied!(rulebook::PRE_VOTE, ["epoch" = self.epoch]);
+        }
         self.role = Role::Prospective {
             leader,
             tally: Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet::default() },
@@ -152,6 +171,7 @@ impl KRaftReplica {
         if !cx.settings.rules.pre_vote {
             self.become_candidate(Cause::NoPreVote, cx);
         } else if self.voters.all().len() == 1 {
+            check_votes(&rulebook::MAJORITY_PRE_VOTES, [self.voters.all(), ReplicaSet::default()], self.voters);
             self.become_candidate(Cause::OnlyVoter, cx);
         }
     }
@@ -171,6 +191,7 @@ impl KRaftReplica {
         self.persist(cx);
         self.note_role(from, cause, cx);
         if self.voters.all().len() == 1 {
+            check_votes(&rulebook::MAJORITY_VOTES, [self.voters.all(), ReplicaSet::default()], self.voters);
             self.become_leader(Cause::OnlyVoter, cx);
         }
     }
@@ -183,6 +204,7 @@ impl KRaftReplica {
         let granting = tally.granted;
         assert!(self.voters.is_majority(granting), "Leader without a majority");
         let replicas = self.connections.len();
+        applied!(rulebook::BECOME_LEADER, ["epoch" = self.epoch]);
         self.log.start_epoch(self.epoch);
         self.role = Role::Leader {
             epoch_start: self.log.end_offset(),
@@ -195,7 +217,7 @@ impl KRaftReplica {
         self.high_watermark = None;
         cx.disarm(&mut self.timers, ELECTION);
         if self.voters.all().len() > 1 && cx.settings.rules.check_quorum {
-            cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
+            self.arm_check_quorum(cx);
         }
         cx.arm(&mut self.timers, BEGIN_QUORUM, 0);
         self.reset_connections(cx);
@@ -215,6 +237,7 @@ impl KRaftReplica {
             [u64::from(known.is_none()), known.map_or(0, |end| u64::MAX - end), id.0.into()]
         });
         let successors = Successors::new(others);
+        applied!(rulebook::RESIGN, ["epoch" = self.epoch]);
         self.high_watermark = None;
         self.role = Role::Resigned { unacked: self.voters.others(self.id), successors };
         self.leave_leadership(cx);
@@ -251,6 +274,7 @@ impl KRaftReplica {
 
     /// A Prospective that cannot win goes back to what it knows (spec 3.3).
     pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        applied!(rulebook::PRE_VOTE_FAILED);
         let is_reachable = |leader| match self.behaviour {
             Behaviour::Preview | Behaviour::V1 => self.voters.contains(leader),
             Behaviour::V2 | Behaviour::Unspecified => !self.lacks_leader_endpoints(),

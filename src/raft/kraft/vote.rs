@@ -5,7 +5,7 @@ use super::note::{Cause, Note, Refusal};
 use super::replica::{Cx, KRaftReplica};
 use super::rulebook;
 use super::state::{Role, Tally};
-use crate::raft::checks::{applied, check};
+use crate::raft::checks::{applied, check, check_votes};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::LogEnd;
 
@@ -39,16 +39,20 @@ impl KRaftReplica {
             // Vote and PreVote requests always count as naming no leader (spec 3.3).
             self.adopt(asked_epoch, None, cx);
         }
-        if !check!(rulebook::VOTER_KEY, self.is_meant(address), ["voterId" = address.voter]) {
+        if !self.is_meant(address) {
             return self.refuse_vote(from, pre_vote, Refusal::NotMeant, theirs, ErrorCode::InvalidVoterKey, cx);
         }
         if let Some(why) = self.refusal(from, address.sender, theirs, pre_vote, cx) {
             return self.refuse_vote(from, pre_vote, why, theirs, ErrorCode::None, cx);
         }
         let may_vote = matches!(self.role, Role::Unattached { .. } | Role::Prospective { .. });
-        if !pre_vote && self.voted.is_none() && may_vote {
+        if pre_vote {
+            applied!(rulebook::GRANT_PRE_VOTE, ["replicaId" = from]);
+        } else if self.voted.is_none() && may_vote {
             applied!(rulebook::GRANT_VOTE, ["votedId" = from]);
             self.add_vote(from, address.sender, cx);
+        } else {
+            applied!(rulebook::REPEAT_VOTE, ["votedId" = self.voted]);
         }
         let (epoch, end) = self.log_position();
         cx.note(match self.voted.filter(|&before| before != from && !pre_vote) {
@@ -72,8 +76,20 @@ impl KRaftReplica {
             );
             (!is_up_to_date && rules.compare_logs).then_some(Refusal::LogBehind)
         };
-        let one_vote =
-            |is_free: bool| check!(rulebook::ONE_VOTE, is_free, ["votedId" = self.voted], ["replicaId" = from]);
+        let one_vote = |is_free: bool| {
+            if self.voted == Some(from) && !is_same_disk {
+                let (ids, voted) = (self.voted, self.voted_directory);
+                check!(
+                    rulebook::ONE_VOTE,
+                    is_free,
+                    ["votedId" = ids],
+                    ["replicaId" = from],
+                    ["directoryId" = directory, "votedDirectoryId" = voted]
+                )
+            } else {
+                check!(rulebook::ONE_VOTE, is_free, ["votedId" = self.voted], ["replicaId" = from])
+            }
+        };
         if pre_vote {
             let contact = match self.role {
                 Role::Leader { .. } => Some(Refusal::Leads),
@@ -81,7 +97,13 @@ impl KRaftReplica {
                 Role::Follower { leader, has_fetched: true, .. } => Some(Refusal::Fetched(leader)),
                 _ => None,
             };
-            check!(rulebook::LEADER_CONTACT, contact.is_none(), ["leaderId" = self.leader()]);
+            let has_fetched = matches!(self.role, Role::Follower { has_fetched: true, .. });
+            check!(
+                rulebook::LEADER_CONTACT,
+                contact.is_none(),
+                ["state" = self.role.kind()],
+                ["hasFetched" = has_fetched]
+            );
             return contact.or_else(compare_logs);
         }
         let known_leader = match self.role {
@@ -126,6 +148,7 @@ impl KRaftReplica {
             Role::Prospective { tally, .. } => (tally, true),
             Role::Candidate { tally, .. } => (tally, false),
             Role::Unattached { .. } | Role::Leader { .. } | Role::Follower { .. } | Role::Resigned { .. } => {
+                applied!(rulebook::LATE_VOTE, ["state" = self.role.kind()]);
                 cx.note(Note::LateAnswer { from });
                 return true;
             }
@@ -133,13 +156,7 @@ impl KRaftReplica {
         record(tally, from, granted);
         let have = tally.granted.len();
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
-        let is_won = check!(
-            *rule,
-            voters.is_majority(tally.granted),
-            ["votes" = have, "majority" = voters.majority()],
-            ["grantedBy" = tally.granted],
-            ["rejectedBy" = tally.refused]
-        );
+        let is_won = check_votes(rule, [tally.granted, tally.refused], voters);
         let can_still_win = voters.is_majority(voters.all().without(tally.refused));
         cx.note(Note::Counted {
             from,

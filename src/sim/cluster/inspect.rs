@@ -109,6 +109,13 @@ impl Sim {
         self.watch.violations()
     }
 
+    /// The first step in which a node discarded a committed entry and left it on too few voters.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn first_discard_of_committed(&self) -> Option<u64> {
+        self.watch.first_discard()
+    }
+
     /// The entry at an offset that was ever seen committed, whoever knows it now.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {

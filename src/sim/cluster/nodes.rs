@@ -1,5 +1,6 @@
 //! Starts and stops nodes, and gives access to their drivers.
 
+use super::stopped::StoppedExecutor;
 use super::{Client, Driver, Member, Sim};
 use crate::executor::{MockEventExecutor, MockTime, NEVER};
 use crate::raft::{Ended, Environment, Failure, RaftClient, RaftClientDriver, Replica, ReplicaId, TimerTable};
@@ -42,8 +43,9 @@ impl Sim {
                 } else {
                     (driver.client().replica().timers().stopped(), driver.client().executor().counters().0)
                 };
+                let executor = Some(StoppedExecutor::of(&driver).into());
                 let disk = driver.stop(keep_unflushed);
-                self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks };
+                self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
                 self.watch.stopped(id);
                 self.desk.forget(id);
             }

@@ -16,6 +16,8 @@ pub(super) struct HighWatermark {
     voters: Voters,
     /// The epoch of the last leader that was looked at.
     led: u32,
+    /// The first step in which a node discarded a committed entry and left it on too few voters.
+    pub first_discard: Option<u64>,
 }
 
 impl HighWatermark {
@@ -32,7 +34,9 @@ impl HighWatermark {
         }
         // A log that became shorter may have been counted.
         if status.end_offset < self.highest && before.end_offset >= self.highest {
+            let known = found.len();
             self.count_majority(it, found);
+            self.first_discard = self.first_discard.or((found.len() > known).then_some(it.step));
         }
     }
 

@@ -5,7 +5,7 @@
 
 use super::committed::is_same;
 use super::property::{Property, Touched, Violation};
-use crate::raft::{Entry, RoleKind};
+use crate::raft::{Entry, ReplicaId, RoleKind};
 
 /// Where the log of each leader ended: its epoch, and its last entry with its offset.
 #[derive(Clone, Debug)]
@@ -16,6 +16,11 @@ pub(super) struct LeaderAppendOnly {
 impl LeaderAppendOnly {
     pub(super) fn new(replicas: u8) -> Self {
         Self { ends: vec![None; usize::from(replicas)] }
+    }
+
+    /// A node that restarts is no longer the leader that it was, even if a lost disk lets it lead the same epoch again.
+    pub(super) fn stopped(&mut self, replica: ReplicaId) {
+        self.ends[replica.index()] = None;
     }
 
     pub(super) fn look(&mut self, it: &Touched<'_>, found: &mut Vec<Violation>) {

@@ -119,6 +119,7 @@ impl Watch {
     pub fn stopped(&mut self, replica: ReplicaId) {
         self.linearizable_reads.stopped(replica);
         self.monotonic.stopped(replica);
+        self.leader_append_only.stopped(replica);
     }
 
     /// The entry at an offset that was ever seen committed.
@@ -129,6 +130,10 @@ impl Watch {
 
     pub(super) const fn committed_log(&self) -> &crate::raft::Log {
         &self.committed.log
+    }
+
+    pub(super) const fn first_discard(&self) -> Option<u64> {
+        self.high_watermark.first_discard
     }
 
     /// What was broken so far, in order.

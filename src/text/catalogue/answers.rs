@@ -153,7 +153,13 @@ impl<L: Localized> Answers for L {
         let locale = self.locale();
         let (property, meaning) = self.property(words, violation.property);
         let nodes = [violation.replica].into_iter().chain(violation.other).map(|id| locale.node(id));
-        let entry = violation.offset.map(|offset| locale.entry(words, offset));
+        // For these properties, the offset is the end of the committed entries.
+        let offset = match violation.property {
+            Property::MonotonicEpoch | Property::MonotonicCommit | Property::LeaderHighWatermark => None,
+            Property::HighWatermarkOnMajority => violation.offset.and_then(|end| end.checked_sub(1)),
+            _ => violation.offset,
+        };
+        let entry = offset.map(|offset| locale.entry(words, offset));
         let details = locale.list(nodes.chain([locale.term(words, violation.epoch)]).chain(entry));
         say!(self, "guarantee-violated", property, event = violation.step, details, meaning)
     }

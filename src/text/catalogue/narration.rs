@@ -19,7 +19,9 @@ fn violation(locale: Locale, words: &Words, property: Property, term: u32, missi
     match property {
         Property::ElectionSafety => say!(locale, "violated-election-safety", term = locale.term(words, term)).capital(),
         Property::LeaderAppendOnly => say!(locale, "violated-leader-append-only"),
-        Property::LogMatching => say!(locale, "violated-log-matching", entry_word = words.entry),
+        Property::LogMatching => {
+            say!(locale, "violated-log-matching", entry_word = words.entry, term_word = words.epoch)
+        }
         Property::LeaderCompleteness => say!(locale, "violated-leader-completeness", entry_word = words.entry),
         Property::StateMachineSafety => {
             say!(locale, "violated-state-machine-safety", entries_word = words.entries, index_word = words.place)

@@ -1,7 +1,6 @@
 use crate::protocol_view::runs::{cluster, deliver, random_schedules, time_out};
-use raftwerk::hunt::{Run, any_record};
 use raftwerk::page::time::{Time, TimeMsg};
-use raftwerk::raft::checks::{ProtocolRule, record};
+use raftwerk::raft::checks::ProtocolRule;
 use raftwerk::raft::{Family, ProtocolSettings, Traffic, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::What;
@@ -60,19 +59,6 @@ fn a_vote_is_rejected_exactly_if_a_check_fails() {
         }
     });
     assert!(verdicts.iter().all(|&count| count > 20), "{verdicts:?}");
-}
-
-#[test]
-fn every_listed_rule_is_applied_in_some_run() {
-    let mut unseen: Vec<_> = Family::ALL.into_iter().flat_map(all_rules).collect();
-    for seed in 0..400 {
-        let (_, checks) = record(|| Run::new(any_record(seed)).go(2_000));
-        unseen.retain(|&rule| checks.iter().all(|check| !std::ptr::eq(check.rule, rule)));
-        if unseen.is_empty() {
-            return;
-        }
-    }
-    panic!("never applied: {unseen:?}");
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Checks what the explanations claim about random states against what the engine then does.
 
 use crate::properties::random::{Random, seeds, try_apply};
-use raftwerk::explain::{Because, Headline, commit_status, headline, holders, prospect, reason};
+use raftwerk::explain::{Because, Headline, commit_status, headline, holders, prospect, reach, reason};
 use raftwerk::hunt::Run;
-use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
 use raftwerk::session::{Condition, Session};
 use raftwerk::sim::{Command, EventName, LinkConditions, Sim, What};
 use raftwerk::text::TONGUES;
@@ -121,6 +121,20 @@ fn is_confirmed(sim: &Sim, id: ReplicaId, because: Because, votes: ReplicaSet) -
     let (election, term) = (Election::hold(sim, id), sim.status(id).expect("a node").epoch);
     let is_lost = election.won_term().is_none();
     let vote_of = |voter| sim.status(voter).filter(|it| it.epoch == term).and_then(|it| it.voted);
+    // No time passes on the fork, so it cannot outlast loyalty to a leader that is gone. The audit plays those claims.
+    let awaits_timeout = |voter| {
+        let followed = sim.status(voter).and_then(|it| it.leader).or_else(|| Some(sim.leader()?.0));
+        let is_heard = |leader| {
+            sim.replica(leader).is_some_and(|it| it.status().role == RoleKind::Leader)
+                && !sim.is_paused(leader)
+                && reach(sim, leader, Voters::new(ReplicaSet::only(voter))).contains(voter)
+        };
+        election.all_said(ReplicaSet::only(voter), &["leader_lives", "ignored", "fetched"])
+            && !followed.is_some_and(is_heard)
+    };
+    if sim.ids().any(awaits_timeout) {
+        return true;
+    }
     match because {
         Because::Nothing => {
             let tally = sim.votes(id).expect("it is running");

@@ -1,11 +1,15 @@
 //! Any run reopens from its link and from its file with the same digests and the same future.
 
 use crate::properties::random::{Random, seeds};
-use crate::properties::script::{Script, command, id, open, open_link, raft};
+use crate::properties::script::{Script, command, id, open, open_link};
 use raftwerk::scenario::{from_json, link, to_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Plan};
 use serde_json::json;
+
+fn raft(replicas: u8, settings: &serde_json::Value) -> Session {
+    open(json!({"format": 1, "behaviour": 3, "replicas": replicas, "protocol": {"classic": settings}}))
+}
 
 fn assert_reopens(session: &Session, context: &str) {
     let record = session.record();
@@ -74,7 +78,7 @@ fn any_run_survives_sharing_and_a_refused_action_changes_nothing() {
 
 #[test]
 fn e01_a_skipped_plan_stays_skipped_in_a_link() {
-    let mut session = raft(3, json!({}));
+    let mut session = raft(3, &json!({}));
     session.plan(Plan { at_us: 1_000_000, command: command(json!({"restart": {"replica": 1}})) }).expect("a plan");
     session.run_ms(3_000);
     session.crash(1);
@@ -96,7 +100,7 @@ fn a_feasible_plan_that_precedes_the_commands_of_a_file_runs_after_them() {
 
 #[test]
 fn times_that_a_link_cannot_hold_are_not_accepted() {
-    let mut session = raft(1, json!({}));
+    let mut session = raft(1, &json!({}));
     assert!(session.plan(Plan { at_us: u64::MAX - 1, command: Command::Heal }).is_err());
     session.crash(1);
     session.set_playhead(u64::MAX - 1);

@@ -124,8 +124,9 @@ fn wanted() -> Vec<(String, Record)> {
     wiped.seek(wiped.position() + 30);
     all.push(("wiped".into(), wiped.record()));
     let mut repaired = played(Record::of(Family::Classic).with_latest_behaviour());
-    let (replica, _) = repaired.leader().expect("a leader");
-    let replica = ReplicaId(if replica.0 == 4 { 3 } else { 4 });
+    let (leader, _) = repaired.leader().expect("a leader");
+    let is_follower = |&id: &ReplicaId| id != leader && repaired.sim().replica(id).is_some();
+    let replica = repaired.sim().ids().find(is_follower).expect("a running follower");
     let wipe = [Command::Crash { replica, keep_unflushed: false }, Command::Restart { replica, is_wiped: true }];
     repaired.act_all(&wipe).expect("it is running");
     repaired.seek(repaired.position() + 100);

@@ -1,7 +1,9 @@
 //! Full answers about elections and log entries: a reason code together with the facts of the cluster behind it.
 
+use crate::explain::durability::has_guarantees;
 use crate::explain::{
-    Because, Prospect, Question, Reason, acknowledged, commit_status, holders, is_superseded, prospect, wiped_voters,
+    Because, Prospect, Question, Reason, acknowledged, commit_status, has_active_leader, holders, is_superseded,
+    is_timer_cancelled, prospect, unaware_voters, wiped_voters,
 };
 use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
 use crate::sim::Sim;
@@ -36,10 +38,31 @@ impl<'a> Answerer<'a> {
 
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
         let (sim, words) = (self.sim, self.say.1);
-        let Prospect { because, votes } = prospect(sim, self.now_us, id);
+        let Prospect { because, votes, after } = prospect(sim, self.now_us, id);
         let is_shutting_down =
             || sim.timers(id).is_some_and(|(it, _)| it.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown));
+        let term = sim.status(id).map_or(0, |status| status.epoch);
+        let (is_stale, unaware) = (sim.leader().is_some_and(|(_, latest)| latest > term), unaware_voters(sim));
+        let is_asleep = because == Because::Nothing && is_timer_cancelled(sim, id);
         let answer = match because {
+            _ if is_asleep => tr!(in self.language, "answer-timer-cancelled"),
+            Because::Nothing if !after.is_empty() => {
+                let (after, votes) = (self.say.nodes(after), self.say.nodes(votes));
+                tr!(in self.language, "answer-can-win-after", after = after, nodes = votes).by("Raft §5.2")
+            }
+            Because::Leads if is_stale => {
+                let (leader, term) = sim.leader().unwrap_or((id, 0));
+                let (leader, term) = (self.say.nodes(ReplicaSet::only(leader)), self.say.term(term));
+                tr!(in self.language, "answer-stale-leader", leader = leader, term = term).by("Raft §5.1")
+            }
+            Because::IsObserver if unaware.contains(id) => tr!(in self.language, "answer-unaware"),
+            Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing }
+                if !refusing.iter().any(|voter| has_active_leader(sim, voter)) =>
+            {
+                let message =
+                    if refusing.without(unaware).is_empty() { "answer-unaware-voters" } else { "answer-loyal-voters" };
+                self.say.about(message, refusing).by("KIP-853 · KIP-996")
+            }
             Because::Nothing => self.say.about("answer-can-win", votes).by("Raft §5.2"),
             Because::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => {
                 self.language.reason(words, Reason::NewDisk)
@@ -59,7 +82,7 @@ impl<'a> Answerer<'a> {
         };
         Candidacy {
             id,
-            can_win: matches!(because, Because::Nothing | Because::Leads),
+            can_win: because == Because::Nothing && !is_asleep || because == Because::Leads && !is_stale,
             says: self.say.join([joint, answer]),
         }
     }
@@ -96,7 +119,8 @@ impl<'a> Answerer<'a> {
             (Because::NoSuchEntry, _) => return general(),
             (Because::IsCommitted { .. }, _) => tr!(in self.language, "answer-entry-committed").by(say.1.source),
             _ if is_superseded(sim, offset, entry) => {
-                tr!(in self.language, "answer-entry-superseded").by("Raft §5.4.3")
+                let message = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
+                tr!(in self.language, message).by("Raft §5.4.3")
             }
             (Because::NotInTheLeadersLog { leader }, _) => {
                 say.about("answer-entry-differs", ReplicaSet::only(leader)).by("Raft §5.3")

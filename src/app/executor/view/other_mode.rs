@@ -3,7 +3,7 @@
 //! The modes do not take the same number of steps: a self-rescheduling poll can wake up with nothing to do. The mirror
 //! therefore follows the run's events by time, node and name, not by position.
 
-use super::queues::Executors;
+use super::queues::{Executors, Mode};
 use crate::raft::Form;
 use crate::session::Session;
 use crate::sim::{Command, Digests, EventName, NextEvent, Placed, Sim, TraceEvent, What};
@@ -70,6 +70,11 @@ impl Mirror {
 
     /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
     pub fn compare(&mut self, session: &Session) -> Option<Comparison> {
+        self.other_mode(session).map(|(mode, has_diverged)| Comparison { executors: Executors::of(mode), has_diverged })
+    }
+
+    /// Like [`Self::compare`], with the details that the panel shows.
+    pub(crate) fn other_mode(&mut self, session: &Session) -> Option<(Mode, bool)> {
         if session.begun() > EVENTS_MAX {
             return None;
         }
@@ -92,7 +97,6 @@ impl Mirror {
             follow(&mut other, cause, own.tasks_into(), &mut trace);
         }
         let is_same = own.sent() == other.sent() && own.ids().all(|id| own.status(id) == other.status(id));
-        let executors = Executors::new(session, &other, Some(&self.sim), &trace);
-        Some(Comparison { executors, has_diverged: !is_same && !session.is_open() })
+        Some((Mode::new(session, &other, Some(&self.sim), &trace), !is_same && !session.is_open()))
     }
 }

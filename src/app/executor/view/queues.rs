@@ -3,7 +3,7 @@
 use crate::app::common::view::wording::{self, language};
 use crate::raft::{Form, ReplicaId, TaskKind};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEvent, What};
+use crate::sim::{Command, Sim, TraceEvent, What};
 use crate::tr;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +28,116 @@ pub struct Queues {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NodeExecutor {
+    pub id: ReplicaId,
+    pub name: String,
+    /// For a stopped executor, `ran` ends with its last task, and `cancelled` has the tasks that it dropped.
+    pub queues: Queues,
+    pub is_stopped: bool,
+    pub can_cancel: bool,
+    /// The number of messages in the `RaftMessageQueue`, which exists only with one poll event.
+    pub queued_messages: usize,
+    /// The message that the current event took from that queue.
+    pub taken_message: Option<String>,
+}
+
+/// The executors of all nodes in one executor mode.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mode {
+    pub form: Form,
+    pub nodes: Vec<NodeExecutor>,
+}
+
+/// Names the tasks of one event.
+struct Reader<'a> {
+    session: &'a Session,
+    sim: &'a Sim,
+    before: Option<&'a Sim>,
+    trace: &'a [TraceEvent],
+}
+
+impl Reader<'_> {
+    fn task(&self, (due_us, number, kind): (u64, u64, TaskKind)) -> Task {
+        let name = match kind {
+            TaskKind::Poll => "poll".into(),
+            TaskKind::PollState => "poll-state".into(),
+            TaskKind::PollListeners => "poll-listeners".into(),
+            TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().mark(from)),
+            TaskKind::Request => match self.trace.first().map(|event| event.what) {
+                Some(What::Command(Command::Shutdown { .. })) => tr!("task-shutdown"),
+                Some(What::Command(Command::Resign { .. })) => tr!("task-resign"),
+                Some(What::Command(Command::Append { .. })) => tr!("task-append"),
+                _ => tr!("task-request"),
+            },
+            TaskKind::Timer(_) => language().task(kind),
+        };
+        Task { number, name: wording::plain(self.session, &name), due_us }
+    }
+
+    fn ran(&self, id: ReplicaId) -> Vec<Task> {
+        let task = |event: &TraceEvent| match event.what {
+            What::Task { number, kind, .. } if event.replica == id => Some(self.task((event.at_us, number, kind))),
+            _ => None,
+        };
+        self.trace.iter().filter_map(task).collect()
+    }
+
+    fn running(&self, id: ReplicaId) -> Option<Queues> {
+        let (client, ran) = (self.sim.raft_client(id)?, self.ran(id));
+        let (ready, scheduled): (Vec<Task>, Vec<Task>) =
+            client.queue().into_iter().map(|it| self.task(it)).partition(|it| it.due_us <= self.sim.now_us());
+        let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
+        let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|it| it.number != number);
+        let cancelled = waiting.into_iter().filter(|it| is_gone(it.1)).map(|it| self.task(it)).collect();
+        Some(Queues {
+            ran,
+            ready,
+            scheduled,
+            cancelled,
+            count: client.executor().counters().1,
+            idle: client.empty_polls(),
+        })
+    }
+
+    fn stopped(&self, id: ReplicaId) -> Option<Queues> {
+        let (history, mut ran) = (self.sim.stopped_executor(id)?, self.ran(id));
+        if ran.is_empty() {
+            ran.extend(history.last.map(|task| self.task((0, task.number, task.kind))));
+        }
+        let cancelled = history.dropped.iter().map(|&task| self.task(task)).collect();
+        Some(Queues { ran, cancelled, count: history.count, idle: history.idle, ..Queues::default() })
+    }
+
+    fn node(&self, id: ReplicaId) -> NodeExecutor {
+        let client = self.sim.raft_client(id);
+        let queued_messages = client.map_or(0, |client| client.inbox_len());
+        let delivered = self.trace.iter().find_map(|event| match event.what {
+            What::Delivered { from, is_wasted: false, .. } if event.replica == id && queued_messages == 0 => Some(from),
+            _ => None,
+        });
+        let message = |from| wording::plain(self.session, &tr!("executor-message-taken", from = language().mark(from)));
+        NodeExecutor {
+            id,
+            name: wording::node(self.session, id),
+            queues: self.running(id).or_else(|| self.stopped(id)).unwrap_or_default(),
+            is_stopped: client.is_none(),
+            can_cancel: client.is_some() && !self.sim.is_paused(id),
+            queued_messages,
+            taken_message: delivered.map(message),
+        }
+    }
+}
+
+impl Mode {
+    /// The executors of `sim`, whose last event started from `before` and left `trace`.
+    pub(crate) fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
+        let reader = Reader { session, sim, before, trace };
+        Self { form: sim.settings().client.form, nodes: sim.ids().map(|id| reader.node(id)).collect() }
+    }
+}
+
+/// The executors of the running nodes.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Executors {
     pub form: Form,
     /// Each node with its name; a node that is down has no executor.
@@ -38,42 +148,12 @@ impl Executors {
     /// The executors of `sim`, whose last event started from `before` and left `trace`.
     #[must_use]
     pub fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
-        let task = |(due_us, number, kind): (u64, u64, TaskKind)| {
-            let name = match kind {
-                TaskKind::Poll => "poll".into(),
-                TaskKind::PollState => "poll-state".into(),
-                TaskKind::PollListeners => "poll-listeners".into(),
-                TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().mark(from)),
-                TaskKind::Request => tr!("task-request"),
-                TaskKind::Timer(_) => language().task(kind),
-            };
-            Task { number, name: wording::plain(session, &name), due_us }
-        };
-        let queues = |id: ReplicaId| {
-            let client = sim.raft_client(id)?;
-            let has_run = |event: &TraceEvent| match event.what {
-                What::Task { number, kind, .. } if event.replica == id => Some(task((event.at_us, number, kind))),
-                _ => None,
-            };
-            let ran: Vec<Task> = trace.iter().filter_map(has_run).collect();
-            let (ready, scheduled): (Vec<Task>, Vec<Task>) =
-                client.queue().into_iter().map(task).partition(|it| it.due_us <= sim.now_us());
-            let waiting = before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
-            let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|it| it.number != number);
-            let cancelled = waiting.into_iter().filter(|it| is_gone(it.1)).map(task).collect();
-            Some(Queues {
-                ran,
-                ready,
-                scheduled,
-                cancelled,
-                count: client.executor().counters().1,
-                idle: client.empty_polls(),
-            })
-        };
-        Self {
-            form: sim.settings().client.form,
-            nodes: sim.ids().map(|id| (id, wording::node(session, id), queues(id))).collect(),
-        }
+        Self::of(Mode::new(session, sim, before, trace))
+    }
+
+    pub(crate) fn of(mode: Mode) -> Self {
+        let node = |it: NodeExecutor| (it.id, it.name, (!it.is_stopped).then_some(it.queues));
+        Self { form: mode.form, nodes: mode.nodes.into_iter().map(node).collect() }
     }
 
     /// The number of tasks that the running nodes have run.

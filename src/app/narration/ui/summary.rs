@@ -17,6 +17,9 @@ use crate::text::Notice;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// Bytes approximate the width in both languages.
+const LONG_HEADLINE_BYTES: usize = 75;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct NarrationProps {
     pub title: String,
@@ -43,6 +46,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
             { says(sentence, names, on) }
         }
     };
+    let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
     let toggle = {
         let has_rule = has_rule.clone();
         Callback::from(move |_: MouseEvent| has_rule.set(!*has_rule))
@@ -50,7 +54,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
     html! {
         <>
             <p class="title">{ title.clone() }</p>
-            <h1 class={classes!("headline", narration.broken.map(|_| "alarm"))} aria-live="polite">{ says(&narration.headline) }</h1>
+            <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
                 <p class="do"><button class="quiet" type="button" onclick={on.reform(move |_| Action::Page(Msg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
             }

@@ -1,4 +1,6 @@
 //! Projections of the run.
 
+mod headline;
 pub mod last_event;
+mod stall;
 pub mod summary;

@@ -1,7 +1,8 @@
 //! The headline, and a sentence about the last change. Both depend only on the run and the position.
 
+use super::headline::{Summary, summary};
 use crate::app::common::view::wording;
-use crate::explain::{Change, Headline, Write, change, explain, headline};
+use crate::explain::{Change, Write, change, explain};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::Sim;
@@ -121,6 +122,7 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Op
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
     let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
+    let has_two_sets = session.sim().voters().both().is_some();
     let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
     let about = |message, id| phrases.about(message, ReplicaSet::only(id));
     let brief = match change {
@@ -141,12 +143,17 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Op
             tr!(message, node = language.who(id), term = phrases.term(role.epoch))
         }
         Change::Elected { leader, .. } if is_joint(leader) => about("brief-elected-jointly", leader),
-        Change::Committed { leader, .. } if is_joint(leader) => {
+        // No single count describes the two majorities of a joint configuration.
+        Change::Elected { leader, .. } if has_two_sets => {
+            language.note(leader, &notes.rfind(|note| note.role_change().is_some())?)
+        }
+        Change::Committed { leader, .. } if is_joint(leader) || has_two_sets => {
             language.note(leader, &notes.find(|note| note.commit().is_some())?)
         }
         Change::Stopped(id) if has(|what| matches!(what, What::Command(Command::Pause { .. }))) => {
             about("brief-paused", id)
         }
+        Change::Stopped(id) if has_two_sets => about("brief-down", id),
         Change::Started(id) if has(|what| matches!(what, What::Command(Command::Restart { is_wiped: true, .. }))) => {
             about("brief-wiped", id)
         }
@@ -161,11 +168,8 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Op
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));
     let last = last_moment(session);
-    let said = headline(session.sim(), last.map(|(_, change, _)| change));
-    let broken = match said {
-        Headline::Broken { step, .. } => Some(step),
-        _ => None,
-    };
+    let Summary { text: headline, lesson } = summary(session, last.map(|(_, change, _)| change));
+    let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_step()) } else { last.map(|(_, _, trace)| trace) };
     let explanation = trace.map(|trace| explain(trace, is_single && session.is_open()));
     let sentence = explanation.as_ref().map(|explanation| wording::sentence(session, explanation));
@@ -177,8 +181,8 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
         None => Sentence::default(),
     };
     Narration {
-        headline: language.headline(words, &said),
-        lesson: said.lesson(),
+        headline,
+        lesson,
         broken,
         is_at_break: broken == Some(session.position()),
         brief,

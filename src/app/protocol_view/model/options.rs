@@ -2,7 +2,8 @@
 
 use super::frames::Frames;
 use crate::app::cluster::model::actions::Chosen;
-use crate::app::executor::view::other_mode::{Comparison, Mirror};
+use crate::app::executor::view::other_mode::Mirror;
+use crate::app::executor::view::queues::Mode;
 use crate::app::sequence::view::geometry::Spacing;
 use crate::app::shell::model::view_state::{Look, Panel};
 use crate::session::Session;
@@ -51,7 +52,8 @@ pub struct ProtocolView {
     pub(crate) expanded: Option<EventName>,
     pub(crate) frames: Frames,
     mirror: Option<Box<Mirror>>,
-    pub(crate) comparison: Option<Comparison>,
+    /// The other executor mode, and whether it has diverged.
+    pub(crate) comparison: Option<(Mode, bool)>,
 }
 
 impl Default for ProtocolView {
@@ -108,7 +110,7 @@ impl ProtocolView {
             (None, _) => None,
         };
         if (if look.is_close { Some(self.pane) } else { lesson }) == Some(Pane::Modes) {
-            self.comparison = self.mirror.get_or_insert_with(|| Box::new(Mirror::new(session))).compare(session);
+            self.comparison = self.mirror.get_or_insert_with(|| Box::new(Mirror::new(session))).other_mode(session);
         } else {
             (self.mirror, self.comparison) = (None, None);
         }

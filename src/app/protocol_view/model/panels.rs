@@ -6,7 +6,7 @@ use crate::app::Page;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::common::view::wording;
 use crate::app::executor::view::other_mode::EVENTS_MAX;
-use crate::app::executor::view::queues::Executors;
+use crate::app::executor::view::queues::Mode;
 use crate::app::forecast::view::{Forecast, elections, entries};
 use crate::app::import_logs::view::{panels as imported, table::log_table};
 use crate::app::next_events::view::rows::{NextEvent, next_events};
@@ -50,7 +50,7 @@ pub struct Contents {
     pub rules: Option<Rc<Rules>>,
     pub sequence: Option<Rc<Sequence>>,
     /// The executors in the run's mode and perhaps in the other, and a warning.
-    pub executors: Option<Rc<(Vec<Executors>, Option<String>)>>,
+    pub executors: Option<Rc<(Vec<Mode>, Option<String>)>>,
     /// Also `None` while the run plays, or if the rows would reveal an answer.
     pub forecasts: Option<Vec<Forecast>>,
 }
@@ -145,13 +145,13 @@ impl Page {
         references.entries.iter().filter_map(|number| number.checked_sub(wording::words(session).first)).collect()
     }
 
-    fn executors(&self, session: &Session, before: Option<&Sim>, compares: bool) -> (Vec<Executors>, Option<String>) {
+    fn executors(&self, session: &Session, before: Option<&Sim>, compares: bool) -> (Vec<Mode>, Option<String>) {
         let trace = if before.is_some() { session.last_step() } else { &[] };
-        let own = Executors::new(session, session.sim(), before, trace);
+        let own = Mode::new(session, session.sim(), before, trace);
         match (compares, &self.protocol.comparison) {
             (false, _) => (vec![own], None),
-            (true, Some(other)) => {
-                (vec![own, other.executors.clone()], other.has_diverged.then(|| label!("executor-diverged")))
+            (true, Some((other, has_diverged))) => {
+                (vec![own, other.clone()], has_diverged.then(|| label!("executor-diverged")))
             }
             (true, None) => (vec![own], Some(label!("executor-too-long", count = EVENTS_MAX))),
         }

@@ -1,0 +1,127 @@
+//! The headline for the present moment.
+//!
+//! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, nodes that are not
+//! voters, and the two voter sets of a joint configuration.
+
+use super::stall;
+use crate::app::common::view::wording::{self, language};
+use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
+use crate::explain::{Change, Headline, Write, headline, holders};
+use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::session::Session;
+use crate::sim::{Property, Sim, Violation};
+use crate::text::{Part, Phrases, Sentence, Thing};
+use crate::tr;
+
+pub(super) struct Summary {
+    pub text: Sentence,
+    /// The lesson that explains it.
+    pub lesson: Option<&'static str>,
+}
+
+/// For the old and the new voters: how many of `some` are among them, how many they are, and their majority.
+fn joint_counts(voters: Voters, some: ReplicaSet) -> Option<[[u32; 3]; 2]> {
+    Some(voters.both()?.map(|set| [set.intersection(some).len(), set.len(), Voters::new(set).majority()]))
+}
+
+fn joint_tally(sim: &Sim, message: &str, node: ReplicaId) -> Option<Sentence> {
+    let tally = sim.votes(node)?;
+    let [[old, _, old_need], [new, _, new_need]] = joint_counts(tally.voters, tally.granted)?;
+    Some(tr!(message, node = language().who(node), old = old, old_need = old_need, new = new, new_need = new_need))
+}
+
+/// An uncommitted write in a cluster whose nodes are not all in one voter set.
+fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
+    let (voters, term_word) = (sim.voters(), phrases.1.epoch);
+    if voters.both().is_none() && sim.ids().all(|id| sim.is_voter(id)) {
+        return None;
+    }
+    let all = holders(sim, write.offset, sim.log(sim.leader()?.0)?.get(write.offset)?);
+    let voting: ReplicaSet = all.iter().filter(|&id| sim.is_voter(id)).collect();
+    let name = language().write(write.key, write.value);
+    let write = Sentence::from(Part::Thing(Thing::Entry(write.offset), name.into()));
+    let copies = if all == voting {
+        tr!("headline-voter-count", count = voting.len())
+    } else {
+        tr!("headline-mixed-count", all = all.len(), count = voting.len())
+    };
+    Some(match (joint_counts(voters, voting), voters.is_majority(voting), is_old) {
+        (Some([[old, old_size, old_need], [new, new_size, new_need]]), false, _) => tr!(
+            "headline-joint-replicating",
+            write = write,
+            old = old,
+            old_size = old_size,
+            old_need = old_need,
+            new = new,
+            new_size = new_size,
+            new_need = new_need
+        ),
+        (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
+        (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
+        (None, false, _) => tr!("headline-needs-voters", write = write, nodes = copies, need = voters.majority()),
+        (None, true, false) => tr!("headline-replicated", write = write, nodes = copies),
+        (None, true, true) => tr!("headline-voters-older-term", write = write, nodes = copies, term_word = term_word),
+    })
+}
+
+/// The violations whose property alone does not say what happened.
+fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
+    let Violation { property, step, replica, other, offset, .. } = *sim.violations().first()?;
+    let violation = match property {
+        Property::StateMachineSafety if other.is_some() => tr!("violated-same-state", entries_word = phrases.1.entries),
+        Property::HighWatermarkOnMajority if sim.first_discard_of_committed() == Some(step) => {
+            tr!("violated-discarded", node = language().who(replica), entry = phrases.entry(offset?.checked_sub(1)?))
+        }
+        _ => return None,
+    };
+    Some(tr!("headline-violation", violation = violation))
+}
+
+fn specific(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
+    let is_joint = |id| sim.votes(id).is_some_and(|tally| tally.voters.both().is_some());
+    match *headline {
+        Headline::Broken { .. } => violation(sim, phrases).map(Sentence::capital),
+        Headline::Waits { write, is_old, .. } => replication(sim, phrases, write, is_old),
+        Headline::Asks { candidate, .. } => {
+            joint_tally(sim, "headline-joint-candidate", candidate).map(Sentence::capital)
+        }
+        Headline::PreVote { candidates, .. } if candidates.len() == 1 => {
+            joint_tally(sim, "headline-joint-pre-vote", candidates.iter().next()?).map(Sentence::capital)
+        }
+        Headline::Rivals { candidates, .. } if candidates.iter().any(is_joint) => {
+            Some(phrases.about("headline-joint-candidates", candidates))
+        }
+        _ => None,
+    }
+}
+
+const fn lesson(stall: Stall) -> Option<&'static str> {
+    match stall.cause {
+        Cause::TooFewRunning { set: Some(_), .. } => Some("joint-consensus"),
+        Cause::TooFewRunning { .. } | Cause::Partitioned => Some("how-many-may-fail"),
+        Cause::NarrowTimeouts { .. } => Some("two-ask-at-once"),
+        Cause::OlderEntries => Some("old-entry"),
+        _ => None,
+    }
+}
+
+pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
+    let (sim, phrases) = (session.sim(), Phrases(language(), wording::words(session)));
+    let (marks, commands) = (session.marks(), session.commands());
+    let past = Past {
+        now_us: session.playhead_us(),
+        marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],
+        commands: &commands[..commands.partition_point(|placed| placed.step < session.position())],
+    };
+    let headline = headline(sim, last);
+    let stall = match headline {
+        Headline::Broken { .. } => None,
+        Headline::TooFew { .. } => without_quorum(sim),
+        _ => diagnose(sim, past),
+    };
+    if let Some(stall) = stall {
+        return Summary { text: stall::describe(phrases, stall), lesson: lesson(stall) };
+    }
+    let text = specific(sim, phrases, &headline).unwrap_or_else(|| language().headline(phrases.1, &headline));
+    Summary { text, lesson: headline.lesson() }
+}

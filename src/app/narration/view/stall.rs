@@ -1,0 +1,83 @@
+//! The headline of a stalled cluster: its symptom, its cause, and what would help.
+
+use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom};
+use crate::raft::ReplicaSet;
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+
+fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
+    match repair {
+        Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),
+        Repair::Start { down, paused } => {
+            let steps = [("stall-restart", down), ("stall-resume", paused)];
+            phrases.join(steps.into_iter().filter(|(_, nodes)| !nodes.is_empty()).map(|(id, it)| phrases.about(id, it)))
+        }
+        Repair::HealPartition => tr!("stall-heal"),
+        Repair::RestoreLinks => tr!("stall-restore-links"),
+        Repair::ReduceLoss => tr!("stall-reduce-loss"),
+    }
+}
+
+/// The cause as a clause, and the advice as a sentence.
+fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
+    let (language, words) = (phrases.0, phrases.1);
+    let about = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
+    let advise = |repair| advice(phrases, repair);
+    match cause {
+        Cause::TooFewRunning { running, need, set, repair } => {
+            let message = match set {
+                Some(JointSet::Old) => "stall-too-few-old",
+                Some(JointSet::New) => "stall-too-few-new",
+                None => "stall-too-few",
+            };
+            (tr!(message, running = running, need = need), advise(repair))
+        }
+        Cause::LostDisks(nodes) => (about("stall-lost-disks", nodes), tr!("stall-no-repair")),
+        Cause::Partitioned => (tr!("stall-partitioned"), advise(Repair::HealPartition)),
+        Cause::Disconnected(repair) => (tr!("stall-disconnected"), advise(repair)),
+        Cause::IsolatedLeader { leader, repair } => {
+            (tr!("stall-isolated-leader", node = language.who(leader)), advise(repair))
+        }
+        Cause::OutdatedLog { node, ahead, repair } => {
+            (tr!("stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)), advise(repair))
+        }
+        Cause::UnawareVoters(nodes) => (about("stall-unaware-voters", nodes), about("stall-restart", nodes)),
+        Cause::Disruptive { leader, node, repair } => {
+            (tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)), advise(repair))
+        }
+        Cause::RemovedNode(node) => {
+            (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
+        }
+        Cause::Latency { round_trip, timeout } => {
+            (tr!("stall-latency", trip = round_trip, timeout = timeout), tr!("stall-lower-latency"))
+        }
+        Cause::IdleInterval { interval, timeout } if words.pulls => {
+            (tr!("stall-fetch-wait", interval = interval, timeout = timeout), tr!("stall-shorten-fetch-wait"))
+        }
+        Cause::IdleInterval { interval, timeout } => {
+            (tr!("stall-heartbeats", interval = interval, timeout = timeout), tr!("stall-shorten-heartbeats"))
+        }
+        Cause::NarrowTimeouts { spread } => {
+            (tr!("stall-narrow-timeouts", spread = spread), tr!("stall-widen-timeouts"))
+        }
+        Cause::Clocks(nodes) => (about("stall-clocks", nodes), tr!("stall-reset-clocks")),
+        Cause::Loss { percent } => (tr!("stall-loss", percent = percent), advise(Repair::ReduceLoss)),
+        Cause::CancelledTimers(nodes) => (about("stall-cancelled-timer", nodes), about("stall-restart", nodes)),
+        Cause::OlderEntries => (tr!("stall-older-entries"), tr!("stall-submit")),
+        Cause::Unrepaired { nodes, leader } => {
+            (about("stall-unrepaired", nodes), about("stall-restart", ReplicaSet::only(leader)))
+        }
+        Cause::DisconnectedClient { client, repair } => (tr!("stall-client", client = client + 1), advise(repair)),
+    }
+}
+
+pub(super) fn describe(phrases: Phrases<'_>, Stall { symptom, cause }: Stall) -> Sentence {
+    let symptom = match symptom {
+        Symptom::CannotCommit => tr!("stall-cannot-commit"),
+        Symptom::NoLeader => tr!("stall-no-leader"),
+        Symptom::UnstableLeader => tr!("stall-unstable-leader"),
+        Symptom::NoCommits => tr!("stall-no-commits"),
+    };
+    let (cause, advice) = explanation(phrases, cause);
+    tr!("stall", symptom = symptom, cause = cause, advice = advice)
+}

@@ -1,0 +1,85 @@
+//! Stalls that follow from which nodes are running and which of them can exchange messages.
+
+use super::diagnosis::{Cause, JointSet, Repair};
+use crate::explain::election::{delivers, is_running, reach, wiped_voters};
+use crate::raft::{AnyReplica, Replica, ReplicaId, ReplicaSet, Voters};
+use crate::sim::{PPM, Sim};
+
+/// Whether no running node is connected to a majority, by any configuration that a running node has.
+pub(super) fn prevents_commits(sim: &Sim) -> bool {
+    let running = || sim.ids().filter(|&id| is_running(sim, id));
+    let replicas = || running().filter_map(|id| sim.replica(id));
+    // A message that is still on its way from a disconnected node can complete or undo a membership change.
+    let may_reconfigure = || {
+        sim.settings().protocol.changes_voters()
+            && replicas().any(|it| it.votes().voters != sim.voters() || it.votes().voters.both().is_some())
+            && sim.flights().any(|(key, _)| {
+                running().any(|id| id == key.to) && !(is_running(sim, key.from) && delivers(sim, key.from, key.to))
+            })
+    };
+    let has_majority = |replica: &AnyReplica| {
+        let (voters, wiped) = (replica.votes().voters, wiped_voters(sim, replica));
+        running().any(|id| voters.is_majority(reach(sim, id, voters).without(wiped)))
+    };
+    !replicas().any(has_majority) && !may_reconfigure()
+}
+
+/// Whether a node is running and connected to a majority of the current voters, and of those that it knows itself.
+pub(super) fn is_connected(sim: &Sim, id: ReplicaId) -> bool {
+    let current = sim.voters();
+    let reached = reach(sim, id, current).iter().filter(|&it| sim.is_voter(it)).collect();
+    let reaches_own_voters = sim.votes(id).is_some_and(|it| it.voters.is_majority(reach(sim, id, it.voters)));
+    is_running(sim, id) && current.is_majority(reached) && reaches_own_voters
+}
+
+fn start(sim: &Sim, nodes: ReplicaSet) -> Repair {
+    let down = nodes.iter().filter(|&id| sim.replica(id).is_none()).collect();
+    Repair::Start { down, paused: nodes.iter().filter(|&id| sim.is_paused(id)).collect() }
+}
+
+/// What lets messages pass from one node or client to another, if they are lost now.
+pub(super) fn link_repair(sim: &Sim, from: ReplicaId, to: ReplicaId) -> Option<Repair> {
+    if sim.groups().are_apart(from, to) {
+        Some(Repair::HealPartition)
+    } else if sim.is_blocked(from, to) {
+        Some(Repair::RestoreLinks)
+    } else {
+        (sim.link(from, to).loss_ppm >= PPM).then_some(Repair::ReduceLoss)
+    }
+}
+
+/// What connects more voters with each other.
+pub(super) fn repair(sim: &Sim) -> Repair {
+    let known = sim.ids().filter_map(|id| sim.votes(id)).map(|it| it.voters.all());
+    let members =
+        known.chain(sim.leader().map(|(id, _)| ReplicaSet::only(id))).fold(sim.voters().all(), ReplicaSet::union);
+    let running = || members.iter().filter(|&id| is_running(sim, id));
+    let links = running().flat_map(|from| running().filter(move |&to| to != from).map(move |to| (from, to)));
+    links.into_iter().find_map(|(from, to)| link_repair(sim, from, to)).unwrap_or_else(|| start(sim, members))
+}
+
+/// Why no voter and no leader is connected to a majority of the current voters, if that is so.
+pub(super) fn cause(sim: &Sim) -> Option<Cause> {
+    let voters = sim.voters();
+    // If no running node knows the voters, the initial ones are assumed, but a node with a new disk is not among them.
+    let is_known = sim.ids().any(|id| sim.votes(id).is_some_and(|it| !it.voters.all().is_empty()));
+    let has_new_disk = |id| sim.replica(id).is_some_and(|it| it.directory() > 1);
+    let intact: ReplicaSet = sim.ids().filter(|&id| sim.is_voter(id) && (is_known || !has_new_disk(id))).collect();
+    let running: ReplicaSet = intact.iter().filter(|&id| is_running(sim, id)).collect();
+    let down: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_none()).collect();
+    if !voters.is_majority(intact) && (is_known || down.is_empty()) {
+        return Some(Cause::LostDisks(voters.all().without(intact)));
+    }
+    if let Some(lacking) = voters.lacking(running) {
+        let set = voters.both().map(|[old, _]| if lacking == Voters::new(old) { JointSet::Old } else { JointSet::New });
+        let (count, stopped) = (running.intersection(lacking.all()).len(), intact.intersection(lacking.all()));
+        let (need, repair) = (lacking.majority(), start(sim, if is_known { stopped } else { stopped.union(down) }));
+        return Some(Cause::TooFewRunning { running: count, need, set, repair });
+    }
+    if running.iter().chain(sim.leader().map(|(id, _)| id)).any(|id| is_connected(sim, id)) {
+        return None;
+    }
+    let side_of = |id| running.iter().filter(|&other| !sim.groups().are_apart(id, other)).collect();
+    let is_partitioned = !running.iter().any(|id| voters.is_majority(side_of(id)));
+    Some(if is_partitioned { Cause::Partitioned } else { Cause::Disconnected(repair(sim)) })
+}

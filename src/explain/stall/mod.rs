@@ -1,0 +1,26 @@
+//! Detects that a cluster makes no progress, and finds the cause.
+//!
+//! A cluster without a connected majority is reported at once. Any other stall is reported only after it has been
+//! observed for some time, and only if a cause is found.
+
+mod connectivity;
+mod diagnosis;
+mod protocol;
+mod symptom;
+
+use crate::sim::Sim;
+pub(crate) use diagnosis::{Cause, JointSet, Past, Repair, Stall, Symptom};
+
+/// The stall of a cluster in which too few voters are running.
+pub(crate) fn without_quorum(sim: &Sim) -> Option<Stall> {
+    connectivity::cause(sim).map(|cause| Stall { symptom: Symptom::CannotCommit, cause })
+}
+
+pub(crate) fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {
+    if connectivity::prevents_commits(sim) {
+        return without_quorum(sim);
+    }
+    let symptom = symptom::observe(sim, past)?;
+    let cause = connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom))?;
+    Some(Stall { symptom, cause })
+}

@@ -1,0 +1,142 @@
+//! Causes of a stall in a cluster that has a connected majority: logs, configurations, timing and lost messages.
+
+use super::connectivity::{is_connected, link_repair, repair};
+use super::diagnosis::{Cause, Past, Symptom};
+use super::symptom::is_election;
+use crate::explain::because::Because;
+use crate::explain::durability::committed_end;
+use crate::explain::election::{is_running, prospect, unaware_voters};
+use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Timing};
+use crate::sim::{Marked, PPM, Sim, client_id};
+
+/// The lowest loss that is named as a cause, in parts per million.
+const LOSS_MIN_PPM: u32 = PPM / 10;
+
+fn nodes(sim: &Sim, test: impl Fn(ReplicaId) -> bool) -> Option<ReplicaSet> {
+    Some(sim.ids().filter(|&id| is_running(sim, id) && test(id)).collect::<ReplicaSet>()).filter(|set| !set.is_empty())
+}
+
+/// The directed links between the running voters and leaders.
+fn links(sim: &Sim) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
+    let leads = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
+    let members = nodes(sim, |id| sim.is_voter(id) || leads(id)).unwrap_or_default();
+    members.iter().flat_map(move |from| members.iter().filter(move |&to| to != from).map(move |to| (from, to)))
+}
+
+fn has_cancelled_timer(sim: &Sim, id: ReplicaId) -> bool {
+    sim.raft_client(id).is_some_and(|it| it.waking().count() < it.replica().timers().armed().count())
+}
+
+/// A cause that leaves a leader in place, but keeps it from committing.
+fn of_leader(sim: &Sim) -> Option<Cause> {
+    let (leader, term) = sim.leader()?;
+    let replica = sim.replica(leader)?;
+    let is_waiting = replica.log().end_offset() > committed_end(sim);
+    let has_lost_entries = |id| {
+        let mut peers = replica.peers().unwrap_or_default().into_iter();
+        peers.any(|peer| peer.id == id && peer.matched > sim.log(id).map(Log::end_offset))
+    };
+    let disconnected_client = (0..).zip(sim.clients()).find_map(|(client, _)| {
+        let repair = link_repair(sim, client_id(client), leader)?;
+        Some(Cause::DisconnectedClient { client, repair })
+    });
+    if !is_connected(sim, leader) {
+        Some(Cause::IsolatedLeader { leader, repair: repair(sim) })
+    } else if has_cancelled_timer(sim, leader) {
+        Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
+    } else if disconnected_client.is_some() && !is_waiting {
+        disconnected_client
+    } else if is_waiting && replica.log().last_epoch() < term {
+        Some(Cause::OlderEntries)
+    } else {
+        nodes(sim, has_lost_entries)
+            .filter(|_| sim.settings().protocol.family() == Family::PAPER)
+            .map(|nodes| Cause::Unrepaired { nodes, leader })
+    }
+}
+
+/// Why none of the nodes that are connected to a majority can win an election.
+fn of_candidates(sim: &Sim, now_us: u64) -> Option<Cause> {
+    let mut cause = None;
+    for node in nodes(sim, |id| is_connected(sim, id))?.iter() {
+        match prospect(sim, now_us, node).because {
+            Because::LogBehind { ahead, .. } => {
+                cause = cause.or(Some(Cause::OutdatedLog { node, ahead, repair: repair(sim) }));
+            }
+            Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => {
+                let unaware = unaware_voters(sim).intersection(refusing);
+                return (!unaware.is_empty()).then_some(Cause::UnawareVoters(unaware));
+            }
+            Because::IsObserver => {}
+            _ => return None,
+        }
+    }
+    cause
+}
+
+/// A node that keeps starting elections because no leader's messages reach it.
+fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
+    let window = past.window(sim);
+    let elections = |node| {
+        let is_candidacy = |what| matches!(what, Marked::Became { role: RoleKind::Candidate, .. });
+        window.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
+    };
+    let candidates = nodes(sim, |id| elections(id) > 0)?;
+    let is_removed = |id| sim.replica(id).is_some_and(Replica::may_campaign) && !sim.voters().contains(id);
+    if let Some(node) = candidates.iter().find(|&id| is_removed(id) && elections(id) > 1)
+        && window.iter().any(is_election)
+    {
+        return Some(Cause::RemovedNode(node));
+    }
+    window.iter().rev().filter(|mark| is_election(mark)).find_map(|mark| {
+        let leader = mark.replica;
+        let can_disrupt = |node| links(sim).any(|(from, to)| from == node && link_repair(sim, from, to).is_none());
+        candidates
+            .iter()
+            .filter(|&node| node != leader && can_disrupt(node))
+            .find_map(|node| Some(Cause::Disruptive { leader, node, repair: link_repair(sim, leader, node)? }))
+    })
+}
+
+/// A timeout that is too short for the network, or for the interval at which the leader is heard.
+fn of_timeouts(sim: &Sim) -> Option<Cause> {
+    let Timing { shortest_timeout_ms: timeout, idle_interval_ms, idle_timeout_ms, .. } =
+        sim.settings().protocol.timing();
+    let latency = |from, to| u64::from(sim.link(from, to).latency_max_us);
+    let round_trip = links(sim).map(|(from, to)| latency(from, to) + latency(to, from)).max().unwrap_or(0) / 1_000;
+    if round_trip >= timeout.into() {
+        Some(Cause::Latency { round_trip, timeout })
+    } else {
+        (u64::from(idle_interval_ms) + round_trip >= idle_timeout_ms.into())
+            .then_some(Cause::IdleInterval { interval: idle_interval_ms, timeout: idle_timeout_ms })
+    }
+}
+
+fn of_loss(sim: &Sim) -> Option<Cause> {
+    let clients = (0..).zip(sim.clients()).flat_map(|(client, _)| sim.ids().map(move |id| (client_id(client), id)));
+    let highest = links(sim).chain(clients).map(|(from, to)| sim.link(from, to).loss_ppm).max()?;
+    (highest >= LOSS_MIN_PPM).then(|| Cause::Loss { percent: highest.div_ceil(PPM / 100) })
+}
+
+/// Candidates that time out within one message delay of each other split the vote.
+fn of_split_votes(sim: &Sim) -> Option<Cause> {
+    let spread = sim.settings().protocol.timing().timeout_spread_ms?;
+    let latency_ms = links(sim).map(|(from, to)| sim.link(from, to).latency_max_us).max()? / 1_000;
+    (spread <= 2 * latency_ms).then_some(Cause::NarrowTimeouts { spread })
+}
+
+/// The first cause that applies. Those that can be proven come before those that only make progress unlikely.
+pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause> {
+    let certain = match symptom {
+        Symptom::NoCommits => of_leader(sim),
+        Symptom::NoLeader => of_candidates(sim, past.now_us),
+        Symptom::UnstableLeader | Symptom::CannotCommit => None,
+    };
+    certain
+        .or_else(|| of_disruption(sim, past))
+        .or_else(|| of_timeouts(sim))
+        .or_else(|| nodes(sim, |id| has_cancelled_timer(sim, id)).map(Cause::CancelledTimers))
+        .or_else(|| of_loss(sim))
+        .or_else(|| nodes(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5).map(Cause::Clocks))
+        .or_else(|| of_split_votes(sim).filter(|_| symptom == Symptom::NoLeader))
+}

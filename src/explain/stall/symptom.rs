@@ -1,0 +1,75 @@
+//! Observes a lack of progress in the time since the user last interfered with the run.
+
+use super::diagnosis::{Past, Symptom};
+use crate::explain::durability::committed_end;
+use crate::raft::RoleKind;
+use crate::sim::{ClientState, Command, Mark, Marked, Sim};
+
+/// How many of the longest timeouts may pass without a leader, or without a commit while work is waiting.
+const GRACE_TIMEOUTS: u64 = 3;
+/// Leadership is unstable after this many elections within `WINDOW_TIMEOUTS` of the longest timeouts.
+const ELECTIONS_MAX: usize = 3;
+const WINDOW_TIMEOUTS: u64 = 10;
+
+const fn is_work(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. }
+    )
+}
+
+pub(super) const fn is_election(mark: &Mark) -> bool {
+    matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+}
+
+impl<'a> Past<'a> {
+    fn last_interference_us(self) -> u64 {
+        self.commands.iter().rfind(|placed| !is_work(&placed.command)).map_or(0, |placed| placed.at_us)
+    }
+
+    /// The marks of the period in which elections are counted.
+    pub(super) fn window(self, sim: &Sim) -> &'a [Mark] {
+        let length_us = WINDOW_TIMEOUTS * sim.settings().protocol.longest_timeout_us();
+        let start_us = self.now_us.saturating_sub(length_us).max(self.last_interference_us());
+        &self.marks[self.marks.partition_point(|mark| mark.at_us <= start_us)..]
+    }
+}
+
+/// Whether a node that is not the leader now has been the leader in the period of `recent`.
+fn has_stepped_down(all: &[Mark], recent: &[Mark]) -> bool {
+    let Some(election) = all.iter().rposition(is_election) else { return false };
+    let leader = all[election].replica;
+    let ends = |mark: &Mark| mark.replica == leader && matches!(mark.what, Marked::Became { .. } | Marked::Stopped);
+    all[election + 1..all.len() - recent.len()].iter().all(|mark| !ends(mark))
+}
+
+/// Whether an entry or a client has been waiting for a commit since `since_us`.
+fn has_waiting_work(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
+    let is_commit = |mark: &&Mark| matches!(mark.what, Marked::Committed { .. });
+    let committed_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
+    let later = &past.commands[past.commands.partition_point(|placed| placed.at_us < committed_us)..];
+    let first_work_us = later.iter().find(|placed| is_work(&placed.command)).map_or(0, |placed| placed.at_us);
+    let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
+    let has_entry = leader_log.is_some_and(|log| log.end_offset() > committed_end(sim));
+    let is_waiting = |client: &ClientState| match client.every_us() {
+        0 => client.requests().next_back().is_some_and(|request| !request.is_settled()),
+        every_us => every_us <= sim.settings().protocol.longest_timeout_us(),
+    };
+    committed_us.max(first_work_us) <= since_us && (has_entry || sim.clients().iter().any(is_waiting))
+}
+
+pub(super) fn observe(sim: &Sim, past: Past<'_>) -> Option<Symptom> {
+    let window = past.window(sim);
+    if window.iter().filter(|mark| is_election(mark)).count() >= ELECTIONS_MAX {
+        return Some(Symptom::UnstableLeader);
+    }
+    let since_us = past.now_us.checked_sub(GRACE_TIMEOUTS * sim.settings().protocol.longest_timeout_us())?;
+    let recent = &window[window.partition_point(|mark| mark.at_us <= since_us)..];
+    if past.last_interference_us() > since_us || recent.iter().any(is_election) {
+        return None;
+    }
+    match sim.leader() {
+        Some(_) => has_waiting_work(sim, past, since_us).then_some(Symptom::NoCommits),
+        None => (!has_stepped_down(past.marks, recent)).then_some(Symptom::NoLeader),
+    }
+}

@@ -1,0 +1,48 @@
+//! What remains known of an executor after its node has stopped. It decides nothing and is in no digest.
+
+use super::{Driver, Member, Sim};
+use crate::raft::{Form, Ran, ReplicaId, TaskKind};
+
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct StoppedExecutor {
+    /// The number of tasks that it ran, and of the polls among them that found nothing to do.
+    pub count: u64,
+    pub idle: u64,
+    pub last: Option<Ran>,
+    /// The tasks that never ran: deadline in global microseconds, number (0 if unknown) and kind.
+    pub dropped: Vec<(u64, u64, TaskKind)>,
+}
+
+impl StoppedExecutor {
+    pub(super) fn of(driver: &Driver) -> Self {
+        let client = driver.client();
+        let mut dropped = client.queue();
+        // A graceful shutdown has emptied the queue already, but the client still lists the timers that had tasks.
+        if client.ended().is_some() && client.settings().form == Form::SeparateEvents {
+            let timers =
+                client.waking().map(|(timer, it)| (client.clock().global_us(it.at_us), 0, TaskKind::Timer(timer)));
+            dropped.extend(timers);
+        }
+        Self { count: client.executor().counters().1, idle: client.empty_polls(), last: driver.last_ran(), dropped }
+    }
+}
+
+impl Sim {
+    /// The history of the executor of a node that is down.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stopped_executor(&self, id: ReplicaId) -> Option<&StoppedExecutor> {
+        match self.members.get(id.index())? {
+            Member::Down { executor, .. } => executor.as_deref(),
+            Member::Up(_) | Member::Moving => None,
+        }
+    }
+
+    /// Whether a node has restarted with an empty disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_lost_a_disk(&self) -> bool {
+        self.has_lost_a_disk
+    }
+}

@@ -1,0 +1,325 @@
+//! Particular runs: those of reported faults, and those that reach rare statements.
+
+use super::facts::id;
+use crate::properties::script::{Script, kraft, open, open_link, raft};
+use raftwerk::raft::StateEdit;
+use raftwerk::scenario::Record;
+use raftwerk::session::Session;
+use raftwerk::sim::{ClientOptions, Command, client_id};
+use serde_json::{Value, json};
+
+fn led(replicas: u8, settings: Value) -> Session {
+    let mut run = raft(replicas, settings);
+    assert!(run.elect(id(1)));
+    run.run_ms(1_000);
+    run
+}
+
+fn until(mut run: Session, is_reached: impl Fn(&Session) -> bool) -> Session {
+    while !is_reached(&run) {
+        assert!(run.step() && run.position() < 5_000, "the moment is reached");
+    }
+    run
+}
+
+fn has_noted(run: &Session, code: &str) -> bool {
+    run.last_step()
+        .iter()
+        .any(|event| matches!(event.what, raftwerk::sim::What::Note(note) if json!(note).to_string().contains(code)))
+}
+
+fn time_out(run: &mut Session, node: u8) {
+    let event = run.sim().campaign(id(node)).expect("the node has an election timer");
+    run.act(Command::RunNow { event }).expect("the timer fires");
+}
+
+pub fn late_vote() -> Session {
+    let mut run = Session::newcomer();
+    (0..8).for_each(|_| assert!(run.step()));
+    run
+}
+
+/// Nodes 2 and 3 are down, and the leader is replacing them with nodes 4 and 5.
+pub fn joint_without_old_majority(check_quorum: bool) -> Session {
+    let mut run = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true, "check_quorum": check_quorum}}));
+    run.crash(2);
+    run.crash(3);
+    run.change(1, "replace", &[1, 4, 5]);
+    until(run, |run| if check_quorum { run.leader().is_none() } else { run.sim().voters().both().is_some() })
+}
+
+pub fn transfer_vote() -> Session {
+    let mut run = led(3, json!({"rules": {"check_quorum": true}}));
+    run.apply(json!({"transfer": {"replica": 1, "to": 2}}));
+    until(run, |run| run.status(3).voted == Some(id(2)))
+}
+
+pub fn pre_vote_without_lease() -> Session {
+    let mut run = led(3, json!({"rules": {"pre_vote": true}, "off": ["pre_vote_lease"]}));
+    time_out(&mut run, 2);
+    until(run, |run| has_noted(run, "granted\":{"))
+}
+
+pub fn second_change_during_catch_up() -> Session {
+    let mut run = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true}}));
+    run.change(1, "add", &[4]);
+    run.change(1, "add", &[5]);
+    run
+}
+
+pub fn kraft_timeout_without_pre_vote() -> Session {
+    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"kraft": {"rules": {"pre_vote": false}}}}));
+    time_out(&mut run, 1);
+    run
+}
+
+pub fn kraft_shutdown() -> Session {
+    let mut run = kraft(2, 3, json!({}));
+    run.apply(json!({"shutdown": {"replica": 2, "timeout_ms": 5_000}}));
+    run
+}
+
+pub fn kraft_batch() -> Session {
+    let mut run = kraft(2, 5, json!({}));
+    let (leader, _) = run.leader().expect("a leader");
+    run.append(leader.0 + 1, 1);
+    until(run, |run| has_noted(run, "drained"))
+}
+
+pub fn kraft_lagging_voter() -> Session {
+    let mut run =
+        open(json!({"format": 1, "replicas": 4, "protocol": {"kraft": {"voters_from": "log", "observers": [4]}}}));
+    (1..=3).for_each(|to| run.apply(json!({"set_cut": {"from": 4, "to": to, "is_cut": true}})));
+    run.run_ms(6_000);
+    run.apply(json!("heal"));
+    run.change(run.leader().expect("a leader").0.0 + 1, "add", &[4]);
+    until(run, |run| has_noted(run, "change_refused"))
+}
+
+pub fn lease_read() -> Session {
+    let mut run = led(3, json!({"reads": "lease", "rules": {"check_quorum": true, "no_op": true}}));
+    run.apply(json!({"read": {"replica": 1, "key": 0}}));
+    run
+}
+
+pub const SLOW_PRE_VOTE: &str = "1.AAEBAQABAAEDAQIC4MZb4MZbAAAACA0AkNOiAgH8isrXCgbkB2Gg";
+pub const CRASHED_KRAFT_LEADER: &str =
+    "1.AAECAAEKAgADAQIFBHsEAQEEwJaxAoLXBgAABAwCAAEBAAIABAIDFAAEAQIUAAAAAAQw-eBUCIIBAMLttwIB1aSslwM6ZjGFA";
+pub const UNAWARE_VOTER: &str =
+    "1.AAECAAIHAQMKAgADAQIFBXEEAQUBBcCWsQLPzwsAoMIeAAUcAgABAwQCAwoABgIDAQACABgAAAAFM4DpINYIsQIAgI7OHAGFioVS3owbog";
+pub const LATE_SNAPSHOT: &str = "1.AZWPvUpDQRSEZ87ZvUbwp1IDKgrK9RHUJlbaWYkgWNuID2FtlWewsbFLaxG0tLWRkCoJqdMFQiBzkhQpk91qvmFnZkk6X9stZm6xQpOyXILLnLJZW_02ztGsfR1hfkonwKRamNphRkLSQlpIwwa1R8yDeTCHcx0mloKlYAmHDOqyM8yVk-mFfC_0bJYTHb4Wri-4SX9WqRVIrhwQ6kKWiKDpKu2TLELGKu2L8dW_3stP5-bq8Wmnev1_-zHu_x4M7k8vhme7J3f1y7fnvc_uw3FlH436Jkffw_ftCQCoz0XQ";
+pub const LEARNERS: &str = "1.AAEBAQQAoJwBAcC4AgKIJwYDBAUGAQIBBgECBQUACRcBBwUAktIVkeUmAJbpDAUDAQAAARwBAgMEBQYXAQICAwwBAAEBHAEDAwQFBgAAAAVrJCb-qQgoAJmESAG1xd6sDg0wSvyg";
+
+/// The write of `LEARNERS` under a joint configuration, with every node in reach.
+pub fn joint_write() -> Session {
+    let mut run = led(6, json!({"newcomers": [4, 5, 6], "rules": {"no_op": true}}));
+    run.change(1, "replace", &[4, 5, 6]);
+    let mut run = until(run, |run| run.sim().voters().both().is_some());
+    run.append(1, 1);
+    run
+}
+
+pub fn deposed_leader() -> Session {
+    let mut run = led(3, json!({}));
+    run.apply(json!({"partition": {"groups": [[1]]}}));
+    until(run, |run| run.leader().is_some_and(|(_, term)| term > 1))
+}
+
+/// Figure 8 without the rule for entries of earlier terms, just after node 3 has restarted.
+pub fn commit_without_own_term() -> Session {
+    let mut demos = super::runs::demonstrations();
+    let record = demos.find(|record| record.protocol.switched_off() == ["count_own_term"]).expect("a demo");
+    let restart = record.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false });
+    let position = restart.expect("node 3 restarts").step + 1;
+    let mut run = Session::open(record).expect("it opens");
+    run.seek(position);
+    run.forget_ahead();
+    run
+}
+
+pub fn all_copies_wiped() -> Session {
+    let mut run = led(3, json!({}));
+    run.crash(3);
+    run.append(1, 1);
+    run.run_ms(1_000);
+    run.reboot(1, true);
+    run.reboot(2, true);
+    run
+}
+
+pub fn all_holders_crashed() -> Session {
+    let mut run = led(3, json!({}));
+    run.apply(json!({"partition": {"groups": [[3]]}}));
+    run.append(1, 1);
+    let mut run = until(run, |run| run.status(2).end_offset == 1);
+    run.crash(1);
+    run.crash(2);
+    run
+}
+
+pub fn three_way_partition() -> Session {
+    let mut run = led(5, json!({}));
+    run.apply(json!({"partition": {"groups": [[1, 2], [3, 4], [5]]}}));
+    run
+}
+
+/// Without the consistency check, a follower is sent an entry of term 1 to follow its entry of term 2.
+fn decreasing_terms() -> Session {
+    let starts =
+        json!([{"log": [[1, 2]], "epoch": 3, "voted": 1}, {"log": [[2, 1]], "epoch": 3}, {"log": [], "epoch": 3}]);
+    let settings = json!({"off": ["check_prev"]});
+    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"classic": settings}, "starts": starts}));
+    for edit in [StateEdit::Leader, StateEdit::Progress { follower: id(2), next_index: 2, match_index: 0 }] {
+        run.act(Command::Edit { replica: id(1), edit }).expect("the edit is possible");
+    }
+    run.run_ms(1_000);
+    run
+}
+
+fn kraft_upgrade() -> Session {
+    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"kraft": {"voters_from": "upgradable"}}}));
+    run.run_ms(10_000);
+    run.act(Command::Upgrade { replica: run.leader().expect("a leader").0 }).expect("the leader is running");
+    run
+}
+
+/// The leader replaces its snapshot while a follower is fetching it.
+fn kraft_replaced_snapshot() -> Session {
+    let mut run = kraft(2, 3, json!({}));
+    let (leader, _) = run.leader().expect("a leader");
+    let follower = (leader.0 + 1) % 3 + 1;
+    let take_snapshot = |run: &mut Session| {
+        run.append(leader.0 + 1, 1);
+        run.run_ms(700);
+        run.act(Command::TakeSnapshot { replica: leader }).expect("the leader is running");
+    };
+    run.crash(follower);
+    take_snapshot(&mut run);
+    run.apply(json!({"restart": {"replica": follower, "is_wiped": false}}));
+    let asks_for_snapshot =
+        |run: &Session| run.sim().flights().any(|(_, it)| format!("{:?}", it.message).contains("SnapshotRequest"));
+    let mut run = until(run, asks_for_snapshot);
+    let (key, _) = run.sim().flights().find(|(key, _)| key.from == id(follower)).expect("the request");
+    let delay = Command::Delay { from: key.from, to: key.to, number: key.number, is_copy: false, by_us: 1_600_000 };
+    run.act(delay).expect("it is in flight");
+    (0..2).for_each(|_| take_snapshot(&mut run));
+    run.run_ms(1_000);
+    run
+}
+
+/// The leader of a joint configuration crashes, and a follower requests pre-votes.
+fn joint_pre_vote() -> Session {
+    let mut run = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true, "pre_vote": true}}));
+    run.change(1, "replace", &[1, 4, 5]);
+    let mut run = until(run, |run| run.sim().votes(id(2)).is_some_and(|it| it.voters.both().is_some()));
+    run.crash(1);
+    time_out(&mut run, 2);
+    run
+}
+
+pub fn records() -> impl Iterator<Item = Record> {
+    let runs = [
+        late_vote(),
+        joint_without_old_majority(true),
+        transfer_vote(),
+        pre_vote_without_lease(),
+        second_change_during_catch_up(),
+        kraft_timeout_without_pre_vote(),
+        kraft_shutdown(),
+        kraft_batch(),
+        kraft_lagging_voter(),
+        lease_read(),
+        joint_write(),
+        deposed_leader(),
+        commit_without_own_term(),
+        all_copies_wiped(),
+        all_holders_crashed(),
+        decreasing_terms(),
+        kraft_upgrade(),
+        kraft_replaced_snapshot(),
+        joint_pre_vote(),
+    ];
+    let links = [SLOW_PRE_VOTE, CRASHED_KRAFT_LEADER, UNAWARE_VOTER, LATE_SNAPSHOT, LEARNERS].map(open_link);
+    runs.into_iter().chain(links).map(|run| run.record())
+}
+
+fn block(run: &mut Session, from: u8, to: u8) {
+    run.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
+}
+
+fn joint_without_new_majority() -> Session {
+    let mut run = joint_write();
+    run.crash(4);
+    run.crash(5);
+    run
+}
+
+fn kraft_without_two_disks() -> Session {
+    let mut run = kraft(2, 3, json!({}));
+    let leader = run.leader().expect("a leader").0.0 + 1;
+    (1..=3).filter(|&node| node != leader).for_each(|node| run.reboot(node, true));
+    run
+}
+
+/// The leader's heartbeats arrive, but no response does.
+pub fn leader_that_cannot_receive() -> Session {
+    let mut run = led(3, json!({}));
+    block(&mut run, 2, 1);
+    block(&mut run, 3, 1);
+    run.append(1, 1);
+    run
+}
+
+fn cancelled_timers() -> Session {
+    let mut run = raft(3, json!({}));
+    for replica in run.sim().ids() {
+        let (_, number, _) = run.sim().raft_client(replica).expect("it is running").queue()[0];
+        run.act(Command::Cancel { replica, number: number.try_into().unwrap() }).expect("the task is waiting");
+    }
+    run
+}
+
+fn only_older_entries() -> Session {
+    let starts = vec![json!({"log": [[1, 1]], "epoch": 1}); 3];
+    open(json!({"format": 1, "replicas": 3, "protocol": {"classic": {}}, "starts": starts}))
+}
+
+/// Node 2 has lost its disk under behaviour 2, and node 3 cannot stand in for it.
+fn unrepaired_follower() -> Session {
+    let mut run = open(json!({"format": 1, "behaviour": 2, "replicas": 3, "protocol": {"classic": {}}}));
+    assert!(run.elect(id(1)));
+    run.append(1, 1);
+    run.run_ms(1_000);
+    run.reboot(2, true);
+    run.crash(3);
+    run.append(1, 1);
+    run
+}
+
+fn disconnected_client() -> Session {
+    let mut run = led(3, json!({}));
+    let commands = [
+        Command::AddClient { options: ClientOptions::default() },
+        Command::SetRate { client: 0, every_us: 700_000 },
+        Command::SetCut { from: client_id(0), to: id(1), is_cut: true },
+    ];
+    run.act_all(&commands).expect("the commands are possible");
+    run
+}
+
+pub fn stalls() -> impl Iterator<Item = Record> {
+    let runs = [
+        three_way_partition(),
+        joint_without_old_majority(false),
+        joint_without_new_majority(),
+        kraft_without_two_disks(),
+        leader_that_cannot_receive(),
+        cancelled_timers(),
+        only_older_entries(),
+        unrepaired_follower(),
+        disconnected_client(),
+        open_link(SLOW_PRE_VOTE),
+        open_link(UNAWARE_VOTER),
+    ];
+    runs.into_iter().map(|run| run.record())
+}

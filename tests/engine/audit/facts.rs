@@ -1,0 +1,121 @@
+//! Reads the raw state of a cluster, and numbers in text. Nodes count from 1.
+
+use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
+use raftwerk::session::Session;
+use raftwerk::sim::{PPM, Sim};
+use raftwerk::view::narration::narration;
+use regex::Regex;
+use std::collections::BTreeSet;
+
+pub type Nodes = BTreeSet<u8>;
+
+pub const fn id(node: u8) -> ReplicaId {
+    ReplicaId(node - 1)
+}
+
+pub fn nodes(set: ReplicaSet) -> Nodes {
+    set.iter().map(|id| id.0 + 1).collect()
+}
+
+pub fn those(sim: &Sim, test: impl Fn(u8) -> bool) -> Nodes {
+    (1..=sim.replicas()).filter(|&node| test(node)).collect()
+}
+
+/// The status of a node that is up.
+pub fn status(sim: &Sim, node: u8) -> Option<Status> {
+    sim.replica(id(node)).map(Replica::status)
+}
+
+pub fn has_role(sim: &Sim, node: u8, role: RoleKind) -> bool {
+    status(sim, node).is_some_and(|it| it.role == role)
+}
+
+pub fn term(sim: &Sim, node: u8) -> u32 {
+    sim.status(id(node)).expect("the node exists").epoch
+}
+
+pub fn leaders(sim: &Sim) -> Nodes {
+    those(sim, |node| has_role(sim, node, RoleKind::Leader))
+}
+
+pub fn newest_leader(sim: &Sim) -> Option<u8> {
+    leaders(sim).into_iter().max_by_key(|&node| term(sim, node))
+}
+
+pub fn is_running(sim: &Sim, node: u8) -> bool {
+    status(sim, node).is_some() && !sim.is_paused(id(node))
+}
+
+pub fn delivers(sim: &Sim, from: u8, to: u8) -> bool {
+    !sim.is_blocked(id(from), id(to)) && sim.link(id(from), id(to)).loss_ppm < PPM
+}
+
+pub fn log(sim: &Sim, node: u8) -> &Log {
+    sim.log(id(node)).or_else(|| sim.disk_log(id(node))).expect("a node has a log")
+}
+
+pub fn is_same(one: Option<Entry>, other: Option<Entry>) -> bool {
+    one.zip(other).is_some_and(|(one, other)| (one.epoch, one.payload) == (other.epoch, other.payload))
+}
+
+/// The nodes that have an entry in their logs.
+pub fn holders(sim: &Sim, offset: u64, entry: Entry) -> Nodes {
+    those(sim, |node| is_same(log(sim, node).get(offset), Some(entry)))
+}
+
+/// The voters in a running node's configuration: one set, or the old and the new one.
+pub fn voter_sets(sim: &Sim, node: u8) -> Vec<Nodes> {
+    let voters = sim.votes(id(node)).expect("the node is up").voters;
+    voters.both().map_or_else(|| vec![nodes(voters.all())], |both| both.map(nodes).into())
+}
+
+/// The members of `some` that `node` lists as voters, with the disks that they have now.
+pub fn voters_among(sim: &Sim, node: u8, some: &Nodes) -> Nodes {
+    let replica = sim.replica(id(node)).expect("the node is up");
+    some.iter().copied().filter(|&it| replica.counts_as_voter(id(it), sim.directory(id(it)))).collect()
+}
+
+pub fn majority(voters: &Nodes) -> usize {
+    voters.len() / 2 + 1
+}
+
+pub fn is_quorum(some: &Nodes, sets: &[Nodes]) -> bool {
+    sets.iter().all(|set| 2 * (some & set).len() > set.len())
+}
+
+pub fn headline(session: &Session) -> String {
+    narration(session, false).headline.plain(&[])
+}
+
+/// All whole numbers in a text, in order.
+pub fn numbers(text: &str) -> Vec<usize> {
+    let digits = text.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty());
+    digits.map(|it| it.parse().expect("a number")).collect()
+}
+
+pub fn named_nodes(text: &str) -> Nodes {
+    numbers(text).into_iter().map(|node| node.try_into().expect("a node")).collect()
+}
+
+/// A sentence with placeholders: `{n}` is a number, `{nodes}` a list of nodes, and `{*}` any text.
+pub struct Template {
+    pub text: &'static str,
+    pattern: Regex,
+}
+
+impl Template {
+    pub fn new(text: &'static str) -> Self {
+        let pattern = text
+            .replace('.', r"\.")
+            .replace("{n}", "([0-9]+)")
+            .replace("{nodes}", "[Nn]odes? ([0-9]+(?:(?:, and |, | and )[0-9]+)*)")
+            .replace("{*}", "(.+?)");
+        Self { text, pattern: Regex::new(&format!("^{pattern}$")).expect("a valid template") }
+    }
+
+    /// The text of each placeholder, if the sentence fits.
+    pub fn read(&self, sentence: &str) -> Option<Vec<String>> {
+        let found = self.pattern.captures(sentence)?;
+        Some(found.iter().skip(1).flatten().map(|it| it.as_str().to_owned()).collect())
+    }
+}

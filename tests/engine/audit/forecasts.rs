@@ -1,0 +1,228 @@
+//! Each "can" of *Who can win* and *Safe entries* can be played, and no continuation refutes a "cannot", "safe" or "never".
+
+use super::facts::{
+    delivers, has_role, holders, id, is_running, is_same, leaders, log, named_nodes, numbers, status, term, those,
+};
+use super::report::Report;
+use crate::properties::random::{Random, try_apply};
+use crate::properties::script::Script;
+use crate::properties::tables::disturb;
+use raftwerk::raft::{Entry, RoleKind};
+use raftwerk::session::Session;
+use raftwerk::sim::{Command, Placed, Property, Sim, What};
+use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
+use raftwerk::view::say;
+
+/// A phrase of each verdict.
+const ELECTION_VERDICTS: [&str; 13] = [
+    "can win with",
+    "can win after",
+    "already the leader",
+    "is stale",
+    "is down",
+    "is paused",
+    "exchange messages",
+    "cannot win: its",
+    "recently heard",
+    "has not learned",
+    "new directory ID",
+    "round trip",
+    "already voted",
+];
+const ENTRY_VERDICTS: [&str; 7] = [
+    "Every future leader",
+    "might be lost",
+    "No copy remains",
+    ": safe",
+    "can be overwritten",
+    "can never be committed",
+    "undetermined",
+];
+
+/// The first election in a continuation without commands, if no log or running node changes before it.
+fn next_winner(sim: &Sim, first: Option<u8>) -> Option<(u8, u32)> {
+    let logs = |sim: &Sim| {
+        (1..=sim.replicas()).map(|node| (log(sim, node).last(), status(sim, node).is_some())).collect::<Vec<_>>()
+    };
+    let (mut run, start) = (sim.clone(), logs(sim));
+    if let Some(event) = first.and_then(|node| run.campaign(id(node))) {
+        try_apply(&mut run, Command::RunNow { event });
+    }
+    let end_us = run.now_us() + 4 * run.settings().protocol.longest_timeout_us();
+    loop {
+        let elected = run.last_step().iter().find_map(|event| match event.what {
+            What::Note(note) => {
+                note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica.0 + 1, it.epoch))
+            }
+            _ => None,
+        });
+        if elected.is_some() && run.steps() > sim.steps() {
+            return elected;
+        }
+        if logs(&run) != start || run.now_us() > end_us || run.steps() > sim.steps() + 600 || !run.step() {
+            return None;
+        }
+    }
+}
+
+/// Whether every round trip from a node takes longer than any timeout, with no election of its own under way.
+fn is_hopelessly_slow(sim: &Sim, node: u8) -> bool {
+    let timeout_us = sim.settings().protocol.longest_timeout_us();
+    let is_slow = |other| {
+        u64::from(sim.link(id(node), id(other)).latency_min_us + sim.link(id(other), id(node)).latency_min_us)
+            > timeout_us
+    };
+    sim.replicas() > 1 && those(sim, |other| other != node && !is_slow(other)).is_empty()
+}
+
+fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'static str> {
+    let (sim, reason) = (session.sim(), &row.reason);
+    if row.subject.starts_with('✓') {
+        if has_role(sim, node, RoleKind::Leader) {
+            return leaders(sim)
+                .iter()
+                .any(|&other| term(sim, other) > term(sim, node))
+                .then_some("✓ for a deposed leader");
+        }
+        if is_hopelessly_slow(sim, node) && next_winner(sim, None).is_none() {
+            return Some("✓ although no vote can arrive in time");
+        }
+        let played = row.demonstration.and_then(|it| session.demonstrate(it));
+        let is_won = |run: &Session| {
+            run.marks().iter().any(|mark| {
+                mark.step > session.position()
+                    && mark.replica == id(node)
+                    && format!("{:?}", mark.what).contains("Leader")
+            })
+        };
+        return (!played.is_some_and(|run| is_won(&run))).then_some("✓ cannot be played");
+    }
+    if let Some((voters, leader)) = reason.split_once("recently heard") {
+        let leader = *named_nodes(leader.split('.').next()?).first()?;
+        let is_in_touch = |&voter: &u8| voter == leader || delivers(sim, leader, voter);
+        let is_active = is_running(sim, leader)
+            && has_role(sim, leader, RoleKind::Leader)
+            && named_nodes(voters).iter().any(is_in_touch);
+        return (!is_active).then_some("blames a leader that is gone");
+    }
+    if reason.contains("No cause is known") {
+        return (!sim.has_lost_a_disk()).then_some("no cause");
+    }
+    if reason.contains("task was cancelled") {
+        let cancelled =
+            |placed: &Placed| matches!(placed.command, Command::Cancel { replica, .. } if replica == id(node));
+        return (!session.commands().iter().any(cancelled)).then_some("no task was cancelled");
+    }
+    if reason.contains("is stale") || reason.contains("may still be active") {
+        return leaders(sim).is_empty().then_some("blames a leader that is gone");
+    }
+    if reason.contains("no new attempt")
+        && status(sim, node).is_some_and(|it| matches!(it.role, RoleKind::Prospective | RoleKind::Candidate))
+    {
+        return None;
+    }
+    let is_about_term = reason.contains("already voted");
+    let refutes = |first| {
+        next_winner(sim, first)
+            .is_some_and(|(winner, won)| winner == node && (!is_about_term || won == term(sim, node)))
+    };
+    (refutes(None) || refutes(Some(node))).then_some("✗ but the node wins")
+}
+
+/// The last entry of a row of *Safe entries*, with its offset.
+fn last_entry(session: &Session, row: &Forecast) -> Option<(u64, Entry)> {
+    let (sim, (range, _)) = (session.sim(), row.subject.split_once(':')?);
+    let (range, term) = range.split_once('(').map_or((range, None), |(range, term)| (range, numbers(term).pop()));
+    let offset = numbers(range).pop()? as u64 - say::words(session).number(0);
+    let mut copies = (1..=sim.replicas()).filter_map(|node| log(sim, node).get(offset));
+    let entry = term.map_or(sim.ever_committed(offset), |term| copies.find(|entry| entry.epoch as usize == term))?;
+    Some((offset, entry))
+}
+
+fn has_entry(sim: &Sim, node: u8, (offset, entry): (u64, Entry)) -> bool {
+    offset < log(sim, node).start().end_offset || is_same(log(sim, node).get(offset), Some(entry))
+}
+
+/// States that follow from a moment without the loss of a disk: each node's attempt to lead, and a random continuation.
+fn continuations(session: &Session, random: &mut Random) -> Vec<Sim> {
+    let mut healed = session.clone();
+    let restarts = session
+        .sim()
+        .ids()
+        .flat_map(|replica| [Command::Resume { replica }, Command::Restart { replica, is_wiped: false }]);
+    restarts.chain([Command::Heal]).for_each(|command| _ = healed.act(command));
+    let mut states = Vec::new();
+    for replica in session.sim().ids() {
+        let mut run = healed.clone();
+        for leader in leaders(run.sim()) {
+            run.crash(leader);
+        }
+        if run.elect(replica) || run.elect(replica) {
+            let _ = run.act(Command::Append { replica, key: 0, value: 0, count: 1 });
+            (0..80).for_each(|_| _ = run.step());
+            states.push(run.sim().clone());
+        }
+    }
+    for _ in 0..12 {
+        disturb(&mut healed, random);
+        states.push(healed.sim().clone());
+    }
+    states
+}
+
+fn entry_fault(session: &Session, row: &Forecast, text: &str, later: &[Sim]) -> Option<&'static str> {
+    let sim = session.sim();
+    // A row names its entry by position and term, which identify it only while Log Matching holds.
+    if sim.violations().iter().any(|it| it.property == Property::LogMatching) {
+        return None;
+    }
+    if text.contains("can be overwritten") {
+        let (offset, entry) = last_entry(session, row)?;
+        let is_gone =
+            |run: Session| holders(run.sim(), offset, entry).iter().all(|&node| !run.sim().voters().contains(id(node)));
+        return (!row.demonstration.and_then(|it| session.demonstrate(it)).is_some_and(is_gone))
+            .then_some("an overwrite cannot be played");
+    }
+    let (offset, entry) = last_entry(session, row)?;
+    let has_copy = !those(sim, |node| has_entry(sim, node, (offset, entry))).is_empty();
+    if text.contains("No copy remains") {
+        return has_copy.then_some("a copy remains");
+    }
+    if text.contains("can never be committed") {
+        let commits = |sim: &Sim| {
+            holders(sim, offset, entry).iter().any(|&node| status(sim, node).and_then(|it| it.committed) > Some(offset))
+        };
+        return later.iter().any(commits).then_some("\"never\" is refuted");
+    }
+    if text.contains(": safe") || text.contains("Every future leader") {
+        let newest_term = (1..=sim.replicas()).map(|node| term(sim, node)).max()?;
+        let refutes = |sim: &Sim| {
+            leaders(sim).iter().any(|&node| term(sim, node) > newest_term && !has_entry(sim, node, (offset, entry)))
+        };
+        return (!has_copy || later.iter().any(refutes)).then_some("\"safe\" is refuted");
+    }
+    None
+}
+
+pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
+    let mut note = |row: &Forecast, verdicts: &[&str], fault: Option<&str>| {
+        let text = format!("{} · {}", row.subject, row.reason);
+        verdicts.iter().filter(|it| text.contains(**it)).for_each(|it| report.reach(it, || text.clone()));
+        if let Some(fault) = fault {
+            report.fault(session, format!("{:?}: {fault}", session.settings().protocol.family()), || text);
+        }
+    };
+    for (node, row) in (1..).zip(elections(session)) {
+        note(&row, &ELECTION_VERDICTS, election_fault(session, node, &row));
+    }
+    let rows = entries(session);
+    let later = if rows.is_empty() { Vec::new() } else { continuations(session, random) };
+    for row in rows {
+        let fault = entry_fault(session, &row, &format!("{} · {}", row.subject, row.reason), &later);
+        note(&row, &ENTRY_VERDICTS, fault);
+    }
+}
+
+pub fn expected() -> impl Iterator<Item = String> {
+    ELECTION_VERDICTS.into_iter().chain(ENTRY_VERDICTS).map(str::to_owned)
+}

@@ -1,0 +1,232 @@
+//! Every count, node and quorum in a headline is true of the state.
+
+use super::facts::{
+    Nodes, Template, has_role, holders, id, is_quorum, leaders, log, majority, named_nodes, newest_leader, nodes,
+    numbers, status, term, those, voter_sets, voters_among,
+};
+use super::report::Report;
+use super::stalls;
+use raftwerk::raft::{Entry, Payload, RoleKind};
+use raftwerk::session::Session;
+use raftwerk::sim::Sim;
+use raftwerk::text::{Part, Thing};
+use raftwerk::view::narration::narration;
+use std::sync::LazyLock;
+
+/// A headline that fits a template.
+struct Claim<'a> {
+    sim: &'a Sim,
+    /// The text of the template's placeholders.
+    parts: Vec<String>,
+    /// The offset that the headline's write links to.
+    offset: Option<u64>,
+}
+
+/// The leader's copy of the write that a headline names.
+struct Write {
+    is_old: bool,
+    holders: Nodes,
+    voting_holders: Nodes,
+    voter_sets: Vec<Nodes>,
+}
+
+impl Write {
+    /// For each voter set: how many of its members hold the write, its size, and its majority.
+    fn counts(&self) -> Vec<[usize; 3]> {
+        self.voter_sets.iter().map(|set| [(set & &self.voting_holders).len(), set.len(), majority(set)]).collect()
+    }
+
+    fn has_quorum(&self) -> bool {
+        is_quorum(&self.voting_holders, &self.voter_sets)
+    }
+}
+
+impl Claim<'_> {
+    fn number(&self, index: usize) -> usize {
+        self.parts[index].parse().expect("a number")
+    }
+
+    fn nodes(&self, index: usize) -> Nodes {
+        named_nodes(&self.parts[index])
+    }
+
+    fn node(&self) -> u8 {
+        *self.nodes(0).first().expect("a node")
+    }
+
+    fn is_term_of(&self, node: u8, index: usize) -> bool {
+        usize::try_from(term(self.sim, node)) == Ok(self.number(index))
+    }
+
+    fn names(&self, entry: Entry) -> bool {
+        matches!(entry.payload, Payload::Set { value, .. } if self.parts[0].ends_with(&format!(" = {value}")))
+    }
+
+    fn write(&self) -> Option<Write> {
+        let (sim, offset, leader) = (self.sim, self.offset?, newest_leader(self.sim)?);
+        let entry = log(sim, leader).get(offset).filter(|&entry| self.names(entry))?;
+        let holders = holders(sim, offset, entry);
+        let is_uncommitted = status(sim, leader)?.committed.unwrap_or(0) <= offset;
+        is_uncommitted.then(|| Write {
+            is_old: entry.epoch < term(sim, leader),
+            voting_holders: voters_among(sim, leader, &holders),
+            holders,
+            voter_sets: voter_sets(sim, leader),
+        })
+    }
+
+    /// Whether a phrase such as "2 nodes", "1 voter" or "4 nodes, including 1 voter" counts the copies of the write.
+    fn counts_copies(&self, write: &Write) -> bool {
+        let (phrase, [on_nodes, on_voters]) = (&self.parts[1], [write.holders.len(), write.voting_holders.len()]);
+        let is_plain = !phrase.contains("voter");
+        write.voter_sets.len() == 1
+            && match numbers(phrase)[..] {
+                [all, voters] => (all, voters) == (on_nodes, on_voters),
+                // Any node counts only if every node is a voter.
+                [all] => {
+                    all == on_nodes
+                        && all == on_voters
+                        && (!is_plain || write.voter_sets[0].len() == usize::from(self.sim.replicas()))
+                }
+                _ => false,
+            }
+    }
+
+    /// For each voter set of a node in this role: its votes, and how many it needs.
+    fn tally(&self, node: u8, role: RoleKind) -> Option<Vec<usize>> {
+        let granted = nodes(self.sim.votes(id(node)).filter(|_| has_role(self.sim, node, role))?.granted);
+        Some(voter_sets(self.sim, node).iter().flat_map(|set| [(set & &granted).len(), majority(set)]).collect())
+    }
+
+    fn has_tally(&self, role: RoleKind) -> bool {
+        self.tally(self.node(), role) == Some((1..self.parts.len()).map(|index| self.number(index)).collect())
+    }
+
+    fn are(&self, role: RoleKind) -> bool {
+        self.nodes(0).len() > 1 && self.nodes(0).iter().all(|&node| has_role(self.sim, node, role))
+    }
+
+    fn is_split(&self) -> bool {
+        let sim = self.sim;
+        let in_term = |node| self.is_term_of(node, 0);
+        let candidates = those(sim, |node| has_role(sim, node, RoleKind::Candidate) && in_term(node));
+        let can_win = |&candidate: &u8| {
+            let voted = |node| sim.status(id(node)).and_then(|it| it.voted).filter(|_| in_term(node));
+            let free = those(sim, |node| voted(node).map_or(status(sim, node).is_some(), |it| it == id(candidate)));
+            let tally = sim.votes(id(candidate)).expect("it is up");
+            is_quorum(&(&(&free - &nodes(tally.refused)) | &nodes(tally.granted)), &voter_sets(sim, candidate))
+        };
+        candidates.len() > 1 && !candidates.iter().any(can_win)
+    }
+}
+
+type Check = fn(&Claim<'_>) -> bool;
+
+/// Terms are called epochs in KRaft; the audit replaces that word first.
+const HEADLINES: [(&str, Check); 20] = [
+    ("There is no leader.", |it| leaders(it.sim).is_empty()),
+    ("{nodes} is the leader in term {n}.", |it| leaders(it.sim) == it.nodes(0) && it.is_term_of(it.node(), 1)),
+    ("{nodes} is the only voter and is the leader in term {n}.", |it| {
+        leaders(it.sim) == it.nodes(0)
+            && it.is_term_of(it.node(), 1)
+            && voter_sets(it.sim, it.node()).iter().all(|set| *set == it.nodes(0))
+    }),
+    ("{*} leaders: {*}.", |it| {
+        let listed = numbers(&it.parts[1]);
+        let mut listed: Vec<_> = listed.chunks(2).map(|pair| format!("{pair:?}")).collect();
+        listed.sort();
+        let actual: Vec<_> =
+            leaders(it.sim).iter().map(|&node| format!("{:?}", [node.into(), term(it.sim, node)])).collect();
+        listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
+    }),
+    ("{nodes} is a candidate with {n} of {n} required votes.", |it| it.has_tally(RoleKind::Candidate)),
+    ("{nodes} is a candidate with {n} of {n} required old votes and {n} of {n} new ones.", |it| {
+        it.has_tally(RoleKind::Candidate)
+    }),
+    ("{nodes} has {n} of {n} required pre-votes.", |it| it.has_tally(RoleKind::Prospective)),
+    ("{nodes} has {n} of {n} required old pre-votes and {n} of {n} new ones.", |it| {
+        it.has_tally(RoleKind::Prospective)
+    }),
+    ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
+    ("{nodes} are candidates. Each needs {n} votes.", |it| {
+        let needs = |&node: &u8| matches!(it.tally(node, RoleKind::Candidate).as_deref(), Some(&[_, need]) if need == it.number(1));
+        it.are(RoleKind::Candidate) && it.nodes(0).iter().all(needs)
+    }),
+    ("{nodes} are candidates.", |it| it.are(RoleKind::Candidate)),
+    ("Split vote: no candidate can win the election for term {n}.", |it| it.is_split()),
+    ("{*} is on {n} of {n} old voters and {n} of {n} new voters. It needs {n} old and {n} new to commit.", |it| {
+        let [a, b, c, d, e, f] = [1, 2, 3, 4, 5, 6].map(|index| it.number(index));
+        it.write().is_some_and(|write| !write.has_quorum() && write.counts() == [[a, b, e], [c, d, f]])
+    }),
+    ("{*} is on a majority of both the old and the new voters.", |it| {
+        it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && !write.is_old)
+    }),
+    ("{*} is on a majority of both the old and the new voters but is from an older term.", |it| {
+        it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
+    }),
+    ("{*} is on {*}. It must be on {n} to commit.", needs_more_copies),
+    ("{*} is on {*}. It must be on {n} voters? to commit.", needs_more_copies),
+    ("{*} is on {*}, a majority.", |it| {
+        it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
+    }),
+    ("{*} is on {*},? but is from an older term.", |it| {
+        it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && write.is_old)
+    }),
+    ("{*} is committed.", |it| {
+        let commits = |node| {
+            let offset =
+                it.offset.filter(|&offset| it.sim.status(id(node)).and_then(|status| status.committed) > Some(offset));
+            offset.and_then(|offset| log(it.sim, node).get(offset)).is_some_and(|entry| it.names(entry))
+        };
+        !those(it.sim, commits).is_empty()
+    }),
+];
+
+fn needs_more_copies(it: &Claim<'_>) -> bool {
+    it.write()
+        .is_some_and(|write| it.counts_copies(&write) && !write.has_quorum() && write.counts()[0][2] == it.number(2))
+}
+
+/// Whether the numbers in the line below the headline are those of one voter set, where it gives a majority.
+fn brief_is_true(sim: &Sim, brief: &str) -> bool {
+    static MAJORITY: LazyLock<Template> = LazyLock::new(|| Template::new("{*}at least {n} of {n} vote{*}"));
+    static QUORUM: LazyLock<Template> =
+        LazyLock::new(|| Template::new("{*}A majority requires {n} votes, but {n} {*}"));
+    let is_joint = sim.voters().both().is_some();
+    MAJORITY.read(brief).is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == numbers(&parts[2])[0] / 2 + 1)
+        && QUORUM
+            .read(brief)
+            .is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == majority(&nodes(sim.voters().all())))
+}
+
+pub fn audit(session: &Session, report: &mut Report) {
+    static TEMPLATES: LazyLock<[Template; HEADLINES.len()]> = LazyLock::new(|| HEADLINES.map(|it| Template::new(it.0)));
+    let (sim, narration) = (session.sim(), narration(session, false));
+    let (text, brief) = (narration.headline.plain(&[]).replace("epoch", "term"), narration.brief.plain(&[]));
+    if !brief_is_true(sim, &brief) {
+        report.fault(session, "a false majority below the headline".into(), || brief);
+    }
+    if stalls::audit_facts(session, &text, report) {
+        return;
+    }
+    let offset = narration.headline.parts.iter().find_map(|part| match part {
+        Part::Thing(Thing::Entry(offset), _) => Some(*offset),
+        _ => None,
+    });
+    let found = TEMPLATES
+        .iter()
+        .zip(HEADLINES)
+        .find_map(|(template, (name, check))| Some((template.read(&text)?, name, check)));
+    let Some((parts, name, check)) = found else {
+        report.fault(session, format!("an unknown headline: {}", text.replace(char::is_numeric, "")), || text.clone());
+        return;
+    };
+    report.reach(name, || text.clone());
+    if !check(&Claim { sim, parts, offset }) {
+        report.fault(session, format!("false: {name}"), || text);
+    }
+}
+
+pub fn expected() -> impl Iterator<Item = String> {
+    HEADLINES.into_iter().map(|(name, _)| name.to_owned())
+}

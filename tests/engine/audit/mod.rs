@@ -1,0 +1,82 @@
+//! Checks what the page says about a run against the run itself.
+//!
+//! The checks read the English text and the nodes' raw state. They use none of the product's explanations, so a fault
+//! in those cannot hide itself. `RAFTWERK_SEEDS=0..10000` runs more seeds.
+
+mod cases;
+mod changes;
+mod facts;
+mod forecasts;
+mod headlines;
+mod report;
+mod reported;
+mod runs;
+mod stalls;
+mod tables;
+mod traffic;
+mod verdicts;
+mod violations;
+
+use crate::properties::random::{Random, seeds};
+use raftwerk::scenario::Record;
+use raftwerk::session::Session;
+use raftwerk::view::protocol::Transition;
+use raftwerk::view::protocol::rules::applied_rules;
+use report::Report;
+
+/// Audits the rules and the headline after every event of a run.
+fn audit_events(record: Record, report: &mut Report) {
+    let end = record.commands.last().map_or(0, |placed| placed.step + 1).max(record.position);
+    let mut session = Session::open(record.rewound()).expect("the run opens");
+    let mut past = violations::Past::default();
+    past.observe(session.sim());
+    while session.position() < end && session.step_and_look() {
+        let Transition { before, checks, .. } = Transition::last(&session).expect("an event has happened");
+        let rows = applied_rules(&session, &checks);
+        verdicts::audit(&session, &before, &rows, report);
+        // After a violation, the invariants that the replicas rely on no longer hold.
+        if before.violations().is_empty() {
+            changes::audit(&session, &before, &rows, report);
+        }
+        match session.sim().violations().first() {
+            None => headlines::audit(&session, report),
+            Some(violation) if violation.step == session.position() => past.audit(&session, &before, report),
+            Some(_) => {}
+        }
+        past.observe(session.sim());
+    }
+}
+
+#[test]
+fn rules_and_headlines_are_true_after_every_event() {
+    let mut report = Report::default();
+    for record in seeds(150).map(runs::random).chain(runs::demonstrations()).chain(cases::records()) {
+        audit_events(record, &mut report);
+    }
+    report.finish(verdicts::expected().chain(headlines::expected()).chain(violations::expected()));
+}
+
+#[test]
+fn forecasts_can_be_played_and_are_not_refuted() {
+    let mut report = Report::default();
+    for seed in seeds(150) {
+        let (mut random, record) = (Random::new(seed), runs::random(seed));
+        let mut session = Session::open(record).expect("the run opens");
+        session.seek(random.below(session.position().try_into().expect("a short run")).into());
+        session.forget_ahead();
+        forecasts::audit(&session, &mut random, &mut report);
+    }
+    for record in cases::records() {
+        forecasts::audit(&Session::open(record).expect("the run opens"), &mut Random::new(0), &mut report);
+    }
+    report.finish(forecasts::expected());
+}
+
+#[test]
+fn every_stall_has_a_cause_whose_remedy_ends_it() {
+    let mut report = Report::default();
+    for record in seeds(200).map(runs::troubled).chain(cases::stalls()) {
+        stalls::audit(Session::open(record).expect("the run opens"), &mut report);
+    }
+    report.finish(stalls::expected());
+}

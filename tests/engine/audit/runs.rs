@@ -1,0 +1,183 @@
+//! The runs that the audit examines.
+
+use crate::properties::random::{Random, try_apply};
+use raftwerk::hunt::Run;
+use raftwerk::raft::classic::Reads;
+use raftwerk::raft::{Ask, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
+use raftwerk::scenario::{Record, link};
+use raftwerk::session::Session;
+use raftwerk::sim::{ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
+use std::collections::BTreeMap;
+
+/// A run that records its commands.
+struct Recorder {
+    record: Record,
+    sim: Sim,
+}
+
+impl Recorder {
+    fn new(record: Record) -> Self {
+        Self { sim: Session::open(record.clone()).expect("valid settings").sim().clone(), record }
+    }
+
+    fn apply(&mut self, command: Command) {
+        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
+        if try_apply(&mut self.sim, command) {
+            self.record.commands.push(placed);
+        }
+    }
+
+    fn run(&mut self, events: u32) {
+        (0..events).for_each(|_| _ = self.sim.step());
+    }
+
+    fn finish(self) -> Record {
+        Record { position: self.sim.steps(), ..self.record }
+    }
+}
+
+/// Any settings, in both protocols and both replication modes.
+fn settings(seed: u64, random: &mut Random) -> Record {
+    let mut record = random.record(seed).with_latest_behaviour();
+    if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+        raft.off.set_pipelining(random.below(2) == 0);
+        if random.below(8) == 0 {
+            raft.reads = Reads::Local;
+        }
+    }
+    record
+}
+
+/// A request to the leader, a lost disk, a repair, or any other command.
+fn command(sim: &Sim, random: &mut Random) -> Vec<Command> {
+    let ids: Vec<ReplicaId> = sim.ids().collect();
+    let any = random.pick(&ids);
+    let replica = sim.leader().map_or(any, |(leader, _)| leader);
+    let change = |how, who| vec![Command::ChangeMembers { replica, how, who }];
+    match random.below(24) {
+        0 => vec![
+            Command::Crash { replica: any, keep_unflushed: false },
+            Command::Restart { replica: any, is_wiped: random.below(2) == 0 },
+        ],
+        1 => ids.iter().map(|&replica| Command::Restart { replica, is_wiped: false }).chain([Command::Heal]).collect(),
+        2 => change(MemberChange::Replace, ReplicaSet(random.below(1 << ids.len()))),
+        3 | 4 => {
+            change(random.pick(&[MemberChange::Add, MemberChange::Remove, MemberChange::Learn]), ReplicaSet::only(any))
+        }
+        5 => change(MemberChange::Remove, ReplicaSet::only(replica)),
+        6..=8 => vec![Command::Append { replica, key: 0, value: sim.steps(), count: 1 }],
+        9 => vec![Command::Ask { replica, ask: Ask::Read { key: 0 } }],
+        10 => vec![random.pick(&[Command::TakeSnapshot { replica }, Command::Resign { replica }])],
+        _ => vec![random.command(sim)],
+    }
+}
+
+fn with_commands(record: Record, random: &mut Random, events: u64) -> Recorder {
+    let mut run = Recorder::new(record);
+    let pace = random.pick(&[4, 16, 40]);
+    for _ in 0..events {
+        run.run(random.below(pace));
+        command(&run.sim, random).into_iter().for_each(|command| run.apply(command));
+        if run.sim.steps() >= events {
+            break;
+        }
+    }
+    run
+}
+
+/// A run with any settings and faults. In a quarter of them, a rule is disabled.
+pub fn random(seed: u64) -> Record {
+    let mut random = Random::new(seed);
+    let mut record = settings(seed, &mut random);
+    if random.below(4) == 0 {
+        let rule = random.pick(&ProtocolSettings::rules(record.protocol.family()));
+        record.protocol.switch(rule, false);
+    }
+    if random.below(3) == 0 {
+        let mut run = Run::new(record);
+        run.go(400);
+        return run.record();
+    }
+    with_commands(record, &mut random, 400).finish()
+}
+
+/// The runs that show what breaks without each rule.
+pub fn demonstrations() -> impl Iterator<Item = Record> {
+    let files = [include_str!("../../../lessons/rules/raft.json"), include_str!("../../../lessons/rules/kraft.json")];
+    let links =
+        files.into_iter().flat_map(|file| serde_json::from_str::<BTreeMap<String, String>>(file).expect("links"));
+    links.map(|(_, link)| link::decode(&link).expect("a valid link").expect("a run"))
+}
+
+fn mistime(protocol: &mut ProtocolSettings, random: &mut Random) {
+    match (protocol, random.below(2)) {
+        (ProtocolSettings::Classic(raft), 0) => raft.heartbeat_ms = random.pick(&[1_500, 3_000]),
+        (ProtocolSettings::Classic(raft), _) => raft.election_max_ms = raft.election_min_ms + random.pick(&[0, 2]),
+        (ProtocolSettings::KRaft(kraft), 0) => kraft.fetch_max_wait_ms = 5_000,
+        (ProtocolSettings::KRaft(kraft), _) => kraft.request_timeout_ms = 50,
+    }
+}
+
+/// A fault that lasts until it is repaired.
+fn lasting_fault(sim: &Sim, random: &mut Random) -> Vec<Command> {
+    let ids: Vec<ReplicaId> = sim.ids().collect();
+    let any = random.pick(&ids);
+    let node = random.pick(&[any, sim.leader().map_or(any, |(leader, _)| leader)]);
+    let others = ids.iter().copied().filter(|&other| other != node);
+    let block = |from, to| Command::SetCut { from, to, is_cut: true };
+    let all_links = |conditions| vec![Command::SetLink { link: None, conditions }];
+    match random.below(12) {
+        0 | 1 => vec![Command::Crash { replica: node, keep_unflushed: false }],
+        2 => vec![Command::Pause { replica: node }],
+        3 => {
+            let mut groups = Groups::default();
+            ids.iter().for_each(|&id| groups.put(id, random.pick(&[0, 1, 2])));
+            vec![Command::Partition { groups }]
+        }
+        4 => others.map(|other| block(other, node)).collect(),
+        5 => others.map(|other| block(node, other)).collect(),
+        6 | 7 => {
+            let pairs =
+                ids.iter().flat_map(|&from| ids.iter().map(move |&to| (from, to))).filter(|(from, to)| from < to);
+            pairs.filter(|_| random.below(3) == 0).flat_map(|(from, to)| [block(from, to), block(to, from)]).collect()
+        }
+        8 => {
+            let latency_us = random.pick(&[600_000, 1_500_000]);
+            all_links(LinkConditions {
+                latency_min_us: latency_us,
+                latency_max_us: latency_us,
+                ..LinkConditions::default()
+            })
+        }
+        9 => all_links(LinkConditions { loss_ppm: random.pick(&[800_000, PPM]), ..LinkConditions::default() }),
+        10 => vec![Command::SetClock { replica: node, rate_ppm: random.pick(&[PPM / 10, PPM * 10]) }],
+        _ => {
+            let tasks = sim.raft_client(node).map(|client| client.queue()).unwrap_or_default();
+            let cancel =
+                |(_, number, _): (_, u64, _)| Command::Cancel { replica: node, number: number.try_into().unwrap() };
+            tasks.into_iter().map(cancel).collect()
+        }
+    }
+}
+
+/// A run with all rules enabled that ends with lasting faults or unsuitable timeouts, and with work to do.
+pub fn troubled(seed: u64) -> Record {
+    let mut random = Random::new(seed);
+    let mut record = settings(seed, &mut random);
+    if random.below(8) == 0 {
+        mistime(&mut record.protocol, &mut random);
+    }
+    let events = random.pick(&[0, 200]);
+    let mut run = with_commands(record, &mut random, events);
+    run.run(random.below(150));
+    for _ in 0..random.below(3) {
+        lasting_fault(&run.sim, &mut random).into_iter().for_each(|command| run.apply(command));
+    }
+    if random.below(3) == 0 {
+        run.apply(Command::AddClient { options: ClientOptions::default() });
+        run.apply(Command::SetRate { client: 0, every_us: 700_000 });
+    } else if let Some((replica, _)) = run.sim.leader() {
+        run.apply(Command::Append { replica, key: 0, value: 1, count: 1 });
+    }
+    run.finish()
+}

@@ -1,0 +1,110 @@
+//! A follower that loses its disk is repaired, and the number of messages in flight stays bounded.
+
+use super::facts::log;
+use super::runs;
+use crate::properties::random::{Random, seeds};
+use crate::properties::script::{Script, id, open, open_link};
+use raftwerk::hunt::Run;
+use raftwerk::raft::classic::Revision;
+use raftwerk::raft::{Family, ProtocolSettings, Replica};
+use raftwerk::scenario::{from_json, link, to_json, to_wire};
+use raftwerk::session::Session;
+use raftwerk::sim::Sim;
+use serde_json::{Value, json};
+
+/// Three nodes. Node 1 commits a write, node 2 loses its disk, and node 1 appends another write.
+fn after_lost_disk(mut scenario: Value) -> Session {
+    (scenario["format"], scenario["replicas"]) = (1.into(), 3.into());
+    let mut run = open(scenario);
+    assert!(run.elect(id(1)));
+    run.append(1, 1);
+    run.run_ms(1_000);
+    run.reboot(2, true);
+    run.append(1, 1);
+    run
+}
+
+/// The most messages in flight on one link.
+fn busiest_link(sim: &Sim) -> usize {
+    let links: Vec<_> = sim
+        .flights()
+        .filter(|(key, it)| it.held.is_none() && !sim.is_paused(key.to))
+        .map(|(key, _)| (key.from, key.to))
+        .collect();
+    links.iter().map(|link| links.iter().filter(|other| *other == link).count()).max().unwrap_or(0)
+}
+
+#[test]
+fn e13_a_follower_with_an_empty_disk_is_repaired() {
+    for backtracking in ["one_by_one", "term_hint", "two_sided_hint"] {
+        for pipelining in [true, false] {
+            let mut run = after_lost_disk(
+                json!({"protocol": {"classic": {"backtracking": backtracking, "pipelining": pipelining}}}),
+            );
+            run.run_ms(120_000);
+            assert_eq!((run.leader(), run.status(2).committed), (Some((id(1), 1)), Some(2)));
+            assert!(run.position() < 2_500, "{} events", run.position());
+            let shared = open_link(&link::encode(&run.record()));
+            assert_eq!((to_wire(&shared.record()).behaviour, shared.difference()), (3, None));
+        }
+    }
+}
+
+#[test]
+fn e13_stored_runs_keep_the_older_rules() {
+    let stored =
+        open_link("1.AAEBAQAAAwECBQQeGQEBBMCNtwHAhD0AAAQMAwABAQABAAEBAQwDAAIBAAAABIKeCG8IOgCAkvQBAYLF2bEH9tSAJQ");
+    assert_eq!(stored.difference(), None);
+    for behaviour in [1, 2] {
+        let mut run = after_lost_disk(json!({"behaviour": behaviour, "protocol": {"classic": {}}}));
+        run.run_ms(5_000);
+        assert_eq!(log(run.sim(), 2).end_offset(), 0);
+
+        let mut file: Value = serde_json::from_str(&to_json(&run.record())).unwrap();
+        file.as_object_mut().unwrap().remove("behaviour");
+        let reopened = Session::open(from_json(&file.to_string()).unwrap()).unwrap();
+        assert_eq!((reopened.digests(), reopened.difference()), (run.digests(), None));
+    }
+}
+
+#[test]
+fn the_new_behaviour_changes_no_run_without_a_lost_disk() {
+    for seed in seeds(300).filter(|seed| seed % 2 == 1) {
+        let record = Random::new(seed).record(seed);
+        let ProtocolSettings::Classic(raft) = &record.protocol else { panic!("odd seeds run Raft") };
+        assert_eq!(raft.off.revision(), Revision::Original);
+        let [old, new] = [record.clone(), record.with_latest_behaviour()].map(|record| {
+            let mut run = Run::new(record);
+            run.go(3_000);
+            run.sim().digests()
+        });
+        assert_eq!(old, new, "seed {seed}");
+    }
+}
+
+#[test]
+fn messages_in_flight_stay_bounded() {
+    for seed in seeds(200) {
+        let mut sim = Session::open(runs::random(seed)).expect("the run opens").sim().clone();
+        // Pipelining allows 16 requests per follower; duplicates, heartbeats and the responses to them add to that.
+        let bound = if sim.settings().protocol.family() == Family::PAPER { 48 } else { 12 };
+        let (start, end_us) = (busiest_link(&sim), sim.now_us() + 20_000_000);
+        while sim.now_us() < end_us && (0..50).all(|_| sim.step()) {
+            assert!(busiest_link(&sim) <= bound.max(2 * start), "seed {seed}: {} messages", busiest_link(&sim));
+        }
+    }
+}
+
+#[test]
+fn c03_next_index_advances_on_the_response_unless_pipelining_is_chosen() {
+    for (pipelining, after_sending) in [(false, 1), (true, 2)] {
+        let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"classic": {"pipelining": pipelining}}}));
+        let next_index =
+            |run: &Session| run.sim().replica(id(1)).and_then(Replica::peers).unwrap()[1].next.unwrap() + 1;
+        assert!(run.elect(id(1)));
+        run.append(1, 1);
+        assert_eq!(next_index(&run), after_sending);
+        run.run_ms(240);
+        assert_eq!((next_index(&run), run.status(1).committed), (2, Some(1)));
+    }
+}

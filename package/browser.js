@@ -3,5 +3,5 @@ import init from "./raftwerk.js";
 
 await init({ module_or_path: new URL("raftwerk_bg.wasm", import.meta.url) });
 
-export { hunt, shrink } from "./hunt.js";
+export { experiment, hunt, shrink } from "./hunt.js";
 export { judgeTrace, Simulation } from "./raftwerk.js";

@@ -1,5 +1,5 @@
-// Hunting and shrinking: both work in short pieces, so that the thread stays free and whoever asked can stop.
-import { Hunter, Shrinker } from "./raftwerk.js";
+// Searching, shrinking and experiments work in short pieces, so that the thread stays free and whoever asked can stop.
+import { Experimenter, Hunter, Shrinker } from "./raftwerk.js";
 
 /** How long a piece of work takes at most, in milliseconds, before others have their turn. */
 const PIECE = 12;
@@ -39,4 +39,24 @@ export async function shrink(run, { signal, progress, condition } = {}) {
       return goesOn ? undefined : shrinker.least();
     });
   } finally { shrinker.free(); }
+}
+
+/** Runs a preset over many seeds and compares settings. */
+export async function experiment({ signal, progress, scenario, ...design } = {}) {
+  const experimenter = new Experimenter(design, scenario);
+  try {
+    await work(signal, () => {
+      const isComplete = experimenter.go(5_000);
+      progress?.({ played: experimenter.played(), total: experimenter.total() });
+      return isComplete;
+    });
+  } catch (error) {
+    experimenter.free();
+    throw error;
+  }
+  const methods = {
+    csv: { value: () => experimenter.csv() },
+    open: { value: (setting, trial) => experimenter.open(setting, trial) },
+  };
+  return Object.defineProperties(JSON.parse(experimenter.json()), methods);
 }

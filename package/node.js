@@ -4,5 +4,5 @@ import { initSync } from "./raftwerk.js";
 
 initSync({ module: readFileSync(new URL("raftwerk_bg.wasm", import.meta.url)) });
 
-export { hunt, shrink } from "./hunt.js";
+export { experiment, hunt, shrink } from "./hunt.js";
 export { judgeTrace, Simulation } from "./raftwerk.js";

@@ -8,6 +8,7 @@ pub mod api;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod app;
 mod compat;
+pub mod experiment;
 pub mod explain;
 pub mod hunt;
 pub mod lesson;

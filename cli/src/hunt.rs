@@ -9,8 +9,8 @@ use crate::scenario::violations;
 use anyhow::{Context, Result};
 use clap::builder::PossibleValuesParser;
 use raftwerk::hunt::{All, Bounds, Hunt, Wanted, shrink, small};
-use raftwerk::raft::{Family, ProtocolSettings};
-use raftwerk::scenario::{Record, link};
+use raftwerk::raft::{Family, ProtocolSettings, Quorum};
+use raftwerk::scenario::{Record, link, validate};
 use raftwerk::session::Session;
 use raftwerk::view::needs;
 use serde_json::{Value, json};
@@ -28,20 +28,28 @@ const SEED_STRIDE: u64 = 1 << 32;
 #[command(
     args_override_self = true,
     after_help = "\
-A violation gives exit status 1, except with --off, where it is expected.
+A violation gives exit status 1, except with --off or --quorum, where it is expected.
 
 Examples:
   raftwerk hunt --seconds 60 --seed 7
   raftwerk hunt --off one_vote
+  raftwerk hunt --change volatile_term
+  raftwerk hunt --nodes 4 --quorum 3,2
   raftwerk hunt --all --json"
 )]
 pub(crate) struct Args {
     /// Explore every order of events on three nodes, breadth first, instead of random runs
     #[arg(long)]
     all: bool,
-    /// Disable a protocol rule
-    #[arg(long, value_name = "RULE", value_parser = rules())]
+    /// Disable a protocol rule, or use a rule variant
+    #[arg(long, visible_alias = "change", value_name = "RULE", value_parser = rules())]
     off: Option<String>,
+    /// Use separate election and commit quorum sizes in Raft
+    #[arg(long, value_name = "ELECTION,COMMIT", value_parser = pair::<u8>, conflicts_with = "all")]
+    quorum: Option<(u8, u8)>,
+    /// The number of nodes, with --quorum
+    #[arg(long, value_name = "N", default_value_t = 5, requires = "quorum")]
+    nodes: u8,
     /// The time limit; with --all it applies per protocol and is checked after each depth
     #[arg(long, value_name = "N", default_value_t = 10)]
     seconds: u64,
@@ -51,7 +59,28 @@ pub(crate) struct Args {
 }
 
 fn rules() -> PossibleValuesParser {
-    Family::ALL.into_iter().flat_map(ProtocolSettings::rules).collect::<BTreeSet<_>>().into()
+    Family::ALL.into_iter().flat_map(ProtocolSettings::possible_changes).collect::<BTreeSet<_>>().into()
+}
+
+/// Reads two numbers with a comma between them.
+pub(crate) fn pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'static str> {
+    let pair =
+        text.split_once(',').and_then(|(first, second)| first.trim().parse().ok().zip(second.trim().parse().ok()));
+    pair.ok_or("expected two whole numbers with a comma between them")
+}
+
+/// The cluster that `--quorum` describes.
+fn cluster(args: &Args) -> Result<Option<Record>> {
+    let Some((election, commit)) = args.quorum else { return Ok(None) };
+    let mut record = Record { replicas: args.nodes, ..Record::of(Family::PAPER) }.into_new_run();
+    record.protocol.set_quorum(Quorum::new(election, commit));
+    let mut changed = record.clone();
+    anyhow::ensure!(
+        args.off.as_ref().is_none_or(|it| changed.protocol.apply_change(it)),
+        "--quorum needs a rule of Raft"
+    );
+    validate(&changed)?;
+    Ok(Some(record))
 }
 
 /// The result of one search.
@@ -65,7 +94,7 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
     let reports = if args.all {
         Family::ALL.into_iter().filter_map(|family| exhaustive(args, family)).collect()
     } else {
-        vec![random(args)]
+        vec![random(args, cluster(args)?.as_ref())]
     };
     let is_found = reports.iter().any(|report| report.found.is_some());
     let (mut lines, mut searches) = (Vec::new(), Vec::new());
@@ -79,15 +108,16 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
         searches.push(statistics);
     }
     out.result(lines.join("\n"), &json!({ "searches": searches }))?;
-    Ok(Verdict::violation_if(is_found && args.off.is_none()))
+    Ok(Verdict::violation_if(is_found && args.off.is_none() && args.quorum.is_none()))
 }
 
 /// Runs random scenarios on all cores and shrinks the first that violates a property.
-fn random(args: &Args) -> Report {
+fn random(args: &Args, cluster: Option<&Record>) -> Report {
     let (start, bar) = (Instant::now(), progress(args.seconds));
     let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search = |seed: u64| {
-        let mut hunt = Hunt::new(Wanted { off: args.off.clone(), ..Wanted::default() }, seed);
+        let mut hunt =
+            Hunt::new(Wanted { off: args.off.clone(), cluster: cluster.cloned(), ..Wanted::default() }, seed);
         while found.get().is_none() && start.elapsed().as_secs() < args.seconds {
             let before = hunt.events();
             if let Some(violation) = hunt.go(SLICE) {

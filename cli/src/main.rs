@@ -1,5 +1,6 @@
 //! The `raftwerk` command. `docs/cli.md` is its manual.
 
+mod experiment;
 mod hunt;
 mod input;
 mod output;
@@ -17,6 +18,7 @@ Examples:
   raftwerk run scenario.json            Replay a scenario
   raftwerk trace node1.log node2.log    Check a cluster's logs
   raftwerk hunt --seconds 60            Search for a safety violation
+  raftwerk experiment --trials 1000     Measure 1,000 leader crashes
 
 Exit status:
   0  Success
@@ -48,6 +50,8 @@ enum Command {
     Trace(trace::Args),
     /// Search for a run that violates a safety property
     Hunt(hunt::Args),
+    /// Run a preset over many seeds and compare settings
+    Experiment(experiment::Args),
 }
 
 fn main() -> ExitCode {
@@ -60,6 +64,7 @@ fn main() -> ExitCode {
         Command::Link(args) => scenario::link(args, &mut out),
         Command::Trace(args) => trace::run(args, &mut out),
         Command::Hunt(args) => hunt::run(args, &mut out),
+        Command::Experiment(args) => experiment::run(args, &mut out),
     };
     match result {
         Ok(Verdict::Pass) => ExitCode::SUCCESS,

@@ -89,7 +89,7 @@ fn parse(text: &str) -> Result<(Record, Option<Walkthrough>)> {
 }
 
 /// Reads and replays a scenario, which also validates its commands.
-fn open(source: &Path) -> Result<(Session, Option<Walkthrough>)> {
+pub(crate) fn open(source: &Path) -> Result<(Session, Option<Walkthrough>)> {
     let (name, text) = read(source)?;
     let (record, walkthrough) = parse(&text).context(name.clone())?;
     let session = Session::open(record).context(name)?;

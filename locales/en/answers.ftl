@@ -56,7 +56,7 @@ answer-unaware-voters = { $count ->
         [one] { $nodes } has not learned of becoming a voter. It never times out on the previous leader, and rejects every pre-vote.
        *[other] { $nodes } have not learned of becoming voters. They never time out on the previous leader, and reject every pre-vote.
     }
-answer-can-win-if = { $nodes } can win by timing out first, provided that the votes arrive in time.
+answer-can-win-if = { $nodes } can win an election, provided that the votes arrive in time.
 answer-shutting-down = This node is shutting down and will make no new attempt to be elected.
 answer-no-winner = No node can be elected now.
 answer-needs-votes = This node needs { $need } { $need ->

@@ -7,7 +7,7 @@ use crate::app::find_violation::view::needs;
 use crate::hunt;
 use crate::hunt::{Found, Hunt, Shown, Shrink};
 use crate::raft::{Family, ProtocolSettings};
-use crate::scenario::{Code, from_current, v1};
+use crate::scenario::{Code, from_current, v1, validate};
 use crate::session::{Condition, Session};
 use wasm_bindgen::prelude::*;
 
@@ -56,9 +56,13 @@ impl Hunter {
         let condition = condition.map(|it| it.counted_from(first).ok_or_else(no_entry)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
         if let Some(off) = &off
-            && !families.into_iter().flat_map(ProtocolSettings::rules).any(|rule| rule == off)
+            && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == off)
         {
             return Err(error(Code::NoSuch.name(), "off", &format!("there is no rule “{off}”")));
+        }
+        if let (Some(mut changed), Some(off)) = (cluster.clone(), &off) {
+            changed.protocol.apply_change(off);
+            validate(&changed).map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
         Ok(Self(Hunt::new(hunt::Wanted { cluster, family, off, condition }, seed)))

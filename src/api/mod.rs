@@ -5,6 +5,7 @@
 
 mod cluster;
 mod errors;
+mod experimenting;
 mod hunting;
 mod log_shapes;
 mod preview;

@@ -394,7 +394,7 @@ pub struct Wanted {
     /// Only in clusters with this protocol.
     #[tsify(optional)]
     pub protocol: Option<v1::ProtocolName>,
-    /// A rule that is switched off, by its name in scenarios.
+    /// A rule to disable or a rule variant, by its name in scenarios.
     #[tsify(optional)]
     pub off: Option<String>,
     /// What has to hold; without it, a safety property has to be broken.

@@ -36,6 +36,7 @@ pub mod state_editor;
 pub mod statistics;
 pub mod timeline;
 pub mod walkthrough;
+pub mod what_if;
 
 use crate::app::branches::model::comparison::{Beside, Which};
 use crate::app::cluster::model::actions::Act;
@@ -54,6 +55,7 @@ use crate::app::share::model::export::Recording;
 use crate::app::shell::model::view_state::{Look, LookMsg};
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
 use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
+use crate::app::what_if::model::state::WhatIf;
 use crate::lesson::{Lesson, LessonStart, Words};
 use crate::scenario::Record;
 use crate::session::{Edit, Session};
@@ -178,6 +180,7 @@ pub struct Page {
     is_hidden: bool,
     bookmark: Bookmark,
     recording: Recording,
+    what_if: WhatIf,
 }
 
 impl Page {
@@ -221,6 +224,7 @@ impl Page {
             is_hidden: false,
             bookmark: Bookmark::default(),
             recording: Recording::default(),
+            what_if: WhatIf::default(),
         };
         page.look.is_close = page.choices.is_close;
         page.look.hidden = menu::model::preview(outside).unwrap_or_default().1;

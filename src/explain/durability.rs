@@ -60,7 +60,7 @@ pub(crate) fn segments(sim: &Sim) -> Vec<Segment> {
 
 /// Whether Raft's guarantees apply: all rules are enabled and have held, and no disk has been lost.
 pub(crate) fn has_guarantees(sim: &Sim) -> bool {
-    sim.settings().protocol.switched_off().is_empty() && sim.violations().is_empty() && !sim.has_lost_a_disk()
+    sim.settings().protocol.changes().is_empty() && sim.violations().is_empty() && !sim.has_lost_a_disk()
 }
 
 /// Whether the argument applies: the cluster [`has_guarantees`], and no membership change is pending.

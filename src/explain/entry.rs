@@ -90,7 +90,7 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> Because {
         return Because::NotInTheLeadersLog { leader };
     }
     let told = acknowledged(sim, leader, offset);
-    match sim.voters().lacking(told) {
+    match sim.committers().lacking(told) {
         Some(set) => Because::TooFewHaveIt { told: told.intersection(set.all()), need: small(set.majority()) },
         None if offset < epoch_start => Because::OfAnOlderEpoch { leader, epoch_start },
         None => Because::Unknown,

@@ -266,7 +266,7 @@ fn waiting(sim: &Sim, leader: ReplicaId, last: Option<Change>) -> Option<Headlin
     Some(Headline::Waits {
         write,
         on: holders.len(),
-        need: sim.voters().needed_with(holders),
+        need: sim.committers().needed_with(holders),
         is_old: entry.epoch < status.epoch,
     })
 }
@@ -284,7 +284,9 @@ fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
     candidates.len() > 1
         && !had_leader
         && candidates.iter().all(is_blocked)
-        && !sim.settings().protocol.switched_off().contains(&"one_vote")
+        && !sim.settings().protocol.changes().iter().any(|it| {
+            ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(it)
+        })
 }
 
 /// The headline for the nodes that ask for votes in the latest epoch, and that epoch. `None` if no node asks.

@@ -94,9 +94,11 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
     }
     let (status, votes) = (replica.status(), replica.votes());
     let voters = votes.voters;
+    let compares_as_usual = !sim.settings().protocol.changes_log_comparison();
     let because = || prospect(sim, sim.now_us(), id).because;
     match status.role {
         RoleKind::Leader => {
+            let voters = sim.settings().protocol.committers(voters);
             let latest = sim.leader().map_or(0, |(_, epoch)| epoch);
             let (reach, of) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
             match voters.lacking(reach) {
@@ -110,7 +112,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
             match because() {
                 Because::VotesAreGone { .. } => Reason::CannotWin,
-                Because::LogBehind { ahead, .. } => Reason::log_behind(sim, id, ahead),
+                Because::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
                 _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
                 _ => Reason::Asks { votes, need },
             }
@@ -128,7 +130,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             }
             match because() {
                 Because::TooFewInReach { .. } | Because::DisksReplaced { .. } => Reason::WouldLose { is_apart: true },
-                Because::LogBehind { ahead, .. } => Reason::log_behind(sim, id, ahead),
+                Because::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
                 _ => Reason::Waits,
             }
         }

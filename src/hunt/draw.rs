@@ -62,8 +62,7 @@ pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
         settings.newcomers = ReplicaSet::default();
         record.replicas = 3;
     }
-    record.protocol.switch(rule, false);
-    (!record.protocol.switched_off().is_empty()).then_some(record)
+    record.protocol.apply_change(rule).then_some(record)
 }
 
 /// Three nodes that elect with as few messages as there can be. `None` if the protocol does not have the rule that is to be switched off.
@@ -76,8 +75,7 @@ pub fn small(family: Family, off: Option<&str>) -> Option<Record> {
     }
     let mut record = Record { replicas: 3, links, protocol, ..Record::default() };
     if let Some(off) = off {
-        record.protocol.switch(off, false);
-        return (!record.protocol.switched_off().is_empty()).then_some(record);
+        return record.protocol.apply_change(off).then_some(record);
     }
     Some(record)
 }

@@ -124,11 +124,9 @@ pub fn play(record: &Record, acts: &[Act], shows: Shown, most: u64) -> Option<Fo
     }
 }
 
-/// Whether it takes a switched-off rule to show this: with all rules on, the same acts do not.
+/// Whether a changed rule is needed to show this: under the unchanged protocol, the same actions do not.
 pub fn is_for_want_of_a_rule(found: &Found) -> bool {
     let mut record = found.record.clone();
-    for rule in record.protocol.switched_off() {
-        record.protocol.switch(rule, true);
-    }
+    record.protocol.clear_changes();
     play(&record, &acts_of(&found.record), found.shows, found.record.position).is_none()
 }

@@ -4,7 +4,7 @@ use super::Run;
 use super::draw::{any_record, any_record_without};
 use super::play::{Found, first_moment, is_for_want_of_a_rule};
 use crate::raft::Family;
-use crate::scenario::Record;
+use crate::scenario::{Record, validate};
 use crate::session::Condition;
 
 /// How long the runs are, in events, one after another. Short ones find more in the same time, and are easy to make small.
@@ -17,7 +17,7 @@ pub struct Wanted {
     pub cluster: Option<Record>,
     /// Only clusters with this protocol.
     pub family: Option<Family>,
-    /// A rule that is switched off.
+    /// A rule to disable, or a rule variant.
     pub off: Option<String>,
     /// What has to hold; without it, any safety property has to be broken.
     pub condition: Option<Condition>,
@@ -30,9 +30,10 @@ impl Wanted {
             (Some(cluster), off) => {
                 let mut record = cluster.at_start(seed);
                 if let Some(off) = off {
-                    record.protocol.switch(off, false);
+                    record.protocol.apply_change(off);
                 }
-                return Some(record);
+                // The change may conflict with one that the cluster already has.
+                return validate(&record).is_ok().then_some(record);
             }
             (None, None) => any_record(seed),
             // Three to five nodes are easy to break, and easy to understand.

@@ -112,7 +112,8 @@ impl ProtocolSettings {
                 if it.newcomers.is_empty()
                     && it.snapshot_every == 0
                     && it.reads == classic::Reads::Index
-                    && it.off.has_pipelining() =>
+                    && it.off.has_pipelining()
+                    && it.off.revision() != classic::Revision::Repairing =>
             {
                 self.clone()
             }
@@ -394,6 +395,16 @@ impl AnyDisk {
         match self {
             Self::KRaft(disk) => disk.snapshots.last().map(|it| it.contents()),
             Self::Classic(disk) => disk.snapshot.as_ref().map(|it| it.contents()),
+        }
+    }
+
+    /// A node's last status, reduced to what this disk has kept.
+    pub(crate) const fn status_after_crash(&self, last: Status) -> Status {
+        match self {
+            Self::KRaft(_) => last,
+            Self::Classic(disk) => {
+                Status { epoch: disk.term, voted: disk.voted, end_offset: disk.log.end_offset(), ..last }
+            }
         }
     }
 

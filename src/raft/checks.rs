@@ -154,6 +154,14 @@ macro_rules! check {
 /// Checks that `nodes`, which are shown under `name`, are a majority of each voter set.
 pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, nodes: ReplicaSet, voters: Voters) -> bool {
     match voters.both() {
+        None if voters.has_quorum_size() => {
+            check!(
+                *rule,
+                voters.is_majority(nodes),
+                ["nodes" = nodes.len(), "quorum" = voters.majority()],
+                [name = nodes]
+            )
+        }
         None => check!(*rule, voters.is_majority(nodes), [name = nodes], ["voters" = voters.all()]),
         Some([old, new]) => check!(*rule, voters.is_majority(nodes), [name = nodes], ["C_old" = old], ["C_new" = new]),
     }
@@ -162,7 +170,7 @@ pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, node
 /// Checks that a candidate has a majority. A candidate that is being removed does not count its own vote.
 pub(super) fn check_votes(rule: &'static ProtocolRule, [granted, rejected]: [ReplicaSet; 2], voters: Voters) -> bool {
     let granted = granted.intersection(voters.all());
-    if voters.both().is_some() {
+    if voters.both().is_some() || voters.has_quorum_size() {
         return check_quorum(rule, "grantedBy", granted, voters);
     }
     check!(

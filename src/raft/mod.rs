@@ -4,6 +4,7 @@
 //! [client](RaftClient) that runs a replica on an executor and its [driver](RaftClientDriver). This room does not know of networks, clusters or pages.
 
 mod any;
+mod changes;
 #[doc(hidden)]
 pub mod checks;
 pub mod classic;
@@ -30,6 +31,8 @@ mod voters;
 #[doc(hidden)]
 pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};
+pub use changes::QUORUM;
+pub use classic::{Impact, Quorum, Variant};
 pub use client::{ClientSettings, Environment, Form, RaftClient, Upcoming};
 pub use clock::LocalClock;
 pub use context::{Context, Effects, Purpose, Random};

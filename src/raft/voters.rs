@@ -11,19 +11,35 @@ use super::ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
 pub struct Voters {
     now: ReplicaSet,
     next: Option<ReplicaSet>,
+    /// The number of voters that decides in place of a majority, or 0. Only a single set can have one.
+    quorum: u8,
 }
 
 impl Voters {
     /// One set.
     #[must_use]
     pub const fn new(now: ReplicaSet) -> Self {
-        Self { now, next: None }
+        Self { now, next: None, quorum: 0 }
     }
 
     /// Two sets, of which each must agree.
     #[must_use]
     pub const fn joint(now: ReplicaSet, next: ReplicaSet) -> Self {
-        Self { now, next: Some(next) }
+        Self { now, next: Some(next), quorum: 0 }
+    }
+
+    /// The same voters, of which this many decide. The other methods then treat that number as the majority.
+    pub(crate) const fn with_quorum(self, quorum: u8) -> Self {
+        Self { quorum, ..self }
+    }
+
+    pub(crate) const fn has_quorum_size(self) -> bool {
+        self.quorum != 0
+    }
+
+    #[inline]
+    const fn needed_in(self, set: ReplicaSet) -> u32 {
+        if self.has_quorum_size() { self.quorum as u32 } else { set.len() / 2 + 1 }
     }
 
     /// The old and the new set, while two must agree.
@@ -63,20 +79,20 @@ impl Voters {
     #[must_use]
     #[inline]
     pub fn is_majority(self, some: ReplicaSet) -> bool {
-        self.sets().all(|set| set.intersection(some).len() > set.len() / 2)
+        self.sets().all(|set| set.intersection(some).len() >= self.needed_in(set))
     }
 
     /// How many voters it takes to decide; of two sets, the larger number.
     #[must_use]
     #[inline]
     pub fn majority(self) -> u32 {
-        self.sets().map(|set| set.len() / 2 + 1).max().unwrap_or(0)
+        self.sets().map(|set| self.needed_in(set)).max().unwrap_or(0)
     }
 
     /// The first set in which `some` are not a majority, if there is one.
     #[must_use]
     pub fn lacking(self, some: ReplicaSet) -> Option<Self> {
-        self.sets().map(Self::new).find(|set| !set.is_majority(some))
+        self.sets().map(|set| Self::new(set).with_quorum(self.quorum)).find(|set| !set.is_majority(some))
     }
 
     /// How many voters it takes to decide if `some` are among them. With one set this is its majority.
@@ -98,7 +114,7 @@ impl Voters {
             let mut ends = [0; REPLICAS_MAX as usize];
             let ends = &mut ends[..set.len() as usize];
             ends.iter_mut().zip(set.iter()).for_each(|(end, id)| *end = reached(id));
-            reached_by(set.len() / 2 + 1, ends)
+            reached_by(self.needed_in(set), ends)
         };
         self.sets().map(agreed_in).min().unwrap_or(0)
     }

@@ -1,7 +1,7 @@
 //! The one check that everything from outside passes.
 
 use super::record::{Record, Start};
-use crate::raft::classic::{ClassicSettings, Reads};
+use crate::raft::classic::{ClassicSettings, Reads, Rule, Variant};
 use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
     BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
@@ -299,6 +299,35 @@ fn check_classic(path: &str, c: &ClassicSettings) -> Result<(), InputError> {
     Ok(())
 }
 
+/// Checks that the variants and the quorum sizes fit each other and the other settings.
+fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError> {
+    let conflict = |field: &str, says: String| {
+        Err(InputError::new(Code::Contradiction, format!("protocol.classic.{field}"), says))
+    };
+    for variant in raft.off.variants() {
+        let rule = variant.standard_rule();
+        let variants =
+            raft.off.variants().filter(|&other| other != variant && other.standard_rule() == rule).map(Variant::name);
+        let disabled = raft.off.iter().map(Rule::name).filter(|&name| rule.switch == Some(name));
+        if let Some(other) = variants.chain(disabled).next() {
+            return conflict("variants", format!("{} and {other} change the same rule", variant.name()));
+        }
+    }
+    let Some(quorum) = raft.off.quorum() else { return Ok(()) };
+    within("protocol.classic.quorum.election", quorum.election.into(), 1, replicas.into())?;
+    within("protocol.classic.quorum.commit", quorum.commit.into(), 1, replicas.into())?;
+    if !raft.newcomers.is_empty() {
+        return conflict(
+            "quorum",
+            "separate quorum sizes require a fixed membership, so there can be no spare nodes".into(),
+        );
+    }
+    if raft.reads == Reads::Lease {
+        return conflict("quorum", "lease reads are not supported with separate quorum sizes".into());
+    }
+    Ok(())
+}
+
 /// Checks the protocol's settings.
 fn check_protocol(record: &Record) -> Result<(), InputError> {
     match &record.protocol {
@@ -320,6 +349,7 @@ fn check_protocol(record: &Record) -> Result<(), InputError> {
         }
         ProtocolSettings::Classic(classic) => {
             check_classic("protocol.classic", classic)?;
+            check_variants(classic, record.replicas)?;
             let everybody = ReplicaSet::first(record.replicas);
             if let Some(id) = classic.newcomers.without(everybody).iter().next() {
                 let says = format!("there is no node {id}");
@@ -460,7 +490,7 @@ fn check_starts(record: &Record) -> Result<(), InputError> {
         }
     }
     let holds = |id: &ReplicaId| prefix(&record.starts[id.index()], committed) == prefix(source, committed);
-    if !voters.is_majority(voters.all().iter().filter(holds).collect()) {
+    if !record.protocol.committers(voters).is_majority(voters.all().iter().filter(holds).collect()) {
         let index = record.starts.iter().position(|start| start == source).unwrap_or(0);
         let says = format!("no majority of the voters holds the records below {committed}");
         return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), says));

@@ -160,6 +160,12 @@ export async function menu(page, name) {
   await page.locator(".words").getByRole("button", { name }).first().click();
 }
 
+/** Opens *What if?* and selects one of its buttons. */
+export async function whatIf(page, name) {
+  await menu(page, /^What if/);
+  await button(page, name).click();
+}
+
 /** Presses a node, and a row of its menu. */
 export async function act(page, id, name) {
   await node(page, id).click();

@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, ask, button, elect, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, stepEvent, until } from "./browser.mjs";
+import { act, ask, button, elect, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, stepEvent, until, whatIf } from "./browser.mjs";
 
 let server;
 let browser;
@@ -293,19 +293,16 @@ test("a leader hands over, a client reads, and a voter leaves, all at menus", as
 test("a rule is switched off: the page says so, in exports too, and a run shows what breaks", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await menu(page, "New cluster");
-  await button(page, "All settings").click();
-  await page.getByText("Disable a rule", { exact: true }).click();
-  await page.getByLabel("A node votes at most once per term").uncheck();
-  await button(page, "Start").click();
+  await whatIf(page, "Change a rule");
+  await page.getByRole("combobox", { name: "Change" }).selectOption("Disabled: A node votes at most once per term");
+  await button(page, "Start a run with this change").click();
   const band = page.getByText("This run deviates from Raft. Disabled rules: “A node votes at most once per term”.");
   await band.waitFor();
   assert.equal(await page.locator(".stage .altered").textContent(), "not Raft: 1 rule disabled");
   assert.match(await commands(page), /^1\./);
-  await menu(page, "New cluster");
-  await button(page, "All settings").click();
-  await page.getByText("Disable a rule", { exact: true }).click();
-  await page.getByRole("listitem").filter({ hasText: "Voters reject candidates" }).getByRole("button", { name: "Show me what breaks" }).click();
+  await whatIf(page, "Change a rule");
+  await page.getByRole("combobox", { name: "Change" }).selectOption("Disabled: Voters reject candidates with less up-to-date logs");
+  await button(page, "Show me what breaks").click();
   await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("less up-to-date"));
   await ask(page, "play");
   await until(page, "a promise is broken", async () => /Safety is violated/.test(await headline(page)));
@@ -436,7 +433,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
-  await menu(page, /^Statistics/);
+  await whatIf(page, "Statistics of this run");
   const panel = page.getByRole("region", { name: "Statistics" });
   const row = async (name) => (await panel.getByRole("row", { name: new RegExp(`^${name}`) }).getByRole("cell").allTextContents());
   // Four requests for votes, and the answers that have come.
@@ -460,19 +457,20 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
 test("a hunt finds a run that breaks a promise, makes it small, opens it, and stops when it is told to", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await menu(page, /^Find a violation/);
+  await whatIf(page, "Find a violation");
   const panel = page.getByRole("region", { name: "Find a violation" });
-  await panel.getByRole("combobox", { name: "Disabled rule" }).selectOption("Votes are persisted before they are sent");
+  await panel.getByRole("combobox", { name: "Change" }).selectOption("Disabled: Votes are persisted before they are sent");
   await button(panel, "Search").click();
   await button(panel, "Show me").click({ timeout: 30_000 });
   assert.match(await headline(page), /Term \d+ has two leaders/);
   // With all rules on there is nothing to find.
-  await menu(page, /^Find a violation/);
-  await panel.getByRole("combobox", { name: "Disabled rule" }).selectOption("none");
+  await whatIf(page, "Find a violation");
+  await panel.getByRole("combobox", { name: "Change" }).selectOption("none");
   await button(panel, "Search").click();
   await panel.getByText(/^No match yet after [1-9]/).waitFor();
   await button(panel, "Stop").click();
   await button(panel, "Search").waitFor();
+  await button(page, "Back to the run").click();
   // What broke on the page can be made small there.
   await menu(page, /^Safety/);
   await button(page, "Shrink").click();

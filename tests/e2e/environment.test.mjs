@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { button, menu, ready, serve, site } from "./browser.mjs";
+import { button, ready, serve, site, whatIf } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -32,7 +32,7 @@ test("W21 a policy that blocks WebAssembly or the worker is named", async (t) =>
   for (const policy of ["worker-src 'none'", "require-trusted-types-for 'script'"]) {
     const page = await visit(t, "", withPolicy(policy));
     await ready(page);
-    await menu(page, /^Find a violation/);
+    await whatIf(page, "Find a violation");
     await button(page, "Search").click();
     await page.locator(".notice", { hasText: policy.split(" ")[0] }).waitFor();
     await button(page, "Search").waitFor();

@@ -223,7 +223,7 @@ test("messages, bulk actions and rules work by keyboard", async () => {
   assert.equal(await page.locator(".arrows [role=button]").count(), 3);
   await button(page, "All rules").press("Enter");
   const rule = (text) => page.locator(".rule-list li", { hasText: text });
-  await rule("A new leader sets").locator("summary").press("Enter");
+  await rule("The winner becomes the leader").locator("summary").press("Enter");
   await button(rule("A new leader sets"), "Run until it applies").press("Enter");
   await until(page, "the breakpoint", async () => await rule("A new leader sets").getAttribute("aria-current") === "true");
   assert.equal((await variable(page, "role"))[0], "leader");

@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, ask, button, elect, launch, leaders, letters, menu, moment, node, open, pass, position, ready, serve, until } from "./browser.mjs";
+import { act, ask, button, elect, launch, leaders, letters, menu, moment, node, open, pass, position, ready, serve, until, whatIf } from "./browser.mjs";
 
 let server;
 let browser;
@@ -23,8 +23,14 @@ const states = {
   "connections": (page) => menu(page, /^Network and clients/),
   "other futures": (page) => menu(page, /^Branches/),
   "safety": (page) => menu(page, /^Safety/),
-  "a hunt": (page) => menu(page, /^Find a violation/),
-  "share": async (page) => { await button(page, "Share").click(); await page.locator(".takes summary").last().click(); },
+  "a hunt": (page) => whatIf(page, "Find a violation"),
+  "a rule change": (page) => button(page, "Change a rule").click(),
+  "an experiment": async (page) => {
+    await button(page, "Experiment").click();
+    await button(page, "Run the experiment").click();
+    await page.locator(".results").waitFor();
+  },
+  "share": async (page) => { await button(page, "Back to the run").click(); await button(page, "Share").click(); await page.locator(".takes summary").last().click(); },
   "the protocol view": async (page) => { await page.keyboard.press("Escape"); await button(page, "Protocol").click(); },
   "a cut, with two runs": async (page) => {
     await act(page, 2, /^Isolate/);

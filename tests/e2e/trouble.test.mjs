@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { button, launch, menu, open, position, ready, serve, site as built } from "./browser.mjs";
+import { button, launch, open, position, ready, serve, site as built, whatIf } from "./browser.mjs";
 
 let server;
 let browser;
@@ -90,7 +90,7 @@ test("D53 after the first visit the page works without a network, lessons and hu
   await page.locator(".lesson").waitFor();
   await page.goto(own.address);
   await ready(page);
-  await menu(page, /^Find a violation/);
+  await whatIf(page, "Find a violation");
   await button(page, "Search").click();
   await page.getByText(/^No match yet after [1-9]/).waitFor();
   await context.setOffline(false);

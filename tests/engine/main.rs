@@ -13,6 +13,7 @@ mod classic;
 mod determinism;
 mod elections;
 mod executors;
+mod experiments;
 mod figures;
 mod forms;
 mod hunt;

@@ -131,6 +131,18 @@ async function said() {
   return names;
 }
 
+test("an experiment gives the numbers that the command gave, and opens its trials", async () => {
+  const { experiment } = await importFile(pkg, "node.js");
+  const { output } = JSON.parse(readFileSync(inside("tests/golden/cli-experiment.jsonl"), "utf8"));
+  const report = await experiment({ trials: 20, settings: [{}, { protocol: "kraft" }] });
+  assert.deepEqual(report, output);
+  assert.equal(report.csv().trim().split("\n").length, 41);
+  assert.ok(report.open(1, 19).position() > 0n);
+  assert.throws(() => report.open(2, 0), /no such trial/);
+  await assert.rejects(experiment({ trials: 10_001 }), { code: "range", path: "trials" });
+  await assert.rejects(experiment({ signal: AbortSignal.abort() }), { name: "AbortError" });
+});
+
 test("names that others use stay for ever", async () => {
   const path = inside("tests/golden/names.txt");
   const now = await said();

@@ -25,6 +25,8 @@ enum Part {
     Events,
     /// Checked events per second in the page and the npm package
     Speed,
+    /// The time that 1,000 and 10,000 trials take in the page
+    Experiments,
     /// Waiting time and frame cost
     Page,
     /// Importing large logs, natively and in the page
@@ -52,6 +54,9 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     }
     if wants(Part::Speed) {
         step("engine speed", || run(node()?.arg("tests/e2e/bench-speed.mjs").args(&against)))?;
+    }
+    if wants(Part::Experiments) {
+        step("experiments in Chromium", || run(node()?.arg("tests/e2e/bench-experiments.mjs")))?;
     }
     if wants(Part::Page) {
         step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs")))?;

@@ -5,16 +5,24 @@ pub mod raft;
 
 use crate::plain::plain;
 use crate::play::Play;
+use raftwerk::hunt::{Hunt, Wanted, shrink};
 use raftwerk::page::settings::keeps;
-use raftwerk::raft::ProtocolSettings;
+use raftwerk::raft::{Family, Impact, ProtocolSettings, Variant};
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use raftwerk::view::say::language;
 use std::collections::BTreeMap;
 
-/// The path and content of each protocol's demo file.
-pub fn generate() -> [(String, String); 2] {
-    [file("raft", raft::demos()), file("kraft", kraft::demos())]
+const SEARCH_EVENTS: u64 = 3_000_000;
+
+/// The path and content of each protocol's demo file, and of the counterexamples to the unsafe variants.
+pub fn generate() -> [(String, String); 3] {
+    let variants = Variant::ALL.iter().copied().filter(|variant| variant.impact() == Impact::Unsafe);
+    [
+        file("raft", raft::demos()),
+        file("kraft", kraft::demos()),
+        json("variants", &variants.map(counterexample).collect()),
+    ]
 }
 
 /// Each demo is a rule, the settings without that rule, the number of nodes, and the events.
@@ -31,5 +39,19 @@ fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, St
         (rule.to_owned(), plain(&shown))
     };
     let runs: BTreeMap<String, String> = all.into_iter().map(run).collect();
-    (format!("lessons/rules/{name}.json"), serde_json::to_string_pretty(&runs).expect("plain data") + "\n")
+    json(name, &runs)
+}
+
+/// The first run that the search finds for an unsafe variant, shrunk. One needs a schedule that it does not find.
+fn counterexample(variant: Variant) -> (String, String) {
+    if variant == Variant::UseStaleResponses {
+        return (variant.name().to_owned(), plain(&Play::shown(5, raft::with_variant(variant), raft::STALE_RESPONSE)));
+    }
+    let wanted = Wanted { family: Some(Family::PAPER), off: Some(variant.name().to_owned()), ..Wanted::default() };
+    let found = Hunt::new(wanted, 0).go(SEARCH_EVENTS).unwrap_or_else(|| panic!("{variant:?} has no counterexample"));
+    (variant.name().to_owned(), link::encode(&shrink(found).record))
+}
+
+fn json(name: &str, runs: &BTreeMap<String, String>) -> (String, String) {
+    (format!("lessons/rules/{name}.json"), serde_json::to_string_pretty(runs).expect("plain data") + "\n")
 }

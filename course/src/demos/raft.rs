@@ -2,7 +2,7 @@
 
 use crate::play::usual;
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
-use raftwerk::raft::{ProtocolSettings, ReplicaSet};
+use raftwerk::raft::{ProtocolSettings, ReplicaSet, Variant};
 use raftwerk::sim::Property;
 
 /// What a script starts from.
@@ -113,4 +113,14 @@ pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)>
     };
     let breaking = BREAKING.iter().map(|(rule, given, events, _)| demo(*rule, given, *events));
     breaking.chain(HINDERING.iter().map(|(rule, given, events)| demo(*rule, given, *events))).collect()
+}
+
+/// Node 2 acknowledges index 3 in term 1. The response arrives in term 3, when node 1 has another entry there.
+pub const STALE_RESPONSE: &str =
+    "T1 * P1 P1 1>2 1>2 2>1x 2>1=a T3 *345 H3 *1345 T1 1>3 3>1 1>4 4>1 1>3 3>1 ~a K1 K3 T4 *245";
+
+pub fn with_variant(variant: Variant) -> ProtocolSettings {
+    let mut raft = usual();
+    raft.off.set_variant(variant, true);
+    ProtocolSettings::Classic(raft)
 }

@@ -22,6 +22,7 @@ pub static ALL: &[Plan] = &[
     super::log_repair::PLAN,
     super::safety::PLAN,
     super::timing::PLAN,
+    super::figure_16::PLAN,
     super::snapshots::PLAN,
 ];
 

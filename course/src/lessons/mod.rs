@@ -4,6 +4,7 @@ mod clients;
 mod consensus;
 mod executor;
 mod faults;
+mod figure_16;
 mod figures;
 mod first_hour;
 mod joint_consensus;

@@ -28,7 +28,7 @@ fn queue(name: String, class: &'static str, tasks: &[Task], cancel: Option<(Repl
         let button = cancel.zip(u32::try_from(task.number).ok()).map(|((replica, on), number)| {
             let name = label!("executor-cancel", task = task.name.clone());
             let onclick = send(Msg::Do(vec![Command::Cancel { replica, number }]), on);
-            html! { <button type="button" title={name.clone()} aria-label={name} {onclick}>{ "×" }</button> }
+            html! { <button type="button" title={name.clone()} aria-label={name} {onclick}></button> }
         });
         html! {
             <span class="task">
@@ -106,7 +106,7 @@ fn description(mode: &Mode) -> Html {
         <td>
             if mode.form == Form::OnePoll {
                 <ol class="phases">{ for phases.map(|phase| html! { <li>{ phase }</li> }) }</ol>
-                <details><summary>{ label!("executor-virtual-time") }</summary>{ label!("executor-virtual-wait") }</details>
+                <p class="hint">{ label!("executor-virtual-wait") }</p>
             } else {
                 { label!("executor-no-queue") }
             }

@@ -3,12 +3,14 @@
 use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::view::wording::change;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::panels::Rules;
 use crate::app::rules::view::{AppliedRule, wording};
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::checks::ProtocolRule;
+use crate::raft::{ProtocolSettings, Variant};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -17,7 +19,10 @@ pub struct RuleListProps {
     pub rules: Rc<Rules>,
     pub shows_all: bool,
     pub is_playing: bool,
+    /// The settings of the run, which can change rules.
+    pub protocol: Option<ProtocolSettings>,
     pub on: Callback<Msg>,
+    pub on_variant: Callback<Variant>,
 }
 
 /// The CSS class, the symbol and the accessible name of a rule's outcome.
@@ -36,6 +41,7 @@ pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled
             if let Some((_, sign, name)) = applied.map(outcome) {
                 <span class="verdict" role="img" aria-label={name}>{ sign }</span>
             }
+            if rule.source.is_empty() { <b class="alarm">{ label!("rules-changed") }{ ": " }</b> }
             { wording(rule) }{ " " }<cite>{ rule.source }</cite>{ " " }
             if is_disabled { <b class="alarm">{ label!("rules-disabled") }</b>{ " " } }
             if let Some(applied) = applied { <span class="values">{ applied.values.join("; ") }</span> }
@@ -53,6 +59,11 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
             wasm_bindgen_futures::spawn_local(async move { open.emit(browser::broken(family, switch).await) });
         })
     });
+    let variant = |&variant: &Variant| {
+        let name = label!("rules-what-if", change = change(variant.name()));
+        html! { <button type="button" onclick={props.on_variant.reform(move |_| variant)}>{ name }</button> }
+    };
+    let variants = Variant::ALL.iter().filter(|variant| *shows_all && variant.standard_rule() == rule).map(variant);
     // The actions of the deciding rule are in view; those of the others are one click away.
     let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
     html! {
@@ -64,6 +75,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
                     if let Some(onclick) = open_without {
                         <button type="button" {onclick}>{ label!("rules-without") }</button>
                     }
+                    { for variants }
                 </p>
             </details>
         </li>
@@ -86,10 +98,13 @@ pub fn RuleList(props: &RuleListProps) -> Html {
     });
     let topic = |(topic, all): &(&str, &[&'static ProtocolRule])| {
         let applied = |rule: &ProtocolRule| rules.applied.iter().rfind(|applied| applied.rule == rule);
+        let listed = all
+            .iter()
+            .flat_map(|&rule| [rule].into_iter().chain(props.protocol.as_ref().and_then(|it| it.changed_rule(rule))));
         html! {
             <>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>
-                <ul>{ for all.iter().map(|rule| item(rule, applied(rule), props)) }</ul>
+                <ul>{ for listed.map(|rule| item(rule, applied(rule), props)) }</ul>
             </>
         }
     };

@@ -18,7 +18,7 @@ pub struct AppliedRule {
 
 #[must_use]
 pub fn wording(rule: &ProtocolRule) -> String {
-    label!(&format!("rule-{}", rule.id))
+    label!(&format!("rule-{}", rule.id.replace('_', "-")))
 }
 
 fn relation(left: &Value, right: &Value) -> &'static str {

@@ -7,7 +7,6 @@ use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::new_cluster::ui::settings::settings;
-use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
@@ -24,7 +23,6 @@ use yew::prelude::*;
 pub struct StateEditorProps {
     pub editor: Rc<Editor>,
     pub on_edit: Callback<EditorMsg>,
-    pub on_broken: Callback<String>,
     pub on: Callback<Action>,
 }
 
@@ -194,7 +192,7 @@ impl Grid<'_> {
 }
 
 #[component]
-pub fn StateEditor(StateEditorProps { editor, on_edit, on_broken, on }: &StateEditorProps) -> Html {
+pub fn StateEditor(StateEditorProps { editor, on_edit, on }: &StateEditorProps) -> Html {
     let copied = use_state_eq(String::new);
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
     let grid = Grid { editor, on_edit, family: editor.settings.family, names: plain_names(&names) };
@@ -240,7 +238,7 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on_broken, on }: &StateEd
             { grid.delays() }
             <details class="editor-settings">
                 <summary>{ label!("editor-settings") }</summary>
-                { settings(&editor.settings, false, &on_edit.reform(EditorMsg::Settings), on_broken) }
+                { settings(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
             </details>
             <p class="do">
                 <button class="solid" type="submit" disabled={!can_start}>{ start }</button>
@@ -257,10 +255,9 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on_broken, on }: &StateEd
 }
 
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let on_broken = send.reform(|link| Msg::Runs(RunsMsg::Given(link)));
     html! {
         if let Some(editor) = &page.editor {
-            <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} {on_broken} on={on.clone()} />
+            <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} on={on.clone()} />
         }
     }
 }

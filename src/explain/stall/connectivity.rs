@@ -5,6 +5,11 @@ use crate::explain::election::{delivers, is_running, reach, wiped_voters};
 use crate::raft::{AnyReplica, Replica, ReplicaId, ReplicaSet, Voters};
 use crate::sim::{PPM, Sim};
 
+/// Voters with the quorum that is needed next: the one that commits if there is a leader, or else the one that elects.
+fn deciding(sim: &Sim, voters: Voters) -> Voters {
+    if sim.leader().is_some() { sim.settings().protocol.committers(voters) } else { voters }
+}
+
 /// Whether no running node is connected to a majority, by any configuration that a running node has.
 pub(super) fn prevents_commits(sim: &Sim) -> bool {
     let running = || sim.ids().filter(|&id| is_running(sim, id));
@@ -18,7 +23,7 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
             })
     };
     let has_majority = |replica: &AnyReplica| {
-        let (voters, wiped) = (replica.votes().voters, wiped_voters(sim, replica));
+        let (voters, wiped) = (deciding(sim, replica.votes().voters), wiped_voters(sim, replica));
         running().any(|id| voters.is_majority(reach(sim, id, voters).without(wiped)))
     };
     !replicas().any(has_majority) && !may_reconfigure()
@@ -26,9 +31,10 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
 
 /// Whether a node is running and connected to a majority of the current voters, and of those that it knows itself.
 pub(super) fn is_connected(sim: &Sim, id: ReplicaId) -> bool {
-    let current = sim.voters();
+    let current = deciding(sim, sim.voters());
     let reached = reach(sim, id, current).iter().filter(|&it| sim.is_voter(it)).collect();
-    let reaches_own_voters = sim.votes(id).is_some_and(|it| it.voters.is_majority(reach(sim, id, it.voters)));
+    let reaches_own_voters =
+        sim.votes(id).is_some_and(|it| deciding(sim, it.voters).is_majority(reach(sim, id, it.voters)));
     is_running(sim, id) && current.is_majority(reached) && reaches_own_voters
 }
 
@@ -60,7 +66,7 @@ pub(super) fn repair(sim: &Sim) -> Repair {
 
 /// Why no voter and no leader is connected to a majority of the current voters, if that is so.
 pub(super) fn cause(sim: &Sim) -> Option<Cause> {
-    let voters = sim.voters();
+    let voters = deciding(sim, sim.voters());
     // If no running node knows the voters, the initial ones are assumed, but a node with a new disk is not among them.
     let is_known = sim.ids().any(|id| sim.votes(id).is_some_and(|it| !it.voters.all().is_empty()));
     let has_new_disk = |id| sim.replica(id).is_some_and(|it| it.directory() > 1);

@@ -21,6 +21,8 @@ pub(crate) fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {
         return without_quorum(sim);
     }
     let symptom = symptom::observe(sim, past)?;
-    let cause = connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom))?;
+    // The other causes assume the standard rules.
+    let is_standard = sim.settings().protocol.variants().next().is_none();
+    let cause = connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom).filter(|_| is_standard))?;
     Some(Stall { symptom, cause })
 }

@@ -9,6 +9,7 @@ use super::rulebook;
 use super::settings::Backtracking;
 use super::snapshot::Place;
 use super::state::Role;
+use super::variant::Variant;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
@@ -28,10 +29,24 @@ impl ClassicReplica {
 
     /// Adopts leaderCommit, up to the last index at which the log is known to match the leader's.
     fn follow_commit(&mut self, leader_commit: u64, matched: u64, cx: &mut Cx<'_>) {
-        let new = leader_commit.min(matched);
+        let new =
+            leader_commit.min(if cx.settings.uses(Variant::CommitToLogEnd) { self.last_index() } else { matched });
         if new > self.commit {
             applied!(
-                rulebook::FOLLOWER_COMMIT,
+                *self.options.stated(&rulebook::FOLLOWER_COMMIT),
+                ["leaderCommit" = leader_commit],
+                ["new" = new, "commitIndex" = self.commit]
+            );
+            self.learn_commit(new, cx);
+        }
+    }
+
+    /// In Figure 2, a request that fails the consistency check does not advance commitIndex.
+    fn follow_commit_despite_mismatch(&mut self, leader_commit: u64, cx: &mut Cx<'_>) {
+        let new = leader_commit.min(self.last_index());
+        if cx.settings.uses(Variant::CommitBeforeCheck) && new > self.commit {
+            applied!(
+                *Variant::CommitBeforeCheck.rule(),
                 ["leaderCommit" = leader_commit],
                 ["new" = new, "commitIndex" = self.commit]
             );
@@ -71,7 +86,10 @@ impl ClassicReplica {
         } else if self.leader() != Some(from) {
             self.become_follower(term, Some(from), Cause::LeaderSpoke, cx);
         }
-        applied!(rulebook::FOLLOW_LEADER, ["leaderId" = from]);
+        applied!(*self.options.stated(&rulebook::FOLLOW_LEADER), ["leaderId" = from]);
+        if cx.settings.uses(Variant::ClearVoteOnAppend) && self.voted.take().is_some() {
+            cx.persist();
+        }
         self.heard_us = Some(cx.now_us);
         self.arm_election(cx);
         true
@@ -116,6 +134,7 @@ impl ClassicReplica {
             self.follow_commit(commit, index.min(self.last_index()), cx);
             AppendOutcome::Matches { index }
         } else {
+            self.follow_commit_despite_mismatch(commit, cx);
             cx.note(Note::Mismatch { prev, has: self.term_at(prev_index).unwrap_or(0) });
             AppendOutcome::Refused { prev: prev_index, hint: self.hint(prev, cx.settings.backtracking) }
         };

@@ -8,6 +8,7 @@ use super::replica::{CATCH_UP, ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
 use super::state::{Progress, Role};
+use super::variant::FIXED_MEMBERSHIP;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -50,8 +51,8 @@ impl ClassicReplica {
     /// it knew of those who left.
     pub(super) fn go_by_members(&mut self, cx: &mut Cx<'_>) {
         let it = self.in_force(cx);
-        self.servers =
-            if cx.settings.has(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
+        let voters = if cx.settings.has(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
+        self.servers = cx.settings.off.electors(voters);
         let me = ReplicaSet::only(self.id);
         self.receivers = it.all().union(self.members.latest().1.all()).union(self.joining()).without(me);
         let next = self.last_index() + 1;
@@ -71,6 +72,10 @@ impl ClassicReplica {
     ) -> Result<Option<u64>, RequestError> {
         self.check_leading();
         let Role::Leader { first, .. } = self.role else { return Err(ChangeError::NotLeader.into()) };
+        if let Some(quorum) = cx.settings.off.quorum() {
+            check!(FIXED_MEMBERSHIP, false, ["election" = quorum.election], ["commit" = quorum.commit]);
+            return Err(RequestError::NoSuchThing);
+        }
         let (index, now) = self.members.latest();
         let next = changed(now, how, who);
         if let Some(to) = self.blocking_transfer(|to| next.with_a_vote().contains(to)) {

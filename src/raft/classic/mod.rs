@@ -42,6 +42,7 @@ mod settings;
 mod snapshot;
 mod state;
 mod transfer;
+mod variant;
 mod vote;
 mod waiting;
 
@@ -54,3 +55,4 @@ pub use rule::Rule;
 pub use settings::{Backtracking, ClassicSettings, Reads, Rules, WhenRefused};
 pub use snapshot::{Place, Snapshot};
 pub use state::{Disk, Progress, Role, Tally};
+pub use variant::{Impact, Quorum, Variant};

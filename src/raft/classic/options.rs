@@ -1,6 +1,9 @@
 //! The choices of a run that change Raft's rules.
 
 use super::rule::Rule;
+use super::variant::{QUORUM_RULES, Quorum, Variant};
+use crate::raft::checks::ProtocolRule;
+use crate::raft::voters::Voters;
 
 /// The revision of the rules, which is stored as `behaviour`. A stored run keeps the revision that it was recorded with.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,11 +19,13 @@ pub enum Revision {
     Unspecified,
 }
 
-/// The disabled rules, the replication mode and the revision of the rules. The default disables nothing, and is what
-/// a link without these options means.
+/// The disabled and changed rules, the replication mode and the revision of the rules. The default changes nothing, and is
+/// what a link without these options means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RuleOptions {
     disabled: u32,
+    variants: u32,
+    quorum: Option<Quorum>,
     awaits_response: bool,
     revision: Revision,
 }
@@ -71,8 +76,64 @@ impl RuleOptions {
         self.revision
     }
 
+    /// Variants and quorum sizes exist only under the latest revision.
     pub const fn set_revision(&mut self, revision: Revision) {
-        self.revision = revision;
+        self.revision = if self.variants != 0 || self.quorum.is_some() { Revision::Repairing } else { revision };
+    }
+
+    #[must_use]
+    #[inline]
+    pub const fn has_variant(self, variant: Variant) -> bool {
+        self.variants & (1 << variant as u8) != 0
+    }
+
+    pub const fn set_variant(&mut self, variant: Variant, is_used: bool) {
+        self.variants = self.variants & !(1 << variant as u8) | (is_used as u32) << variant as u8;
+        self.set_revision(self.revision);
+    }
+
+    pub fn variants(self) -> impl Iterator<Item = Variant> {
+        Variant::ALL.iter().copied().filter(move |&variant| self.has_variant(variant))
+    }
+
+    #[must_use]
+    #[inline]
+    pub const fn quorum(self) -> Option<Quorum> {
+        self.quorum
+    }
+
+    pub const fn set_quorum(&mut self, quorum: Option<Quorum>) {
+        self.quorum = quorum;
+        self.set_revision(self.revision);
+    }
+
+    /// These voters, with the quorum that elects a leader.
+    pub(crate) const fn electors(self, voters: Voters) -> Voters {
+        match self.quorum {
+            Some(quorum) => voters.with_quorum(quorum.election),
+            None => voters,
+        }
+    }
+
+    /// These voters, with the quorum that commits an entry or confirms a leader.
+    #[inline]
+    pub(crate) const fn committers(self, voters: Voters) -> Voters {
+        match self.quorum {
+            Some(quorum) => voters.with_quorum(quorum.commit),
+            None => voters,
+        }
+    }
+
+    /// The rule that a replica reports in place of a standard one.
+    #[inline]
+    pub(crate) fn stated(self, standard: &'static ProtocolRule) -> &'static ProtocolRule {
+        if self.variants == 0 && self.quorum.is_none() {
+            return standard;
+        }
+        let variant = self.variants().find(|it| it.is_replacement() && std::ptr::eq(it.standard_rule(), standard));
+        let for_quorum =
+            || QUORUM_RULES.iter().find(|it| self.quorum.is_some() && std::ptr::eq(it.0, standard)).map(|it| &it.1);
+        variant.map(Variant::rule).or_else(for_quorum).unwrap_or(standard)
     }
 }
 

@@ -95,7 +95,7 @@ impl ClassicReplica {
     }
 
     fn is_answered(&self, round: u32) -> bool {
-        self.servers.is_majority(self.confirming(round))
+        self.committers().is_majority(self.confirming(round))
     }
 
     /// Whether no other leader can have been elected yet: a majority has responded to a heartbeat so recent that none
@@ -146,7 +146,12 @@ impl ClassicReplica {
             let is_new = read.begun.is_none();
             let (index, round) = *read.begun.get_or_insert((self.commit, self.duties.round + 1));
             let is_ready = has_lease && is_new
-                || check_quorum(&rulebook::READ_QUORUM, "confirmedBy", self.confirming(round), self.servers)
+                || check_quorum(
+                    self.options.stated(&rulebook::READ_QUORUM),
+                    "confirmedBy",
+                    self.confirming(round),
+                    self.committers(),
+                )
                 || !needs_round;
             if !is_ready {
                 if is_new {

@@ -8,11 +8,13 @@ use super::duties::{Change, Duties};
 use super::members::Members;
 use super::message::{ClassicMessage, Round};
 use super::note::{Cause, ChangeEnd, Note};
+use super::options::RuleOptions;
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
 use super::snapshot::{Partial, Place, Snapshot};
 use super::state::{Disk, Progress, Role, Tally};
+use super::variant::Variant;
 use super::waiting::Waiting;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::checks::{applied, check, check_quorum, check_votes};
@@ -42,6 +44,8 @@ pub struct ClassicReplica {
     pub(super) id: ReplicaId,
     /// Who decides, by the configuration in force.
     pub(super) servers: Voters,
+    /// A copy of the options in the settings, for the decisions that are made without them.
+    pub(super) options: RuleOptions,
     /// To whom it would send as a leader.
     pub(super) receivers: ReplicaSet,
     pub(super) members: Members,
@@ -148,6 +152,11 @@ impl ClassicReplica {
         self.servers.is_majority(ReplicaSet::only(self.id))
     }
 
+    /// The voters, with the quorum that commits an entry or confirms a leader.
+    pub(super) const fn committers(&self) -> Voters {
+        self.options.committers(self.servers)
+    }
+
     /// Checks that it may handle a request that only a leader accepts.
     pub(super) fn check_leading(&self) -> bool {
         let state = match self.role {
@@ -185,7 +194,7 @@ impl ClassicReplica {
     /// With CheckQuorum a leader watches whether it hears a majority, as soon as there is anybody else.
     pub(super) fn watch_quorum(&mut self, cx: &mut Cx<'_>) {
         let is_watching = self.timers.deadline_us(CHECK_QUORUM) != NEVER;
-        if cx.settings.rules.check_quorum && !is_watching && !self.decides_alone() {
+        if cx.settings.rules.check_quorum && !is_watching && !self.committers().is_majority(ReplicaSet::only(self.id)) {
             self.arm_check_quorum(cx);
         }
     }
@@ -202,6 +211,34 @@ impl ClassicReplica {
             self.heard_us = None;
         }
         cx.persist();
+    }
+
+    /// Adopts a higher term from a message. The vote is cleared, and the election timer keeps running.
+    fn adopt_term(&mut self, term: u32, cx: &mut Cx<'_>) {
+        applied!(*self.options.stated(&rulebook::HIGHER_TERM), ["term" = term, "currentTerm" = self.term]);
+        self.enter(term, self.voted.filter(|_| cx.settings.uses(Variant::KeepVoteAcrossTerms)), cx);
+        if cx.settings.uses(Variant::ResetOnHigherTerm) {
+            self.arm_election(cx);
+        }
+    }
+
+    /// The part of its state that survives a crash: currentTerm, votedFor and the log.
+    fn persisted(mut self) -> Disk {
+        let options = self.options;
+        let uses = |variant| options.has_variant(variant);
+        if uses(Variant::VolatileLog) {
+            let last = self.snapshot_index();
+            self.log.truncate(last);
+            self.members.truncate(last);
+        }
+        Disk {
+            term: if uses(Variant::VolatileTerm) { self.log.last_epoch() } else { self.term },
+            voted: self.voted.filter(|_| !uses(Variant::VolatileVote)),
+            commit: if uses(Variant::PersistentCommit) { self.commit } else { 0 },
+            log: self.log,
+            members: self.members,
+            snapshot: self.snapshot,
+        }
     }
 
     /// Does a leader's duties no more, and tells whoever asked.
@@ -226,8 +263,7 @@ impl ClassicReplica {
         assert!(term >= self.term, "term {term} after {}", self.term);
         let (from, followed) = (self.role.kind(), self.leader());
         if term > self.term {
-            applied!(rulebook::HIGHER_TERM, ["term" = term, "currentTerm" = self.term]);
-            self.enter(term, None, cx);
+            self.adopt_term(term, cx);
         }
         self.role = Role::Follower { leader };
         if from != RoleKind::Follower || followed != leader || cause == Cause::HigherTerm {
@@ -277,7 +313,11 @@ impl ClassicReplica {
         self.note_role(Some(from), cause, cx);
         self.answer_orphans(cx);
         if self.decides_alone() {
-            check_votes(&rulebook::MAJORITY_VOTES, [ReplicaSet::only(self.id), ReplicaSet::default()], self.servers);
+            check_votes(
+                self.options.stated(&rulebook::MAJORITY_VOTES),
+                [ReplicaSet::only(self.id), ReplicaSet::default()],
+                self.servers,
+            );
             self.lead(Cause::OnlyServer, cx);
         } else {
             self.ask_for_votes(self.term, (false, cause == Cause::Told), cx);
@@ -322,10 +362,10 @@ impl ClassicReplica {
     // Looking at the state.
 
     fn check_quorum(&mut self, cx: &mut Cx<'_>) -> bool {
-        let (servers, need) = (self.servers, small(self.servers.majority()));
+        let (servers, need) = (self.committers(), small(self.committers().majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
         let have = small(heard.len());
-        if !check_quorum(&rulebook::CHECK_QUORUM, "heardFrom", *heard, servers) {
+        if !check_quorum(self.options.stated(&rulebook::CHECK_QUORUM), "heardFrom", *heard, servers) {
             self.become_follower(self.term, None, Cause::QuorumLost, cx);
             return true;
         }
@@ -351,6 +391,7 @@ impl Replica for ClassicReplica {
         let mut me = Self {
             id,
             servers: Voters::default(),
+            options: cx.settings.off,
             receivers: ReplicaSet::default(),
             members,
             role: Role::Follower { leader: None },
@@ -373,7 +414,12 @@ impl Replica for ClassicReplica {
         if let Some(snapshot) = &me.snapshot {
             me.listener.load(known, &snapshot.map, &snapshot.sessions);
         }
-        applied!(rulebook::RESTART, ["currentTerm" = me.term], ["votedFor" = me.voted], ["commitIndex" = me.commit]);
+        applied!(
+            *me.options.stated(&rulebook::RESTART),
+            ["currentTerm" = me.term],
+            ["votedFor" = me.voted],
+            ["commitIndex" = me.commit]
+        );
         me.go_by_members(cx);
         me.arm_election(cx);
         me.note_role(None, Cause::Restart, cx);
@@ -534,12 +580,12 @@ impl Replica for ClassicReplica {
     }
 
     fn stop(mut self, keep_unflushed: bool) -> Disk {
-        let voted = self.voted.filter(|_| keep_unflushed || !self.is_vote_unsaved);
+        self.voted = self.voted.filter(|_| keep_unflushed || !self.is_vote_unsaved);
         if let Some(last) = self.unsaved_from.filter(|_| !keep_unflushed) {
             self.log.truncate(last.max(self.log.start().end_offset));
             self.members.truncate(last);
         }
-        Disk { term: self.term, voted, log: self.log, commit: 0, members: self.members, snapshot: self.snapshot }
+        self.persisted()
     }
 
     fn status(&self) -> Status {

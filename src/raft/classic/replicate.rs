@@ -12,6 +12,7 @@ use super::rulebook;
 use super::settings::{Backtracking, ClassicSettings};
 use super::snapshot::Place;
 use super::state::{Progress, Role};
+use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -22,6 +23,29 @@ const WINDOW: u64 = 16;
 
 const fn is_pipelined(progress: &Progress, settings: &ClassicSettings) -> bool {
     progress.is_streaming && settings.off.has_pipelining()
+}
+
+/// Whether a leader uses a response that was sent in `term`: only if that is its own.
+fn accepts_response(term: u32, current: u32, settings: &ClassicSettings) -> bool {
+    if term < current && settings.uses(Variant::UseStaleResponses) {
+        applied!(*Variant::UseStaleResponses.rule(), ["term" = term, "currentTerm" = current]);
+        return true;
+    }
+    check!(rulebook::CURRENT_TERM, term >= current, ["term" = term, "currentTerm" = current])
+}
+
+/// In Figure 2, a late response never lowers matchIndex. Returns whether this one did.
+fn lower_match(progress: &mut Progress, (follower, index): (ReplicaId, u64), settings: &ClassicSettings) -> bool {
+    let is_lowered = settings.uses(Variant::MatchCanDecrease) && index < progress.matched;
+    if is_lowered {
+        applied!(
+            *Variant::MatchCanDecrease.rule(),
+            ["follower" = follower],
+            ["new" = index, "matchIndex" = progress.matched]
+        );
+        progress.matched = index;
+    }
+    is_lowered
 }
 
 impl ClassicReplica {
@@ -102,21 +126,26 @@ impl ClassicReplica {
         let last = self.last_index();
         let reached = |id: ReplicaId| if id == self.id { last } else { progress.get(id).map_or(0, |it| it.matched) };
         let index = if cx.settings.has(Rule::RemovedDoesNotCount) || self.servers.contains(self.id) {
-            self.servers.agreed(reached)
+            self.committers().agreed(reached)
         } else {
             // As if its own copy were that of one of the voters.
             let mut ends: Vec<u64> = self.servers.all().iter().chain([self.id]).map(reached).collect();
             reached_by(self.servers.majority(), &mut ends)
         };
         if last <= self.commit
-            || !check!(rulebook::MAJORITY_MATCH, index > self.commit, ["N" = index, "commitIndex" = self.commit])
+            || !check!(
+                *self.options.stated(&rulebook::MAJORITY_MATCH),
+                index > self.commit,
+                ["N" = index, "commitIndex" = self.commit]
+            )
         {
             return;
         }
         match self.term_at(index) {
             Some(term)
                 if check!(rulebook::OWN_TERM, term == self.term, ["log[N].term" = term, "currentTerm" = self.term])
-                    || !cx.settings.has(Rule::CountOwnTerm) =>
+                    || !cx.settings.has(Rule::CountOwnTerm)
+                    || self.commits_without_own_term(index, cx) =>
             {
                 applied!(rulebook::COMMIT, ["commitIndex" = index]);
                 self.commit = index;
@@ -130,9 +159,23 @@ impl ClassicReplica {
         }
     }
 
+    /// Whether entries of earlier terms commit on their own because every node stores them all (§5.4.2).
+    fn commits_without_own_term(&self, index: u64, cx: &Cx<'_>) -> bool {
+        let Role::Leader { progress, first, .. } = &self.role else { return false };
+        let commits = cx.settings.uses(Variant::CommitIfOnAll)
+            && index + 1 == *first
+            && self.members.latest().0 <= self.commit
+            && progress.iter().all(|(id, it)| id == self.id || it.matched >= index);
+        if commits {
+            applied!(*Variant::CommitIfOnAll.rule(), ["N" = index]);
+        }
+        commits
+    }
+
     /// The prevLogIndex of the next attempt, given a follower's hint.
     fn tried_next(&self, hint: Place, how: Backtracking) -> u64 {
         match (how, hint) {
+            _ if self.options.has_variant(Variant::NextIndexFromStart) => 0,
             (Backtracking::OneByOne, (_, index)) | (Backtracking::TermHint, (0, index)) => index,
             (Backtracking::TermHint, (_, first)) => first.saturating_sub(1),
             (Backtracking::TwoSidedHint, (term, index)) => self.last_not_above(index.min(self.last_index()), term).1,
@@ -150,7 +193,7 @@ impl ClassicReplica {
             cx.note(Note::Late { from });
             return false;
         };
-        if !check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]) {
+        if !accepts_response(term, self.term, cx.settings) {
             cx.note(Note::Late { from });
             return false;
         }
@@ -184,6 +227,11 @@ impl ClassicReplica {
         let has_pipelining = cx.settings.off.has_pipelining();
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(it) = progress.get_mut(from) else { return };
+        let index = if cx.settings.uses(Variant::MatchFromLogEnd) { last } else { index };
+        if lower_match(it, (from, index), cx.settings) {
+            cx.note(Note::Matched { by: from, index });
+            return;
+        }
         if index <= it.matched {
             if has_pipelining && it.sending.is_none() {
                 it.is_waiting = false;
@@ -200,7 +248,12 @@ impl ClassicReplica {
             it.sending = None;
             (it.is_streaming, it.is_waiting) = (true, it.is_waiting && !is_awaited);
         }
-        applied!(rulebook::MATCH_INDEX, ["follower" = from], ["matchIndex" = index], ["nextIndex" = it.next]);
+        applied!(
+            *self.options.stated(&rulebook::MATCH_INDEX),
+            ["follower" = from],
+            ["matchIndex" = index],
+            ["nextIndex" = it.next]
+        );
         cx.note(Note::Matched { by: from, index });
         self.advance_commit(cx);
         self.joiner_got_on(from, cx);
@@ -239,7 +292,11 @@ impl ClassicReplica {
             return;
         };
         let next = retry_after + 1;
-        applied!(rulebook::NEXT_INDEX, ["follower" = from], ["new" = next, "nextIndex" = it.next]);
+        applied!(
+            *self.options.stated(&rulebook::NEXT_INDEX),
+            ["follower" = from],
+            ["new" = next, "nextIndex" = it.next]
+        );
         (it.next, it.is_streaming, it.is_waiting) = (next, false, false);
         cx.note(Note::Back { by: from, next });
         self.send_append(from, cx);

@@ -3,6 +3,7 @@
 use super::members::Configuration;
 use super::options::RuleOptions;
 use super::rule::Rule;
+use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
 
@@ -121,6 +122,11 @@ impl ClassicSettings {
     #[inline]
     pub const fn has(&self, rule: Rule) -> bool {
         !self.off.contains(rule)
+    }
+
+    #[inline]
+    pub(super) const fn uses(&self, variant: Variant) -> bool {
+        self.off.has_variant(variant)
     }
 
     /// The configuration that all servers are set to, of so many.

@@ -5,15 +5,50 @@ use super::note::{Cause, Note, Refusal};
 use super::replica::{ClassicReplica, Cx, small};
 use super::rule::Rule;
 use super::rulebook;
-use super::settings::WhenRefused;
+use super::settings::{ClassicSettings, WhenRefused};
 use super::snapshot::Place;
 use super::state::{Role, Tally};
+use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{ProtocolRule, applied, check, check_votes};
 use crate::raft::ids::ReplicaId;
 use crate::raft::projection::LogEnd;
 
+/// Whether a candidate's log is at least as up-to-date as the voter's: by the last term, and then by length (§5.4.1).
+fn is_up_to_date(theirs: Place, ours: Place, settings: &ClassicSettings) -> bool {
+    if settings.uses(Variant::LongestLogWins) {
+        theirs.1 >= ours.1
+    } else if settings.uses(Variant::LastTermOnly) {
+        theirs.0 >= ours.0
+    } else if settings.uses(Variant::StrictlyNewerLog) {
+        theirs > ours
+    } else {
+        theirs >= ours
+    }
+}
+
 impl ClassicReplica {
+    /// Resets the election timer if a vote was granted, and not otherwise.
+    fn reset_timer_after_vote(&mut self, is_granted: bool, cx: &mut Cx<'_>) {
+        let variant = if is_granted { Variant::NoResetOnVote } else { Variant::ResetOnAnyVoteRequest };
+        if is_granted != cx.settings.uses(variant) && !matches!(self.role, Role::Leader { .. }) {
+            if !is_granted {
+                applied!(*variant.rule());
+            }
+            self.arm_election(cx);
+        }
+    }
+
+    /// Whether a granted vote counts although it is from an earlier election. In Figure 2 it never does.
+    fn counts_stale_vote(&self, asked: u32, cx: &Cx<'_>) -> bool {
+        let counts =
+            cx.settings.uses(Variant::CountStaleVotes) && asked < self.term && matches!(self.role, Role::Candidate(_));
+        if counts {
+            applied!(*Variant::CountStaleVotes.rule(), ["term" = asked, "currentTerm" = self.term]);
+        }
+        counts
+    }
+
     /// Decides on a vote request and sends the answer. `theirs` is where the candidate's log ends.
     pub(super) fn on_vote_request(
         &mut self,
@@ -56,16 +91,17 @@ impl ClassicReplica {
                     self.is_vote_unsaved = !cx.settings.has(Rule::VoteOnDisk);
                     cx.persist();
                 }
-                applied!(rulebook::GRANT_VOTE, ["votedFor" = self.voted]);
-                if !matches!(self.role, Role::Leader { .. }) {
-                    self.arm_election(cx);
-                }
+                applied!(*self.options.stated(&rulebook::GRANT_VOTE), ["votedFor" = self.voted]);
+                self.reset_timer_after_vote(true, cx);
                 cx.note(match self.voted.filter(|&before| before != from) {
                     Some(before) => Note::VotedAgain { to: from, before, term },
                     None => Note::Granted { to: from, term, pre_vote, theirs: their_end, ours: our_end },
                 });
             }
             Some(why) => {
+                if !pre_vote {
+                    self.reset_timer_after_vote(false, cx);
+                }
                 cx.note(Note::Refused { to: from, term: self.term, pre_vote, why, theirs: their_end, ours: our_end });
             }
         }
@@ -104,13 +140,13 @@ impl ClassicReplica {
             return rival.map(Refusal::VotedFor);
         }
         let ours = self.last();
-        let is_up_to_date = check!(
-            rulebook::UP_TO_DATE,
-            theirs >= ours,
+        let is_eligible = check!(
+            *self.options.stated(&rulebook::UP_TO_DATE),
+            is_up_to_date(theirs, ours, cx.settings),
             ["lastLogTerm" = theirs.0, "own" = ours.0],
             ["lastLogIndex" = theirs.1, "own" = ours.1]
         );
-        (!is_up_to_date && cx.settings.has(Rule::CompareLogs)).then_some(Refusal::LogBehind)
+        (!is_eligible && cx.settings.has(Rule::CompareLogs)).then_some(Refusal::LogBehind)
     }
 
     /// Counts an answer to a campaign, which may decide it.
@@ -131,7 +167,10 @@ impl ClassicReplica {
         // A pre-vote is for the next term, until its majority starts the election in that term.
         let is_elected_or_standing = matches!(self.role, Role::Candidate(_) | Role::Leader { .. });
         let has_won_pre_vote = pre_vote && asked == self.term && is_elected_or_standing;
-        let is_current = if pre_vote && !has_won_pre_vote {
+        let is_stale = granted && !pre_vote && self.counts_stale_vote(asked, cx);
+        let is_current = if is_stale {
+            true
+        } else if pre_vote && !has_won_pre_vote {
             check!(rulebook::CURRENT_ELECTION, asked == self.term + 1, ["term" = asked, "nextTerm" = self.term + 1])
         } else {
             check!(rulebook::CURRENT_ELECTION, asked == self.term, ["term" = asked, "currentTerm" = self.term])
@@ -139,7 +178,7 @@ impl ClassicReplica {
         let has_won = has_won_pre_vote || !pre_vote && matches!(self.role, Role::Leader { .. });
         let tally = match &mut self.role {
             Role::PreCandidate(tally) if pre_vote && is_current && (is_next || !granted) => tally,
-            Role::Candidate(tally) if !pre_vote && is_current && term == self.term => tally,
+            Role::Candidate(tally) if !pre_vote && is_current && (term == self.term || is_stale) => tally,
             Role::Follower { .. } | Role::PreCandidate(_) | Role::Candidate(_) | Role::Leader { .. } => {
                 if is_current {
                     applied!(*if has_won { &rulebook::ALREADY_WON } else { &rulebook::LEFT_ELECTION });
@@ -160,7 +199,7 @@ impl ClassicReplica {
         let is_over = is_lost(tally) && !was_lost;
         let (have, need) = (tally.granted.intersection(servers.all()).len(), servers.needed_with(tally.granted));
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
-        let is_won = check_votes(rule, [tally.granted, tally.refused], servers);
+        let is_won = check_votes(self.options.stated(rule), [tally.granted, tally.refused], servers);
         let need = if is_won && servers.both().is_some() { have } else { need };
         cx.note(Note::Counted { from, granted, pre_vote, have: small(have), need: small(need) });
         if is_won {

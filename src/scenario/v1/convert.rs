@@ -2,7 +2,9 @@
 //! a file out there.
 
 use super::wire::{self, Big};
-use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Revision, Rule, RuleOptions, WhenRefused};
+use crate::raft::classic::{
+    self, Backtracking, ClassicSettings, Quorum, Reads, Revision, Rule, RuleOptions, Variant, WhenRefused,
+};
 use crate::raft::kraft::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
     Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit,
@@ -552,14 +554,45 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
             sessions_max: c.sessions_max,
             off: RULES.iter().filter(|(rule, _)| c.off.contains(*rule)).map(|(_, name)| name.clone()).collect(),
             pipelining: c.off.has_pipelining(),
+            variants: VARIANTS
+                .iter()
+                .filter(|(variant, _)| c.off.has_variant(*variant))
+                .map(|(_, name)| name.clone())
+                .collect(),
+            quorum: c.off.quorum().map(|it| wire::Quorum { election: it.election, commit: it.commit }),
         }),
     }
 }
+
+const VARIANTS: [(Variant, wire::Variant); 20] = [
+    (Variant::VolatileTerm, wire::Variant::VolatileTerm),
+    (Variant::VolatileVote, wire::Variant::VolatileVote),
+    (Variant::VolatileLog, wire::Variant::VolatileLog),
+    (Variant::PersistentCommit, wire::Variant::PersistentCommit),
+    (Variant::LongestLogWins, wire::Variant::LongestLogWins),
+    (Variant::LastTermOnly, wire::Variant::LastTermOnly),
+    (Variant::StrictlyNewerLog, wire::Variant::StrictlyNewerLog),
+    (Variant::ResetOnAnyVoteRequest, wire::Variant::ResetOnAnyVoteRequest),
+    (Variant::NoResetOnVote, wire::Variant::NoResetOnVote),
+    (Variant::ResetOnHigherTerm, wire::Variant::ResetOnHigherTerm),
+    (Variant::KeepVoteAcrossTerms, wire::Variant::KeepVoteAcrossTerms),
+    (Variant::ClearVoteOnAppend, wire::Variant::ClearVoteOnAppend),
+    (Variant::CommitToLogEnd, wire::Variant::CommitToLogEnd),
+    (Variant::CommitBeforeCheck, wire::Variant::CommitBeforeCheck),
+    (Variant::CommitIfOnAll, wire::Variant::CommitIfOnAll),
+    (Variant::MatchFromLogEnd, wire::Variant::MatchFromLogEnd),
+    (Variant::MatchCanDecrease, wire::Variant::MatchCanDecrease),
+    (Variant::NextIndexFromStart, wire::Variant::NextIndexFromStart),
+    (Variant::CountStaleVotes, wire::Variant::CountStaleVotes),
+    (Variant::UseStaleResponses, wire::Variant::UseStaleResponses),
+];
 
 fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
     let disabled = RULES.iter().filter(|(_, name)| settings.off.contains(name));
     let mut options: RuleOptions = disabled.map(|(rule, _)| *rule).collect();
     options.set_pipelining(settings.pipelining);
+    VARIANTS.iter().for_each(|(variant, name)| options.set_variant(*variant, settings.variants.contains(name)));
+    options.set_quorum(settings.quorum.as_ref().map(|it| Quorum::new(it.election, it.commit)));
     options.set_revision(if behaviour < 3 { Revision::Original } else { Revision::Repairing });
     options
 }

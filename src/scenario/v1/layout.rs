@@ -108,6 +108,8 @@ sparse! {
         SessionsMax(sessions_max: u8),
         Off(off: Vec<wire::ClassicSwitch>),
         Pipelining(pipelining: bool),
+        Variants(variants: Vec<wire::Variant>),
+        Quorum(quorum: Option<wire::Quorum>),
     } and rules
 }
 

@@ -231,12 +231,81 @@ pub struct Classic {
     #[serde(skip_serializing_if = "is_true")]
     #[cfg_attr(test, schemars(extend("default" = true)))]
     pub pipelining: bool,
+    /// Changed rules. Each rule can be changed in only one way.
+    #[serde(deserialize_with = "at_most::<32, _, _>", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(length(max = 32)))]
+    pub variants: Vec<Variant>,
+    /// Quorum sizes in place of majorities. The membership is then fixed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<Quorum>,
 }
 
 /// Omitting a later option at its default keeps a file readable for earlier releases.
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
 const fn is_true(value: &bool) -> bool {
     *value
+}
+
+/// A changed rule of the paper's Raft.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Variant {
+    /// currentTerm is not persisted.
+    VolatileTerm,
+    /// votedFor is not persisted.
+    VolatileVote,
+    /// The log is not persisted.
+    VolatileLog,
+    /// commitIndex is persisted.
+    PersistentCommit,
+    /// Voters compare logs only by length.
+    LongestLogWins,
+    /// Voters compare logs only by last term.
+    LastTermOnly,
+    /// Voters require a strictly more up-to-date log.
+    StrictlyNewerLog,
+    /// Every RequestVote resets the election timer.
+    ResetOnAnyVoteRequest,
+    /// Granting a vote does not reset the election timer.
+    NoResetOnVote,
+    /// A higher term resets the election timer.
+    ResetOnHigherTerm,
+    /// votedFor is not cleared in a new term.
+    KeepVoteAcrossTerms,
+    /// Every AppendEntries clears votedFor.
+    ClearVoteOnAppend,
+    /// A follower caps leaderCommit at the end of its log.
+    CommitToLogEnd,
+    /// A follower adopts leaderCommit despite a failed consistency check.
+    CommitBeforeCheck,
+    /// A leader commits older entries that every node stores.
+    CommitIfOnAll,
+    /// A success sets matchIndex to the leader’s last index.
+    MatchFromLogEnd,
+    /// A late response can lower matchIndex.
+    MatchCanDecrease,
+    /// A rejection resets nextIndex to matchIndex + 1.
+    NextIndexFromStart,
+    /// Votes from earlier elections count.
+    CountStaleVotes,
+    /// A leader uses responses from earlier terms.
+    UseStaleResponses,
+}
+
+/// The numbers of nodes that elect a leader and that commit an entry.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Quorum {
+    /// The number of votes that a candidate needs.
+    pub election: u8,
+    /// The number of copies that commit an entry.
+    pub commit: u8,
 }
 
 /// The read mode.
@@ -1024,6 +1093,8 @@ impl Default for Classic {
             sessions_max: 8,
             off: Vec::new(),
             pipelining: true,
+            variants: Vec::new(),
+            quorum: None,
         }
     }
 }
@@ -1035,10 +1106,14 @@ impl Default for RaftClient {
 }
 
 /// A protocol without its settings.
-#[derive(Clone, Copy, Debug, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "snake_case")]
 pub enum ProtocolName {
     Classic,
     Kraft,
+}
+
+impl ProtocolName {
+    pub const ALL: [Self; 2] = [Self::Classic, Self::Kraft];
 }

@@ -76,7 +76,7 @@ impl Sim {
 
     /// Shows a member that a task has changed to whoever watches.
     pub(super) fn watch_member(&mut self, id: ReplicaId, before: Status, status: Status) {
-        let Self { members, watch, statuses, steps, scratch, .. } = self;
+        let Self { settings, members, watch, statuses, steps, scratch, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };
         let replica = driver.client().replica();
         let logs = |id: ReplicaId| match members.get(id.index()) {
@@ -90,7 +90,7 @@ impl Sim {
             status,
             log: replica.log(),
             committed_log: scratch.effects.forgotten.as_ref().unwrap_or(replica.log()),
-            voters: replica.votes().voters,
+            voters: settings.protocol.committers(replica.votes().voters),
             statuses,
             logs: &logs,
             step: *steps + 1,

@@ -1,5 +1,6 @@
 //! Read access to the cluster's nodes, links, clients and safety checks.
 
+use super::stopped::StoppedExecutor;
 use super::{Client, Member, Sim};
 use crate::raft::{
     AnyReplica, Ended, Entry, Failure, LocalClock, Log, RaftClient, Ran, Replica, ReplicaId, SnapshotContents, Status,
@@ -30,6 +31,13 @@ impl Sim {
     pub fn voters(&self) -> Voters {
         let known = self.best_informed().map(|replica| replica.votes().voters);
         known.unwrap_or_else(|| self.settings.protocol.voters(self.settings.replicas))
+    }
+
+    /// The [voters](Self::voters), with the quorum that commits an entry.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn committers(&self) -> Voters {
+        self.settings.protocol.committers(self.voters())
     }
 
     /// Whether a node is one of the [voters](Self::voters) and still has the disk that it is listed with.
@@ -222,6 +230,23 @@ impl Sim {
             Some(Member::Up(driver)) => driver.last_ran(),
             _ => None,
         }
+    }
+
+    /// The history of the executor of a node that is down.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stopped_executor(&self, id: ReplicaId) -> Option<&StoppedExecutor> {
+        match self.members.get(id.index())? {
+            Member::Down { executor, .. } => executor.as_deref(),
+            Member::Up(_) | Member::Moving => None,
+        }
+    }
+
+    /// Whether a node has restarted with an empty disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_lost_a_disk(&self) -> bool {
+        self.has_lost_a_disk
     }
 
     /// How a replica's graceful shutdown ended, if that is why it is down.

@@ -36,7 +36,7 @@ impl Sim {
     pub(super) fn stop_member(&mut self, id: ReplicaId, keep_unflushed: bool, failure: Option<Failure>) {
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Up(driver) => {
-                let status = driver.client().replica().status();
+                let mut status = driver.client().replica().status();
                 let ended = driver.client().ended();
                 let (timers, tasks) = if self.scratch.encoder.is_preview {
                     (TimerTable::new(self.replicas()), 0)
@@ -45,6 +45,11 @@ impl Sim {
                 };
                 let executor = Some(StoppedExecutor::of(&driver).into());
                 let disk = driver.stop(keep_unflushed);
+                // Under a variant that persists less, the loss is intended. What it leads to is the violation.
+                if self.settings.protocol.variants().next().is_some() {
+                    status = disk.status_after_crash(status);
+                    self.watch.lower_epoch(id, status.epoch);
+                }
                 self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
                 self.watch.stopped(id);
                 self.desk.forget(id);

@@ -1,7 +1,7 @@
 //! What remains known of an executor after its node has stopped. It decides nothing and is in no digest.
 
-use super::{Driver, Member, Sim};
-use crate::raft::{Form, Ran, ReplicaId, TaskKind};
+use crate::executor::MockEventExecutor;
+use crate::raft::{Form, RaftClientDriver, Ran, Task, TaskKind};
 
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -15,7 +15,7 @@ pub struct StoppedExecutor {
 }
 
 impl StoppedExecutor {
-    pub(super) fn of(driver: &Driver) -> Self {
+    pub(super) fn of(driver: &RaftClientDriver<MockEventExecutor<Task>>) -> Self {
         let client = driver.client();
         let mut dropped = client.queue();
         // A graceful shutdown has emptied the queue already, but the client still lists the timers that had tasks.
@@ -25,24 +25,5 @@ impl StoppedExecutor {
             dropped.extend(timers);
         }
         Self { count: client.executor().counters().1, idle: client.empty_polls(), last: driver.last_ran(), dropped }
-    }
-}
-
-impl Sim {
-    /// The history of the executor of a node that is down.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn stopped_executor(&self, id: ReplicaId) -> Option<&StoppedExecutor> {
-        match self.members.get(id.index())? {
-            Member::Down { executor, .. } => executor.as_deref(),
-            Member::Up(_) | Member::Moving => None,
-        }
-    }
-
-    /// Whether a node has restarted with an empty disk.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn has_lost_a_disk(&self) -> bool {
-        self.has_lost_a_disk
     }
 }

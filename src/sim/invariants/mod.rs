@@ -122,6 +122,11 @@ impl Watch {
         self.leader_append_only.stopped(replica);
     }
 
+    /// A replica is expected to restart in this epoch.
+    pub(super) fn lower_epoch(&mut self, replica: ReplicaId, epoch: u32) {
+        self.monotonic.lower_epoch(replica, epoch);
+    }
+
     /// The entry at an offset that was ever seen committed.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {

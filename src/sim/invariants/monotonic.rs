@@ -38,6 +38,11 @@ impl Monotonic {
         *seen = Seen { epoch: now.epoch, committed: now.committed };
     }
 
+    pub(super) fn lower_epoch(&mut self, replica: ReplicaId, epoch: u32) {
+        let seen = &mut self.seen[replica.index()];
+        seen.epoch = seen.epoch.min(epoch);
+    }
+
     pub(super) fn stopped(&mut self, replica: ReplicaId) {
         self.seen[replica.index()].committed = None;
     }

@@ -9,7 +9,17 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Prefixes of the IDs that the code builds at run time.
-const COMPUTED: [&str; 3] = ["rule-", "topic-", "trace-unchecked-"];
+const COMPUTED: [&str; 9] = [
+    "rule-",
+    "topic-",
+    "trace-unchecked-",
+    "variant-",
+    "argument-",
+    "preset-",
+    "method-",
+    "measure-",
+    "experiment-field-",
+];
 
 pub fn files(folder: impl AsRef<Path>, extension: &str) -> Vec<PathBuf> {
     let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());

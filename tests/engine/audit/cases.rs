@@ -217,6 +217,19 @@ fn joint_pre_vote() -> Session {
     run
 }
 
+/// Node 1 has a longer log than the others, and all three have an entry of an earlier term.
+fn with_variant(name: &str) -> Session {
+    let starts = json!([{"log": [[1, 2]], "epoch": 1}, {"log": [[1, 1]], "epoch": 1}, {"log": [[1, 1]], "epoch": 1}]);
+    let (protocol, links) =
+        (json!({"classic": {"variants": [name]}}), json!({"reorder_ppm": 500_000, "duplicate_ppm": 500_000}));
+    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": protocol, "starts": starts, "links": links}));
+    assert!(run.elect(id(1)));
+    run.run_ms(2_000);
+    (0..10).for_each(|_| run.append(1, 1));
+    run.run_ms(1_000);
+    run
+}
+
 pub fn records() -> impl Iterator<Item = Record> {
     let runs = [
         late_vote(),
@@ -238,6 +251,9 @@ pub fn records() -> impl Iterator<Item = Record> {
         kraft_upgrade(),
         kraft_replaced_snapshot(),
         joint_pre_vote(),
+        with_variant("strictly_newer_log"),
+        with_variant("commit_if_on_all"),
+        with_variant("match_can_decrease"),
     ];
     let links = [SLOW_PRE_VOTE, CRASHED_KRAFT_LEADER, UNAWARE_VOTER, LATE_SNAPSHOT, LEARNERS].map(open_link);
     runs.into_iter().chain(links).map(|run| run.record())

@@ -83,8 +83,27 @@ pub fn is_quorum(some: &Nodes, sets: &[Nodes]) -> bool {
     sets.iter().all(|set| 2 * (some & set).len() > set.len())
 }
 
+/// The number of these voters that elects a leader, or that commits an entry.
+pub fn needed(sim: &Sim, voters: &Nodes, to_commit: bool) -> usize {
+    let size = sim.settings().protocol.quorum().map(|it| if to_commit { it.commit } else { it.election });
+    size.map_or_else(|| majority(voters), usize::from)
+}
+
+pub fn suffices(sim: &Sim, some: &Nodes, sets: &[Nodes], to_commit: bool) -> bool {
+    sets.iter().all(|set| (some & set).len() >= needed(sim, set, to_commit))
+}
+
 pub fn headline(session: &Session) -> String {
-    narration(session, false).headline.plain(&[])
+    in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim())
+}
+
+/// A run with separate quorum sizes never speaks of a majority. The templates do.
+pub fn in_standard_terms(text: &str, sim: &Sim) -> String {
+    if sim.settings().protocol.quorum().is_none() {
+        return text.to_owned();
+    }
+    assert!(!text.contains("majority"), "{text}");
+    text.replace("quorum", "majority")
 }
 
 /// All whole numbers in a text, in order.

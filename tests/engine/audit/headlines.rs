@@ -1,8 +1,8 @@
 //! Every count, node and quorum in a headline is true of the state.
 
 use super::facts::{
-    Nodes, Template, has_role, holders, id, is_quorum, leaders, log, majority, named_nodes, newest_leader, nodes,
-    numbers, status, term, those, voter_sets, voters_among,
+    Nodes, Template, has_role, holders, id, in_standard_terms, leaders, log, majority, named_nodes, needed,
+    newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use super::stalls;
@@ -28,16 +28,22 @@ struct Write {
     holders: Nodes,
     voting_holders: Nodes,
     voter_sets: Vec<Nodes>,
+    /// For each set, the number of copies that commit.
+    needed: Vec<usize>,
 }
 
 impl Write {
     /// For each voter set: how many of its members hold the write, its size, and its majority.
     fn counts(&self) -> Vec<[usize; 3]> {
-        self.voter_sets.iter().map(|set| [(set & &self.voting_holders).len(), set.len(), majority(set)]).collect()
+        self.voter_sets
+            .iter()
+            .zip(&self.needed)
+            .map(|(set, &need)| [(set & &self.voting_holders).len(), set.len(), need])
+            .collect()
     }
 
     fn has_quorum(&self) -> bool {
-        is_quorum(&self.voting_holders, &self.voter_sets)
+        self.counts().iter().all(|[have, _, need]| have >= need)
     }
 }
 
@@ -72,6 +78,7 @@ impl Claim<'_> {
             voting_holders: voters_among(sim, leader, &holders),
             holders,
             voter_sets: voter_sets(sim, leader),
+            needed: voter_sets(sim, leader).iter().map(|set| needed(sim, set, true)).collect(),
         })
     }
 
@@ -95,7 +102,12 @@ impl Claim<'_> {
     /// For each voter set of a node in this role: its votes, and how many it needs.
     fn tally(&self, node: u8, role: RoleKind) -> Option<Vec<usize>> {
         let granted = nodes(self.sim.votes(id(node)).filter(|_| has_role(self.sim, node, role))?.granted);
-        Some(voter_sets(self.sim, node).iter().flat_map(|set| [(set & &granted).len(), majority(set)]).collect())
+        Some(
+            voter_sets(self.sim, node)
+                .iter()
+                .flat_map(|set| [(set & &granted).len(), needed(self.sim, set, false)])
+                .collect(),
+        )
     }
 
     fn has_tally(&self, role: RoleKind) -> bool {
@@ -114,7 +126,12 @@ impl Claim<'_> {
             let voted = |node| sim.status(id(node)).and_then(|it| it.voted).filter(|_| in_term(node));
             let free = those(sim, |node| voted(node).map_or(status(sim, node).is_some(), |it| it == id(candidate)));
             let tally = sim.votes(id(candidate)).expect("it is up");
-            is_quorum(&(&(&free - &nodes(tally.refused)) | &nodes(tally.granted)), &voter_sets(sim, candidate))
+            suffices(
+                sim,
+                &(&(&free - &nodes(tally.refused)) | &nodes(tally.granted)),
+                &voter_sets(sim, candidate),
+                false,
+            )
         };
         candidates.len() > 1 && !candidates.iter().any(can_win)
     }
@@ -193,6 +210,10 @@ fn brief_is_true(sim: &Sim, brief: &str) -> bool {
     static QUORUM: LazyLock<Template> =
         LazyLock::new(|| Template::new("{*}A majority requires {n} votes, but {n} {*}"));
     let is_joint = sim.voters().both().is_some();
+    if let Some(quorum) = sim.settings().protocol.quorum() {
+        let size = if brief.contains("won") { quorum.election } else { quorum.commit };
+        return MAJORITY.read(brief).is_none_or(|parts| parts[1] == size.to_string());
+    }
     MAJORITY.read(brief).is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == numbers(&parts[2])[0] / 2 + 1)
         && QUORUM
             .read(brief)
@@ -202,7 +223,10 @@ fn brief_is_true(sim: &Sim, brief: &str) -> bool {
 pub fn audit(session: &Session, report: &mut Report) {
     static TEMPLATES: LazyLock<[Template; HEADLINES.len()]> = LazyLock::new(|| HEADLINES.map(|it| Template::new(it.0)));
     let (sim, narration) = (session.sim(), narration(session, false));
-    let (text, brief) = (narration.headline.plain(&[]).replace("epoch", "term"), narration.brief.plain(&[]));
+    let (text, brief) = (
+        in_standard_terms(&narration.headline.plain(&[]), sim).replace("epoch", "term"),
+        in_standard_terms(&narration.brief.plain(&[]), sim),
+    );
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief);
     }

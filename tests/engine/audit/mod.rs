@@ -50,7 +50,8 @@ fn audit_events(record: Record, report: &mut Report) {
 #[test]
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
-    for record in seeds(150).map(runs::random).chain(runs::demonstrations()).chain(cases::records()) {
+    let random = seeds(150).map(runs::random).chain(seeds(72).map(runs::changed));
+    for record in random.chain(runs::demonstrations()).chain(cases::records()) {
         audit_events(record, &mut report);
     }
     report.finish(verdicts::expected().chain(headlines::expected()).chain(violations::expected()));
@@ -59,8 +60,8 @@ fn rules_and_headlines_are_true_after_every_event() {
 #[test]
 fn forecasts_can_be_played_and_are_not_refuted() {
     let mut report = Report::default();
-    for seed in seeds(150) {
-        let (mut random, record) = (Random::new(seed), runs::random(seed));
+    for record in seeds(150).map(runs::random).chain(seeds(72).map(runs::changed)) {
+        let mut random = Random::new(record.seed);
         let mut session = Session::open(record).expect("the run opens");
         session.seek(random.below(session.position().try_into().expect("a short run")).into());
         session.forget_ahead();

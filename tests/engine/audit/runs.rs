@@ -3,7 +3,7 @@
 use crate::properties::random::{Random, try_apply};
 use raftwerk::hunt::Run;
 use raftwerk::raft::classic::Reads;
-use raftwerk::raft::{Ask, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
+use raftwerk::raft::{Ask, Family, MemberChange, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
@@ -93,6 +93,28 @@ pub fn random(seed: u64) -> Record {
         let rule = random.pick(&ProtocolSettings::rules(record.protocol.family()));
         record.protocol.switch(rule, false);
     }
+    played(record, random)
+}
+
+/// A Raft run with a rule variant or with separate quorum sizes.
+pub fn changed(seed: u64) -> Record {
+    let mut random = Random::new(seed);
+    let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
+    let mut record = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
+    let variant = Variant::ALL.get(usize::try_from(seed).unwrap() % (Variant::ALL.len() + 4));
+    match (variant, &mut record.protocol) {
+        (Some(variant), protocol) => _ = protocol.apply_change(variant.name()),
+        (None, ProtocolSettings::Classic(raft)) => {
+            let [election, commit] = [(); 2].map(|()| 1 + u8::try_from(random.below(record.replicas.into())).unwrap());
+            (raft.newcomers, raft.reads) = (ReplicaSet::default(), Reads::Index);
+            raft.off.set_quorum(Some(Quorum::new(election, commit)));
+        }
+        (None, ProtocolSettings::KRaft(_)) => unreachable!("the run is one of Raft"),
+    }
+    played(record, random)
+}
+
+fn played(record: Record, mut random: Random) -> Record {
     if random.below(3) == 0 {
         let mut run = Run::new(record);
         run.go(400);
@@ -101,9 +123,13 @@ pub fn random(seed: u64) -> Record {
     with_commands(record, &mut random, 400).finish()
 }
 
-/// The runs that show what breaks without each rule.
+/// The runs that show what breaks without each rule, and with each unsafe variant.
 pub fn demonstrations() -> impl Iterator<Item = Record> {
-    let files = [include_str!("../../../lessons/rules/raft.json"), include_str!("../../../lessons/rules/kraft.json")];
+    let files = [
+        include_str!("../../../lessons/rules/raft.json"),
+        include_str!("../../../lessons/rules/kraft.json"),
+        include_str!("../../../lessons/rules/variants.json"),
+    ];
     let links =
         files.into_iter().flat_map(|file| serde_json::from_str::<BTreeMap<String, String>>(file).expect("links"));
     links.map(|(_, link)| link::decode(&link).expect("a valid link").expect("a run"))

@@ -1,8 +1,8 @@
 //! A stalled run has a headline with a true cause, and following its advice ends the stall.
 
 use super::facts::{
-    Nodes, Template, delivers, has_role, headline, id, is_quorum, is_running, leaders, log, majority, named_nodes,
-    newest_leader, nodes, numbers, status, term, those, voter_sets, voters_among,
+    Nodes, Template, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, needed, newest_leader,
+    nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use crate::properties::script::Script;
@@ -39,7 +39,8 @@ fn has_quorum(sim: &Sim, node: u8, is_connected: impl Fn(u8, u8) -> bool) -> boo
     let peers = those(sim, |peer| {
         peer == node || is_running(sim, peer) && is_connected(node, peer) && is_connected(peer, node)
     });
-    is_running(sim, node) && is_quorum(&voters_among(sim, node, &peers), &voter_sets(sim, node))
+    is_running(sim, node)
+        && suffices(sim, &voters_among(sim, node, &peers), &voter_sets(sim, node), newest_leader(sim).is_some())
 }
 
 /// Whether no leader or voter is connected to a majority, by the newest configuration.
@@ -55,7 +56,8 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
         _ => return false,
     };
     let running = voters.iter().filter(|&&node| is_running(sim, node) && is_voter(sim, node)).count();
-    numbers(&parts.join(" ")) == [running, majority(&voters)] && running < majority(&voters)
+    let need = needed(sim, &voters, newest_leader(sim).is_some());
+    numbers(&parts.join(" ")) == [running, need] && running < need
 }
 
 const CAUSES: [(&str, Check); 22] = [

@@ -2,7 +2,7 @@
 
 use super::facts::{Nodes, is_quorum, named_nodes, status, those, voter_sets};
 use super::report::Report;
-use raftwerk::raft::{Family, RequestError, Verdict};
+use raftwerk::raft::{Family, RequestError, Variant, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, What};
 use raftwerk::view::protocol::rules::{AppliedRule, wording};
@@ -107,6 +107,19 @@ fn verdict(rule: &str, it: &Values<'_>) -> Option<bool> {
         "kraft-one-vote" => it.is("votedId", "none")? || it.is_equal("votedId")? && it.has_same_directory(),
         "raft-up-to-date" => it.is_up_to_date("lastLogTerm", "lastLogIndex")?,
         "kraft-up-to-date" => it.is_up_to_date("lastOffsetEpoch", "lastOffset")?,
+        "raft-variant-longest_log_wins" => it.is_at_least("lastLogIndex")?,
+        "raft-variant-last_term_only" => it.is_at_least("lastLogTerm")?,
+        "raft-variant-strictly_newer_log" => {
+            it.is_above("lastLogTerm")? || it.is_equal("lastLogTerm")? && it.is_above("lastLogIndex")?
+        }
+        "raft-variant-quorum-votes"
+        | "raft-variant-quorum-pre-votes"
+        | "raft-variant-quorum-contact"
+        | "raft-variant-quorum-read" => {
+            let listed = named_nodes(it.0.last()?.1).len();
+            (it.number("nodes")? == i64::try_from(listed).ok()?).then_some(it.is_at_least("nodes")?)?
+        }
+        "raft-variant-quorum-fixed" => it.number("election").is_none(),
         "raft-current-election" => it.is_equal("term")?,
         "raft-majority-votes" | "raft-majority-pre-votes" | "kraft-majority-votes" | "kraft-majority-pre-votes" => {
             match it.number("votes") {
@@ -122,7 +135,7 @@ fn verdict(rule: &str, it: &Values<'_>) -> Option<bool> {
         "raft-consistency" => it.is_equal("prevLogTerm")?,
         "raft-keep-committed" => it.is_above("index")?,
         "kraft-keep-committed" => it.is_at_least("offset")?,
-        "raft-majority-match" => it.is_above("N")?,
+        "raft-majority-match" | "raft-variant-quorum-match" => it.is_above("N")?,
         "raft-own-term" => it.is_equal("log[N].term")?,
         "raft-snapshot-progress" => it.is_above("lastApplied")?,
         "kraft-snapshot-progress" => it.is_above("appliedOffset")? && it.is("endsBatch", "true")?,
@@ -198,6 +211,7 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
             && is_between("commitIndex", |status| status.committed.unwrap_or(0).try_into().unwrap())
             && (!has_one_configuration || it.number("majority").is_none_or(majority_fits))
             && (!has_one_configuration
+                || it.text("quorum").is_some()
                 || it.text("heardFrom").or(it.text("confirmedBy")).is_none()
                 || sets().any(|sets| Some(sets) == it.voter_sets()))
     };
@@ -273,7 +287,7 @@ pub fn audit(session: &Session, before: &Sim, rows: &[AppliedRule], report: &mut
 /// Every rule: a condition with both outcomes, or an action.
 pub fn expected() -> impl Iterator<Item = String> {
     let rules = Family::ALL.into_iter().flat_map(Family::rulebook).flat_map(|(_, rules)| rules.iter());
-    rules.flat_map(|rule| {
+    rules.copied().chain(Variant::ALL.iter().map(|variant| variant.rule())).flat_map(|rule| {
         let is_condition = wording(rule).contains(" must ");
         let signs = match is_condition {
             true if LISTED_ON_FAILURE.contains(&rule.id) => "✗",

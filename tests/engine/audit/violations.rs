@@ -1,7 +1,7 @@
 //! The headline of a violation describes what happened in that event.
 
 use super::facts::{
-    Template, headline, id, is_quorum, is_same, leaders, log, named_nodes, numbers, status, term, those, voter_sets,
+    Template, headline, id, is_same, leaders, log, named_nodes, numbers, status, suffices, term, those, voter_sets,
 };
 use super::report::Report;
 use raftwerk::raft::{Encoder, Entry, Replica, RoleKind};
@@ -82,7 +82,7 @@ impl Event<'_> {
         });
         let (sim, end) = (self.after, announced.fold(commit(self.after, self.node), u64::max));
         let long_enough = those(sim, |node| sim.status(id(node)).is_some_and(|it| it.end_offset >= end));
-        let lacks_quorum = |sim: &Sim| !is_quorum(&long_enough, &voter_sets(sim, self.node));
+        let lacks_quorum = |sim: &Sim| !suffices(sim, &long_enough, &voter_sets(sim, self.node), true);
         end > commit(self.before, self.node)
             && leaders(self.before).contains(&self.node)
             && (lacks_quorum(self.before) || lacks_quorum(sim))

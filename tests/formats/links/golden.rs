@@ -131,6 +131,13 @@ fn wanted() -> Vec<(String, Record)> {
     repaired.act_all(&wipe).expect("it is running");
     repaired.seek(repaired.position() + 100);
     all.push(("wiped-and-repaired".into(), repaired.record()));
+    let variants = raftwerk::raft::Variant::ALL.iter().map(|it| (it.name(), json!({ "variants": [it.name()] })));
+    for (name, raft) in variants.chain([("quorum", json!({ "quorum": { "election": 4, "commit": 2 } }))]) {
+        all.push((
+            format!("changed-{name}"),
+            played(of(json!({ "format": 1, "protocol": { "classic": raft } }))).record(),
+        ));
+    }
     // A leader gathers records for a moment, which no random run cuts short.
     let mut lingers = Session::open(Record::of(Family::KRaft)).expect("it opens");
     assert!(lingers.elect(ReplicaId(0)));

@@ -41,7 +41,7 @@ proptest! {
 #[test]
 fn any_scenario_is_any() {
     let mut said = std::collections::BTreeSet::new();
-    for seed in 0..300 {
+    for seed in 0..600 {
         said.extend(schema::said(&schema::anything(seed)));
     }
     let missing: Vec<String> = schema::all().difference(&said).cloned().collect();

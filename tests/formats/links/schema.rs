@@ -141,6 +141,8 @@ fn changes(schema: &'static Value, each: &mut dyn FnMut(&[&'static str], Value))
         } else if definition["type"] == "array" {
             let (item, _) = resolve(&definition["items"]);
             match variants(item) {
+                // Some variants exclude each other, so each one has a link of its own.
+                Some(_) if field == "variants" => {}
                 Some(words) => each(&[field], words.iter().map(|word| word["const"].clone()).collect()),
                 None => each(&[field], json!([5])),
             }
@@ -201,6 +203,7 @@ impl Anything {
                 return self.node().into();
             }
             "client" => return u64::from(101 + self.draw(9)),
+            "election" | "commit" => return self.node().into(),
             "check" | "right" => 256,
             "count" | "batch" | "snapshot_chunks" => 16,
             "catch_up_rounds" | "lease_drift_percent" | "sessions_max" => 100,
@@ -332,7 +335,13 @@ impl Anything {
         }
         if let Some(classic) = scenario["protocol"].get_mut("classic") {
             classic["newcomers"] = nodes(&classic["newcomers"]);
-            classic["off"].as_array_mut().expect("a list").truncate(1);
+            // Some changes exclude each other, so one is kept.
+            let is_variant = self.draw(3) > 0;
+            classic["off"].as_array_mut().expect("a list").truncate((!is_variant).into());
+            classic["variants"].as_array_mut().expect("a list").truncate(is_variant.into());
+            if classic["reads"] == "lease" || classic["newcomers"] != json!([]) {
+                classic["quorum"] = Value::Null;
+            }
             if classic["reads"] == "lease" {
                 classic["rules"]["check_quorum"] = true.into();
             }

@@ -56,6 +56,7 @@ fn put_lesson(url: &Url, lesson: Option<(&str, LessonStart)>) {
 pub fn clear() {
     replace(&edited(|url| {
         put_lesson(url, None);
+        url.search_params().delete(crate::app::what_if::model::state::PARAMETER);
         url.set_hash("");
     }));
 }

@@ -68,6 +68,9 @@ impl<'a> Answerer<'a> {
                 self.language.reason(words, Reason::NewDisk)
             }
             Because::Unknown if is_shutting_down() => tr!(in self.language, "answer-shutting-down"),
+            Because::LogBehind { ahead, .. } if sim.settings().protocol.changes_log_comparison() => {
+                self.say.about("answer-changed-comparison", ahead)
+            }
             Because::LogBehind { ahead, rest, need } => self.say.join([
                 self.language.reason(words, Reason::log_behind(sim, id, ahead)),
                 tr!(in self.language, "answer-only-votes", count = rest.len(), need = need),

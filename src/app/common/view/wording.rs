@@ -1,11 +1,12 @@
 //! Text about a run, with its protocol's terms and its node names. The current language is global state in this module.
 
 use super::answers::{Answerer, Candidacy};
-use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain};
-use crate::raft::ReplicaId;
+use crate::explain::{Because, Explanation, Question, Trigger, ask, entry_at, entry_on, explain};
+use crate::raft::{Ballot, QUORUM, ReplicaId, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{Command, TraceEvent};
-use crate::text::{Language, Sentence, TONGUES, Tongue, Words};
+use crate::text::{Language, Part, Sentence, TONGUES, Tongue, Words};
+use crate::{label, tr};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub const PRODUCT: &str = "Raftwerk";
@@ -41,7 +42,33 @@ pub fn words(session: &Session) -> &'static Words {
 /// A sentence about a run as plain text, with the names of its nodes.
 #[must_use]
 pub fn plain(session: &Session, sentence: &Sentence) -> String {
-    sentence.plain(session.names())
+    with_quorums(session, sentence.clone()).plain(session.names())
+}
+
+/// In a run with separate quorum sizes, a quorum takes the place of every majority.
+pub(crate) fn with_quorums(session: &Session, mut sentence: Sentence) -> Sentence {
+    if session.settings().protocol.quorum().is_some() {
+        let (majority, quorum) = (label!("word-majority"), label!("word-quorum"));
+        for Part::Words(text) | Part::Thing(_, text) in &mut sentence.parts {
+            *text = text.replace(&majority, &quorum).into();
+        }
+    }
+    sentence
+}
+
+/// The sentence about a vote that a changed comparison of logs has decided. The usual one describes the paper's.
+fn changed_vote(session: &Session, explanation: &Explanation) -> Option<Sentence> {
+    let Trigger::Delivery { from, .. } = explanation.trigger else { return None };
+    let notes = [explanation.why, explanation.then].into_iter().flatten();
+    let (voter, message) =
+        notes.filter(|_| session.settings().protocol.changes_log_comparison()).find_map(|(id, note)| {
+            match note.ballot()? {
+                Ballot::Granted => Some((id, "step-changed-comparison-granted")),
+                Ballot::LogBehind => Some((id, "step-changed-comparison-rejected")),
+                _ => None,
+            }
+        })?;
+    Some(tr!(message, voter = language().who(voter), node = language().who(from)).capital())
 }
 
 /// The name of a node in a heading: `Node 3`, or the name that somebody gave it.
@@ -59,7 +86,10 @@ pub fn short(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences about a step that has been explained.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    language().step(words(session), explanation)
+    with_quorums(
+        session,
+        changed_vote(session, explanation).unwrap_or_else(|| language().step(words(session), explanation)),
+    )
 }
 
 /// One or two sentences about a step, made from its trace, as plain text.
@@ -121,8 +151,28 @@ fn answerer(session: &Session) -> Answerer<'_> {
     Answerer::new(language(), session.sim(), session.playhead_us())
 }
 
-/// Says that rules of the protocol are switched off, in a few words and in full; otherwise both are empty.
+/// The name of a rule variant, or of a disabled rule.
+pub(crate) fn change(name: &str) -> String {
+    match Variant::named(name) {
+        Some(_) => label!(&format!("variant-{}", name.replace('_', "-"))),
+        None => label!("change-disabled", rule = language().switch(name)),
+    }
+}
+
+pub(crate) fn quorum(election: u8, commit: u8) -> String {
+    label!("change-quorum", election = election, commit = commit)
+}
+
+/// Says that the run deviates from its protocol, in a few words and in full; otherwise both are empty.
 #[must_use]
 pub fn altered(session: &Session) -> (String, String) {
-    language().altered(words(session), &session.settings().protocol.switched_off())
+    let (settings, protocol) = (&session.settings().protocol, words(session).protocol);
+    let changes = settings.changes();
+    if changes == settings.switched_off() {
+        return language().altered(words(session), &changes);
+    }
+    let named = changes.iter().filter(|&&name| name != QUORUM).map(|name| change(name));
+    let all = named.chain(settings.quorum().map(|it| quorum(it.election, it.commit)));
+    let list = all.reduce(|list, next| label!("change-list", list = list, next = next)).unwrap_or_default();
+    (label!("view-changed", protocol = protocol), label!("view-changed-rules", protocol = protocol, changes = list))
 }

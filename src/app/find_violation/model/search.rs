@@ -106,6 +106,12 @@ pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
             }
         },
     };
+    shrink(found, tell);
+    Ok(())
+}
+
+/// Shrinks a run, and reports each improvement and the result.
+pub(crate) fn shrink(found: Found, tell: &mut dyn FnMut(News)) {
     tell(News::Has(Catch::of(&found)));
     let mut shrink = Shrink::new(found);
     let mut acts = shrink.least().record.commands.len();
@@ -118,7 +124,6 @@ pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
     let mut catch = Catch::of(shrink.least());
     catch.needs = Session::open(shrink.least().record.clone()).map(|session| needs(&session)).unwrap_or_default();
     tell(News::Done(catch));
-    Ok(())
 }
 
 /// Looks until something is found.

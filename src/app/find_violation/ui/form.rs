@@ -1,19 +1,19 @@
-//! The *Find a violation* panel: search options, progress and result.
+//! The *Find a violation* tab: search options, progress and result.
 
 use crate::app::Msg;
 use crate::app::common::ui::browser;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{change, language};
 use crate::app::find_violation::model::search::{Catch, HuntMsg, Progress, Wish};
 use crate::app::find_violation::view::Need;
 use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::shell::ui::panel::{PanelContext, back};
+use crate::app::shell::ui::panel::PanelContext;
 use crate::label;
 use crate::raft::ProtocolSettings;
 use yew::prelude::*;
 
 /// A choice among texts, by their places.
 fn choice(label: String, all: &[String], now: usize, is_off: bool, on: &Callback<usize>) -> Html {
-    let change = on.reform(|event: Event| {
+    let onchange = on.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
         usize::try_from(chosen).unwrap_or(0)
     });
@@ -21,13 +21,13 @@ fn choice(label: String, all: &[String], now: usize, is_off: bool, on: &Callback
     html! {
         <label class="field">
             { label }
-            <select disabled={is_off} onchange={change}>{ for all.iter().enumerate().map(option) }</select>
+            <select disabled={is_off} {onchange}>{ for all.iter().enumerate().map(option) }</select>
         </label>
     }
 }
 
 /// The run that was found, and what each act in it is for.
-fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
+pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
     let open = {
         let run = catch.run.clone();
         on_open.reform(move |_: MouseEvent| run.clone())
@@ -47,7 +47,7 @@ fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
     }
 }
 
-pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+pub fn panel(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
     let (state, family) = (&page.hunting, session.settings().protocol.family());
     let (on_hunt, on_open) = (send.reform(Msg::Hunt), &send.reform(|link| Msg::Runs(RunsMsg::Given(link))));
     let aims = [
@@ -60,10 +60,9 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
     .map(|id| label!(id));
     let scopes = [label!("search-random-clusters"), label!("search-this-cluster")];
     let (wish, is_going) = (state.wish, state.is_going());
-    let rules = ProtocolSettings::rules(family);
-    let offs: Vec<String> = std::iter::once(label!("search-none"))
-        .chain(rules.iter().map(|rule| language().switch(rule).to_owned()))
-        .collect();
+    let rules = ProtocolSettings::possible_changes(family);
+    let offs: Vec<String> =
+        std::iter::once(label!("search-none")).chain(rules.iter().map(|rule| change(rule))).collect();
     let off = wish.off.and_then(|off| rules.iter().position(|rule| *rule == off)).map_or(0, |place| place + 1);
     let wishes = on_hunt.reform(HuntMsg::Wish);
     let on_aim = wishes.reform(move |aim| Wish { aim, ..wish });
@@ -85,8 +84,6 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
     };
     html! {
         <section aria-label={label!("search-find-a-violation")}>
-            { back(on) }
-            <h1 class="headline" tabindex="-1">{ label!("search-find-a-violation") }</h1>
             // What comes of it stands first, where it is seen without scrolling.
             <div role="status">
                 if let Some(catch) = &state.catch {
@@ -94,7 +91,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                 }
             </div>
             { choice(label!("search-until"), &aims, wish.aim, is_going, &on_aim) }
-            { choice(label!("search-disabled-rule"), &offs, off, is_going, &on_off) }
+            { choice(label!("what-if-change"), &offs, off, is_going, &on_off) }
             { choice(label!("search-scope"), &scopes, usize::from(wish.is_here), is_going, &on_place) }
             <p class="do">
                 <button class={if state.catch.is_some() { "quiet" } else { "solid" }} type="button" onclick={press}>{ if is_going { label!("search-stop") } else { label!("search-start") } }</button>

@@ -32,7 +32,7 @@ fn joint_tally(sim: &Sim, message: &str, node: ReplicaId) -> Option<Sentence> {
 
 /// An uncommitted write in a cluster whose nodes are not all in one voter set.
 fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
-    let (voters, term_word) = (sim.voters(), phrases.1.epoch);
+    let (voters, term_word) = (sim.committers(), phrases.1.epoch);
     if voters.both().is_none() && sim.ids().all(|id| sim.is_voter(id)) {
         return None;
     }

@@ -81,7 +81,11 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
     let at_step = |placed: &&Placed| placed.step == step || placed.step + 1 == step;
     let is_by_hand = |placed: &Placed| matches!(placed.command, Command::RunNow { .. });
     let sim = session.sim();
-    let voters = sim.voters();
+    let voters = if matches!(change, Change::Elected { .. }) || sim.leader().is_none() {
+        sim.voters()
+    } else {
+        sim.committers()
+    };
     let status = place(change).and_then(|id| sim.status(id));
     let log = place(change).and_then(|id| sim.log(id));
     let last = log.and_then(|log| Some((log.end_offset().checked_sub(1)?, log)));
@@ -180,13 +184,15 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),
     };
+    let protocol = &session.settings().protocol;
+    let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
     Narration {
-        headline,
+        headline: wording::with_quorums(session, headline),
         lesson,
         broken,
         is_at_break: broken == Some(session.position()),
-        brief,
+        brief: wording::with_quorums(session, brief),
         full: sentence.unwrap_or_default(),
-        rule: explanation.as_ref().and_then(|explanation| language.rule(explanation)),
+        rule: explanation.filter(|_| is_standard).and_then(|explanation| language.rule(&explanation)),
     }
 }

@@ -24,8 +24,6 @@ pub struct NewClusterProps {
     /// What the cluster would be, to be shown on the stage.
     pub on_preview: Callback<Record>,
     pub on_start: Callback<Record>,
-    /// A run that shows what breaks without a rule is to be opened; the text is empty if it cannot be had.
-    pub on_broken: Callback<String>,
     pub on: Callback<Action>,
 }
 
@@ -88,8 +86,12 @@ fn first_choices(record: &Record, on: &Callback<Record>) -> Html {
 
 #[component]
 pub fn NewCluster(props: &NewClusterProps) -> Html {
-    let NewClusterProps { base, on_preview, on_start, on_broken, on } = props;
-    let chosen = use_state_eq(|| Record { seed: browser::fresh_seed(), ..base.clone() }.into_new_run());
+    let NewClusterProps { base, on_preview, on_start, on } = props;
+    let chosen = use_state_eq(|| {
+        let mut record = Record { seed: browser::fresh_seed(), ..base.clone() }.into_new_run();
+        record.protocol.clear_changes();
+        record
+    });
     let has_all = use_state_eq(|| false);
     // Shown on the stage from the beginning.
     use_effect_with((*chosen).clone(), {
@@ -113,7 +115,7 @@ pub fn NewCluster(props: &NewClusterProps) -> Html {
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("page-new-cluster") }</h1>
             if *has_all {
-                <Settings base={(*chosen).clone()} on_start={on_start.clone()} on_broken={on_broken.clone()} />
+                <Settings base={(*chosen).clone()} on_start={on_start.clone()} />
             } else {
                 { first_choices(&chosen, &choose) }
                 <p class="do">
@@ -129,13 +131,12 @@ pub fn NewCluster(props: &NewClusterProps) -> Html {
 struct SettingsProps {
     base: Record,
     on_start: Callback<Record>,
-    on_broken: Callback<String>,
 }
 
 /// Everything that can be set. A bad field keeps what was typed and says what is wrong with it.
 #[component]
 fn Settings(props: &SettingsProps) -> Html {
-    let SettingsProps { base, on_start, on_broken } = props;
+    let SettingsProps { base, on_start } = props;
     let draft = use_state_eq(|| Draft::of(base));
     let submit = {
         let (draft, base, on_start) = (draft.clone(), base.clone(), on_start.clone());
@@ -151,7 +152,7 @@ fn Settings(props: &SettingsProps) -> Html {
     let on_change = Callback::from(move |next| setter.set(next));
     html! {
         <form aria-label={label!("page-all-settings")} onsubmit={submit}>
-            { settings(&draft, true, &on_change, on_broken) }
+            { settings(&draft, true, &on_change) }
             <p class="do"><button class="solid" type="submit">{ label!("panel-start") }</button></p>
         </form>
     }
@@ -160,6 +161,5 @@ fn Settings(props: &SettingsProps) -> Html {
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
     let on_start = send.reform(|record| Msg::Runs(RunsMsg::Begin(Box::new(record))));
     let on_preview = send.reform(|record| Msg::Preview(Some(Box::new(record))));
-    let on_broken = send.reform(|link| Msg::Runs(RunsMsg::Given(link)));
-    html! { <NewCluster base={page.at_start()} {on_preview} {on_start} {on_broken} on={on.clone()} /> }
+    html! { <NewCluster base={page.at_start()} {on_preview} {on_start} on={on.clone()} /> }
 }

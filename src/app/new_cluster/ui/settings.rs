@@ -1,58 +1,13 @@
 //! The form fields for a cluster's settings.
 
-use crate::app::common::ui::browser;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
-use crate::app::new_cluster::model::{Draft, Kind, fields, keeps};
-use crate::label;
-use crate::raft::ProtocolSettings;
+use crate::app::new_cluster::model::{Draft, Kind, fields};
 use yew::prelude::*;
 
-/// The rules that can be switched off, each beside the promise that it keeps.
-fn rules(draft: &Draft, on_change: &Callback<Draft>, on_broken: &Callback<String>) -> Html {
-    let protocol = language().words(draft.family);
-    let rule = |rule: &'static str| {
-        let is_on = !draft.off.contains(&rule);
-        let turn = {
-            let draft = draft.clone();
-            on_change.reform(move |_: Event| {
-                let mut next = draft.clone();
-                next.off.retain(|off| *off != rule);
-                if is_on {
-                    next.off.push(rule);
-                }
-                next
-            })
-        };
-        let show = {
-            let (family, on_broken) = (draft.family, on_broken.clone());
-            Callback::from(move |_: MouseEvent| {
-                let on_broken = on_broken.clone();
-                wasm_bindgen_futures::spawn_local(async move { on_broken.emit(browser::broken(family, rule).await) });
-            })
-        };
-        let kept = keeps(rule)
-            .map_or_else(|| label!("panel-liveness"), |property| language().property(protocol, property).0.to_owned());
-        html! {
-            <li>
-                <label><input type="checkbox" checked={is_on} onchange={turn} />{ language().switch(rule) }</label>
-                <p><span>{ kept }</span><button class="quiet" type="button" onclick={show}>{ label!("panel-show-me-what-breaks") }</button></p>
-            </li>
-        }
-    };
-
-    html! {
-        <details class="rules">
-            <summary>{ label!("panel-disable-a-rule") }</summary>
-            <p class="note">{ label!("panel-rules-help") }</p>
-            <ul>{ for ProtocolSettings::rules(draft.family).into_iter().map(rule) }</ul>
-        </details>
-    }
-}
-
 /// `with_nodes` includes the fields for the number of nodes and non-voters.
-pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>, on_broken: &Callback<String>) -> Html {
+pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
     let field = |(place, field): (usize, &'static crate::app::new_cluster::model::Field)| {
         let (label, unit) = language().setting(field.path);
         let text = &draft.texts[place];
@@ -99,7 +54,6 @@ pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>, on
     html! {
         <>
             { for fields(draft.family).enumerate().filter(|(_, it)| is_shown(it.path)).map(field) }
-            { rules(draft, on_change, on_broken) }
             if let Some(error) = other {
                 <p class="wrong" role="alert">{ error.to_string() }</p>
             }

@@ -19,8 +19,11 @@ use crate::app::sequence::ui::SequenceDiagram;
 use crate::app::sequence::view::geometry::Spacing;
 use crate::app::shell::model::view_state::{LookMsg, Panel, Tab};
 use crate::app::shell::ui::action::Action;
+use crate::app::what_if::model::choice::Choice;
+use crate::app::what_if::model::state::WhatIfMsg;
 use crate::app::{Msg, Page, forecast, sequence};
 use crate::label;
+use crate::raft::Variant;
 use yew::prelude::*;
 
 /// The tabs, each with the Fluent id of its label and its panes. Selecting a tab opens its first pane.
@@ -174,7 +177,9 @@ impl Panels<'_> {
                 <>
                     { choice([("rules-applied", Pane::Rules), ("rules-all", Pane::AllRules)]) }
                     <RuleList rules={rules.clone()} shows_all={pane == Pane::AllRules}
-                        is_playing={page.is_moving()} on={on.clone()} />
+                        is_playing={page.is_moving()} on={on.clone()}
+                        protocol={page.session().map(|session| session.settings().protocol.clone())}
+                        on_variant={self.on.reform(|variant: Variant| Action::WhatIf(WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() })))} />
                 </>
             },
             (Pane::Election | Pane::Entries, _) => html! {

@@ -4,10 +4,12 @@
 use super::view_state::{LookMsg, Panel};
 use crate::app::cluster::model::actions::commands;
 use crate::app::common::model::environment::Outside;
+use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::menu::model::ChoicesMsg;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::what_if::model::state::{Activity, Tab, WhatIfMsg};
 use crate::app::{Draws, Msg, Page};
 use crate::session::Session;
 use crate::text::{Failure, Notice};
@@ -35,6 +37,12 @@ impl Page {
     /// Opens a registered panel.
     pub(crate) fn show_panel(&mut self, id: &'static str, outside: &mut dyn Outside) {
         self.look.show(id);
+        self.finish_update(outside);
+    }
+
+    /// Handles a message of *What if?*.
+    pub(crate) fn what_if(&mut self, msg: WhatIfMsg, outside: &mut dyn Outside) {
+        self.update_what_if(msg, outside);
         self.finish_update(outside);
     }
 
@@ -89,7 +97,17 @@ impl Page {
                 self.look.explained = None;
                 self.learn(msg);
             }
-            Msg::Hunt(msg) => self.hunt(msg, outside),
+            // Both searches share one worker.
+            Msg::Hunt(HuntMsg::News(news, _)) if self.what_if.activity != Activity::Idle => {
+                self.hear_what_if(&news, outside);
+            }
+            Msg::Hunt(msg) => {
+                if matches!(msg, HuntMsg::Go(..) | HuntMsg::Small) {
+                    self.what_if.stop();
+                    self.what_if.tab = Tab::Search;
+                }
+                self.hunt(msg, outside);
+            }
             Msg::Trace(msg) => self.trace(msg, outside),
             Msg::Record(first, last) => self.start_recording(first, last, outside),
             Msg::Recorded => self.return_from_recording(outside),
@@ -101,6 +119,7 @@ impl Page {
             Msg::Leave => return self.leave(outside),
             Msg::Tell(notice @ Notice::Failed(Failure::WorkerBlocked(_))) => {
                 self.hunting.stop();
+                self.what_if.stop();
                 self.notice = Some(notice);
             }
             Msg::Tell(notice) => self.notice = Some(notice),
@@ -162,7 +181,8 @@ impl Page {
 
     fn finish_update(&mut self, outside: &mut dyn Outside) -> Draws {
         // A search runs only while its panel is visible.
-        if (self.is_hidden || self.look.panel != Panel::Hunt) && self.hunting.stop() {
+        let is_closed = self.look.panel != Panel::Hunt;
+        if (self.is_hidden || is_closed) && self.hunting.stop() || is_closed && self.what_if.stop() {
             outside.hunt("");
         }
         self.sync_editor(outside);

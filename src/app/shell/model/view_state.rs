@@ -25,7 +25,7 @@ pub enum Panel {
     Safety,
     /// *Statistics*.
     Costs,
-    /// *Find a violation*.
+    /// *What if?*, which includes *Find a violation*.
     Hunt,
     /// *Import logs*.
     Trace,
@@ -49,7 +49,7 @@ const RELEASED_PANELS: [(Panel, &str); 15] = [
     (Panel::Futures, "branches"),
     (Panel::Safety, "safety"),
     (Panel::Costs, "statistics"),
-    (Panel::Hunt, "find_violation"),
+    (Panel::Hunt, "what_if"),
     (Panel::Trace, "import_logs"),
     (Panel::Marks, "help"),
     (Panel::Lessons, "lessons"),

@@ -5,6 +5,7 @@ use crate::app::Msg;
 use crate::app::common::ui::svg::Press;
 use crate::app::protocol_view::model::frames::FrameMsg;
 use crate::app::share::ui::downloads::Format;
+use crate::app::what_if::model::state::WhatIfMsg;
 use crate::lesson::{Lesson, Words};
 use crate::raft::ReplicaSet;
 use crate::sim::EventName;
@@ -18,6 +19,7 @@ pub enum Action {
     /// Opens the registered panel with this id.
     ShowPanel(&'static str),
     ClosePanel,
+    WhatIf(WhatIfMsg),
     /// Collapses or maximises a frame of the workspace.
     Frames(FrameMsg),
     /// Shows the arguments and actions of a next event, or of none.

@@ -2,8 +2,8 @@
 
 use super::panel::PanelEntry;
 use crate::app::{
-    branches, details, find_violation, import_logs, membership, menu, network, new_cluster, safety, share,
-    state_editor, statistics, walkthrough,
+    branches, details, import_logs, membership, menu, network, new_cluster, safety, share, state_editor, statistics,
+    walkthrough, what_if,
 };
 const SETUP: &str = "menu-setup";
 const ANALYSIS: &str = "menu-analysis";
@@ -16,13 +16,9 @@ pub static PANELS: &[PanelEntry] = &[
     PanelEntry { id: "walkthrough", menu: Some((SETUP, "walkthrough")), view: walkthrough::ui::panel },
     PanelEntry { id: "import_logs", menu: Some((SETUP, "trace-open")), view: import_logs::ui::sidebar::panel },
     PanelEntry { id: "safety", menu: Some((ANALYSIS, "panel-safety")), view: safety::ui::panel },
-    PanelEntry {
-        id: "find_violation",
-        menu: Some((ANALYSIS, "search-find-a-violation")),
-        view: find_violation::ui::form::panel,
-    },
+    PanelEntry { id: "what_if", menu: Some((ANALYSIS, "what-if")), view: what_if::ui::screen::screen },
     PanelEntry { id: "branches", menu: Some((ANALYSIS, "panel-branches")), view: branches::ui::list::panel },
-    PanelEntry { id: "statistics", menu: Some((ANALYSIS, "statistics-title")), view: statistics::ui::panel },
+    PanelEntry { id: "statistics", menu: None, view: statistics::ui::panel },
     PanelEntry { id: "details", menu: None, view: details::ui::panel },
     PanelEntry { id: "share", menu: None, view: share::ui::form::panel },
     PanelEntry { id: "menu", menu: None, view: |context| menu::ui::panel(context, PANELS) },

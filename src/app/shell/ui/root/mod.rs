@@ -7,6 +7,7 @@ pub mod screens;
 
 use super::header::header;
 use super::listeners::listen;
+use super::panel::PanelContext;
 use super::sidebar::{has_drawer, sidebar};
 use super::sizes::Sizes;
 use crate::app::cluster::model::actions::Chosen;
@@ -32,7 +33,7 @@ use crate::app::share::ui::downloads::take;
 use crate::app::shell::model::view_state::Panel;
 use crate::app::shell::ui::action::Action;
 use crate::app::timeline::view::Reigns;
-use crate::app::{Draws, Msg, Page, timeline};
+use crate::app::{Draws, Msg, Page, timeline, what_if};
 use crate::lesson;
 use crate::raft::ReplicaSet;
 use crate::scenario::plain;
@@ -107,6 +108,8 @@ pub struct Root {
     awaits_lesson: bool,
     /// Empty until the list of lessons is opened.
     lessons: All,
+    /// The experiment in the URL, until its base run has opened.
+    experiment: Option<String>,
     _listeners: Vec<EventListener>,
 }
 
@@ -142,6 +145,7 @@ impl Component for Root {
             closed: None,
             awaits_lesson: false,
             lessons: Rc::default(),
+            experiment: None,
             _listeners: listen(&ctx.link().callback(|msg: Action| msg)),
         };
         root.page.restore_view(!browser::fragment().is_empty(), browser::query);
@@ -155,6 +159,7 @@ impl Component for Root {
             // The user has come back from a lesson to the list.
             ctx.link().send_message(Action::ShowPanel("lessons"));
         }
+        root.experiment = browser::query(what_if::model::state::PARAMETER);
         root.refresh();
         root
     }
@@ -182,6 +187,10 @@ impl Component for Root {
             Action::Resized => self.redraw(),
             Action::ShowPanel(id) => {
                 self.page.show_panel(id, &mut Browser);
+                self.redraw()
+            }
+            Action::WhatIf(msg) => {
+                self.page.what_if(msg, &mut Browser);
                 self.redraw()
             }
             Action::ClosePanel => self.close_panel(),
@@ -237,7 +246,7 @@ impl Component for Root {
         if (self.page.look.panel, self.page.look.panel_id()) != (panel, panel_id)
             && self.page.look.panel != Panel::Narration
         {
-            self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1']");
+            self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1'], .what-if h1");
         }
         if is_new_step {
             self.wants_focus = Some(".step-form textarea");
@@ -260,6 +269,10 @@ impl Component for Root {
         }
         if let Some(panel) = self.closed.take() {
             Self::focus_opener(panel);
+        }
+        let is_open = self.page.session().is_some() && self.page.runs.progress().is_none();
+        if let Some(design) = self.experiment.take_if(|_| is_open) {
+            ctx.link().send_message(Action::WhatIf(what_if::model::state::WhatIfMsg::Link(design)));
         }
         self.animate(ctx, browser::now_ms());
         // To read sizes now makes the browser lay the page out once more. While only time goes on, the next frame reads them for
@@ -308,6 +321,10 @@ impl Root {
         }
         if self.page.look.panel == Panel::Marks {
             return marks(&on);
+        }
+        if let Some(session) = self.page.session().filter(|_| self.page.look.panel == Panel::Hunt) {
+            let (page, narration, send) = (&self.page, &self.narration, &self.on_page);
+            return what_if::ui::screen::screen(&PanelContext { page, session, narration, on: &on, send });
         }
         if self.page.look.panel == Panel::Lessons {
             let finished: Rc<[String]> = finished(&Browser).into();

@@ -20,6 +20,7 @@ impl Root {
             _ if self.page.traced.is_some() => Some("logs"),
             Panel::Lessons => Some(LESSONS),
             Panel::Marks => Some("help"),
+            Panel::Hunt => Some("what_if"),
             Panel::Situation => Some("state_editor"),
             _ => None,
         }

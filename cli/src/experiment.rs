@@ -1,0 +1,118 @@
+//! `experiment`: runs a preset over many seeds and compares settings.
+
+use crate::output::{Output, Verdict, progress};
+use anyhow::Result;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use raftwerk::experiment::{Design, Distribution, Measure, Preset, Report, Setting, Study, Summary, Trial};
+use raftwerk::raft::Family;
+use raftwerk::scenario::{InputError, Record, link};
+use std::fmt::Write;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::Relaxed};
+
+#[derive(clap::Args)]
+#[command(after_help = r#"Examples:
+  raftwerk experiment --preset figure_16
+  raftwerk experiment --setting '{}' --setting '{"protocol": "kraft"}' --json
+  raftwerk experiment --setting '{"election_timeout_ms": [150, 300]}' --csv
+  raftwerk experiment --preset figure_16 --open 2,17"#)]
+pub(crate) struct Args {
+    /// The scenario file or link whose cluster the settings change [default: five Raft nodes]
+    scenario: Option<PathBuf>,
+    /// The state that each trial starts from
+    #[arg(long, value_name = "NAME", default_value = "leader_crash", value_parser = presets())]
+    preset: Preset,
+    /// A setting to compare, as JSON; up to six
+    #[arg(long = "setting", value_name = "JSON", value_parser = |text: &str| serde_json::from_str::<Setting>(text))]
+    settings: Vec<Setting>,
+    /// The number of trials per setting, up to 10000
+    #[arg(long, value_name = "N", default_value_t = Design::default().trials)]
+    trials: u32,
+    /// The seed of the first trial
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    seed: u32,
+    /// Print one line per trial, as CSV
+    #[arg(long, conflicts_with = "json")]
+    csv: bool,
+    /// Print the link to one trial, given as in the first two columns of the CSV
+    #[arg(long, value_name = "SETTING,SEED", value_parser = crate::hunt::pair::<u32>, conflicts_with = "csv")]
+    open: Option<(u32, u32)>,
+}
+
+fn presets() -> impl TypedValueParser<Value = Preset> {
+    let names = PossibleValuesParser::new(Preset::ALL.iter().map(|preset| preset.name()));
+    names.map(|name| Preset::ALL.iter().copied().find(|preset| preset.name() == name).unwrap_or_default())
+}
+
+/// Plays all trials on all cores.
+fn play(study: &Study) -> Result<Vec<Trial>, InputError> {
+    let (next, events, bar) = (AtomicUsize::new(0), AtomicU64::new(0), progress(study.total_trials() as u64));
+    let work = || {
+        let positions =
+            std::iter::repeat_with(|| next.fetch_add(1, Relaxed)).take_while(|&it| it < study.total_trials());
+        let play = |position| {
+            let trial = study.play(position)?;
+            Study::check_events(events.fetch_add(trial.events, Relaxed) + trial.events)?;
+            bar.inc(1);
+            Ok((position, trial))
+        };
+        positions.map(play).collect::<Result<Vec<_>, InputError>>()
+    };
+    let mut trials = std::thread::scope(|scope| {
+        let threads: Vec<_> =
+            (0..std::thread::available_parallelism().map_or(1, usize::from)).map(|_| scope.spawn(work)).collect();
+        threads.into_iter().map(|thread| thread.join().expect("a trial does not panic")).collect::<Result<Vec<_>, _>>()
+    })?
+    .concat();
+    trials.sort_unstable_by_key(|&(position, _)| position);
+    Ok(trials.into_iter().map(|(_, trial)| trial).collect())
+}
+
+fn table(report: &Report) -> String {
+    let mut text = String::new();
+    let cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));
+    for (index, (setting, trials)) in report.settings().enumerate() {
+        let _ = writeln!(text, "Setting {}: {}", index + 1, serde_json::json!(setting));
+        let _ = writeln!(text, "  {:20}{:>10}{:>10}{:>10}{:>10}{:>10}", "", "mean", "p50", "p90", "p99", "max");
+        for (name, it) in Measure::of_preset(report.study().design().preset)
+            .iter()
+            .filter_map(|&it| Some((it.name(), Distribution::of(trials, it)?)))
+        {
+            let [mean, p50, p90, p99, max] = [it.mean, it.p50, it.p90, it.p99, it.max].map(cell);
+            let _ = writeln!(text, "  {name:20}{mean:>10}{p50:>10}{p90:>10}{p99:>10}{max:>10}");
+        }
+        let summary = Summary::of(trials);
+        let limit = format!("reached the limit of {} s", report.study().time_limit_us(index) / 1_000_000);
+        let shares = [
+            (limit, summary.limited),
+            ("violated safety".into(), summary.violated),
+            ("had one candidate".into(), summary.one_candidate),
+        ];
+        for (name, it) in
+            shares.into_iter().chain(summary.winners.iter().map(|it| (format!("elected node {}", it.node), it.share)))
+        {
+            let [share, low, high] = [it.share, it.low, it.high].map(|share| share * 100.0);
+            let _ = writeln!(text, "  {share:5.1}% ({low:.1}-{high:.1}) {name}");
+        }
+    }
+    text.trim_end().to_owned()
+}
+
+pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+    let base = match &args.scenario {
+        Some(path) => crate::scenario::open(path)?.0.record(),
+        None => Record::of(Family::PAPER).into_new_run(),
+    };
+    let mut design = Design::default();
+    (design.preset, design.trials, design.seed) = (args.preset, args.trials, args.seed);
+    design.settings.clone_from(&args.settings);
+    let study = Study::new(&base, design)?;
+    if let Some((setting, seed)) = args.open {
+        let fragment = link::encode(&study.run((setting as usize).wrapping_sub(1), seed.wrapping_sub(args.seed))?);
+        out.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
+        return Ok(Verdict::Pass);
+    }
+    let report = Report::with_trials(study.clone(), play(&study)?);
+    out.result(if args.csv { report.to_csv().trim_end().to_owned() } else { table(&report) }, &report.to_json())?;
+    Ok(Verdict::Pass)
+}

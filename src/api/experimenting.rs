@@ -1,0 +1,68 @@
+//! Experiments, played in pieces so that the caller can stop them. `package/hunt.js` makes a promise of that.
+
+use super::{Simulation, input_error, read};
+use crate::experiment::{Design, Report, Study};
+use crate::raft::Family;
+use crate::scenario::{Record, from_current, v1};
+use crate::session::Session;
+use wasm_bindgen::prelude::*;
+
+/// An experiment in progress. Use `experiment` instead.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct Experimenter(Report);
+
+#[wasm_bindgen]
+impl Experimenter {
+    /// # Errors
+    /// A `RaftwerkError` that names the field.
+    #[wasm_bindgen(constructor)]
+    pub fn new(design: &JsValue, scenario: &JsValue) -> Result<Self, JsValue> {
+        let design: Design = read("options", design)?;
+        let base = if scenario.is_undefined() {
+            Ok(Record::of(Family::PAPER).into_new_run())
+        } else {
+            from_current(read::<v1::CurrentScenario>("scenario", scenario)?)
+        };
+        base.and_then(|base| Study::new(&base, design))
+            .map(|study| Self(Report::new(study)))
+            .map_err(|error| input_error(&error))
+    }
+
+    /// Plays trials of about this many events, and returns whether all have been played.
+    ///
+    /// # Errors
+    /// A `RaftwerkError` if the limit on events is exceeded.
+    pub fn go(&mut self, events: u32) -> Result<bool, JsValue> {
+        self.0.advance(events.into()).map_err(|error| input_error(&error))
+    }
+
+    #[must_use]
+    pub fn played(&self) -> usize {
+        self.0.trials().len()
+    }
+
+    #[must_use]
+    pub fn total(&self) -> usize {
+        self.0.study().total_trials()
+    }
+
+    /// The results as JSON text.
+    #[must_use]
+    pub fn json(&self) -> String {
+        self.0.to_json().to_string()
+    }
+
+    #[must_use]
+    pub fn csv(&self) -> String {
+        self.0.to_csv()
+    }
+
+    /// One trial as a run. Settings and trials count from 0.
+    ///
+    /// # Errors
+    /// A `RaftwerkError` if there is no such trial.
+    pub fn open(&self, setting: usize, trial: u32) -> Result<Simulation, JsValue> {
+        self.0.study().run(setting, trial).and_then(Session::open).map(Simulation).map_err(|error| input_error(&error))
+    }
+}

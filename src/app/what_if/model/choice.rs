@@ -1,0 +1,101 @@
+//! The change that the user asks about, and what is known about it.
+
+use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
+use crate::hunt::Wanted;
+use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
+use crate::scenario::{InputError, Record, validate};
+
+/// The number of events that are searched when the answer is known in advance, and when it is not.
+const CONFIRMING_EVENTS: u64 = 2_000_000;
+const SEARCHING_EVENTS: u64 = 20_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// A variant, a rule to disable, or [`QUORUM`].
+    pub name: &'static str,
+    /// The cluster size and the quorum sizes, which matter only for [`QUORUM`].
+    pub nodes: u8,
+    pub quorum: Quorum,
+}
+
+impl Default for Choice {
+    fn default() -> Self {
+        Self { name: QUORUM, nodes: 5, quorum: Quorum::new(4, 2) }
+    }
+}
+
+impl Choice {
+    pub fn variant(self) -> Option<Variant> {
+        Variant::named(self.name)
+    }
+
+    /// The protocol to which it applies, given that of the current run.
+    pub fn family(self, current: Family) -> Family {
+        if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
+    }
+
+    /// Its impact, if an argument establishes that it is safe.
+    pub fn argued_impact(self) -> Option<Impact> {
+        match self.variant() {
+            Some(variant) => Some(variant.impact()).filter(|&impact| impact != Impact::Unsafe),
+            None => (self.name == QUORUM && self.quorum.intersects(self.nodes)).then_some(Impact::Safe),
+        }
+    }
+
+    /// A cluster with this change, in addition to those that it has.
+    pub fn apply(self, cluster: &Record) -> Result<Record, InputError> {
+        let mut record = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
+        if self.name == QUORUM {
+            if record.replicas != self.nodes {
+                record = Record { replicas: self.nodes, names: Vec::new(), starts: Vec::new(), ..record };
+            }
+            record.protocol.set_quorum(self.quorum);
+        } else {
+            record.protocol.apply_change(self.name);
+        }
+        validate(&record).map(|()| record)
+    }
+
+    /// Where to search for a counterexample, and for how many events.
+    pub fn search(self, current: Family) -> Result<(Wanted, u64), InputError> {
+        let family = self.family(current);
+        let wanted = if self.name == QUORUM {
+            Wanted { cluster: Some(self.apply(&Record::of(family))?), ..Wanted::default() }
+        } else {
+            Wanted { family: Some(family), off: Some(self.name.to_owned()), ..Wanted::default() }
+        };
+        Ok((
+            wanted,
+            if self.argued_impact().is_some() || self.variant().is_some() {
+                CONFIRMING_EVENTS
+            } else {
+                SEARCHING_EVENTS
+            },
+        ))
+    }
+
+    /// An experiment that compares the change with the standard rules where it matters, and the quantity to look at.
+    pub fn comparison(self) -> (Design, Measure) {
+        let (mut design, mut standard) = (Design::default(), Setting::default());
+        let measure;
+        (design.preset, measure) = match self.variant() {
+            Some(Variant::ResetOnAnyVoteRequest | Variant::ResetOnHigherTerm) => {
+                (Preset::Figure16, Measure::Leaderless)
+            }
+            Some(Variant::StrictlyNewerLog) => (Preset::ColdStart, Measure::Leaderless),
+            Some(Variant::NoResetOnVote) => (Preset::ColdStart, Measure::Terms),
+            Some(Variant::MatchCanDecrease | Variant::NextIndexFromStart) => (Preset::LossyNetwork, Measure::Messages),
+            _ if self.name == QUORUM => (Preset::SteadyWrites, Measure::CommitLatency),
+            _ => (Preset::LeaderCrash, Measure::Leaderless),
+        };
+        standard.nodes = (self.name == QUORUM).then_some(self.nodes);
+        let mut changed = standard.clone();
+        if self.name == QUORUM {
+            changed.quorum = Some(QuorumSizes::new(self.quorum.election, self.quorum.commit));
+        } else {
+            changed.change = Some(self.name.to_owned());
+        }
+        design.settings = vec![standard, changed];
+        (design, measure)
+    }
+}

@@ -1,0 +1,9 @@
+//! State and update logic.
+
+pub mod choice;
+pub mod form;
+pub mod state;
+pub mod task;
+#[cfg(test)]
+mod tests;
+pub mod update;

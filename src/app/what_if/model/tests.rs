@@ -1,0 +1,73 @@
+use super::choice::Choice;
+use super::form::{Form, Row};
+use super::task::{News, Task, work};
+use crate::app::find_violation::model::search;
+use crate::experiment::{Measure, Preset, Report, Study, ranked};
+use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
+use crate::scenario::{Record, link};
+
+#[test]
+fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
+    let last_report = |variant: Variant| {
+        let (run, name) = (link::encode(&Record::of(Family::PAPER)), variant.name().to_owned());
+        let mut last = None;
+        work(&Task::Predict { run, name, nodes: 5, quorum: [1, 1] }, &mut |news| last = Some(news))
+            .expect("a valid task");
+        last
+    };
+    for variant in [Variant::VolatileTerm, Variant::UseStaleResponses] {
+        let report = last_report(variant);
+        assert!(
+            matches!(&report, Some(News::Found(search::News::Done(it))) if it.says.ends_with("Safety is violated.")),
+            "{report:?}"
+        );
+    }
+    assert!(matches!(
+        last_report(Variant::CommitIfOnAll),
+        Some(News::Searched { events: 2_000_000.., is_over: true, .. })
+    ));
+}
+
+#[test]
+fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
+    for nodes in 3..=5 {
+        for (election, commit) in (1..=nodes).flat_map(|election| (1..=nodes).map(move |commit| (election, commit))) {
+            let is_safe = 2 * election > nodes && election + commit > nodes;
+            let choice = Choice { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };
+            let (wanted, limit) = choice.search(Family::PAPER).expect("valid sizes");
+            let found = crate::hunt::Hunt::new(wanted, 0).go(if is_safe { 100_000 } else { limit });
+            assert_eq!((choice.argued_impact().is_some(), found.is_none()), (is_safe, is_safe), "{choice:?}");
+        }
+    }
+}
+
+#[test]
+fn each_slower_variant_shows_its_harm_in_its_experiment() {
+    for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Slower) {
+        let (mut design, measure) = Choice { name: variant.name(), ..Choice::default() }.comparison();
+        design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
+        let mut report = Report::new(Study::new(&Record::of(Family::PAPER).into_new_run(), design).unwrap());
+        assert_eq!(report.advance(u64::MAX), Ok(true));
+        let mean = |(_, trials)| {
+            let all = ranked(trials, measure);
+            all.iter().map(|it| it.1.unwrap_or(f64::INFINITY)).sum::<f64>() / all.len() as f64
+        };
+        let means: Vec<f64> = report.settings().map(mean).collect();
+        assert!(means[1] > 1.1 * means[0], "{variant:?}: {means:?}");
+    }
+}
+
+#[test]
+fn the_form_reads_ranges_as_people_type_them_and_names_a_bad_field() {
+    let design = |timeout: &str| {
+        let mut row = Row::default();
+        row.texts[1] = timeout.to_owned();
+        Form { rows: vec![Row::default(), row], trials: "1,000".to_owned(), ..Form::default() }.design()
+    };
+    for text in ["150-300", " 150 – 300 ", "150～300"] {
+        assert_eq!(design(text).unwrap().settings[1].election_timeout_ms, Some([150, 300]));
+    }
+    assert_eq!(design("1.5").unwrap_err().path, "settings[1].election_timeout_ms");
+    let figure = Form::default().with_preset(Preset::Figure16);
+    assert_eq!(figure.design().unwrap().settings, Preset::Figure16.settings());
+}

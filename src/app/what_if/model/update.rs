@@ -1,0 +1,159 @@
+//! Handles the messages of *What if?* and the reports of its worker.
+
+use super::choice::Choice;
+use super::form::Form;
+use super::state::{Activity, Finding, Source, Tab, WhatIfMsg};
+use super::task::{News, Task};
+use crate::app::Page;
+use crate::app::common::model::environment::Outside;
+use crate::app::find_violation::model::search;
+use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::shell::model::view_state::{LookMsg, Panel};
+use crate::app::what_if::view::wording::error;
+use crate::experiment::{Design, Preset, Report, Study};
+use crate::label;
+use crate::scenario::{Code, InputError, Record, link};
+
+/// The longest design in a link, in bytes.
+const DESIGN_MAX: usize = 10_000;
+
+fn read_design(text: &str) -> Result<Design, InputError> {
+    if text.len() > DESIGN_MAX {
+        return Err(InputError::new(Code::TooMuch, "experiment", format!("it is longer than {DESIGN_MAX} bytes")));
+    }
+    serde_json::from_str(text).map_err(|error| InputError::new(Code::Shape, "experiment", error.to_string()))
+}
+
+impl Page {
+    fn send_task(&mut self, task: &Task, activity: Activity, outside: &mut dyn Outside) {
+        self.hunting.stop();
+        self.what_if.activity = activity;
+        outside.hunt(&serde_json::to_string(task).expect("plain data serializes"));
+    }
+
+    fn cancel_task(&mut self, outside: &mut dyn Outside) {
+        if self.what_if.stop() {
+            outside.hunt("");
+        }
+    }
+
+    fn run_experiment(&mut self, base: &Record, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
+        let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
+        let source =
+            Source { study: Study::new(&base, design.clone())?, base: link::encode(&base), tab: self.what_if.tab };
+        let task = Task::Experiment { run: source.base.clone(), design };
+        self.what_if.results = None;
+        self.send_task(&task, Activity::Playing { source: Box::new(source), trials: 0 }, outside);
+        Ok(())
+    }
+
+    fn show_what_if(&mut self, tab: Tab) {
+        self.what_if.tab = tab;
+        if self.look.panel != Panel::Hunt {
+            self.look.update(LookMsg::Show(Panel::Hunt));
+        }
+    }
+
+    fn choose_change(&mut self, choice: Choice, outside: &mut dyn Outside) {
+        self.cancel_task(outside);
+        let state = &mut self.what_if;
+        (state.choice, state.guess, state.finding) = (choice, None, None);
+        state.results.take_if(|results| results.0.tab == Tab::Rule);
+        self.show_what_if(Tab::Rule);
+    }
+
+    fn handle_what_if(&mut self, msg: WhatIfMsg, run: &Record, outside: &mut dyn Outside) -> Result<(), InputError> {
+        let (choice, mut cluster) = (self.what_if.choice, run.at_start(run.seed));
+        match msg {
+            WhatIfMsg::Show(tab) => self.show_what_if(tab),
+            WhatIfMsg::Choose(choice) => self.choose_change(choice, outside),
+            WhatIfMsg::Guess(impact) => self.what_if.guess = Some(impact),
+            WhatIfMsg::FindOut => {
+                choice.search(run.protocol.family())?;
+                (self.what_if.finding, self.what_if.is_search_complete) =
+                    (Some(Finding::Nothing { events: 0, runs: 0 }), false);
+                self.what_if.results.take_if(|results| results.0.tab == Tab::Rule);
+                let (name, quorum) = (choice.name.to_owned(), [choice.quorum.election, choice.quorum.commit]);
+                let task = Task::Predict { run: link::encode(&cluster), name, nodes: choice.nodes, quorum };
+                self.send_task(&task, Activity::Searching, outside);
+            }
+            WhatIfMsg::Start { keeps_changes } => {
+                if !keeps_changes {
+                    cluster.protocol.clear_changes();
+                }
+                self.open(RunsMsg::Begin(Box::new(choice.apply(&cluster)?)), outside);
+            }
+            WhatIfMsg::StartUnchanged => {
+                cluster.protocol.clear_changes();
+                self.open(RunsMsg::Begin(Box::new(cluster.into_new_run())), outside);
+            }
+            WhatIfMsg::Edit(form) => self.what_if.form = form,
+            WhatIfMsg::Run => self.run_experiment(run, self.what_if.form.design()?, outside)?,
+            WhatIfMsg::Cancel => self.cancel_task(outside),
+            WhatIfMsg::Measure(measure) => self.what_if.measure = measure,
+            WhatIfMsg::OpenTrial { setting, number } => {
+                if let Some((source, _)) = self.what_if.results.as_deref() {
+                    let trial = link::encode(&source.study.run(setting, number)?);
+                    self.open(RunsMsg::Given(trial), outside);
+                }
+            }
+            WhatIfMsg::Link(text) => {
+                self.show_what_if(Tab::Experiment);
+                let design = read_design(&text)?;
+                self.run_experiment(run, design.clone(), outside)?;
+                self.what_if.form = Form::of(&design);
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn update_what_if(&mut self, msg: WhatIfMsg, outside: &mut dyn Outside) {
+        let Some(run) = self.runs.session().map(crate::session::Session::record) else { return };
+        self.what_if.error = self.handle_what_if(msg, &run, outside).err().as_ref().map(error);
+    }
+
+    /// Without a counterexample, an experiment shows what the change costs.
+    fn compare_with_standard(&mut self, outside: &mut dyn Outside) {
+        let Some(current) = self.runs.session().map(|session| session.settings().protocol.family()) else { return };
+        let (design, measure) = self.what_if.choice.comparison();
+        let base = Record::of(self.what_if.choice.family(current)).into_new_run();
+        let shown = std::mem::replace(&mut self.what_if.tab, Tab::Rule);
+        self.what_if.error = self.run_experiment(&base, design, outside).err().as_ref().map(error);
+        (self.what_if.tab, self.what_if.measure) = (shown, measure);
+    }
+
+    /// Takes a report of the worker, as JSON.
+    pub(crate) fn hear_what_if(&mut self, news: &str, outside: &mut dyn Outside) {
+        let state = &mut self.what_if;
+        match (serde_json::from_str(news), &mut state.activity) {
+            (Ok(News::Searched { events, runs, is_over }), Activity::Searching) => {
+                (state.finding, state.is_search_complete) = (Some(Finding::Nothing { events, runs }), is_over);
+                if is_over {
+                    state.stop();
+                    self.compare_with_standard(outside);
+                }
+            }
+            (Ok(News::Found(search::News::Has(catch))), Activity::Searching) => {
+                state.finding = Some(Finding::Counterexample(catch));
+            }
+            (Ok(News::Found(search::News::Done(catch))), Activity::Searching) => {
+                (state.finding, state.is_search_complete) = (Some(Finding::Counterexample(catch)), true);
+                state.stop();
+            }
+            (Ok(News::Played { trials: played }), Activity::Playing { trials, .. }) => *trials = played,
+            (Ok(News::Results(trials)), Activity::Playing { source, .. }) => {
+                state.results = Some(((**source).clone(), Report::with_trials(source.study.clone(), trials)).into());
+                state.stop();
+            }
+            (Ok(News::Refused(reason)), _) => {
+                state.error = Some(reason);
+                state.stop();
+            }
+            (Ok(_), _) => {}
+            (Err(_), _) => {
+                state.error = Some(label!("search-failed"));
+                state.stop();
+            }
+        }
+    }
+}

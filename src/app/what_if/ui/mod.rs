@@ -1,0 +1,6 @@
+//! Components.
+
+mod experiment;
+mod prediction;
+mod results;
+pub mod screen;

@@ -1,0 +1,211 @@
+//! The progress and the results of an experiment.
+
+use crate::app::common::ui::bridge::download;
+use crate::app::common::ui::browser;
+use crate::app::common::ui::clipboard::CopyButton;
+use crate::app::common::ui::select::Select;
+use crate::app::what_if::model::state::{Activity, PARAMETER, Source, Tab, WhatIf, WhatIfMsg};
+use crate::app::what_if::view::{chart, wording};
+use crate::experiment::{Distribution, Measure, Report, Setting, Summary, Trial, published, ranked};
+use crate::label;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The widths at which the chart is drawn, in pixels.
+const NARROW: f64 = 340.0;
+const WIDE: f64 = 640.0;
+
+#[derive(Properties)]
+struct ResultsProps {
+    results: Rc<(Source, Report)>,
+    measure: Measure,
+    send: Callback<WhatIfMsg>,
+}
+
+/// Typing in the form must not sort the trials again.
+impl PartialEq for ResultsProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.results, &other.results) && self.measure == other.measure
+    }
+}
+
+fn heading(index: usize, setting: &Setting) -> Html {
+    html! { <th scope="row">{ Html::from_html_unchecked(chart::swatch(index).into()) }{ " " }{ wording::setting(setting) }</th> }
+}
+
+fn table(caption: String, heads: Vec<String>, rows: Html) -> Html {
+    html! {
+        <div class="scrolls" tabindex="0" role="group" aria-label={caption.clone()}>
+            <table>
+                <caption>{ caption }</caption>
+                <thead><tr><td></td>{ for heads.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <tbody>{ rows }</tbody>
+            </table>
+        </div>
+    }
+}
+
+/// The percentiles of each setting. Each one opens its trial.
+fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) -> Html {
+    let paper = |setting: &Setting| {
+        published(report.study().design().preset, setting).filter(|_| measure == Measure::Leaderless)
+    };
+    let has_paper = report.settings().any(|(setting, _)| paper(setting).is_some());
+    let row = |(index, (setting, trials)): (usize, (&Setting, &[Trial]))| {
+        let all = ranked(trials, measure);
+        let cell = |percent| {
+            let Some((number, value)) = Distribution::at(&all, percent) else { return html! { <td>{ "–" }</td> } };
+            let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
+            let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
+            html! { <td><button class="quiet" type="button" title={label!("experiment-open")} {onclick}>{ text }</button></td> }
+        };
+        let mean = Distribution::of(trials, measure).and_then(|it| it.mean);
+        html! {
+            <tr>
+                { heading(index, setting) }
+                <td>{ mean.map_or_else(|| "–".to_owned(), wording::number) }</td>
+                { for [50, 90, 99, 100].map(cell) }
+                if has_paper { <td>{ paper(setting).map(|it| format!("▲ {}", wording::published(it))) }</td> }
+            </tr>
+        }
+    };
+    let heads = [
+        label!("experiment-mean"),
+        label!("experiment-median"),
+        "p90".into(),
+        "p99".into(),
+        label!("experiment-worst"),
+    ];
+    let heads = heads.into_iter().chain(has_paper.then(|| label!("experiment-paper"))).collect();
+    table(wording::measure(measure), heads, report.settings().enumerate().map(row).collect())
+}
+
+fn shares(report: &Report) -> Html {
+    let all: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
+    let mut winners: Vec<u8> = all.iter().flat_map(|(_, it)| it.winners.iter().map(|winner| winner.node)).collect();
+    winners.sort_unstable();
+    winners.dedup();
+    let has_violations = all.iter().any(|(_, it)| it.violated.count > 0);
+    let row = |(index, (setting, summary)): (usize, &(&Setting, Summary))| {
+        let wins = |&node: &u8| {
+            summary
+                .winners
+                .iter()
+                .find(|it| it.node == node)
+                .map_or_else(|| "0".to_owned(), |it| wording::share(it.share))
+        };
+        let limit = label!(
+            "experiment-limited",
+            count = summary.limited.count,
+            seconds = report.study().time_limit_us(index) / 1_000_000
+        );
+        let cells = [limit].into_iter().chain(has_violations.then(|| wording::share(summary.violated)));
+        let cells = cells
+            .chain((!winners.is_empty()).then(|| wording::share(summary.one_candidate)))
+            .chain(winners.iter().map(wins));
+        html! { <tr>{ heading(index, setting) }{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+    };
+    let heads =
+        [label!("experiment-reached-limit")].into_iter().chain(has_violations.then(|| label!("experiment-violated")));
+    let heads = heads.chain((!winners.is_empty()).then(|| label!("experiment-one-candidate")));
+    let heads = heads.chain(winners.iter().map(|&node| label!("experiment-winner", node = node))).collect();
+    table(label!("experiment-shares"), heads, all.iter().enumerate().map(row).collect())
+}
+
+fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
+    let trial = event.target_dyn_into::<web_sys::Element>()?.get_attribute("data-trial")?;
+    let (setting, number) = trial.split_once(' ')?;
+    Some(WhatIfMsg::OpenTrial { setting: setting.parse().ok()?, number: number.parse().ok()? })
+}
+
+#[component]
+fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
+    let (source, report) = &**results;
+    let measures = Measure::of_preset(source.study.design().preset);
+    let measure = Some(*measure).filter(|it| measures.contains(it)).unwrap_or_default();
+    let (design, copied, section) = (source.study.design(), use_state_eq(String::new), use_node_ref());
+    use_effect_with(source.tab, {
+        let section = section.clone();
+        move |&tab| {
+            if let Some(section) = section.cast::<web_sys::Element>().filter(|_| tab == Tab::Experiment) {
+                section.scroll_into_view();
+            }
+        }
+    });
+    let options: Rc<[String]> = measures.iter().map(|&it| wording::measure(it)).collect();
+    let selected = measures.iter().position(|&it| it == measure).unwrap_or(0);
+    let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
+    let open = send.clone();
+    let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| open.emit(msg));
+    let svg = chart::chart(report, measure, if browser::matches("(max-width: 40rem)") { NARROW } else { WIDE }, false);
+    let json = js_sys::encode_uri_component(&serde_json::to_string(design).unwrap_or_default());
+    let link = format!("{}?{PARAMETER}={}#{}", browser::address(), String::from(json), source.base);
+    let (for_svg, for_csv) = (results.clone(), results.clone());
+    let save_svg = move |_| download("experiment.svg", "image/svg+xml", &chart::chart(&for_svg.1, measure, WIDE, true));
+    let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
+    html! {
+        <section class="results" ref={section} aria-label={label!("experiment-results")}>
+            <h2 role="status">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
+            if source.tab == Tab::Rule {
+                <p class="note">{ wording::method(design.preset) }</p>
+            }
+            <div class="figure">
+                <div>
+                    <label class="field">{ label!("experiment-measure") }<Select {options} {selected} {on_change} /></label>
+                    <div class="chart" {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
+                    <p class="note">{ label!("experiment-reading") }</p>
+                </div>
+                { percentiles(report, measure, send) }
+            </div>
+            { shares(report) }
+            <p class="do">
+                <CopyButton class="quiet" label={label!("experiment-copy")} text={link} {copied} />
+                <button class="quiet" type="button" onclick={save_svg}>{ label!("experiment-svg") }</button>
+                <button class="quiet" type="button" onclick={save_csv}>{ label!("experiment-csv") }</button>
+            </p>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ProgressProps {
+    played: usize,
+    total: usize,
+}
+
+/// The progress bar. It scrolls into view when it appears, because a long form can hide it.
+#[component]
+fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
+    let field = use_node_ref();
+    use_effect_with(field.clone(), |field| {
+        if let Some(field) = field.cast::<web_sys::Element>() {
+            field.scroll_into_view_with_bool(false);
+        }
+    });
+    html! {
+        <label class="field" ref={field}>{ label!("experiment-progress", played = played, total = total) }
+            <progress value={played.to_string()} max={total.to_string()} />
+        </label>
+    }
+}
+
+/// The error, the progress or the results of the experiment that a tab has started.
+pub fn outcome(state: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
+    let progress = match &state.activity {
+        Activity::Playing { source, trials } if source.tab == tab => Some((*trials, source.study.total_trials())),
+        _ => None,
+    };
+    html! {
+        <>
+            if let Some(error) = &state.error {
+                <p class="wrong" role="alert">{ error.clone() }</p>
+            }
+            if let Some((played, total)) = progress {
+                <Progress {played} {total} />
+            }
+            if let Some(results) = state.results.as_ref().filter(|it| it.0.tab == tab) {
+                <Results results={results.clone()} measure={state.measure} send={send.clone()} />
+            }
+        </>
+    }
+}

@@ -1,0 +1,156 @@
+//! Draws the cumulative distribution of a measure as SVG, with one curve per setting.
+
+use super::wording;
+use crate::experiment::{Measure, Report, published, ranked};
+use crate::label;
+use std::fmt::Write;
+
+/// Each curve differs in colour and in its dashes.
+const STROKES: [(&str, &str); 6] = [
+    ("#2f7fd1", "none"),
+    ("#d55e00", "8 3"),
+    ("#009e73", "2 3"),
+    ("#b565a7", "10 3 2 3"),
+    ("#a07c00", "4 4"),
+    ("#7f7f7f", "14 4"),
+];
+/// The number of selectable trials on a curve.
+const POINTS: usize = 20;
+/// The number of segments of a curve.
+const SEGMENTS: usize = 200;
+const LEFT: f64 = 48.0;
+const TOP: f64 = 12.0;
+const PLOT_HEIGHT: f64 = 200.0;
+const LEGEND_TOP: f64 = 270.0;
+
+/// The horizontal axis. It is logarithmic if the values span more than a factor of 30.
+struct Axis {
+    min: f64,
+    max: f64,
+    is_logarithmic: bool,
+    width: f64,
+}
+
+impl Axis {
+    fn new(values: impl Iterator<Item = f64> + Clone, width: f64) -> Self {
+        let (min, max) = (values.clone().fold(f64::INFINITY, f64::min), values.fold(0.0, f64::max));
+        let is_logarithmic = min > 0.0 && max / min > 30.0;
+        let (min, max) = if is_logarithmic { (min / 1.2, max * 1.2) } else { (0.0, (max * 1.05).max(1.0)) };
+        Self { min, max, is_logarithmic, width }
+    }
+
+    fn x(&self, value: f64) -> f64 {
+        let share = if self.is_logarithmic { (value / self.min).log(self.max / self.min) } else { value / self.max };
+        LEFT + share * self.width
+    }
+
+    fn ticks(&self) -> Vec<f64> {
+        let powers = || (-2..9).map(|exponent| 10_f64.powi(exponent));
+        if self.is_logarithmic {
+            return powers().filter(|value| (self.min..=self.max).contains(value)).collect();
+        }
+        let mut steps = powers().flat_map(|power| [power, 2.0 * power, 5.0 * power]);
+        let step = steps.find(|step| self.max / step <= self.width / 60.0).unwrap_or(self.max);
+        (0..=20).map(|count| f64::from(count) * step).take_while(|&value| value <= self.max).collect()
+    }
+}
+
+fn y(share: f64) -> f64 {
+    TOP + (1.0 - share) * PLOT_HEIGHT
+}
+
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}
+
+fn text(svg: &mut String, (x, y): (f64, f64), anchor: &str, content: &str) {
+    let _ = write!(
+        svg,
+        r#"<text x="{x:.1}" y="{y:.1}" text-anchor="{anchor}" fill="currentColor">{}</text>"#,
+        escaped(content)
+    );
+}
+
+fn grid(svg: &mut String, axis: &Axis, measure: Measure) {
+    let mut lines = String::new();
+    for percent in [0, 25, 50, 75, 100] {
+        let y = y(f64::from(percent) / 100.0);
+        let _ = write!(lines, "M{LEFT} {y}h{}", axis.width);
+        text(svg, (LEFT - 6.0, y + 4.0), "end", &format!("{percent}%"));
+    }
+    for value in axis.ticks() {
+        let _ = write!(lines, "M{:.1} {TOP}v{PLOT_HEIGHT}", axis.x(value));
+        text(svg, (axis.x(value), y(0.0) + 18.0), "middle", &wording::number(value));
+    }
+    text(svg, (LEFT + axis.width / 2.0, y(0.0) + 38.0), "middle", &wording::measure(measure));
+    let _ = write!(svg, r#"<path d="{lines}" stroke="currentColor" opacity="0.2" fill="none"/>"#);
+}
+
+fn stroke(setting: usize) -> String {
+    let (colour, dashes) = STROKES[setting % STROKES.len()];
+    format!(r#"fill="none" stroke="{colour}" stroke-width="2" stroke-dasharray="{dashes}""#)
+}
+
+/// The curve ends below 100 % if trials reached the limit. Each point carries its setting and its trial.
+fn curve(svg: &mut String, axis: &Axis, setting: usize, all: &[(u32, Option<f64>)]) {
+    let finished = all.partition_point(|it| it.1.is_some());
+    let samples = |count: usize| {
+        let mut ranks: Vec<usize> = (0..=count).map(|step| step * finished.saturating_sub(1) / count).collect();
+        ranks.dedup();
+        let point =
+            |rank: usize| Some((all.get(rank)?.0, axis.x(all[rank].1?), y((rank + 1) as f64 / all.len() as f64)));
+        ranks.into_iter().filter_map(point).collect::<Vec<_>>()
+    };
+    let line = samples(SEGMENTS);
+    let Some((_, start, _)) = line.first() else { return };
+    let mut path = format!("M{start:.1} {}", y(0.0));
+    line.iter().for_each(|(_, x, y)| _ = write!(path, "H{x:.1}V{y:.1}"));
+    let _ = write!(svg, r#"<path d="{path}" {}/>"#, stroke(setting));
+    for (number, x, y) in samples(POINTS) {
+        let colour = STROKES[setting % STROKES.len()].0;
+        let _ = write!(
+            svg,
+            r#"<circle cx="{x:.1}" cy="{y:.1}" r="2.5" fill="{colour}" stroke="{colour}" stroke-opacity="0" stroke-width="14" data-trial="{setting} {number}"/>"#
+        );
+    }
+}
+
+/// A sample of a setting's curve, for its row in a table.
+pub fn swatch(setting: usize) -> String {
+    format!(r#"<svg width="30" height="8" aria-hidden="true"><path d="M0 4h30" {}/></svg>"#, stroke(setting))
+}
+
+/// The chart at a width in pixels. A file has a legend and a background of its own.
+pub fn chart(report: &Report, measure: Measure, width: f64, is_file: bool) -> String {
+    let preset = report.study().design().preset;
+    let curves: Vec<_> = report.settings().map(|(_, trials)| ranked(trials, measure)).collect();
+    let marks: Vec<_> =
+        report.settings().map(|(it, _)| published(preset, it).filter(|_| measure == Measure::Leaderless)).collect();
+    let values =
+        curves.iter().flatten().filter_map(|it| it.1).chain(marks.iter().flatten().map(|it| f64::from(it.ms())));
+    let (axis, mut svg) = (Axis::new(values, width - LEFT - 24.0), String::new());
+    grid(&mut svg, &axis, measure);
+    for (index, (setting, _)) in report.settings().enumerate() {
+        curve(&mut svg, &axis, index, &curves[index]);
+        if let Some(mark) = marks[index] {
+            let (x, colour) = (axis.x(mark.ms().into()), STROKES[index].0);
+            let _ = write!(svg, r#"<path class="published" d="M{x:.1} {}l6 10h-12z" fill="{colour}"/>"#, y(0.0) - 10.0);
+        }
+        if is_file {
+            let (y, mark) =
+                (LEGEND_TOP + 20.0 * index as f64, marks[index].map(|it| format!(" · ▲ {}", wording::published(it))));
+            let _ = write!(svg, r#"<path d="M{LEFT} {y}h30" {}/>"#, stroke(index));
+            text(&mut svg, (LEFT + 38.0, y + 4.0), "start", &(wording::setting(setting) + &mark.unwrap_or_default()));
+        }
+    }
+    let height = LEGEND_TOP + if is_file { 20.0 * curves.len() as f64 } else { -10.0 };
+    let name = escaped(&label!("experiment-chart", measure = wording::measure(measure)));
+    let background = if is_file {
+        r#" color="black" font-family="sans-serif"><rect width="100%" height="100%" fill="white"/"#
+    } else {
+        ""
+    };
+    format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" role="img" aria-label="{name}" font-size="13"{background}>{svg}</svg>"#
+    )
+}

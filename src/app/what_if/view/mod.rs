@@ -1,0 +1,4 @@
+//! Projections of the results.
+
+pub mod chart;
+pub mod wording;

@@ -1,0 +1,93 @@
+//! The names of presets, measures and settings, and the text of numbers and errors.
+
+use crate::app::common::view::wording::{self, language};
+use crate::experiment::{Measure, Preset, Published, Setting, Share};
+use crate::label;
+use crate::scenario::InputError;
+
+fn computed(prefix: &str, name: &str) -> String {
+    label!(&format!("{prefix}{}", name.replace('_', "-")))
+}
+
+pub fn preset(preset: Preset) -> String {
+    computed("preset-", preset.name())
+}
+
+/// What a preset does and assumes.
+pub fn method(preset: Preset) -> String {
+    computed("method-", preset.name())
+}
+
+pub fn measure(measure: Measure) -> String {
+    computed("measure-", measure.name())
+}
+
+/// The label of a field of a setting, given its name in JSON.
+pub fn field(name: &str) -> String {
+    computed("experiment-field-", name)
+}
+
+/// Why a variant is safe.
+pub fn argument(variant: &str) -> String {
+    computed("argument-", variant)
+}
+
+/// Three significant digits, or all digits of a larger number.
+pub fn number(value: f64) -> String {
+    let text = format!(
+        "{value:.*}",
+        if value >= 100.0 {
+            0
+        } else if value >= 10.0 {
+            1
+        } else {
+            2
+        }
+    );
+    if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
+}
+
+pub fn share(share: Share) -> String {
+    let percent = |value: f64| format!("{:.1}", value * 100.0);
+    format!("{}% ({}–{})", percent(share.share), percent(share.low), percent(share.high))
+}
+
+pub fn published(value: Published) -> String {
+    let message = match value {
+        Published::Over(_) => "published-over",
+        Published::Median(_) => "published-median",
+        Published::Mean(_) => "published-mean",
+        Published::Worst(_) => "published-worst",
+    };
+    label!(message, ms = value.ms())
+}
+
+/// The fields that a setting changes.
+pub fn setting(setting: &Setting) -> String {
+    let range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
+    let parts = [
+        setting.protocol.map(|name| language().words(name.into()).protocol.to_owned()),
+        setting.nodes.map(|count| label!("experiment-nodes", count = count)),
+        setting.election_timeout_ms.map(|it| label!("experiment-timeout", range = range(it))),
+        setting.latency_ms.map(|it| label!("experiment-latency", range = range(it))),
+        setting.loss_percent.map(|percent| label!("experiment-loss", percent = percent)),
+        setting
+            .pre_vote
+            .map(|is_on| if is_on { label!("experiment-pre-vote") } else { label!("experiment-no-pre-vote") }),
+        setting.change.as_deref().map(wording::change),
+        setting.quorum.map(|it| wording::quorum(it.election, it.commit)),
+    ];
+    let list = parts.into_iter().flatten().reduce(|list, next| label!("change-list", list = list, next = next));
+    list.unwrap_or_else(|| label!("experiment-unchanged"))
+}
+
+/// An error, with the number of its setting in place of its path.
+pub fn error(error: &InputError) -> String {
+    let setting = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
+    match setting.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
+        Some((index, path)) => {
+            label!("experiment-error", setting = index + 1, error = format!("{path}: {}", error.says))
+        }
+        None => error.to_string(),
+    }
+}

@@ -1,0 +1,246 @@
+//! What an experiment varies, and the cluster that each of its settings describes.
+
+use crate::raft::classic::Quorum;
+use crate::raft::{Family, ProtocolSettings};
+use crate::scenario::v1::ProtocolName;
+use crate::scenario::{Code, InputError, Record, validate};
+use crate::sim::PPM;
+use serde::{Deserialize, Serialize};
+
+pub const SETTINGS_MAX: usize = 6;
+pub const TRIALS_MAX: u32 = 10_000;
+
+/// The state that each trial starts from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Preset {
+    /// Empty nodes elect a leader and commit a write.
+    ColdStart,
+    /// The leader of an idle cluster crashes, and its successor commits a write.
+    #[default]
+    LeaderCrash,
+    /// The leader commits writes one after another.
+    SteadyWrites,
+    /// The same, on links that lose messages.
+    LossyNetwork,
+    /// The experiment of §9.3 of the paper: a leader crashes while two followers lack its last entry.
+    #[serde(rename = "figure_16")]
+    Figure16,
+    /// The state of the base run commits a write.
+    CurrentMoment,
+}
+
+impl Preset {
+    pub const ALL: &[Self] = &[
+        Self::ColdStart,
+        Self::LeaderCrash,
+        Self::SteadyWrites,
+        Self::LossyNetwork,
+        Self::Figure16,
+        Self::CurrentMoment,
+    ];
+
+    /// Its name in files and on the command line.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::ColdStart => "cold_start",
+            Self::LeaderCrash => "leader_crash",
+            Self::SteadyWrites => "steady_writes",
+            Self::LossyNetwork => "lossy_network",
+            Self::Figure16 => "figure_16",
+            Self::CurrentMoment => "current_moment",
+        }
+    }
+
+    /// The settings that it compares unless others are given.
+    #[must_use]
+    pub fn settings(self) -> Vec<Setting> {
+        let timeouts = |range| Setting { election_timeout_ms: Some(range), ..Setting::default() };
+        match self {
+            Self::Figure16 => [[150, 150], [150, 155], [150, 200], [150, 300], [12, 24]].map(timeouts).into(),
+            _ => vec![Setting::default()],
+        }
+    }
+
+    /// The values that the omitted fields of a setting take.
+    #[must_use]
+    pub fn effective_defaults(self, base: &Record) -> Setting {
+        let (own, links) = (self.defaults(), base.links);
+        let timeouts = match &base.protocol {
+            ProtocolSettings::KRaft(kraft) => [kraft.election_timeout_ms, kraft.election_timeout_ms.saturating_mul(2)],
+            ProtocolSettings::Classic(raft) => [raft.election_min_ms, raft.election_max_ms],
+        };
+        Setting {
+            nodes: own.nodes.or(Some(base.replicas)),
+            election_timeout_ms: own.election_timeout_ms.or(Some(timeouts)),
+            latency_ms: own.latency_ms.or(Some([links.latency_min_us, links.latency_max_us].map(|us| us / 1_000))),
+            loss_percent: own.loss_percent.or(Some(links.loss_ppm / (PPM / 100))),
+            ..own
+        }
+    }
+
+    /// The values of the omitted fields, where they are not those of the base run.
+    fn defaults(self) -> Setting {
+        match self {
+            Self::LossyNetwork => Setting { loss_percent: Some(20), ..Setting::default() },
+            Self::Figure16 => Setting {
+                protocol: Some(ProtocolName::Classic),
+                nodes: Some(5),
+                election_timeout_ms: Some([150, 300]),
+                latency_ms: Some([7, 8]),
+                loss_percent: Some(0),
+                ..Setting::default()
+            },
+            _ => Setting::default(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct QuorumSizes {
+    pub election: u8,
+    pub commit: u8,
+}
+
+impl QuorumSizes {
+    #[must_use]
+    pub const fn new(election: u8, commit: u8) -> Self {
+        Self { election, commit }
+    }
+}
+
+/// How one of the compared clusters differs from the base run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Setting {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub protocol: Option<ProtocolName>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nodes: Option<u8>,
+    /// The shortest and the longest election timeout. The other timeouts are scaled with the shortest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub election_timeout_ms: Option<[u32; 2]>,
+    /// The shortest and the longest one-way latency.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub latency_ms: Option<[u32; 2]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub loss_percent: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pre_vote: Option<bool>,
+    /// A rule variant, or a rule to disable.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub change: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<QuorumSizes>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Design {
+    pub preset: Preset,
+    /// The number of trials per setting.
+    pub trials: u32,
+    /// The seed of the first trial of each setting.
+    pub seed: u32,
+    /// Empty for those of the preset.
+    pub settings: Vec<Setting>,
+}
+
+impl Default for Design {
+    fn default() -> Self {
+        Self { preset: Preset::default(), trials: 1_000, seed: 0, settings: Vec::new() }
+    }
+}
+
+fn scaled(value: u32, new: u32, old: u32) -> u32 {
+    u32::try_from(u64::from(value) * u64::from(new) / u64::from(old.max(1))).unwrap_or(u32::MAX).max(1)
+}
+
+/// Sets the election timeout, and keeps the ratio of the other timeouts to it.
+fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: Preset) -> Result<(), InputError> {
+    match protocol {
+        ProtocolSettings::Classic(raft) => {
+            let heartbeat_ms =
+                if preset == Preset::Figure16 { min / 2 } else { scaled(raft.heartbeat_ms, min, raft.election_min_ms) };
+            (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min, max, heartbeat_ms.max(1));
+        }
+        ProtocolSettings::KRaft(_) if max != min && max != min.saturating_mul(2) => {
+            let says = "KRaft draws its election timeout from a value to twice that value";
+            return Err(InputError::new(Code::Contradiction, "election_timeout_ms", says));
+        }
+        ProtocolSettings::KRaft(it) => {
+            let old = std::mem::replace(&mut it.election_timeout_ms, min);
+            let others = [
+                &mut it.fetch_timeout_ms,
+                &mut it.request_timeout_ms,
+                &mut it.fetch_max_wait_ms,
+                &mut it.retry_backoff_ms,
+            ];
+            for value in others.into_iter().chain([&mut it.election_backoff_max_ms]) {
+                *value = scaled(*value, min, old);
+            }
+        }
+    }
+    Ok(())
+}
+
+impl Setting {
+    /// The cluster at its start. The path of an error is relative to the setting.
+    pub(super) fn cluster(&self, base: &Record, preset: Preset) -> Result<Record, InputError> {
+        let defaults = preset.defaults();
+        let contradiction = |path, says: &str| Err(InputError::new(Code::Contradiction, path, says));
+        let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
+        let mut record = Record { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
+        if preset == Preset::Figure16 {
+            if family != Family::PAPER {
+                return contradiction("protocol", "Figure 16 is an experiment with the paper's Raft");
+            }
+            record = Record::of(family).into_new_run();
+        } else if family != base.protocol.family() {
+            record = record.under(family).into_new_run();
+        }
+        record.replicas = self.nodes.or(defaults.nodes).unwrap_or(record.replicas);
+        if preset == Preset::CurrentMoment && record.replicas != base.replicas {
+            return contradiction("nodes", "the current moment has a fixed number of nodes");
+        }
+        if let Some(range) = self.election_timeout_ms.or(defaults.election_timeout_ms) {
+            set_timeouts(&mut record.protocol, range, preset)?;
+        }
+        if let Some(range) = self.latency_ms.or(defaults.latency_ms) {
+            [record.links.latency_min_us, record.links.latency_max_us] = range.map(|ms| ms.saturating_mul(1_000));
+        }
+        if let Some(percent) = self.loss_percent.or(defaults.loss_percent) {
+            if percent > 100 {
+                return Err(InputError::new(
+                    Code::Range,
+                    "loss_percent",
+                    format!("{percent} is not between 0 and 100"),
+                ));
+            }
+            record.links.loss_ppm = percent * (PPM / 100);
+        }
+        match (&mut record.protocol, self.pre_vote) {
+            (ProtocolSettings::Classic(raft), Some(is_enabled)) => raft.rules.pre_vote = is_enabled,
+            (ProtocolSettings::KRaft(kraft), Some(is_enabled)) => kraft.rules.pre_vote = is_enabled,
+            (_, None) => {}
+        }
+        if let Some(name) = self.change.as_ref().filter(|name| !record.protocol.apply_change(name)) {
+            return Err(InputError::new(
+                Code::NoSuch,
+                "change",
+                format!("this protocol has no rule or variant “{name}”"),
+            ));
+        }
+        if self.quorum.is_some_and(|it| !record.protocol.set_quorum(Quorum::new(it.election, it.commit))) {
+            return contradiction("quorum", "only the paper's Raft has separate quorum sizes");
+        }
+        validate(&record)?;
+        Ok(record)
+    }
+}

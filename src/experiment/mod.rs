@@ -1,0 +1,16 @@
+//! Runs a preset over many seeds and compares settings.
+//!
+//! A trial depends only on the base run, the [`Design`] and its number, so the page, the command and the package get
+//! the same results, and any trial can be opened as a run. See `docs/what-if.md`.
+
+mod design;
+mod published;
+mod statistics;
+mod study;
+mod trial;
+
+pub use design::{Design, Preset, QuorumSizes, SETTINGS_MAX, Setting, TRIALS_MAX};
+pub use published::{Published, published};
+pub use statistics::{Distribution, Measure, Share, Summary, Winner, ranked};
+pub use study::{EVENTS_MAX, Report, Study};
+pub use trial::{TRIAL_EVENTS_MAX, Trial};

@@ -1,0 +1,150 @@
+//! Percentiles and shares of the trials of one setting.
+
+use super::design::Preset;
+use super::trial::Trial;
+use serde::Serialize;
+
+/// A quantity that is measured in each trial.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Measure {
+    #[default]
+    Leaderless,
+    Terms,
+    Candidates,
+    CommitLatency,
+    Messages,
+}
+
+impl Measure {
+    pub const ALL: &[Self] = &[Self::Leaderless, Self::Terms, Self::Candidates, Self::CommitLatency, Self::Messages];
+
+    /// The quantities that the trials of a preset measure.
+    #[must_use]
+    pub const fn of_preset(preset: Preset) -> &'static [Self] {
+        if matches!(preset, Preset::Figure16) { &[Self::Leaderless, Self::Terms, Self::Candidates] } else { Self::ALL }
+    }
+
+    /// Its key in JSON and its column in CSV.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Leaderless => "leaderless_ms",
+            Self::Terms => "terms",
+            Self::Candidates => "candidates",
+            Self::CommitLatency => "commit_latency_ms",
+            Self::Messages => "messages_per_write",
+        }
+    }
+
+    /// Its value in a trial that has finished; `None` if the trial had no election or no write to measure.
+    #[must_use]
+    pub fn of(self, trial: &Trial) -> Option<f64> {
+        let per_write = |total: u64| (trial.writes > 0).then(|| total as f64 / f64::from(trial.writes));
+        match self {
+            _ if trial.is_limited => None,
+            Self::Leaderless => Some(trial.leaderless_us as f64 / 1e3),
+            Self::Terms => (trial.terms > 0).then_some(trial.terms.into()),
+            Self::Candidates => (trial.terms > 0).then_some(trial.candidates.into()),
+            Self::CommitLatency => per_write(trial.commit_us).map(|us| us / 1e3),
+            Self::Messages => per_write(trial.messages),
+        }
+    }
+}
+
+/// The numbers of the trials with their values, in ascending order. Those that reached the limit come last, without a
+/// value: they would have taken longer than any other.
+#[must_use]
+pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
+    let mut all: Vec<_> = (0..)
+        .zip(trials)
+        .filter(|(_, it)| it.is_limited || measure.of(it).is_some())
+        .map(|(number, it)| (number, measure.of(it)))
+        .collect();
+    all.sort_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
+    all
+}
+
+/// A percentile is `None` if it falls among the trials that reached the limit, and so is the mean if any did.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Distribution {
+    pub trials: usize,
+    pub mean: Option<f64>,
+    pub p50: Option<f64>,
+    pub p90: Option<f64>,
+    pub p99: Option<f64>,
+    pub max: Option<f64>,
+}
+
+impl Distribution {
+    /// The item at a percentile, by the nearest-rank method.
+    #[must_use]
+    pub fn at<T: Copy>(ranked: &[T], percent: usize) -> Option<T> {
+        ranked.get((ranked.len() * percent).div_ceil(100).saturating_sub(1)).copied()
+    }
+
+    /// `None` if no trial has measured the quantity.
+    #[must_use]
+    pub fn of(trials: &[Trial], measure: Measure) -> Option<Self> {
+        let all = ranked(trials, measure);
+        let [p50, p90, p99, max] = [50, 90, 99, 100].map(|percent| Self::at(&all, percent).and_then(|it| it.1));
+        let mean = all.iter().map(|it| it.1).sum::<Option<f64>>().map(|sum| sum / all.len() as f64);
+        (!all.is_empty()).then_some(Self { trials: all.len(), mean, p50, p90, p99, max })
+    }
+}
+
+/// A share of the trials, with its 95 % Wilson score interval.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Share {
+    pub count: usize,
+    pub share: f64,
+    pub low: f64,
+    pub high: f64,
+}
+
+impl Share {
+    fn of(trials: &[Trial], test: impl Fn(&Trial) -> bool) -> Self {
+        const Z: f64 = 1.96;
+        let (count, total) = (trials.iter().filter(|it| test(it)).count(), trials.len().max(1) as f64);
+        let (share, correction) = (count as f64 / total, Z * Z / total);
+        let centre = (share + correction / 2.0) / (1.0 + correction);
+        let margin = Z * ((share * (1.0 - share) + correction / 4.0) / total).sqrt() / (1.0 + correction);
+        Self { count, share, low: (centre - margin).max(0.0), high: (centre + margin).min(1.0) }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Winner {
+    pub node: u8,
+    #[serde(flatten)]
+    pub share: Share,
+}
+
+/// The shares of the trials of one setting.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Summary {
+    pub limited: Share,
+    pub violated: Share,
+    /// The trials in which exactly one node was a candidate.
+    pub one_candidate: Share,
+    /// The nodes that won an election.
+    pub winners: Vec<Winner>,
+}
+
+impl Summary {
+    #[must_use]
+    pub fn of(trials: &[Trial]) -> Self {
+        let last = trials.iter().filter_map(|it| it.winner).max().unwrap_or(0);
+        let winners = (1..=last).map(|node| Winner { node, share: Share::of(trials, |it| it.winner == Some(node)) });
+        Self {
+            limited: Share::of(trials, |it| it.is_limited),
+            violated: Share::of(trials, |it| it.is_violated),
+            one_candidate: Share::of(trials, |it| it.candidates == 1 && !it.is_limited),
+            winners: winners.filter(|it| it.share.count > 0).collect(),
+        }
+    }
+}

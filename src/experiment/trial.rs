@@ -1,0 +1,216 @@
+//! Plays one trial and measures it.
+
+use super::design::Preset;
+use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, StateEdit};
+use crate::scenario::{InputError, Record, Start};
+use crate::session::Session;
+use crate::sim::{Command, Placed, Sim, Stream, What, scale};
+use serde::{Deserialize, Serialize};
+
+/// A trial ends after this many events, and then counts as having reached its limit.
+pub const TRIAL_EVENTS_MAX: u64 = 200_000;
+/// The number of writes of the presets that write steadily.
+const STEADY_WRITES: u32 = 20;
+/// The value of the first write, which distinguishes the writes from the entries of an initial state.
+const FIRST_VALUE: u64 = 1_001;
+
+/// The measurements of one trial. They cover the time from the fault, or from the first write, to the last commit.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Trial {
+    /// Whether it reached the limit of time or events before it finished.
+    pub is_limited: bool,
+    pub is_violated: bool,
+    pub leaderless_us: u64,
+    /// The number of terms that began, and of the nodes that were candidates in them.
+    pub terms: u32,
+    pub candidates: u32,
+    /// The final leader, counted from 1, if there was an election.
+    pub winner: Option<u8>,
+    /// The number of committed writes, and the sum of their latencies.
+    pub writes: u32,
+    pub commit_us: u64,
+    pub messages: u64,
+    /// All events, including those of the preparation.
+    pub events: u64,
+}
+
+/// The virtual time that a trial may take: 30 s, or 30 of the longest timeouts if that is more.
+pub(super) fn time_limit_us(cluster: &Record) -> u64 {
+    (30 * cluster.protocol.longest_timeout_us()).max(30_000_000)
+}
+
+/// A run that is being played and measured.
+pub(super) struct Player {
+    record: Record,
+    sim: Sim,
+    now_us: u64,
+    limit_us: u64,
+    trial: Trial,
+    candidates: ReplicaSet,
+}
+
+fn highest_term(sim: &Sim) -> u32 {
+    sim.ids().filter_map(|id| sim.status(id)).map(|status| status.epoch).max().unwrap_or(0)
+}
+
+fn messages(sim: &Sim) -> u64 {
+    sim.sent().iter().copied().map(u64::from).sum()
+}
+
+impl Player {
+    fn new(record: Record) -> Result<Self, InputError> {
+        let sim = Session::open(record.clone())?.sim().clone();
+        let (now_us, limit_us) = (sim.now_us(), sim.now_us() + time_limit_us(&record));
+        Ok(Self { record, sim, now_us, limit_us, trial: Trial::default(), candidates: ReplicaSet::default() })
+    }
+
+    fn apply(&mut self, command: Command) {
+        let placed = Placed::by_hand(self.sim.steps(), self.now_us, command);
+        if self.sim.apply(placed).is_ok() {
+            self.record.commands.push(placed);
+        }
+    }
+
+    fn advance_to(&mut self, at_us: u64) {
+        if self.sim.leader().is_none() {
+            self.trial.leaderless_us += at_us - self.now_us;
+        }
+        self.now_us = at_us;
+    }
+
+    /// Runs until a condition holds or until `end_us`. Returns whether it holds.
+    fn run(&mut self, end_us: u64, mut is_reached: impl FnMut(&Sim) -> bool) -> bool {
+        while !is_reached(&self.sim) {
+            let due_us = self.sim.next_due_us().max(self.now_us);
+            if self.sim.steps() >= TRIAL_EVENTS_MAX {
+                return false;
+            }
+            self.advance_to(due_us.min(end_us));
+            if due_us > end_us || !self.sim.step() {
+                return false;
+            }
+            for event in self.sim.last_step() {
+                if matches!(event.what, What::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate))
+                {
+                    self.candidates.insert(event.replica);
+                }
+            }
+        }
+        true
+    }
+
+    fn elect(&mut self) -> Option<(ReplicaId, u32)> {
+        self.run(self.limit_us, |sim| sim.leader().is_some()).then(|| self.sim.leader())?
+    }
+
+    /// Submits a write, again to each new leader, until it is committed. Its latency starts at the first submission.
+    fn write(&mut self, value: u64) -> Option<()> {
+        let (mut seen, mut submitted_us) = (self.sim.committed_log().end_offset(), None);
+        let mut is_committed = false;
+        while !is_committed {
+            let leader = self.elect()?;
+            submitted_us.get_or_insert(self.now_us);
+            self.apply(Command::Append { replica: leader.0, key: 0, value, count: 1 });
+            let has_ended = self.run(self.limit_us, |sim| {
+                let log = sim.committed_log();
+                let mut new =
+                    (std::mem::replace(&mut seen, log.end_offset())..log.end_offset()).filter_map(|it| log.get(it));
+                is_committed |= new.any(|entry| entry.payload == Payload::Set { key: 0, value });
+                is_committed || sim.leader() != Some(leader)
+            });
+            has_ended.then_some(())?;
+        }
+        self.trial.writes += 1;
+        self.trial.commit_us += self.now_us - submitted_us?;
+        Some(())
+    }
+
+    /// Crashes the leader at a uniformly random time within the next `within_us`.
+    fn crash_leader(&mut self, within_us: u64) -> Option<()> {
+        let draw = Stream::of_link(self.record.seed, ReplicaId(30), ReplicaId(31)).draw();
+        let delay_us = scale(draw, u32::try_from(within_us).unwrap_or(u32::MAX));
+        self.run(self.now_us + u64::from(delay_us), |_| false);
+        let (replica, _) = self.elect()?;
+        self.apply(Command::Crash { replica, keep_unflushed: false });
+        Some(())
+    }
+
+    /// Brings the cluster to the moment at which the measurement starts.
+    fn prepare(&mut self, preset: Preset) -> Option<()> {
+        let interval_us = u64::from(self.record.protocol.timing().idle_interval_ms) * 1_000;
+        match preset {
+            Preset::ColdStart | Preset::CurrentMoment => Some(()),
+            Preset::SteadyWrites | Preset::LossyNetwork => self.write(FIRST_VALUE - 1),
+            Preset::LeaderCrash => {
+                self.write(FIRST_VALUE - 1)?;
+                // The followers catch up and the cluster becomes idle.
+                self.run(self.now_us + 2 * interval_us + 2 * u64::from(self.record.links.latency_max_us), |_| false);
+                self.crash_leader(interval_us)
+            }
+            Preset::Figure16 => {
+                // The leader's first heartbeat resets all timers. It gets no response, so it repairs no log.
+                let leader = ReplicaId(0);
+                for from in self.sim.ids().skip(1) {
+                    self.apply(Command::SetCut { from, to: leader, is_cut: true });
+                }
+                self.apply(Command::Edit { replica: leader, edit: StateEdit::Leader });
+                self.crash_leader(interval_us)
+            }
+        }
+    }
+
+    fn measure(&mut self, preset: Preset) -> Option<()> {
+        match preset {
+            Preset::Figure16 => self.elect().map(drop),
+            Preset::SteadyWrites | Preset::LossyNetwork => {
+                (0..STEADY_WRITES).try_for_each(|number| self.write(FIRST_VALUE + u64::from(number)))
+            }
+            Preset::ColdStart | Preset::LeaderCrash | Preset::CurrentMoment => self.write(FIRST_VALUE),
+        }
+    }
+
+    /// Plays a trial from the end of `record`.
+    pub(super) fn play(mut record: Record, preset: Preset) -> Result<Self, InputError> {
+        if preset == Preset::Figure16 {
+            let up_to_date = usize::from(record.replicas / 2 + 1);
+            let start = |node| Start {
+                log: vec![1; if node < up_to_date { 2 } else { 1 }],
+                epoch: 1,
+                voted: Some(ReplicaId(0)),
+                leader: None,
+                high_watermark: None,
+            };
+            record.starts = (0..record.replicas.into()).map(start).collect();
+        }
+        let mut it = Self::new(record)?;
+        let is_prepared = it.prepare(preset).is_some();
+        if is_prepared {
+            (it.trial, it.candidates) = (Trial::default(), ReplicaSet::default());
+            it.limit_us = it.now_us + time_limit_us(&it.record);
+        }
+        let (term, sent) = (highest_term(&it.sim), messages(&it.sim));
+        let is_limited = !is_prepared || it.measure(preset).is_none();
+        let terms = highest_term(&it.sim).saturating_sub(term);
+        it.trial = Trial {
+            is_limited,
+            is_violated: !it.sim.violations().is_empty(),
+            terms,
+            candidates: it.candidates.len(),
+            winner: it.sim.leader().filter(|_| terms > 0 && !is_limited).map(|(id, _)| id.0 + 1),
+            messages: messages(&it.sim) - sent,
+            events: it.sim.steps(),
+            ..it.trial
+        };
+        Ok(it)
+    }
+
+    pub(super) const fn trial(&self) -> Trial {
+        self.trial
+    }
+
+    /// The run, positioned at its end.
+    pub(super) fn into_record(self) -> Record {
+        Record { position: self.sim.steps(), playhead_us: self.sim.now_us(), tasks: 0, digest: None, ..self.record }
+    }
+}

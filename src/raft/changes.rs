@@ -1,0 +1,98 @@
+//! Deviations from a protocol, by name: disabled rules, rule variants and separate quorum sizes.
+
+use super::any::{Family, ProtocolSettings};
+use super::checks::ProtocolRule;
+use super::classic::{Quorum, RuleOptions, Variant};
+use super::voters::Voters;
+
+/// The name under which [`ProtocolSettings::changes`] lists separate quorum sizes.
+pub const QUORUM: &str = "quorum";
+
+impl ProtocolSettings {
+    const fn options(&self) -> Option<RuleOptions> {
+        match self {
+            Self::Classic(settings) => Some(settings.off),
+            Self::KRaft(_) => None,
+        }
+    }
+
+    /// The names that [`apply_change`](Self::apply_change) accepts for a protocol.
+    #[must_use]
+    pub fn possible_changes(family: Family) -> Vec<&'static str> {
+        let variants = Variant::ALL.iter().filter(|_| family == Family::PAPER).map(|variant| variant.name());
+        variants.chain(Self::rules(family)).collect()
+    }
+
+    /// The variants in use.
+    pub fn variants(&self) -> impl Iterator<Item = Variant> + use<> {
+        self.options().into_iter().flat_map(RuleOptions::variants)
+    }
+
+    /// The names of all deviations from the protocol.
+    #[must_use]
+    pub fn changes(&self) -> Vec<&'static str> {
+        let variants = self.variants().map(Variant::name).chain(self.quorum().map(|_| QUORUM));
+        variants.chain(self.switched_off()).collect()
+    }
+
+    /// Selects a variant or disables a rule. False if the protocol has neither by that name.
+    pub fn apply_change(&mut self, name: &str) -> bool {
+        if let (Self::Classic(settings), Some(variant)) = (&mut *self, Variant::named(name)) {
+            settings.off.set_variant(variant, true);
+            return true;
+        }
+        self.switch(name, false);
+        self.switched_off().contains(&name)
+    }
+
+    /// Returns to the unchanged protocol.
+    pub fn clear_changes(&mut self) {
+        self.switched_off().into_iter().for_each(|rule| self.switch(rule, true));
+        if let Self::Classic(settings) = self {
+            Variant::ALL.iter().for_each(|&variant| settings.off.set_variant(variant, false));
+            settings.off.set_quorum(None);
+        }
+    }
+
+    #[must_use]
+    pub const fn quorum(&self) -> Option<Quorum> {
+        match self.options() {
+            Some(options) => options.quorum(),
+            None => None,
+        }
+    }
+
+    /// Sets separate quorum sizes. False if the protocol does not support them.
+    pub const fn set_quorum(&mut self, quorum: Quorum) -> bool {
+        let Self::Classic(settings) = self else { return false };
+        settings.off.set_quorum(Some(quorum));
+        true
+    }
+
+    /// These voters, with the quorum that commits an entry in place of the one that elects a leader.
+    #[doc(hidden)]
+    #[must_use]
+    #[inline]
+    pub const fn committers(&self, voters: Voters) -> Voters {
+        match self.options() {
+            Some(options) => options.committers(voters),
+            None => voters,
+        }
+    }
+
+    /// The rules that these settings put in place of a standard rule, or add to it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn changed_rule(&self, standard: &'static ProtocolRule) -> Option<&'static ProtocolRule> {
+        let options = self.options()?;
+        let variant = options.variants().find(|variant| variant.standard_rule() == standard);
+        variant.map(Variant::rule).or_else(|| Some(options.stated(standard)).filter(|&rule| rule != standard))
+    }
+
+    /// Whether voters compare logs differently from the paper.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn changes_log_comparison(&self) -> bool {
+        self.variants().any(|variant| variant.standard_rule().switch == Some("compare_logs"))
+    }
+}

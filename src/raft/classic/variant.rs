@@ -1,0 +1,133 @@
+//! Changes to the rules of Figure 2: common implementation mistakes, and optimisations.
+//!
+//! Each variant has a rule of its own, which a replica reports in place of the standard one, or in addition to it.
+
+use super::rulebook;
+use crate::raft::checks::ProtocolRule;
+
+/// What a variant does to Raft's guarantees.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Impact {
+    Safe,
+    /// It is safe, but delays or prevents progress.
+    Slower,
+    Unsafe,
+}
+
+/// The numbers of nodes that elect a leader and that commit an entry, in place of majorities.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Quorum {
+    pub election: u8,
+    pub commit: u8,
+}
+
+impl Quorum {
+    #[must_use]
+    pub const fn new(election: u8, commit: u8) -> Self {
+        Self { election, commit }
+    }
+
+    /// Whether every election quorum intersects every other one, and every commit quorum.
+    #[must_use]
+    pub const fn intersects(self, voters: u8) -> bool {
+        self.election > voters / 2 && self.election.saturating_add(self.commit) > voters
+    }
+}
+
+macro_rules! variants {
+    ($($variant:ident = $name:literal, $impact:ident, $how:ident $standard:ident;)*) => {
+        /// A change to one of Raft's rules. Links store its position, so new variants go at the end.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Variant { $($variant,)* }
+
+        static RULES: &[ProtocolRule] =
+            &[$(ProtocolRule { id: concat!("raft-variant-", $name), source: "", switch: None },)*];
+
+        impl Variant {
+            pub const ALL: &[Self] = &[$(Self::$variant,)*];
+
+            /// Its name in files and on the command line.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self { $(Self::$variant => $name,)* }
+            }
+
+            #[must_use]
+            pub const fn impact(self) -> Impact {
+                match self { $(Self::$variant => Impact::$impact,)* }
+            }
+
+            /// The rule that it changes. A run can change each rule in only one way.
+            #[must_use]
+            pub fn standard_rule(self) -> &'static ProtocolRule {
+                match self { $(Self::$variant => &rulebook::$standard,)* }
+            }
+
+            /// Whether its rule is reported in place of the standard one.
+            pub(super) const fn is_replacement(self) -> bool {
+                match self { $(Self::$variant => variants!(@ $how),)* }
+            }
+        }
+    };
+    (@ replaces) => { true };
+    (@ extends) => { false };
+}
+
+variants! {
+    VolatileTerm = "volatile_term", Unsafe, replaces RESTART;
+    VolatileVote = "volatile_vote", Unsafe, replaces RESTART;
+    VolatileLog = "volatile_log", Unsafe, replaces RESTART;
+    PersistentCommit = "persistent_commit", Safe, replaces RESTART;
+    LongestLogWins = "longest_log_wins", Unsafe, replaces UP_TO_DATE;
+    LastTermOnly = "last_term_only", Unsafe, replaces UP_TO_DATE;
+    StrictlyNewerLog = "strictly_newer_log", Slower, replaces UP_TO_DATE;
+    ResetOnAnyVoteRequest = "reset_on_any_vote_request", Slower, extends GRANT_VOTE;
+    NoResetOnVote = "no_reset_on_vote", Slower, replaces GRANT_VOTE;
+    ResetOnHigherTerm = "reset_on_higher_term", Slower, replaces HIGHER_TERM;
+    KeepVoteAcrossTerms = "keep_vote_across_terms", Slower, replaces HIGHER_TERM;
+    ClearVoteOnAppend = "clear_vote_on_append", Unsafe, replaces FOLLOW_LEADER;
+    CommitToLogEnd = "commit_to_log_end", Unsafe, replaces FOLLOWER_COMMIT;
+    CommitBeforeCheck = "commit_before_check", Unsafe, extends FOLLOWER_COMMIT;
+    CommitIfOnAll = "commit_if_on_all", Safe, extends OWN_TERM;
+    MatchFromLogEnd = "match_from_log_end", Unsafe, replaces MATCH_INDEX;
+    MatchCanDecrease = "match_can_decrease", Safe, extends MATCH_INDEX;
+    NextIndexFromStart = "next_index_from_start", Safe, replaces NEXT_INDEX;
+    CountStaleVotes = "count_stale_votes", Unsafe, extends CURRENT_ELECTION;
+    UseStaleResponses = "use_stale_responses", Unsafe, extends CURRENT_TERM;
+}
+
+impl Variant {
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|variant| variant.name() == name)
+    }
+
+    /// The changed rule.
+    #[must_use]
+    pub fn rule(self) -> &'static ProtocolRule {
+        &RULES[self as usize]
+    }
+}
+
+macro_rules! quorum_rules {
+    ($($standard:ident = $id:literal;)*) => {
+        /// Each rule that mentions a majority, with its counterpart for separate quorum sizes.
+        pub(super) static QUORUM_RULES: &[(&ProtocolRule, ProtocolRule)] =
+            &[$((&rulebook::$standard, ProtocolRule { id: $id, source: "", switch: None }),)*];
+    };
+}
+
+quorum_rules! {
+    MAJORITY_VOTES = "raft-variant-quorum-votes";
+    MAJORITY_PRE_VOTES = "raft-variant-quorum-pre-votes";
+    MAJORITY_MATCH = "raft-variant-quorum-match";
+    CHECK_QUORUM = "raft-variant-quorum-contact";
+    READ_QUORUM = "raft-variant-quorum-read";
+}
+
+/// The rule that membership is fixed under separate quorum sizes.
+pub(super) static FIXED_MEMBERSHIP: ProtocolRule =
+    ProtocolRule { id: "raft-variant-quorum-fixed", source: "", switch: None };

@@ -1,0 +1,91 @@
+// What if?: predictions, changed runs and experiments.
+
+import { after, before, test } from "node:test";
+import assert from "node:assert/strict";
+import { button, elect, headline, launch, open, serve, whatIf } from "./browser.mjs";
+import { download } from "./visitor.mjs";
+
+let server;
+let browser;
+before(async () => { server = await serve(); browser = await launch(); });
+after(async () => { await browser?.close(); await server?.close(); });
+
+async function visit(t, query = "", options = {}) {
+  const { page, done } = await open(browser, server.address + query, options);
+  t.after(done);
+  return page;
+}
+
+const select = (page, name, label) => page.getByRole("combobox", { name }).first().selectOption({ label });
+
+async function verdict(page) {
+  await button(page, "Find out").click();
+  return page.locator(".verdict").textContent({ timeout: 90_000 });
+}
+
+test("quorum sizes are safe exactly if they intersect", async (t) => {
+  const page = await visit(t);
+  await whatIf(page, "Change a rule");
+  await select(page, "Nodes", "4");
+  await select(page, "Votes to elect", "3");
+  await button(page, "Unsafe").click();
+  assert.equal(await verdict(page), "Safe");
+  await page.getByText("Your guess: Unsafe").waitFor();
+  await page.getByText(/every commit quorum \(3 \+ 2 > 4\)/).waitFor();
+  await page.getByRole("rowheader", { name: "4 nodes; 3 to elect, 2 to commit" }).first().waitFor({ timeout: 60_000 });
+  await select(page, "Nodes to commit", "1");
+  assert.equal(await verdict(page), "Unsafe");
+  await button(page, "Show me").click({ timeout: 60_000 });
+  assert.match(await headline(page), /Safety is violated/);
+  await page.getByText("This run deviates from Raft. 3 to elect, 1 to commit.").waitFor();
+});
+
+test("a variant is chosen at its rule, and the changed run lists the changed rule", async (t) => {
+  const page = await visit(t, "?view=protocol&tab=all-rules");
+  await page.locator(".rule-list summary", { hasText: "To grant a vote" }).click();
+  await button(page, "What if? Every RequestVote resets the election timer").click();
+  assert.equal(await verdict(page), "Slower");
+  const medians = page.locator(".figure tbody td:nth-of-type(2)");
+  await medians.first().waitFor({ timeout: 60_000 });
+  const [standard, changed] = (await medians.allTextContents()).map(Number);
+  assert.ok(changed > standard, `${changed} > ${standard}`);
+  await button(page, "Start a run with this change").click();
+  await page.locator(".rule-list", { hasText: "Changed rule: A node also resets" }).waitFor();
+  await elect(page);
+});
+
+test("an experiment opens its trials, exports its results and reopens from its link", async (t) => {
+  const page = await visit(t, "", { permissions: ["clipboard-read", "clipboard-write"] });
+  await whatIf(page, "Experiment");
+  await select(page, "Preset", "Figure 16 of the paper");
+  await page.getByLabel(/^Trials/).fill("20");
+  await button(page, "Run the experiment").click();
+  await page.getByRole("cell", { name: "median 287" }).waitFor({ timeout: 60_000 });
+  const table = await page.locator(".figure table").textContent();
+  assert.equal(await page.locator(".chart .published").count(), 4);
+  assert.equal((await download(page, "Download CSV")).bytes.toString().trim().split("\n").length, 101);
+  const svg = (await download(page, "Download SVG")).bytes.toString();
+  const errors = await page.evaluate((text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelectorAll("parsererror").length, svg);
+  assert.deepEqual([errors, svg.includes("timeout 150–155 ms")], [0, true]);
+  await button(page, "Copy link to experiment").click();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.locator(".chart circle").last().click();
+  assert.match(await headline(page), /^Node [23] is the leader in term/);
+
+  const other = await visit(t, link.slice(server.address.length));
+  assert.equal(await other.locator(".figure table").textContent({ timeout: 60_000 }), table);
+});
+
+test("a running experiment can be stopped, and an oversized one is refused, also in a link", async (t) => {
+  const page = await visit(t, `?experiment=${encodeURIComponent(JSON.stringify({ trials: 1e6 }))}`);
+  await page.getByRole("alert").filter({ hasText: "trials: 1000000 is not between 1 and 10000" }).waitFor();
+  await page.getByLabel("Latency (ms)").fill("fast");
+  await button(page, "Run the experiment").click();
+  await page.getByRole("alert").filter({ hasText: "Setting 1, latency_ms" }).waitFor();
+  await page.getByLabel("Latency (ms)").fill("5000");
+  await page.getByLabel(/^Trials/).fill("10000");
+  await button(page, "Run the experiment").click();
+  await page.getByText(/^[1-9][\d,]* of 10,?000 trials/).waitFor();
+  await button(page, "Stop").click();
+  assert.equal(await page.locator("progress, .results").count(), 0);
+});

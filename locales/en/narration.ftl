@@ -160,6 +160,7 @@ stall-loss = links lose up to { $percent }% of the messages
 stall-cancelled-timer = a timer task of { $nodes } was cancelled
 stall-older-entries = the uncommitted entries are from earlier terms, and commit only with a newer one
 stall-unrepaired = { $nodes } lost acknowledged entries, which the leader does not resend under this run’s older rules
+stall-redirected = { $node } keeps redirecting client { $client } to { $to }, which is not the leader
 stall-client = client { $client } cannot reach the leader
 
 stall-restart = Restart { $nodes }.

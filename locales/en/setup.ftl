@@ -105,6 +105,7 @@ outlook-leader-lacks = The leader, { $node }, does not have { $count ->
 outlook-superseded = can never be committed
 outlook-superseded-reason = A conflicting entry is already committed (§5.4.3).
 outlook-undetermined = undetermined
+outlook-unproven-win = Undetermined: safety has been violated, and Raftwerk found no election that this node wins.
 outlook-undetermined-reason = Raftwerk found neither a proof of safety nor a counterexample with a single change of leader.
 outlook-more = Only the first { $limit } groups of entries are listed.
 

@@ -105,6 +105,7 @@ stall-loss = 链路最多丢失 { $percent }% 的消息
 stall-cancelled-timer = { $nodes } 的一个计时器任务被取消了
 stall-older-entries = 未提交的条目属于较早的任期，只能随更新的条目一起提交
 stall-unrepaired = { $nodes } 丢失了已确认的条目，而按本次运行的旧规则，领导者不会重发
+stall-redirected = { $node }一直把客户端 { $client } 重定向到并非领导者的{ $to }
 stall-client = 客户端 { $client } 联系不上领导者
 
 stall-restart = 请重启{ $nodes }。

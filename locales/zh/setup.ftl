@@ -92,6 +92,7 @@ outlook-leader-lacks = 领导者（{ $node }）没有这些条目。
 outlook-superseded = 永远无法提交
 outlook-superseded-reason = 与之冲突的条目已经提交（§5.4.3）。
 outlook-undetermined = 无法判定
+outlook-unproven-win = 无法确定：安全性已被破坏，Raftwerk 未找到该节点能获胜的选举。
 outlook-undetermined-reason = Raftwerk 既未能证明其安全，也未找到只更换一次领导者的反例。
 outlook-more = 仅列出前 { $limit } 组条目。
 

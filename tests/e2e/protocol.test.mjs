@@ -224,8 +224,8 @@ test("messages, bulk actions and rules work by keyboard", async () => {
   await button(page, "All rules").press("Enter");
   const rule = (text) => page.locator(".rule-list li", { hasText: text });
   await rule("The winner becomes the leader").locator("summary").press("Enter");
-  await button(rule("A new leader sets"), "Run until it applies").press("Enter");
-  await until(page, "the breakpoint", async () => await rule("A new leader sets").getAttribute("aria-current") === "true");
+  await button(rule("The winner becomes the leader"), "Run until it applies").press("Enter");
+  await until(page, "the breakpoint", async () => await rule("The winner becomes the leader").getAttribute("aria-current") === "true");
   assert.equal((await variable(page, "role"))[0], "leader");
   await rule("voted for another node").locator("summary").press("Enter");
   await button(rule("voted for another node"), "What breaks without it?").press("Enter");

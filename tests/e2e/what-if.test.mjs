@@ -2,7 +2,7 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { button, elect, headline, launch, open, serve, whatIf } from "./browser.mjs";
+import { button, elect, headline, launch, leaders, open, serve, whatIf } from "./browser.mjs";
 import { download } from "./visitor.mjs";
 
 let server;
@@ -70,7 +70,7 @@ test("an experiment opens its trials, exports its results and reopens from its l
   await button(page, "Copy link to experiment").click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.locator(".chart circle").last().click();
-  assert.match(await headline(page), /^Node [23] is the leader in term/);
+  assert.match((await leaders(page)).join(), /^Node [23], leader/);
 
   const other = await visit(t, link.slice(server.address.length));
   assert.equal(await other.locator(".figure table").textContent({ timeout: 60_000 }), table);

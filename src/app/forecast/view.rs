@@ -50,6 +50,12 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         let can_run = (session.sim().campaign(id).is_some() || because == Because::Nothing)
             && !is_timer_cancelled(session.sim(), id)
             && !matches!(because, Because::IsPaused | Because::VotesAreGone { .. });
+        // After a violation, nodes can be in states that the prediction does not cover, so a win must be played.
+        let needs_proof = can_win && because == Because::Nothing && !session.sim().violations().is_empty();
+        if needs_proof && session.demonstrate(Demonstration::Election(id)).is_none() {
+            let subject = format!("? {}", wording::node(session, id));
+            return Forecast { subject, reason: label!("outlook-unproven-win"), demonstration: None };
+        }
         Forecast {
             subject: format!("{} {}", if can_win { '✓' } else { '✗' }, wording::node(session, id)),
             reason: wording::plain(session, &says),

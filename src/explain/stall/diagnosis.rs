@@ -87,6 +87,12 @@ pub(crate) enum Cause {
         nodes: ReplicaSet,
         leader: ReplicaId,
     },
+    /// A node's outdated leader hint sends a client round a loop of nodes that excludes the leader.
+    MisdirectedClient {
+        client: u8,
+        by: ReplicaId,
+        to: ReplicaId,
+    },
     DisconnectedClient {
         client: u8,
         repair: Repair,

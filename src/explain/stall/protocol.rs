@@ -27,6 +27,21 @@ fn has_cancelled_timer(sim: &Sim, id: ReplicaId) -> bool {
     sim.raft_client(id).is_some_and(|it| it.waking().count() < it.replica().timers().armed().count())
 }
 
+/// Follows a client's attempts: to the leader that a node names, or else to the next node.
+fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
+    let hint = |id| {
+        let link = client_id(client);
+        let answers = is_running(sim, id) && link_repair(sim, link, id).is_none();
+        sim.status(id)?.leader.filter(|&to| answers && to != id)
+    };
+    let next = |&id: &ReplicaId| Some(hint(id).unwrap_or(ReplicaId((id.0 + 1) % sim.replicas())));
+    // After one attempt per node, the route is in its loop.
+    let count = usize::from(sim.replicas());
+    let route: Vec<_> = std::iter::successors(Some(first), next).take(2 * count).collect();
+    let (by, to) = route[count..].iter().find_map(|&by| Some((by, hint(by)?)))?;
+    (!route.contains(&leader)).then_some(Cause::MisdirectedClient { client, by, to })
+}
+
 /// A cause that leaves a leader in place, but keeps it from committing.
 fn of_leader(sim: &Sim) -> Option<Cause> {
     let (leader, term) = sim.leader()?;
@@ -36,16 +51,18 @@ fn of_leader(sim: &Sim) -> Option<Cause> {
         let mut peers = replica.peers().unwrap_or_default().into_iter();
         peers.any(|peer| peer.id == id && peer.matched > sim.log(id).map(Log::end_offset))
     };
-    let disconnected_client = (0..).zip(sim.clients()).find_map(|(client, _)| {
-        let repair = link_repair(sim, client_id(client), leader)?;
-        Some(Cause::DisconnectedClient { client, repair })
+    let stuck_client = (0..).zip(sim.clients()).find_map(|(client, state)| {
+        let disconnected = link_repair(sim, client_id(client), leader);
+        disconnected
+            .map(|repair| Cause::DisconnectedClient { client, repair })
+            .or_else(|| misdirected_client(sim, client, state.believes(), leader))
     });
     if !is_connected(sim, leader) {
         Some(Cause::IsolatedLeader { leader, repair: repair(sim) })
     } else if has_cancelled_timer(sim, leader) {
         Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
-    } else if disconnected_client.is_some() && !is_waiting {
-        disconnected_client
+    } else if stuck_client.is_some() && !is_waiting {
+        stuck_client
     } else if is_waiting && replica.log().last_epoch() < term {
         Some(Cause::OlderEntries)
     } else {

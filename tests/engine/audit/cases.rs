@@ -323,6 +323,11 @@ fn disconnected_client() -> Session {
     run
 }
 
+/// A random run in which a KRaft node with a wiped disk has the votes to win, but cannot.
+pub const WIPED_VOTERS_SEED: u64 = 4522;
+/// A troubled run in which a removed node redirects the client to another removed node.
+pub const REDIRECT_LOOP_SEED: u64 = 5613;
+
 pub fn stalls() -> impl Iterator<Item = Record> {
     let runs = [
         three_way_partition(),

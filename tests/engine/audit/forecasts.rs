@@ -14,7 +14,8 @@ use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::say;
 
 /// A phrase of each verdict.
-const ELECTION_VERDICTS: [&str; 13] = [
+const ELECTION_VERDICTS: [&str; 14] = [
+    "found no election",
     "can win with",
     "can win after",
     "already the leader",
@@ -96,6 +97,9 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
             })
         };
         return (!played.is_some_and(|run| is_won(&run))).then_some("✓ cannot be played");
+    }
+    if row.subject.starts_with('?') {
+        return sim.violations().is_empty().then_some("undetermined without a violation");
     }
     if let Some((voters, leader)) = reason.split_once("recently heard") {
         let leader = *named_nodes(leader.split('.').next()?).first()?;

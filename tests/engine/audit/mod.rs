@@ -60,7 +60,8 @@ fn rules_and_headlines_are_true_after_every_event() {
 #[test]
 fn forecasts_can_be_played_and_are_not_refuted() {
     let mut report = Report::default();
-    for record in seeds(150).map(runs::random).chain(seeds(72).map(runs::changed)) {
+    let random = seeds(150).chain([cases::WIPED_VOTERS_SEED]).map(runs::random);
+    for record in random.chain(seeds(72).map(runs::changed)) {
         let mut random = Random::new(record.seed);
         let mut session = Session::open(record).expect("the run opens");
         session.seek(random.below(session.position().try_into().expect("a short run")).into());
@@ -76,7 +77,7 @@ fn forecasts_can_be_played_and_are_not_refuted() {
 #[test]
 fn every_stall_has_a_cause_whose_remedy_ends_it() {
     let mut report = Report::default();
-    for record in seeds(200).map(runs::troubled).chain(cases::stalls()) {
+    for record in seeds(200).chain([cases::REDIRECT_LOOP_SEED]).map(runs::troubled).chain(cases::stalls()) {
         stalls::audit(Session::open(record).expect("the run opens"), &mut report);
     }
     report.finish(stalls::expected());

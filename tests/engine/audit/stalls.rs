@@ -60,7 +60,7 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     numbers(&parts.join(" ")) == [running, need] && running < need
 }
 
-const CAUSES: [(&str, Check); 22] = [
+const CAUSES: [(&str, Check); 23] = [
     ("no voter is running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
     ("{n} of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
@@ -140,6 +140,10 @@ const CAUSES: [(&str, Check); 22] = [
                 .all(|&node| peers.iter().any(|it| it.id == id(node) && it.matched > Some(log(sim, node).end_offset())))
         },
     ),
+    ("{nodes} keeps redirecting client {n} to {nodes}, which is not the leader", |sim, parts| {
+        let to = node(&parts[2]);
+        status(sim, node(&parts[0])).is_some_and(|it| it.leader == Some(id(to))) && newest_leader(sim) != Some(to)
+    }),
     ("client {n} cannot reach the leader", |sim, parts| {
         let client = client_id(node(&parts[0]) - 1);
         newest_leader(sim)

@@ -58,7 +58,10 @@ impl Event<'_> {
         let own = log(self.after, self.node);
         let differs =
             |(&offset, &entry): (&u64, &Entry)| own.get(offset).is_some_and(|it| !is_same(Some(it), Some(entry)));
-        self.past.committed.range(..commit(self.after, self.node)).any(differs)
+        // A sole voter can append, commit and compact an entry in one event, so that the audit never sees it.
+        let is_unseen = |offset| offset < self.past.highest_commit && !self.past.committed.contains_key(&offset);
+        let (start, end) = (commit(self.before, self.node), commit(self.after, self.node));
+        self.past.committed.range(..end).any(differs) || self.after.replicas() == 1 && (start..end).any(is_unseen)
     }
 
     fn breaks_log_matching(&self) -> bool {

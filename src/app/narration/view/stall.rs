@@ -67,6 +67,10 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::Unrepaired { nodes, leader } => {
             (about("stall-unrepaired", nodes), about("stall-restart", ReplicaSet::only(leader)))
         }
+        Cause::MisdirectedClient { client, by, to } => (
+            tr!("stall-redirected", client = client + 1, node = language.who(by), to = language.who(to)),
+            about("stall-restart", ReplicaSet::only(by)),
+        ),
         Cause::DisconnectedClient { client, repair } => (tr!("stall-client", client = client + 1), advise(repair)),
     }
 }

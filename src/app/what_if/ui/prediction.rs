@@ -82,7 +82,7 @@ fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
                     <p>{ if state.choice.argued_impact().is_some() { safety_argument(state.choice) } else { label!("what-if-no-argument") } }</p>
                 }
                 <p class="note" aria-live="off">
-                    { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", events = *events, runs = *runs) } }
+                    { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = format!("{:.1}", *events as f64 / 1e6), runs = *runs) } }
                 </p>
             </>
         },

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 /// The widths at which the chart is drawn, in pixels.
 const NARROW: f64 = 340.0;
+const BESIDE_FORM: f64 = 430.0;
 const WIDE: f64 = 640.0;
 
 #[derive(Properties)]
@@ -137,7 +138,12 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
     let open = send.clone();
     let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| open.emit(msg));
-    let svg = chart::chart(report, measure, if browser::matches("(max-width: 40rem)") { NARROW } else { WIDE }, false);
+    let width = match source.tab {
+        _ if browser::matches("(max-width: 40rem)") => NARROW,
+        Tab::Rule => BESIDE_FORM,
+        Tab::Experiment | Tab::Search => WIDE,
+    };
+    let svg = chart::chart(report, measure, width, false);
     let json = js_sys::encode_uri_component(&serde_json::to_string(design).unwrap_or_default());
     let link = format!("{}?{PARAMETER}={}#{}", browser::address(), String::from(json), source.base);
     let (for_svg, for_csv) = (results.clone(), results.clone());

@@ -233,6 +233,7 @@ search-this-cluster = this cluster
 search-start = Search
 search-stop = Stop
 search-shrink = Shrink
+search-violated = { $property }: { $headline }
 search-show-me = Show me
 search-failed = The search stopped unexpectedly. Try again.
 

@@ -76,7 +76,7 @@ brief-forced-timeout = You forced { $node } to time out, so it starts an electio
 brief-timeout = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expires, so the node starts an election.
 brief-vote-received = { $candidate } receives a vote from { $from }.
 brief-rejection-received = { $candidate } receives a rejection from { $from }.
-brief-vote-granted = { $voter } votes for { $to }. This is its only { GLOSSARY("vote", "vote") } in { $term }.
+brief-vote-granted = { $voter } votes for { $to }. The protocol allows it only one { GLOSSARY("vote", "vote") } in { $term }.
 brief-vote-rejected = { $voter } does not vote for { $to }.
 brief-quorum-lost = { $node } is down. A majority requires { $need } votes, but { $left } { $left ->
         [one] voter is

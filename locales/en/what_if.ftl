@@ -135,6 +135,7 @@ experiment-loss = { $percent }% loss
 experiment-pre-vote = with PreVote
 experiment-no-pre-vote = without PreVote
 experiment-results = Results
+experiment-defaults = Unless a setting differs: { $values }.
 experiment-heading = { $preset }: { $trials } trials per setting
 experiment-measure = Measure
 experiment-chart = Cumulative distribution: { $measure }

@@ -233,6 +233,7 @@ search-this-cluster = 当前集群
 search-start = 搜索
 search-stop = 停止
 search-shrink = 精简
+search-violated = { $property }：{ $headline }
 search-show-me = 查看
 search-failed = 搜索意外中止，请重试。
 

@@ -132,6 +132,7 @@ experiment-loss = 丢包 { $percent }%
 experiment-pre-vote = 启用 PreVote
 experiment-no-pre-vote = 不启用 PreVote
 experiment-results = 结果
+experiment-defaults = 除非设置另有指定：{ $values }。
 experiment-heading = { $preset }：每组设置 { $trials } 次试验
 experiment-measure = 指标
 experiment-chart = 累积分布：{ $measure }

@@ -72,6 +72,8 @@ impl Shrink {
                 let _ = record.links != links && self.takes(Record { links, ..record.clone() }, self.acts.clone());
                 Some(Try::Smaller)
             }
+            // Quorum sizes mean something else in a smaller cluster.
+            Try::Smaller if self.least.record.protocol.quorum().is_some() => Some(Try::Fewer { from: 0, size: half }),
             Try::Smaller => {
                 let mut record = self.least.record.clone();
                 record.replicas -= 1;

@@ -35,9 +35,15 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   await page.getByRole("rowheader", { name: "4 nodes; 3 to elect, 2 to commit" }).first().waitFor({ timeout: 60_000 });
   await select(page, "Nodes to commit", "1");
   assert.equal(await verdict(page), "Unsafe");
+  await page.getByRole("heading", { name: /^Leader Completeness: / }).waitFor();
   await button(page, "Show me").click({ timeout: 60_000 });
   assert.match(await headline(page), /Safety is violated/);
   await page.getByText("This run deviates from Raft. 3 to elect, 1 to commit.").waitFor();
+
+  await whatIf(page, "Experiment");
+  await page.getByLabel(/^Trials/).fill("10");
+  await button(page, "Run the experiment").click();
+  assert.doesNotMatch(await page.getByText(/^Unless a setting differs: Raft; 4 nodes/).textContent({ timeout: 60_000 }), /to elect/);
 });
 
 test("a variant is chosen at its rule, and the changed run lists the changed rule", async (t) => {

@@ -188,7 +188,7 @@ fn u21_pre_votes_and_a_fetch_to_oneself_are_named() {
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");
         assert_has(pre_vote, "has 1 of ");
         assert_has(pre_vote, "not binding");
-        assert!(!pre_vote.contains("its only vote") && vote.contains("its only vote"));
+        assert!(!pre_vote.contains("only one vote") && vote.contains("only one vote"));
         assert_eq!(text.contains("sent this Fetch request to itself"), protocol["kraft"].is_object());
     }
 }

@@ -163,6 +163,15 @@ pub(crate) fn quorum(election: u8, commit: u8) -> String {
     label!("change-quorum", election = election, commit = commit)
 }
 
+pub(crate) fn change_names(settings: &crate::raft::ProtocolSettings) -> impl Iterator<Item = String> {
+    let named = settings.changes().into_iter().filter(|&name| name != QUORUM).map(change);
+    named.chain(settings.quorum().map(|it| quorum(it.election, it.commit)))
+}
+
+pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
+    items.reduce(|list, next| label!("change-list", list = list, next = next)).unwrap_or_default()
+}
+
 /// Says that the run deviates from its protocol, in a few words and in full; otherwise both are empty.
 #[must_use]
 pub fn altered(session: &Session) -> (String, String) {
@@ -171,8 +180,6 @@ pub fn altered(session: &Session) -> (String, String) {
     if changes == settings.switched_off() {
         return language().altered(words(session), &changes);
     }
-    let named = changes.iter().filter(|&&name| name != QUORUM).map(|name| change(name));
-    let all = named.chain(settings.quorum().map(|it| quorum(it.election, it.commit)));
-    let list = all.reduce(|list, next| label!("change-list", list = list, next = next)).unwrap_or_default();
+    let list = list(change_names(settings));
     (label!("view-changed", protocol = protocol), label!("view-changed-rules", protocol = protocol, changes = list))
 }

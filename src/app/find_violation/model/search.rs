@@ -84,7 +84,12 @@ impl Catch {
     fn of(found: &Found) -> Self {
         let record = &found.record;
         let session = Session::open(record.clone()).ok();
-        let says = session.map(|session| wording::plain(&session, &narration(&session, false).headline));
+        let says = session.map(|session| {
+            let headline = wording::plain(&session, &narration(&session, false).headline);
+            let Some(violation) = session.sim().violations().first() else { return headline };
+            let (property, _) = wording::language().property(wording::words(&session), violation.property);
+            crate::label!("search-violated", property = property, headline = headline)
+        });
         let (acts, events) = (record.commands.len(), record.position);
         Self { run: link::encode(record), says: says.unwrap_or_default(), acts, events, needs: Vec::new() }
     }

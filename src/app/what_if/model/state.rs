@@ -5,6 +5,7 @@ use super::form::Form;
 use crate::app::find_violation::model::search::Catch;
 use crate::experiment::{Measure, Report, Study};
 use crate::raft::Impact;
+use crate::scenario::Record;
 use std::rc::Rc;
 
 /// The URL parameter that holds the design of an experiment. The fragment holds its base run.
@@ -49,11 +50,11 @@ pub enum Finding {
     Counterexample(Catch),
 }
 
-/// An experiment, with the link of its base run.
+/// An experiment, with its base run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
     pub study: Study,
-    pub base: String,
+    pub base: Record,
     /// The tab that started it, and shows its results.
     pub tab: Tab,
 }

@@ -36,6 +36,8 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
             let choice = Choice { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };
             let (wanted, limit) = choice.search(Family::PAPER).expect("valid sizes");
             let found = crate::hunt::Hunt::new(wanted, 0).go(if is_safe { 100_000 } else { limit });
+            let shrunk = found.clone().filter(|_| election == 2).map(|it| crate::hunt::shrink(it).record.replicas);
+            assert!(shrunk.is_none_or(|it| it == nodes), "{choice:?}");
             assert_eq!((choice.argued_impact().is_some(), found.is_none()), (is_safe, is_safe), "{choice:?}");
         }
     }

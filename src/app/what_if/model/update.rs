@@ -39,9 +39,8 @@ impl Page {
 
     fn run_experiment(&mut self, base: &Record, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
         let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
-        let source =
-            Source { study: Study::new(&base, design.clone())?, base: link::encode(&base), tab: self.what_if.tab };
-        let task = Task::Experiment { run: source.base.clone(), design };
+        let task = Task::Experiment { run: link::encode(&base), design: design.clone() };
+        let source = Source { study: Study::new(&base, design)?, base, tab: self.what_if.tab };
         self.what_if.results = None;
         self.send_task(&task, Activity::Playing { source: Box::new(source), trials: 0 }, outside);
         Ok(())
@@ -88,7 +87,13 @@ impl Page {
                 self.open(RunsMsg::Begin(Box::new(cluster.into_new_run())), outside);
             }
             WhatIfMsg::Edit(form) => self.what_if.form = form,
-            WhatIfMsg::Run => self.run_experiment(run, self.what_if.form.design()?, outside)?,
+            WhatIfMsg::Run => {
+                // The current run is often a counterexample, and the form has a field of its own for changes.
+                cluster.protocol.clear_changes();
+                let design = self.what_if.form.design()?;
+                let base = if design.preset == Preset::CurrentMoment { run } else { &cluster };
+                self.run_experiment(base, design, outside)?;
+            }
             WhatIfMsg::Cancel => self.cancel_task(outside),
             WhatIfMsg::Measure(measure) => self.what_if.measure = measure,
             WhatIfMsg::OpenTrial { setting, number } => {

@@ -145,16 +145,22 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     };
     let svg = chart::chart(report, measure, width, false);
     let json = js_sys::encode_uri_component(&serde_json::to_string(design).unwrap_or_default());
-    let link = format!("{}?{PARAMETER}={}#{}", browser::address(), String::from(json), source.base);
+    let link = format!(
+        "{}?{PARAMETER}={}#{}",
+        browser::address(),
+        String::from(json),
+        crate::scenario::link::encode(&source.base)
+    );
     let (for_svg, for_csv) = (results.clone(), results.clone());
     let save_svg = move |_| download("experiment.svg", "image/svg+xml", &chart::chart(&for_svg.1, measure, WIDE, true));
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
     html! {
         <section class="results" ref={section} aria-label={label!("experiment-results")}>
             <h2 role="status">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
-            if source.tab == Tab::Rule {
-                <p class="note">{ wording::method(design.preset) }</p>
-            }
+            <p class="note">
+                if source.tab == Tab::Rule { { wording::method(design.preset) }{ " " } }
+                { wording::defaults(design.preset, &source.base) }
+            </p>
             <div class="figure">
                 <div>
                     <label class="field">{ label!("experiment-measure") }<Select {options} {selected} {on_change} /></label>

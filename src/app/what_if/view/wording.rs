@@ -3,7 +3,8 @@
 use crate::app::common::view::wording::{self, language};
 use crate::experiment::{Measure, Preset, Published, Setting, Share};
 use crate::label;
-use crate::scenario::InputError;
+use crate::scenario::v1::ProtocolName;
+use crate::scenario::{InputError, Record};
 
 fn computed(prefix: &str, name: &str) -> String {
     label!(&format!("{prefix}{}", name.replace('_', "-")))
@@ -60,6 +61,15 @@ pub fn published(value: Published) -> String {
         Published::Worst(_) => "published-worst",
     };
     label!(message, ms = value.ms())
+}
+
+/// The cluster that the settings of an experiment start from.
+pub fn defaults(preset: Preset, base: &Record) -> String {
+    let mut values = preset.effective_defaults(base);
+    values.protocol =
+        values.protocol.or_else(|| ProtocolName::ALL.into_iter().find(|&it| base.protocol.family() == it.into()));
+    let changes = wording::change_names(&base.protocol).filter(|_| preset != Preset::Figure16);
+    label!("experiment-defaults", values = wording::list([setting(&values)].into_iter().chain(changes)))
 }
 
 /// The fields that a setting changes.

@@ -84,6 +84,12 @@ async function searches({ hunt, shrink }) {
   return { hunt: leaders(found), shrink: leaders(await shrink(found, { condition, progress })), progress: types };
 }
 
+async function experiments({ experiment }) {
+  const settings = [{ nodes: 3, election_timeout_ms: [150, 300], latency_ms: [1, 3] }, { protocol: "kraft" }];
+  const report = await experiment({ preset: "leader_crash", trials: 5, seed: 1, settings });
+  return { experiment: { results: report.results, lines: report.csv().split("\n"), opened: report.open(0, 1).digest() } };
+}
+
 /** Two candidates win the same term, because a node votes twice. */
 function violatingRun(Simulation) {
   const run = new Simulation({ format: 1, protocol: { classic: { off: ["one_vote"] } }, replicas: 3, seed: "1" });
@@ -107,6 +113,7 @@ export async function results(raftwerk) {
       () => Simulation.fromLink("#1.AAEB"), () => Simulation.fromLink("https://example.org/"), () => judgeTrace("nothing"),
     ].map(thrown),
     ...await searches(raftwerk),
+    ...await experiments(raftwerk),
     ...samples(Simulation),
   };
   for (const protocol of ["classic", "kraft"]) {

@@ -156,7 +156,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
     html! {
         <section class="results" ref={section} aria-label={label!("experiment-results")}>
-            <h2 role="status">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
+            <h2 aria-live="polite">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
             <p class="note">
                 if source.tab == Tab::Rule { { wording::method(design.preset) }{ " " } }
                 { wording::defaults(design.preset, &source.base) }

@@ -15,6 +15,7 @@ if (!location.hash) {
   const asked = new URLSearchParams(location.search);
   let isFirst = !location.hash && !asked.has("lesson") && !asked.has("practice") && !asked.has("embed");
   try { isFirst &&= ["run", "lessons", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
+  try { isFirst &&= sessionStorage.getItem("raftwerk.screen.1") === null; } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);
 }
 

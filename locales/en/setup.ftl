@@ -21,6 +21,17 @@ editor-settings = Settings
 editor-kraft = In KRaft, the selected leader is elected at the start of the run, which may increase the epoch.
 editor-start-anyway = Start anyway
 editor-copy = Copy link to table
+editor-share = Share this table
+editor-link = Link to this table
+editor-return = Edit table
+editor-resumed = This is the table that you had open earlier. “Load current state” replaces it with the state of the run.
+editor-unsaved = The browser could not save this table. Copy the link to the table to keep your work.
+editor-draft-name = “{ $title }” ({ $count ->
+        [one] 1 node
+       *[other] { $count } nodes
+    })
+editor-cells-too-long = The cells were not pasted, because the table would have { $count } rows. The limit is { $limit }.
+editor-cells-too-wide = The cells were not pasted, because they have { $count } columns and there is room for only { $limit }.
 editor-status-changed-voters = Majorities are not checked, because the membership changed or a disk was lost in this state’s run.
 editor-status = { $count ->
         [0] No problems found. This does not prove that Raft can reach the state.

@@ -21,6 +21,14 @@ editor-settings = 设置
 editor-kraft = 在 KRaft 中，所选领导者会在运行开始时经选举产生，纪元可能因此增加。
 editor-start-anyway = 仍然开始
 editor-copy = 复制表格链接
+editor-share = 分享此表格
+editor-link = 此表格的链接
+editor-return = 编辑表格
+editor-resumed = 这是你之前打开的表格。“载入当前状态”会用当前运行的状态替换它。
+editor-unsaved = 浏览器无法保存此表格。请复制表格链接以保留内容。
+editor-draft-name = “{ $title }”（{ $count } 个节点）
+editor-cells-too-long = 未粘贴这些单元格：表格将有 { $count } 行，而上限为 { $limit } 行。
+editor-cells-too-wide = 未粘贴这些单元格：它们有 { $count } 列，而此处只能容纳 { $limit } 列。
 editor-status-changed-voters = 该状态来自发生过成员变更或磁盘丢失的运行，因此不检查多数派。
 editor-status = { $count ->
         [0] 未发现问题。这并不证明 Raft 能到达该状态。

@@ -8,6 +8,7 @@ pub mod branches;
 pub mod cluster;
 pub mod common;
 pub mod details;
+pub mod documents;
 pub mod embed;
 pub mod executor;
 pub mod find_violation;
@@ -42,6 +43,8 @@ use crate::app::branches::model::comparison::{Beside, Which};
 use crate::app::cluster::model::actions::Act;
 use crate::app::cluster::view::scene::Scene;
 use crate::app::common::model::environment::Outside;
+use crate::app::documents::model::draft::Draft;
+use crate::app::documents::model::state::Documents;
 use crate::app::find_violation::model::search::{HuntMsg, Hunting};
 use crate::app::import_logs::model::state::{TraceMsg, Traced};
 use crate::app::lessons::model::progress::Bookmark;
@@ -54,6 +57,7 @@ use crate::app::saved_runs::model::current::{Runs, RunsMsg};
 use crate::app::share::model::export::Recording;
 use crate::app::shell::model::view_state::{Look, LookMsg};
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
+use crate::app::state_editor::model::sheet::Sheet;
 use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::app::what_if::model::state::WhatIf;
 use crate::lesson::{Lesson, LessonStart, Words};
@@ -181,6 +185,11 @@ pub struct Page {
     bookmark: Bookmark,
     recording: Recording,
     what_if: WhatIf,
+    documents: Documents,
+    /// The state table of this tab, from the first time that its editor opens.
+    sheet: Option<Draft<Sheet>>,
+    /// Whether the state editor opened with an earlier table instead of the current moment.
+    is_table_resumed: bool,
 }
 
 impl Page {
@@ -189,6 +198,8 @@ impl Page {
     pub fn new(fragment: &str, outside: &mut dyn Outside) -> Self {
         let mut page = Self::empty(outside);
         page.open(RunsMsg::Address(fragment.to_owned()), outside);
+        page.return_to_screen(outside);
+        page.remember_screen(outside);
         page.report_closed_log(outside);
         page.project();
         page
@@ -225,9 +236,13 @@ impl Page {
             bookmark: Bookmark::default(),
             recording: Recording::default(),
             what_if: WhatIf::default(),
+            documents: Documents::default(),
+            sheet: Sheet::restore(outside),
+            is_table_resumed: false,
         };
         page.look.is_close = page.choices.is_close;
         page.look.hidden = menu::model::preview(outside).unwrap_or_default().1;
+        page.recall_screen(outside);
         page
     }
 

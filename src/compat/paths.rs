@@ -10,6 +10,7 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod author {
+        pub use crate::app::walkthrough::model::choices::{ChoiceEdit, field_count};
         pub use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
     }
 
@@ -26,7 +27,15 @@ pub mod page {
     }
 
     #[doc(hidden)]
+    pub mod documents {
+        pub use crate::app::documents::model::history::Direction;
+        pub use crate::app::documents::model::screen::has_shown_document;
+        pub use crate::app::documents::model::state::DocumentMsg;
+    }
+
+    #[doc(hidden)]
     pub mod editor {
+        pub use crate::app::state_editor::model::cells::is_cells;
         pub use crate::app::state_editor::model::draft::{Editor, EditorMsg};
     }
 

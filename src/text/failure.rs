@@ -37,7 +37,7 @@ pub enum Failure {
     WorkerBlocked(String),
     /// No run was found that shows a forecast.
     NoDemonstration,
-    /// An edit of a walkthrough was rejected or not saved, for this reason.
+    /// An edit of a walkthrough or a state table was rejected or not saved, for this reason.
     Walkthrough(String),
     /// These parameters of the URL had no effect.
     IgnoredParameters(String),

@@ -110,8 +110,9 @@ test("a walkthrough is written, reloaded, and played from a link, a file, an emb
     if (note === "Unwanted") await click(page, "Delete step");
   }
   await page.getByText("Choices and answer").click();
-  await page.getByLabel("Choices (").fill("Node one\nNode two");
-  await page.getByLabel("Correct choice").selectOption("Node one");
+  await page.getByLabel("Choice 1", { exact: true }).fill("Node one");
+  await page.getByLabel("Choice 2", { exact: true }).fill("Node two");
+  await page.getByLabel("Choice 1 is correct").check();
   await page.getByLabel("Explanation").fill("It timed out first.");
   await page.clock.resume();
   await page.reload();

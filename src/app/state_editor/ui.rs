@@ -2,18 +2,22 @@
 
 use crate::app::Msg;
 use crate::app::common::ui::browser;
-use crate::app::common::ui::clipboard::CopyButton;
+use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
+use crate::app::documents::model::state::DocumentMsg;
+use crate::app::documents::ui::{drafts, history};
 use crate::app::new_cluster::ui::settings::settings;
 use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::{PanelContext, back};
+use crate::app::state_editor::model::cells::is_cells;
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
+use crate::app::state_editor::model::sheet::Sheet;
 use crate::app::state_editor::view::finding;
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};
-use crate::scenario::plain_names;
+use crate::scenario::{plain, plain_names};
 use crate::setup::{Cell, Column, Role, Row, Table};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -24,11 +28,16 @@ pub struct StateEditorProps {
     pub editor: Rc<Editor>,
     pub on_edit: Callback<EditorMsg>,
     pub on: Callback<Action>,
+    /// What to know about the draft, its undo and redo buttons, and the list of drafts.
+    pub status: Html,
+    pub history: Html,
+    pub drafts: Html,
 }
 
 struct Grid<'a> {
     editor: &'a Rc<Editor>,
     on_edit: &'a Callback<EditorMsg>,
+    on: &'a Callback<Action>,
     family: Family,
     names: Vec<String>,
 }
@@ -73,6 +82,19 @@ impl Grid<'_> {
         .collect()
     }
 
+    /// Takes the paste of a spreadsheet's cells. Any other paste is left to the field or to the table.
+    fn paste_cells(&self, index: usize, column: Column, heading: &str) -> Callback<Event> {
+        let (on, mut columns) = (self.on.clone(), vec![(column, heading.to_owned())]);
+        columns.extend(self.columns().into_iter().skip_while(|(other, _)| *other != column).skip(1));
+        Callback::from(move |event: Event| {
+            if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, &columns[0].1)) {
+                event.prevent_default();
+                event.stop_propagation();
+                on.emit(Action::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
+            }
+        })
+    }
+
     fn input(&self, index: usize, column: Column, heading: &str) -> Html {
         let (row, finding) = (&self.editor.table.rows[index], self.finding_id(Cell::Text(index, column)));
         let default = self.editor.outcome.defaults.get(index).map(|row| row.get(column));
@@ -89,6 +111,7 @@ impl Grid<'_> {
                 <input type="text" {inputmode} autocomplete="off" spellcheck="false" {placeholder} disabled={is_unused}
                     value={row.get(column).to_owned()} aria-label={format!("{}: {heading}", self.node(index))}
                     aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
+                    onpaste={self.paste_cells(index, column, heading)}
                     oninput={self.edit(move |table, event| table.rows[index].set(column, typed(&event)))} />
             </td>
         }
@@ -192,10 +215,10 @@ impl Grid<'_> {
 }
 
 #[component]
-pub fn StateEditor(StateEditorProps { editor, on_edit, on }: &StateEditorProps) -> Html {
+pub fn StateEditor(StateEditorProps { editor, on_edit, on, status, history, drafts }: &StateEditorProps) -> Html {
     let copied = use_state_eq(String::new);
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
-    let grid = Grid { editor, on_edit, family: editor.settings.family, names: plain_names(&names) };
+    let grid = Grid { editor, on_edit, on, family: editor.settings.family, names: plain_names(&names) };
     let outcome = &editor.outcome;
     let action = |text: String, msg: EditorMsg| html! { <button type="button" onclick={on_edit.reform(move |_| msg.clone())}>{ text }</button> };
     let onsubmit = on_edit.reform(|event: SubmitEvent| {
@@ -213,6 +236,7 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on }: &StateEditorProps) 
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("panel-custom-initial-state") }</h1>
             <p class="note">{ label!("panel-initial-state-help") }</p>
+            { status.clone() }
             <label class="field">
                 { label!("editor-paste") }
                 <textarea rows="2" spellcheck="false" placeholder={"S1: 1 1 2\nS2: 1 1 3"} value={editor.pasted.clone()}
@@ -234,11 +258,16 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on }: &StateEditorProps) 
                 { action(label!("editor-load-moment"), EditorMsg::LoadMoment) }
                 { action(label!("editor-load-start"), EditorMsg::LoadStart) }
                 { action(label!("editor-clear"), EditorMsg::Clear) }
+                { history.clone() }
             </p>
             { grid.delays() }
             <details class="editor-settings">
                 <summary>{ label!("editor-settings") }</summary>
                 { settings(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
+            </details>
+            <details>
+                <summary>{ label!("draft-list") }</summary>
+                { drafts.clone() }
             </details>
             <p class="do">
                 <button class="solid" type="submit" disabled={!can_start}>{ start }</button>
@@ -254,10 +283,29 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on }: &StateEditorProps) 
     }
 }
 
+/// Names a draft in the list by its logs.
+fn name(sheet: &Sheet) -> String {
+    let row =
+        |row: &Row| [Column::Name, Column::Log].map(|column| plain(row.get(column), 20)).join(" ").trim().to_owned();
+    let rows: Vec<String> = sheet.table.rows.iter().map(row).filter(|text| !text.is_empty()).collect();
+    let title = if rows.is_empty() { label!("panel-custom-initial-state") } else { plain(&rows.join(" / "), 60) };
+    label!("editor-draft-name", title = title, count = sheet.table.rows.len())
+}
+
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
+    let (Some(editor), Some(draft)) = (&page.editor, &page.sheet) else { return html! {} };
+    let status = html! {
+        <>
+            if page.is_table_resumed && !draft.content().follows_run {
+                <p class="note">{ label!("editor-resumed") }</p>
+            }
+            if draft.is_unsaved() {
+                <p class="wrong" role="alert">{ label!("editor-unsaved") }</p>
+            }
+        </>
+    };
     html! {
-        if let Some(editor) = &page.editor {
-            <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} on={on.clone()} />
-        }
+        <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} on={on.clone()} {status}
+            history={history(draft, on)} drafts={drafts(draft, name, Html::default(), on)} />
     }
 }

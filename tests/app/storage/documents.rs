@@ -108,7 +108,6 @@ fn an_invalid_table_survives_a_reload_and_can_be_shared() {
     tab.send(Msg::Editor(EditorMsg::Paste("1 1 3 2\n1".into())));
     let typed = tab.page.editor.clone().unwrap();
     tab.reload();
-    tab.send(Msg::Look(LookMsg::Show(Panel::Situation)));
     for editor in [tab.page.editor, Tab::at(&Origin::default(), &typed.table.link().unwrap()).page.editor] {
         assert_eq!(editor.map(|it| (it.table, it.outcome.findings.len())), Some((typed.table.clone(), 1)));
     }

@@ -23,7 +23,13 @@ pub struct Browser {
     pub failures: u8,
     pub fragment: String,
     pub lesson: Option<(String, LessonStart)>,
-    tab_items: BTreeMap<String, String>,
+    pub tab_items: BTreeMap<String, String>,
+    /// The longest value that the tab's own storage accepts.
+    pub tab_item_max: Option<usize>,
+    pub date_ms: Option<f64>,
+    /// The user's answer to a confirmation, and how many there have been.
+    pub consents: bool,
+    pub confirmations: usize,
 }
 
 fn key(slot: Slot) -> String {
@@ -58,11 +64,26 @@ impl Outside for Browser {
     }
 
     fn set_tab_item(&mut self, key: &str, value: &str) {
-        self.tab_items.insert(key.into(), value.into());
+        if self.tab_item_max.is_none_or(|max| value.len() <= max) {
+            self.tab_items.insert(key.into(), value.into());
+        }
+    }
+
+    fn date_ms(&self) -> Option<f64> {
+        self.date_ms
+    }
+
+    fn fragment(&self) -> String {
+        self.fragment.clone()
+    }
+
+    fn confirm(&mut self, _: &str) -> bool {
+        self.confirmations += 1;
+        self.consents
     }
 
     fn has_parameter(&self, name: &str) -> bool {
-        name == "chapter" && self.lesson.is_some()
+        ["lesson", "chapter"].contains(&name) && self.lesson.is_some()
     }
 
     fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {

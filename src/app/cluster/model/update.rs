@@ -22,6 +22,7 @@ impl Page {
             self.notice = Some(Notice::Cannot(error));
             return;
         }
+        self.documents.run_has_keys = true;
         let (is_lesson, has_task) = (self.school.lesson().is_some(), self.school.has_task());
         if !has_task {
             self.school.leave();

@@ -80,6 +80,16 @@ pub trait Outside {
         false
     }
 
+    /// The fragment of the URL; empty if it has none.
+    fn fragment(&self) -> String {
+        String::new()
+    }
+
+    /// Asks the user a question before work is discarded. Without a user, the answer is no.
+    fn confirm(&mut self, _question: &str) -> bool {
+        false
+    }
+
     /// Puts a lesson and its chapter into the URL, or removes them.
     fn set_lesson_address(&mut self, _lesson: Option<(&str, LessonStart)>) {}
 }

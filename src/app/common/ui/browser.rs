@@ -79,6 +79,14 @@ impl Outside for Browser {
         query(name).is_some()
     }
 
+    fn fragment(&self) -> String {
+        fragment()
+    }
+
+    fn confirm(&mut self, question: &str) -> bool {
+        window().confirm_with_message(question).unwrap_or(false)
+    }
+
     fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
         address::set_lesson(lesson);
     }

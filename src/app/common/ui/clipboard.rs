@@ -4,6 +4,11 @@ use crate::label;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
+/// The text of a `paste` event.
+pub fn pasted_text(event: &Event) -> Option<String> {
+    wasm_bindgen::JsCast::dyn_ref::<web_sys::ClipboardEvent>(event)?.clipboard_data()?.get_data("text/plain").ok()
+}
+
 #[derive(PartialEq, Properties)]
 pub struct ManualCopyProps {
     pub text: String,

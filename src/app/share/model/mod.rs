@@ -2,4 +2,5 @@
 
 pub mod export;
 pub mod links;
+pub mod subject;
 pub mod video;

@@ -51,6 +51,8 @@ impl SharedWalkthrough {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
     pub walkthrough: Option<SharedWalkthrough>,
+    /// Whether that walkthrough is on screen, and therefore selected at first.
+    pub starts_with_walkthrough: bool,
     /// Opens the walkthrough editor.
     pub on_author: Callback<()>,
     /// The links to this moment and to the start.
@@ -77,6 +79,7 @@ pub struct ShareProps {
 pub fn Share(props: &ShareProps) -> Html {
     let ShareProps {
         walkthrough,
+        starts_with_walkthrough,
         on_author,
         links,
         code,
@@ -90,7 +93,7 @@ pub fn Share(props: &ShareProps) -> Html {
         on_open,
         on,
     } = props;
-    let place = use_state_eq(|| if walkthrough.is_some() { links.len() } else { 0 });
+    let place = use_state_eq(|| if *starts_with_walkthrough { links.len() } else { 0 });
     // The text that was copied last: another one is not, even if it stands in the same place.
     let copied = use_state_eq(String::new);
     // Each field changes its own part of the question.
@@ -199,6 +202,31 @@ fn share_walkthrough(shared: &SharedWalkthrough, on_author: &Callback<()>, copie
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct ShareTableProps {
+    /// The URL fragment, or why there is none.
+    link: Result<String, String>,
+    on: Callback<Action>,
+}
+
+#[component]
+fn ShareTable(ShareTableProps { link, on }: &ShareTableProps) -> Html {
+    let copied = use_state_eq(String::new);
+    html! {
+        <section aria-label={label!("page-share")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
+            { match link {
+                Ok(fragment) => link_controls(&format!("{}#{fragment}", browser::address()), &label!("editor-link"), &copied),
+                Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
+            } }
+            <p class="acts">
+                <button type="button" onclick={on.reform(|_| Action::ShowPanel("state_editor"))}>{ label!("editor-return") }</button>
+            </p>
+        </section>
+    }
+}
+
 /// A line that opens what stands below it, and scrolls there: it may lie below what is seen.
 fn row(says: String, what: String, inside: Html) -> Html {
     let show = Callback::from(|event: Event| {
@@ -299,11 +327,15 @@ fn Takes(props: &TakesProps) -> Html {
 }
 
 pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+    if let Some(table) = page.shared_table() {
+        return html! { <ShareTable link={table.link().map_err(|error| language().bad_link(&error).1)} on={on.clone()} /> };
+    }
     let address = page.address_of_view(&browser::address());
     let lesson = page.school.latest().filter(|course| course.walkthrough().is_none());
     html! {
         <Share links={links::links(session, &address, &page.look.asks)} asks={page.look.asks.clone()}
-            walkthrough={page.shared_walkthrough().map(SharedWalkthrough::new)}
+            walkthrough={page.offered_walkthrough().map(SharedWalkthrough::new)}
+            starts_with_walkthrough={page.shared_walkthrough().is_some()}
             class={lesson.map(|course| links::lesson(course, session, &address))}
             code={page.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
             title={session.settings().title.clone()} here_us={session.playhead_us()}

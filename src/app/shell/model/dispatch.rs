@@ -30,6 +30,8 @@ impl Page {
             if self.traced.is_some() { self.update_trace(msg, outside) } else { self.update_run(msg, words, outside) };
         if draws == Draws::All {
             self.update_bookmark(outside);
+            // A lesson may have changed the URL.
+            self.remember_screen(outside);
         }
         draws
     }
@@ -92,7 +94,10 @@ impl Page {
                 }
                 self.keep_edit(outside);
             }
-            Msg::School(SchoolMsg::Begin(files, start)) => self.start_lesson(files, start, outside),
+            Msg::School(SchoolMsg::Begin(files, start)) => {
+                self.start_lesson(files, start, outside);
+                self.return_to_screen(outside);
+            }
             Msg::School(msg) => {
                 self.look.explained = None;
                 self.learn(msg);
@@ -172,20 +177,23 @@ impl Page {
             self.notice = Some(Notice::WasHidden);
         }
         self.keep(outside);
+        self.retry_drafts(outside);
     }
 
     fn leave(&mut self, outside: &mut dyn Outside) -> Draws {
         self.keep(outside);
+        self.retry_drafts(outside);
         Draws::Nothing
     }
 
-    fn finish_update(&mut self, outside: &mut dyn Outside) -> Draws {
+    pub(crate) fn finish_update(&mut self, outside: &mut dyn Outside) -> Draws {
         // A search runs only while its panel is visible.
         let is_closed = self.look.panel != Panel::Hunt;
         if (self.is_hidden || is_closed) && self.hunting.stop() || is_closed && self.what_if.stop() {
             outside.hunt("");
         }
         self.sync_editor(outside);
+        self.remember_screen(outside);
         self.project();
         self.note_finished(outside);
         Draws::All

@@ -3,6 +3,7 @@
 use super::keyboard::Key;
 use crate::app::Msg;
 use crate::app::common::ui::svg::Press;
+use crate::app::documents::model::state::DocumentMsg;
 use crate::app::protocol_view::model::frames::FrameMsg;
 use crate::app::share::ui::downloads::Format;
 use crate::app::what_if::model::state::WhatIfMsg;
@@ -20,6 +21,8 @@ pub enum Action {
     ShowPanel(&'static str),
     ClosePanel,
     WhatIf(WhatIfMsg),
+    /// A message for the editor that is open.
+    Document(DocumentMsg),
     /// Collapses or maximises a frame of the workspace.
     Frames(FrameMsg),
     /// Shows the arguments and actions of a next event, or of none.

@@ -1,9 +1,10 @@
 //! Maps key presses to actions, unless the focused element handles the key itself.
 
+use crate::app::Msg;
+use crate::app::documents::model::history::Direction;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::shortcuts::Shortcut;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
-use crate::app::{FuturesMsg, Msg};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -17,6 +18,8 @@ pub enum Key {
     Press(web_sys::Element),
     /// A key that the model interprets.
     Shortcut(Shortcut),
+    /// Undo or redo, and whether the focus is in the editor of a document.
+    History(Direction, bool),
 }
 
 /// Whether the element in focus wants a key for itself.
@@ -37,6 +40,16 @@ fn thing(event: &KeyboardEvent) -> Option<web_sys::Element> {
     element.closest("[role=button]").ok()?
 }
 
+fn history_key(event: &KeyboardEvent) -> Option<Direction> {
+    match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+        _ if !event.ctrl_key() && !event.meta_key() => None,
+        ("z", false) => Some(Direction::Undo),
+        ("z", true) => Some(Direction::Redo),
+        ("y", false) if event.ctrl_key() => Some(Direction::Redo),
+        _ => None,
+    }
+}
+
 /// What a key asks for, if it asks for anything.
 pub fn key(event: &KeyboardEvent) -> Option<Key> {
     // Safari ends a composition before its last key event, which then has only this code to show for it.
@@ -52,17 +65,16 @@ pub fn key(event: &KeyboardEvent) -> Option<Key> {
     if let (" " | "Enter", Some(thing)) = (event.key().as_str(), thing(event)) {
         return Some(Key::Press(thing));
     }
-    if is_taken(event) {
+    // The browser's own history covers one field at a time, so the editors of documents replace it.
+    let target = event.target_dyn_into::<web_sys::Element>();
+    let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .author"), Ok(Some(_))));
+    if let Some(direction) = history_key(event).filter(|_| is_in_editor || !is_taken(event)) {
+        return Some(Key::History(direction, is_in_editor));
+    }
+    if is_taken(event) || event.ctrl_key() || event.meta_key() {
         return None;
     }
     let (key, is_shifted) = (event.key(), event.shift_key());
-    if event.ctrl_key() || event.meta_key() {
-        return match (key.to_ascii_lowercase().as_str(), is_shifted) {
-            ("z", false) => Some(Key::Page(Msg::Futures(FuturesMsg::Undo))),
-            ("z", true) => Some(Key::Page(Msg::Futures(FuturesMsg::Redo))),
-            _ => None,
-        };
-    }
     let time = |msg: TimeMsg| Some(Key::Page(Msg::Time(msg)));
     match key.as_str() {
         " " => time(TimeMsg::PlayPause),

@@ -19,6 +19,12 @@ fn imported(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<Action>
     Some(Action::Page(Msg::Trace(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg))))
 }
 
+/// Makes the browser ask before the page is closed or replaced, until the listener is dropped.
+pub fn ask_before_leaving() -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&window(), "beforeunload", options, Event::prevent_default)
+}
+
 /// Listens. Dropping the listeners ends that.
 pub fn listen(tell: &Callback<Action>) -> Vec<EventListener> {
     let on = |target: &web_sys::EventTarget, name: &'static str, msg: fn(&Event) -> Option<Action>| {

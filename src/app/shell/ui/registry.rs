@@ -13,7 +13,7 @@ pub static PANELS: &[PanelEntry] = &[
     PanelEntry { id: "state_editor", menu: Some((SETUP, "panel-custom-initial-state")), view: state_editor::ui::panel },
     PanelEntry { id: "network", menu: Some((SETUP, "panel-network-and-clients")), view: network::ui::form::panel },
     PanelEntry { id: "membership", menu: Some((SETUP, "members")), view: membership::ui::panel },
-    PanelEntry { id: "walkthrough", menu: Some((SETUP, "walkthrough")), view: walkthrough::ui::panel },
+    PanelEntry { id: "walkthrough", menu: Some((SETUP, "walkthrough")), view: walkthrough::ui::editor::panel },
     PanelEntry { id: "import_logs", menu: Some((SETUP, "trace-open")), view: import_logs::ui::sidebar::panel },
     PanelEntry { id: "safety", menu: Some((ANALYSIS, "panel-safety")), view: safety::ui::panel },
     PanelEntry { id: "what_if", menu: Some((ANALYSIS, "what-if")), view: what_if::ui::screen::screen },

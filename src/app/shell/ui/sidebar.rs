@@ -11,7 +11,7 @@ use crate::app::saved_runs::ui::opening::{bad_link, opening};
 use crate::app::shell::model::view_state::Panel;
 use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::PanelContext;
-use crate::app::walkthrough::ui::author_bar;
+use crate::app::walkthrough::ui::editor::author_bar;
 use crate::app::{Msg, Page};
 use crate::session::Session;
 use std::rc::Rc;

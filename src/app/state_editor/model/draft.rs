@@ -1,7 +1,8 @@
-//! The state and the messages of the state editor.
+//! The messages of the state editor, and what it shows of a [`Sheet`].
 
+use super::sheet::Sheet;
 use crate::app::new_cluster::model::Draft;
-use crate::setup::{Outcome, Problem, Table};
+use crate::setup::{Outcome, Problem, Table, evaluate};
 
 #[derive(Clone, Debug)]
 pub enum EditorMsg {
@@ -24,13 +25,13 @@ pub struct Editor {
 }
 
 impl Editor {
-    pub(super) fn new(table: Table) -> Self {
+    pub(super) fn of(sheet: &Sheet) -> Self {
         Self {
-            settings: Draft::of(&table.settings()),
-            outcome: Outcome::default(),
-            table,
-            pasted: String::new(),
-            paste_error: None,
+            table: sheet.table.clone(),
+            settings: sheet.settings(),
+            pasted: sheet.pasted.clone(),
+            paste_error: sheet.table.clone().paste(&sheet.pasted).err(),
+            outcome: evaluate(&sheet.table),
         }
     }
 }

@@ -1,4 +1,7 @@
 //! State and update logic.
 
+pub mod cells;
 pub mod draft;
+pub mod merge;
+pub mod sheet;
 pub mod update;

@@ -1,72 +1,132 @@
-//! Applies edits to the state table. An edited table survives closing the editor and reloading, until the run advances.
+//! Applies edits to the state table. An edited or received table stays in the editor until a run is started from it or
+//! the user replaces it.
 
+use super::cells;
 use super::draft::{Editor, EditorMsg};
+use super::sheet::Sheet;
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;
-use crate::app::new_cluster::model::Draft;
+use crate::app::documents::model::draft::{Draft, Target};
+use crate::app::documents::model::state::{DocumentMsg, Kind};
+use crate::app::documents::model::typing::Keystroke;
 use crate::app::protocol_view::model::options::Pane;
 use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::shell::model::view_state::{LookMsg, Panel};
-use crate::session::Session;
-use crate::setup::{Table, evaluate};
+use crate::app::shell::model::view_state::Panel;
+use crate::label;
+use crate::setup::Table;
 
-/// The per-tab item that holds the digest of the moment and the link of the table.
-const TAB_TABLE: &str = "table";
-
-fn moment_key(session: &Session) -> String {
-    format!("{:x}-{} ", session.digests().state, session.playhead_us())
+/// The table that a pasted text describes, with the settings of `table`.
+fn read(text: &str, table: &Table) -> Option<Table> {
+    let mut read = table.clone();
+    read.rows.clear();
+    read.paste(text).ok()?;
+    (!read.rows.is_empty()).then_some(read)
 }
 
 impl Page {
     /// Creates the editor when its panel opens, and drops it when the panel closes.
-    pub(crate) fn sync_editor(&mut self, outside: &dyn Outside) {
-        match self.session() {
-            _ if self.look.panel != Panel::Situation => self.editor = None,
-            Some(session) if self.editor.is_none() => {
-                let stored = outside.tab_item(TAB_TABLE).unwrap_or_default();
-                let draft = stored.strip_prefix(&moment_key(session)).and_then(|link| Table::from_link(link).ok()?);
-                self.open_table(draft.unwrap_or_else(|| Table::at_moment(session)));
+    pub(crate) fn sync_editor(&mut self, outside: &mut dyn Outside) {
+        if self.look.panel != Panel::Situation {
+            self.editor = None;
+            self.sheet.iter_mut().for_each(Draft::end_typing);
+        } else if self.editor.is_none() {
+            let follows_run = self.sheet.as_ref().is_none_or(|draft| draft.content().follows_run);
+            if let Some(current) = self.session().filter(|_| follows_run).map(Sheet::at_moment) {
+                self.sheet.get_or_insert_with(|| Draft::new(current.clone())).amend(current, outside);
+            } else if let Some(draft) = &mut self.sheet {
+                draft.save(outside);
             }
-            _ => {}
+            self.reopen_table();
         }
     }
 
-    pub(crate) fn open_table(&mut self, table: Table) {
-        self.look.close();
-        self.look.update(LookMsg::Show(Panel::Situation));
-        self.show_editor(Editor::new(table));
+    /// Opens the editor with the table that this tab has.
+    pub(crate) fn reopen_table(&mut self) {
+        let Some(draft) = &self.sheet else { return };
+        self.is_table_resumed = !draft.content().follows_run;
+        self.editor = Some(Editor::of(draft.content()));
+        self.look.show("state_editor");
     }
 
-    fn show_editor(&mut self, mut editor: Editor) {
-        editor.outcome = evaluate(&editor.table);
-        self.editor = Some(editor);
+    /// Opens a received table as a draft of its own.
+    pub(crate) fn open_table(&mut self, table: Table, outside: &mut dyn Outside) {
+        let sheet = Sheet::new(table);
+        self.sheet.get_or_insert_with(|| Draft::new(sheet.clone()));
+        self.switch_table(Target::Content(sheet), outside);
+        self.reopen_table();
+        self.is_table_resumed = false;
+    }
+
+    fn switch_table(&mut self, target: Target<Sheet>, outside: &mut dyn Outside) {
+        if self.sheet.as_mut().is_some_and(|draft| !draft.switch(target, outside)) {
+            self.reject_edit(label!("draft-not-left"));
+        }
+    }
+
+    /// Applies a change as one undo step. The change returns the keystroke that caused it, if one did.
+    fn change_sheet(&mut self, change: impl FnOnce(&mut Sheet) -> Option<Keystroke>, outside: &mut dyn Outside) {
+        let Some(draft) = &mut self.sheet else { return };
+        let mut sheet = draft.content().clone();
+        let keystroke = change(&mut sheet);
+        sheet.follows_run &= sheet == *draft.content();
+        draft.edit(sheet, keystroke, outside);
+    }
+
+    fn replace_sheet(&mut self, sheet: Sheet, outside: &mut dyn Outside) {
+        if let Some(draft) = &mut self.sheet {
+            draft.edit(sheet, None, outside);
+        }
+    }
+
+    fn show_sheet(&mut self, outside: &mut dyn Outside) {
+        self.editor = self.sheet.as_ref().map(|draft| Editor::of(draft.content()));
+        self.leave_link(Kind::Table, outside);
     }
 
     pub(crate) fn update_editor(&mut self, msg: EditorMsg, outside: &mut dyn Outside) {
-        let (Some(session), Some(mut editor)) = (self.session(), self.editor.clone()) else { return };
+        let (Some(session), Some(editor)) = (self.session(), &self.editor) else { return };
         match msg {
-            EditorMsg::Set(table) => editor.table = table,
-            EditorMsg::Paste(text) => (editor.paste_error, editor.pasted) = (editor.table.paste(&text).err(), text),
-            EditorMsg::Settings(draft) => {
-                let error =
-                    draft.record(&editor.table.settings()).map(|record| editor.table.set_settings(&record)).err();
-                editor.settings = Draft { error, ..draft };
+            EditorMsg::Set(table) => self.change_sheet(|sheet| sheet.set_table(table), outside),
+            EditorMsg::Paste(text) => {
+                let table = read(&text, &editor.table);
+                self.change_sheet(|sheet| sheet.set_pasted(text, table), outside);
             }
-            EditorMsg::LoadMoment => editor = Editor::new(Table::at_moment(session)),
-            EditorMsg::LoadStart => editor = Editor::new(Table::at_start(session)),
-            EditorMsg::Clear => editor = Editor::new(Table::empty(&editor.table.settings())),
-            EditorMsg::Start => {
-                let Some(run) = editor.outcome.run.filter(|_| editor.settings.error.is_none()) else { return };
-                outside.set_tab_item(TAB_TABLE, "");
-                self.open(RunsMsg::Begin(Box::new(run)), outside);
-                self.look.is_close = true;
-                if self.protocol.pane == Pane::Next && self.session().is_some_and(|run| run.leader().is_none()) {
-                    self.protocol.pane = Pane::Election;
-                }
-                return;
-            }
+            EditorMsg::Settings(form) => self.change_sheet(|sheet| sheet.set_settings(form), outside),
+            EditorMsg::LoadMoment => self.replace_sheet(Sheet::at_moment(session), outside),
+            EditorMsg::LoadStart => self.replace_sheet(Sheet::new(Table::at_start(session)), outside),
+            EditorMsg::Clear => self.replace_sheet(Sheet::new(Table::empty(&editor.table.settings())), outside),
+            EditorMsg::Start => return self.start_from_table(outside),
         }
-        outside.set_tab_item(TAB_TABLE, &(moment_key(session) + &editor.table.link().unwrap_or_default()));
-        self.show_editor(editor);
+        self.show_sheet(outside);
+    }
+
+    /// The saved run takes the place of the draft. The typed table is one undo step away.
+    fn start_from_table(&mut self, outside: &mut dyn Outside) {
+        let editor = self.editor.as_ref().filter(|editor| editor.settings.error.is_none());
+        let Some(run) = editor.and_then(|editor| editor.outcome.run.clone()) else { return };
+        self.open(RunsMsg::Begin(Box::new(run)), outside);
+        if let Some(current) = self.session().filter(|_| self.runs.warning().is_none()).map(Sheet::at_moment) {
+            self.replace_sheet(current, outside);
+        }
+        self.look.is_close = true;
+        if self.protocol.pane == Pane::Next && self.session().is_some_and(|run| run.leader().is_none()) {
+            self.protocol.pane = Pane::Election;
+        }
+    }
+
+    pub(crate) fn edit_table(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
+        let (Some(session), Some(editor)) = (self.session(), &self.editor) else { return };
+        match msg {
+            DocumentMsg::Travel(direction) => self.sheet.iter_mut().for_each(|draft| draft.travel(direction, outside)),
+            DocumentMsg::Open(id) => self.switch_table(Target::Stored(id), outside),
+            DocumentMsg::Restore(index) => self.switch_table(Target::Deleted(index), outside),
+            DocumentMsg::New => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),
+            DocumentMsg::Delete => self.replace_sheet(Sheet::at_moment(session), outside),
+            DocumentMsg::PasteCells(row, columns, text) => match cells::fill(&editor.table, row, &columns, &text) {
+                Ok(table) => self.change_sheet(|sheet| sheet.set_table(table).and(None), outside),
+                Err(reason) => self.reject_edit(reason),
+            },
+        }
+        self.show_sheet(outside);
     }
 }

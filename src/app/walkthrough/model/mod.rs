@@ -1,6 +1,6 @@
 //! State and update logic.
 
-pub mod drafts;
+pub mod choices;
 pub mod editor;
 pub mod open;
 pub mod update;

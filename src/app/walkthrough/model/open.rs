@@ -2,6 +2,7 @@
 
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;
+use crate::app::documents::model::draft::Target;
 use crate::app::saved_runs::model::current::Source;
 use crate::app::saved_runs::model::input::{self, Document};
 use crate::lesson::Course;
@@ -33,9 +34,12 @@ impl Page {
             outside.clear_address();
         }
         match document {
-            Document::Walkthrough(draft) if draft.check_text().is_err() => self.edit_copy(draft, outside),
+            Document::Walkthrough(draft) if draft.check_text().is_err() => {
+                self.switch_draft(Target::Content(draft), outside);
+                self.finish_authoring(outside);
+            }
             Document::Walkthrough(walkthrough) => self.play_walkthrough(walkthrough, 0),
-            Document::Table(table) => self.open_table(table),
+            Document::Table(table) => self.open_table(table, outside),
         }
         Ok(true)
     }
@@ -55,11 +59,13 @@ impl Page {
         }
     }
 
-    /// Goes to a step, counted from 1, or to the nearest one.
+    /// Goes to a step, counted from 1, or to the nearest one. An open panel stays open.
     pub(crate) fn go_to_walkthrough_step(&mut self, number: usize) {
         if let Some(walkthrough) = self.walkthrough().cloned() {
             let step = number.clamp(1, walkthrough.steps.len()) - 1;
+            let panel = self.look.panel_id();
             self.play_walkthrough(walkthrough, step);
+            self.look.show(panel);
         }
     }
 

@@ -1,77 +1,104 @@
 //! Applies edits to the draft of a walkthrough.
 
-use super::editor::{Author, AuthorMsg};
+use super::editor::{AuthorMsg, keystroke};
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;
+use crate::app::documents::model::draft::Target;
+use crate::app::documents::model::history::Direction;
+use crate::app::documents::model::state::{DocumentMsg, Kind};
+use crate::app::documents::model::typing::{Field, Keystroke};
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::label;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
-use crate::text::{Failure, Notice};
+
+const TITLE_FIELD: Field = (usize::MAX, 0);
 
 impl Page {
     pub(crate) fn update_author(&mut self, msg: AuthorMsg, outside: &mut dyn Outside) {
         self.notice = None;
-        let is_destructive = matches!(msg, AuthorMsg::Delete(_) | AuthorMsg::DeleteDraft | AuthorMsg::Recapture(_));
-        let undo = std::mem::replace(&mut self.author.undo, is_destructive.then(|| self.author.draft.clone()));
-        let count = self.author.draft.steps.len();
+        let (mut draft, mut typed) = (self.author.draft.clone(), None);
+        let count = draft.steps.len();
         match msg {
-            AuthorMsg::Open => match self.walkthrough().filter(|&played| *played != self.author.draft) {
-                Some(played) => self.edit_copy(played.clone(), outside),
+            AuthorMsg::Open => match self.walkthrough().cloned() {
+                Some(played) => self.switch_draft(Target::Content(played), outside),
                 None => self.show_author(),
             },
             AuthorMsg::Close => {
                 self.author.is_active = false;
                 self.look.close();
             }
-            AuthorMsg::Switch(id) => self.switch_draft(id.and_then(|id| Author::load(id, outside)).unwrap_or_default()),
-            AuthorMsg::Title(title) => self.author.draft.title = title,
-            AuthorMsg::Add if count >= STEPS_MAX => self.reject(label!("author-too-many-steps", limit = STEPS_MAX)),
-            AuthorMsg::Add => {
-                let step = self.capture_step();
-                self.author.draft.steps.extend(step);
-                self.author.selected = count;
-                self.show_author();
+            AuthorMsg::Switch(Some(id)) => self.switch_draft(Target::Stored(id), outside),
+            AuthorMsg::Switch(None) => self.switch_draft(Target::Content(Walkthrough::default()), outside),
+            AuthorMsg::Title(title) => {
+                typed = Keystroke::of(TITLE_FIELD, &draft.title, &title);
+                draft.title = title;
             }
-            AuthorMsg::Select(index) if index < count => self.select_step(index, outside),
-            AuthorMsg::Edit(index, step) if index < count => self.author.draft.steps[index] = step,
+            AuthorMsg::Add if count >= STEPS_MAX => {
+                self.reject_edit(label!("author-too-many-steps", limit = STEPS_MAX));
+            }
+            AuthorMsg::Add => {
+                draft.steps.extend(self.capture_step());
+                self.show_author();
+                self.author.selected = count;
+            }
+            AuthorMsg::Select(index) => self.select_step(index, outside),
+            AuthorMsg::Edit(index, step) if index < count => {
+                typed = keystroke(index, &draft.steps[index], &step);
+                draft.steps[index] = step;
+            }
             AuthorMsg::Recapture(index) if index < count => {
                 if let Some(Step { link, view, .. }) = self.capture_step() {
-                    let step = &mut self.author.draft.steps[index];
-                    (step.link, step.view) = (link, view);
+                    (draft.steps[index].link, draft.steps[index].view) = (link, view);
                 }
             }
             AuthorMsg::Swap(from, to) if from.max(to) < count => {
-                self.author.draft.steps.swap(from, to);
+                draft.steps.swap(from, to);
                 self.author.selected = to;
             }
-            AuthorMsg::Delete(index) if index < count => drop(self.author.draft.steps.remove(index)),
-            AuthorMsg::DeleteDraft => self.author.draft = Walkthrough::default(),
-            AuthorMsg::Undo if let Some(draft) = undo => self.author.draft = draft,
-            AuthorMsg::Preview if self.author.draft.link().is_ok() => {
+            AuthorMsg::Delete(index) if index < count => drop(draft.steps.remove(index)),
+            AuthorMsg::DeleteDraft => draft = Walkthrough::default(),
+            AuthorMsg::Undo => return self.edit_walkthrough(&DocumentMsg::Travel(Direction::Undo), outside),
+            AuthorMsg::Preview if draft.link().is_ok() => {
                 self.keep(outside);
-                self.play_walkthrough(self.author.draft.clone(), 0);
+                self.play_walkthrough(draft.clone(), 0);
             }
             _ => {}
         }
-        self.author.save(outside);
-    }
-
-    pub(crate) fn edit_copy(&mut self, draft: Walkthrough, outside: &mut dyn Outside) {
-        self.switch_draft(Author { draft, ..Author::default() });
-        self.author.save(outside);
-    }
-
-    fn switch_draft(&mut self, author: Author) {
-        if self.author.is_unsaved {
-            self.reject(label!("author-cannot-switch"));
+        // The public copy is still the draft as it was before this message.
+        if draft == self.author.draft {
+            self.author.stored.end_typing();
+            self.author.stored.save(outside);
         } else {
-            self.author = author;
+            self.author.stored.edit(draft, typed, outside);
+        }
+        self.finish_authoring(outside);
+    }
+
+    pub(crate) fn edit_walkthrough(&mut self, msg: &DocumentMsg, outside: &mut dyn Outside) {
+        match *msg {
+            DocumentMsg::Travel(direction) => self.author.travel(direction, outside),
+            DocumentMsg::Open(id) => return self.update_author(AuthorMsg::Switch(Some(id)), outside),
+            DocumentMsg::Restore(index) => self.switch_draft(Target::Deleted(index), outside),
+            DocumentMsg::New => return self.update_author(AuthorMsg::Switch(None), outside),
+            DocumentMsg::Delete => return self.update_author(AuthorMsg::DeleteDraft, outside),
+            DocumentMsg::PasteCells(..) => {}
+        }
+        self.finish_authoring(outside);
+    }
+
+    pub(super) fn finish_authoring(&mut self, outside: &mut dyn Outside) {
+        self.author.refresh();
+        self.documents.run_has_keys = false;
+        self.leave_link(Kind::Walkthrough, outside);
+    }
+
+    pub(super) fn switch_draft(&mut self, target: Target<Walkthrough>, outside: &mut dyn Outside) {
+        if !self.author.stored.switch(target, outside) {
+            self.reject_edit(label!("draft-not-left"));
+        } else if *self.author.stored.content() != self.author.draft {
+            self.author.selected = usize::MAX;
         }
         self.show_author();
-    }
-
-    fn reject(&mut self, reason: String) {
-        self.notice = Some(Notice::Failed(Failure::Walkthrough(reason)));
     }
 
     fn show_author(&mut self) {
@@ -88,26 +115,20 @@ impl Page {
 
     fn capture_step(&mut self) -> Option<Step> {
         if self.session()?.position() > EVENTS_MAX {
-            self.reject(label!("author-run-too-long", limit = EVENTS_MAX));
+            self.reject_edit(label!("author-run-too-long", limit = EVENTS_MAX));
             return None;
         }
         Some(Step { view: self.view_name().to_owned(), ..Step::at(self.session()?) })
     }
 
     /// Shows a step's moment, in the user's own run if one of its branches has that moment.
-    fn select_step(&mut self, index: usize, outside: &mut dyn Outside) {
+    pub(crate) fn select_step(&mut self, index: usize, outside: &mut dyn Outside) {
+        let Some(step) = self.author.draft.steps.get(index).cloned() else { return };
         self.author.selected = index;
         self.keep(outside);
         self.school.go_away();
-        if self.load_step(&self.author.draft.steps[index].clone(), false) {
+        if self.load_step(&step, false) {
             self.runs.return_to_own_moment();
         }
-    }
-
-    /// The walkthrough that *Share* offers: the one being played, or else the open draft.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn shared_walkthrough(&self) -> Option<&Walkthrough> {
-        self.walkthrough().or(Some(&self.author.draft).filter(|draft| self.author.is_active && !draft.steps.is_empty()))
     }
 }

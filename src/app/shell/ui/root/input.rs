@@ -3,7 +3,7 @@
 use super::Root;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::common::ui::bridge::Bridge;
-use crate::app::common::ui::browser;
+use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::svg::Press;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::list;
@@ -40,6 +40,10 @@ impl Root {
     pub(super) fn press(&mut self, key: Key) -> Draws {
         match key {
             Key::Page(msg) => self.dispatch(msg),
+            Key::History(direction, is_in_editor) => {
+                self.page.press_history_key(direction, is_in_editor, &mut Browser);
+                self.redraw()
+            }
             Key::Next => {
                 if let Ok(Some(button)) = document().query_selector(".solid, .moves .next") {
                     button.unchecked_into::<web_sys::HtmlElement>().click();

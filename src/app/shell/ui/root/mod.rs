@@ -6,7 +6,7 @@ pub mod regions;
 pub mod screens;
 
 use super::header::header;
-use super::listeners::listen;
+use super::listeners::{ask_before_leaving, listen};
 use super::panel::PanelContext;
 use super::sidebar::{has_drawer, sidebar};
 use super::sizes::Sizes;
@@ -19,6 +19,7 @@ use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::svg::Press;
 use crate::app::common::view::wording::{PRODUCT, language, speak};
+use crate::app::documents::model::screen::has_shown_document;
 use crate::app::help::ui::legend::marks;
 use crate::app::import_logs::ui::report;
 use crate::app::lessons::model::state::{SchoolMsg, finished};
@@ -60,6 +61,7 @@ pub fn begin() {
     let fragment = browser::fragment();
     let is_first = [Slot::Run, Slot::Lessons].into_iter().all(|slot| Browser.read(slot).is_none())
         && fragment.is_empty()
+        && !has_shown_document(&Browser)
         && browser::query("lesson").is_none()
         && !browser::is_embedded();
     let lesson = lesson::first(language().first_lesson()).filter(|_| is_first);
@@ -110,6 +112,8 @@ pub struct Root {
     lessons: All,
     /// The experiment in the URL, until its base run has opened.
     experiment: Option<String>,
+    /// Present while a draft could not be stored.
+    leave_guard: Option<EventListener>,
     _listeners: Vec<EventListener>,
 }
 
@@ -146,6 +150,7 @@ impl Component for Root {
             awaits_lesson: false,
             lessons: Rc::default(),
             experiment: None,
+            leave_guard: None,
             _listeners: listen(&ctx.link().callback(|msg: Action| msg)),
         };
         root.page.restore_view(!browser::fragment().is_empty(), browser::query);
@@ -191,6 +196,10 @@ impl Component for Root {
             }
             Action::WhatIf(msg) => {
                 self.page.what_if(msg, &mut Browser);
+                self.redraw()
+            }
+            Action::Document(msg) => {
+                self.page.edit_document(msg, &mut Browser);
                 self.redraw()
             }
             Action::ClosePanel => self.close_panel(),
@@ -415,6 +424,7 @@ impl Root {
             ""
         };
         browser::set_root(theme, view);
+        self.leave_guard = self.page.has_unsaved_draft().then(ask_before_leaving);
         self.has_stale_panels = true;
         self.refresh_panels();
         let Some(scene) = &self.page.scene else { return };

@@ -2,6 +2,8 @@
 
 use super::Root;
 use crate::app::common::ui::address;
+use crate::app::common::ui::browser::Browser;
+use crate::app::documents::model::state::Kind;
 use crate::app::import_logs::model::state::TraceMsg;
 use crate::app::shell::model::view_state::Panel;
 use crate::app::{Draws, Msg};
@@ -34,6 +36,11 @@ impl Root {
                 // The replay has used up the entry, and the report needs one too.
                 address::set_overlay(self.screen());
                 self.dispatch(Msg::Trace(TraceMsg::Report))
+            }
+            None if self.page.open_editor() == Some(Kind::Table) => {
+                // The entry below the editor's still has the link with which the table arrived.
+                self.page.leave_link(Kind::Table, &mut Browser);
+                self.close_panel()
             }
             None if self.screen().is_some() => self.close_panel(),
             None => Draws::Nothing,

@@ -1,10 +1,10 @@
 //! The walkthrough editor, and its controls beside the run.
 
+use super::choices::choices;
 use crate::app::Msg;
-use crate::app::common::ui::browser;
 use crate::app::common::ui::number_field::typed;
-use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
+use crate::app::documents::ui::{drafts, history};
 use crate::app::share::ui::downloads;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::panel::{PanelContext, back};
@@ -12,7 +12,6 @@ use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::label;
 use crate::lesson::walkthrough::{CHOICES_MAX, NOTE_MAX, STEPS_MAX, Step, StepError, Walkthrough};
 use crate::scenario::plain;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// A button that is disabled without a message. It stays focusable, so that moving a step to an end keeps the focus.
@@ -32,20 +31,6 @@ fn error(error: Option<StepError>) -> Html {
     html! { <p class="wrong" role="alert">{ text }</p> }
 }
 
-/// Replaces the choices. The correct one follows its text if that has moved to another line.
-fn set_choices(step: &mut Step, text: String) {
-    let choices: Vec<String> = text.split('\n').map(str::to_owned).filter(|_| !text.is_empty()).collect();
-    step.right = step.right.and_then(|right| {
-        let edited = (choices.len() == step.choices.len()).then_some(right);
-        choices
-            .iter()
-            .position(|it| Some(it) == step.choices.get(right))
-            .or(edited)
-            .filter(|&at| choices.get(at).is_some_and(|it| !it.trim().is_empty()))
-    });
-    step.choices = choices;
-}
-
 fn step_form(index: usize, step: &Step, count: usize, on: &Callback<Msg>) -> Html {
     let field = |label: String, value: String, set: fn(&mut Step, String)| {
         let step = step.clone();
@@ -56,21 +41,12 @@ fn step_form(index: usize, step: &Step, count: usize, on: &Callback<Msg>) -> Htm
         });
         html! { <label class="field">{ label }<textarea rows="3" dir="auto" {value} {oninput} /></label> }
     };
-    let options: Rc<[String]> =
-        [label!("author-poll")].into_iter().chain(step.options().map(|(_, it)| plain(it, 60))).collect();
-    let selected = step.options().position(|(choice, _)| Some(choice) == step.right).map_or(0, |at| at + 1);
-    let edited = step.clone();
-    let on_change = on.reform(move |option: usize| {
-        let right = option.checked_sub(1).and_then(|at| edited.options().nth(at)).map(|(choice, _)| choice);
-        Msg::Author(AuthorMsg::Edit(index, Step { right, ..edited.clone() }))
-    });
     html! {
         <div class="step-form" role="group" aria-label={label!("author-step", number = index + 1)}>
             { field(label!("author-note", number = index + 1), step.note.clone(), |step, text| step.note = text) }
             <details>
                 <summary>{ label!("author-answers") }</summary>
-                { field(label!("author-choices"), step.choices.join("\n"), set_choices) }
-                <label class="field">{ label!("author-right") }<Select {options} {selected} {on_change} /></label>
+                { choices(index, step, on) }
                 { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
             </details>
             <p class="buttons">
@@ -83,25 +59,11 @@ fn step_form(index: usize, step: &Step, count: usize, on: &Callback<Msg>) -> Htm
     }
 }
 
-fn drafts(author: &Author, on: &Callback<Msg>) -> Html {
-    let other = |(id, draft): (u64, Walkthrough)| {
-        let mut texts = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
-        let title =
-            texts.find(|text| !text.trim().is_empty()).map_or_else(|| label!("walkthrough"), |text| plain(text, 60));
-        let text = label!("author-open-draft", title = title, count = draft.steps.len());
-        html! { <li>{ action(text, Some(AuthorMsg::Switch(Some(id))), on) }</li> }
-    };
-    html! {
-        <>
-            <h2>{ label!("author-drafts") }</h2>
-            <ul class="queue">{ for author.others(&browser::Browser).into_iter().map(other) }</ul>
-            <p class="buttons">
-                { action(label!("author-new"), Some(AuthorMsg::Switch(None)), on) }
-                { action(label!("author-delete-draft"), Some(AuthorMsg::DeleteDraft), on) }
-                { action(label!("author-close"), Some(AuthorMsg::Close), on) }
-            </p>
-        </>
-    }
+/// Names a draft in the list.
+fn name(draft: &Walkthrough) -> String {
+    let mut texts = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
+    let title = texts.find(|text| !text.trim().is_empty()).map_or_else(|| label!("walkthrough"), |it| plain(it, 60));
+    label!("author-draft-name", title = title, count = draft.steps.len())
 }
 
 pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<'_>) -> Html {
@@ -145,9 +107,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
                 <button type="button" disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
                     { label!("author-download") }
                 </button>
-                if author.can_undo() {
-                    { action(label!("page-undo"), Some(AuthorMsg::Undo), on) }
-                }
+                { history(&author.stored, on_action) }
             </p>
             <label class="field">
                 { label!("share-title") }
@@ -156,7 +116,8 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
             </label>
             { error(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
-            { drafts(author, on) }
+            <h2>{ label!("draft-list") }</h2>
+            { drafts(&author.stored, name, action(label!("author-close"), Some(AuthorMsg::Close), on), on_action) }
         </section>
     }
 }

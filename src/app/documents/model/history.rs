@@ -1,0 +1,113 @@
+//! The undo and redo history of a document's JSON. It holds differences instead of copies, so that it is small enough
+//! to be stored after every keystroke.
+
+use super::typing::{Keystroke, difference};
+use serde::{Deserialize, Serialize};
+
+const STEPS_MAX: usize = 500;
+/// The oldest steps are forgotten beyond this size, but never the latest one.
+const BYTES_MAX: usize = 500_000;
+
+/// Replaces the bytes from a start to an end with a text.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Patch(usize, usize, String);
+
+impl Patch {
+    fn between(from: &str, to: &str) -> Self {
+        let (start, removed, inserted) = difference(from, to);
+        Self(start, start + removed.len(), inserted.to_owned())
+    }
+
+    /// `None` if the patch was damaged in storage.
+    fn apply(&self, from: &str) -> Option<String> {
+        Some([from.get(..self.0)?, &self.2, from.get(self.1..)?].concat())
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    Undo,
+    Redo,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct History {
+    present: String,
+    /// The last patch of each list applies to `present`.
+    past: Vec<Patch>,
+    future: Vec<Patch>,
+    /// The keystroke that ends the latest step, and its time, while more may join it.
+    #[serde(skip)]
+    typing: Option<(Keystroke, f64)>,
+}
+
+impl History {
+    pub fn new(present: String) -> Self {
+        Self { present, ..Self::default() }
+    }
+
+    pub fn present(&self) -> &str {
+        &self.present
+    }
+
+    pub const fn can(&self, direction: Direction) -> bool {
+        match direction {
+            Direction::Undo => !self.past.is_empty(),
+            Direction::Redo => !self.future.is_empty(),
+        }
+    }
+
+    /// Records an edit, unless it changes nothing.
+    pub fn record(&mut self, text: String, keystroke: Option<Keystroke>, now_ms: f64) {
+        if text == self.present {
+            return;
+        }
+        let continues =
+            keystroke.zip(self.typing).is_some_and(|(key, (last, at_ms))| key.continues(last, now_ms - at_ms));
+        self.typing = keystroke.map(|key| (key, now_ms));
+        if continues {
+            return self.amend(text);
+        }
+        self.future.clear();
+        self.past.push(Patch::between(&text, &self.present));
+        self.present = text;
+        let mut bytes = 0;
+        let fits = |patch: &&Patch| {
+            bytes += patch.2.len();
+            bytes <= BYTES_MAX
+        };
+        let kept = self.past.iter().rev().take_while(fits).count().clamp(1, STEPS_MAX);
+        self.past.drain(..self.past.len() - kept);
+    }
+
+    /// Changes the present without adding a step. Undo and redo lead where they led before.
+    pub fn amend(&mut self, text: String) {
+        for patch in [self.past.last_mut(), self.future.last_mut()].into_iter().flatten() {
+            if let Some(target) = patch.apply(&self.present) {
+                *patch = Patch::between(&text, &target);
+            }
+        }
+        self.present = text;
+    }
+
+    /// Makes the next keystroke start a new step.
+    pub const fn end_typing(&mut self) {
+        self.typing = None;
+    }
+
+    /// The text to which one step leads.
+    pub fn peek(&self, direction: Direction) -> Option<String> {
+        (if direction == Direction::Undo { &self.past } else { &self.future }).last()?.apply(&self.present)
+    }
+
+    pub fn travel(&mut self, direction: Direction) {
+        let Some(text) = self.peek(direction) else { return };
+        let (from, to) = match direction {
+            Direction::Undo => (&mut self.past, &mut self.future),
+            Direction::Redo => (&mut self.future, &mut self.past),
+        };
+        from.pop();
+        to.push(Patch::between(&text, &self.present));
+        (self.present, self.typing) = (text, None);
+    }
+}

@@ -1,0 +1,9 @@
+//! State and update logic.
+
+pub mod draft;
+pub mod history;
+pub mod screen;
+pub mod state;
+pub mod storage;
+pub mod typing;
+pub mod update;

@@ -1,0 +1,65 @@
+//! Decides which keystrokes are undone together: those that only add to one field, or only delete from it, without a
+//! pause.
+
+/// A longer pause starts a new undo step.
+const PAUSE_MS: f64 = 2_000.0;
+
+/// Identifies a text field within a document, as a row and a column.
+pub(crate) type Field = (usize, usize);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Effect {
+    Insert,
+    Delete,
+    /// A character replaces a selection.
+    Overwrite,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Keystroke {
+    field: Field,
+    effect: Effect,
+}
+
+/// The length in bytes of what two texts start with, and what each has between that and their common end.
+pub(super) fn difference<'a>(before: &'a str, after: &'a str) -> (usize, &'a str, &'a str) {
+    let common = |(one, other): (char, char)| (one == other).then(|| one.len_utf8());
+    let start: usize = before.chars().zip(after.chars()).map_while(common).sum();
+    let (before, after) = (&before[start..], &after[start..]);
+    let end: usize = before.chars().rev().zip(after.chars().rev()).map_while(common).sum();
+    (start, &before[..before.len() - end], &after[..after.len() - end])
+}
+
+impl Keystroke {
+    /// `None` if the change is more than a keystroke, such as a paste or the deletion of a selection.
+    pub fn of(field: Field, before: &str, after: &str) -> Option<Self> {
+        let (_, removed, inserted) = difference(before, after);
+        let effect = match (removed.chars().count(), inserted.chars().count()) {
+            (0, 0) => return None,
+            // An input method adds a separator before a syllable, and later replaces the syllables with characters.
+            (0, 1 | 2) => Effect::Insert,
+            (1.., 1..) if removed.is_ascii() && inserted.chars().all(|it| !it.is_ascii()) => Effect::Insert,
+            (1, 0) => Effect::Delete,
+            (_, 1) => Effect::Overwrite,
+            _ => return None,
+        };
+        Some(Self { field, effect })
+    }
+
+    /// The keystroke, if exactly one of the fields has changed. Each is given with its text before and after.
+    pub fn among<'a>(fields: impl Iterator<Item = (Field, &'a str, &'a str)>) -> Option<Self> {
+        let mut changed = fields.filter(|(_, before, after)| before != after);
+        let (field, before, after) = changed.next()?;
+        Self::of(field, before, after).filter(|_| changed.next().is_none())
+    }
+
+    pub(super) fn continues(self, previous: Self, pause_ms: f64) -> bool {
+        let effects = (previous.effect, self.effect);
+        self.field == previous.field
+            && pause_ms < PAUSE_MS
+            && matches!(
+                effects,
+                (Effect::Insert | Effect::Overwrite, Effect::Insert) | (Effect::Delete, Effect::Delete)
+            )
+    }
+}

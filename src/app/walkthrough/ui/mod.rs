@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod choices;
+pub mod editor;

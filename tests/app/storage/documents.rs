@@ -1,7 +1,7 @@
 //! Walkthroughs and state tables: drafts, links and files.
 
 use crate::storage::tab::{Origin, Tab};
-use raftwerk::lesson::walkthrough::{NOTE_MAX, STEPS_MAX, Step};
+use raftwerk::lesson::walkthrough::{NOTE_MAX, STEPS_MAX};
 use raftwerk::page::Msg;
 use raftwerk::page::acts::Act;
 use raftwerk::page::author::AuthorMsg;
@@ -11,13 +11,6 @@ use raftwerk::page::look::{LookMsg, Panel};
 use raftwerk::page::time::TimeMsg;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::text::Notice;
-
-fn add(tab: &mut Tab, note: &str) {
-    tab.send(Msg::Author(AuthorMsg::Add));
-    let index = tab.page.author.selected;
-    let step = Step { note: note.into(), ..tab.page.author.draft.steps[index].clone() };
-    tab.send(Msg::Author(AuthorMsg::Edit(index, step)));
-}
 
 fn page_down(tab: &mut Tab) {
     if let Some(msg) = tab.page.shortcut(Shortcut::Page(true)) {
@@ -39,7 +32,7 @@ fn a_reader_sees_the_exact_moments_of_all_branches() {
             5 => author.send(Msg::Time(TimeMsg::GoTo(900_000))),
             _ => author.step(7),
         }
-        add(&mut author, &format!("note {index}"));
+        author.add_step(&format!("note {index}"));
         moments.push((format!("note {index}"), author.session().digests(), author.session().playhead_us()));
     }
     assert_eq!(author.branches().len(), 2);
@@ -63,9 +56,9 @@ fn a_reader_sees_the_exact_moments_of_all_branches() {
 #[test]
 fn exceeding_a_limit_keeps_the_draft() {
     let mut tab = Tab::new(&Origin::default());
-    (1..STEPS_MAX).for_each(|_| add(&mut tab, &"字".repeat(NOTE_MAX)));
+    (1..STEPS_MAX).for_each(|_| tab.add_step(&"字".repeat(NOTE_MAX)));
     assert!(tab.page.author.draft.link().is_ok());
-    add(&mut tab, &"a".repeat(NOTE_MAX + 1));
+    tab.add_step(&"a".repeat(NOTE_MAX + 1));
     let draft = tab.page.author.draft.clone();
     tab.send(Msg::Author(AuthorMsg::Add));
     assert!(matches!(tab.page.notice, Some(Notice::Failed(_))));
@@ -86,11 +79,11 @@ fn exceeding_a_limit_keeps_the_draft() {
 fn two_tabs_and_failing_storage_lose_no_draft() {
     let origin = Origin::default();
     let (mut one, mut two) = (Tab::new(&origin), Tab::new(&origin));
-    add(&mut one, "shared");
+    one.add_step("shared");
     two.send(Msg::Author(AuthorMsg::Switch(Some(1))));
-    add(&mut one, "one");
+    one.add_step("one");
     two.browser.failures = u8::MAX;
-    add(&mut two, "two");
+    two.add_step("two");
     two.send(Msg::Author(AuthorMsg::Switch(None)));
     assert!(two.page.author.is_unsaved);
     two.browser.failures = 0;

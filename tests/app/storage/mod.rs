@@ -1,8 +1,13 @@
 //! What survives reloads, other tabs, failing storage and upgrades; and input and exports that must lose nothing.
 
 mod documents;
+mod edit_sequences;
+mod editors;
 mod input;
 mod lessons;
 mod migration;
+mod release_1_1;
 mod runs;
 mod tab;
+mod table_edits;
+mod walkthrough_edits;

@@ -126,6 +126,12 @@ impl Tab {
         self.settle();
     }
 
+    /// Changes the fragment of the URL.
+    pub fn navigate(&mut self, fragment: &str) {
+        self.browser.fragment = fragment.into();
+        self.send(Msg::Runs(RunsMsg::Address(fragment.into())));
+    }
+
     pub fn send(&mut self, msg: Msg) {
         self.page.update(msg, 0, &mut self.browser);
     }

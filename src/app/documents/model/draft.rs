@@ -40,6 +40,8 @@ struct State {
     /// The stored text as this tab last saw it.
     seen: Option<String>,
     is_unsaved: bool,
+    /// Whether it came from the deleted drafts. Unlike a received document, it exists nowhere else.
+    is_restored: bool,
     history: History,
 }
 
@@ -138,13 +140,10 @@ impl<D: Document> Draft<D> {
         self.state.history.can(direction)
     }
 
-    const fn is_edited(&self) -> bool {
-        self.can(Direction::Undo) || self.can(Direction::Redo)
-    }
-
     /// Whether there are edits that the storage rejected.
     pub fn is_unsaved(&self) -> bool {
-        self.state.is_unsaved && self.is_edited() && !self.content.is_blank()
+        let is_own_work = self.can(Direction::Undo) || self.can(Direction::Redo) || self.state.is_restored;
+        self.state.is_unsaved && is_own_work && !self.content.is_blank()
     }
 
     pub const fn survives_reload(&self) -> bool {
@@ -174,6 +173,7 @@ impl<D: Document> Draft<D> {
 
     /// Undoes or redoes one step, if there is one.
     pub fn travel(&mut self, direction: Direction, outside: &mut dyn Outside) {
+        self.end_typing();
         let Some(content) = self.state.history.peek(direction).and_then(|text| D::read(&text)) else { return };
         if direction == Direction::Redo {
             self.note_deletion(&content, outside);
@@ -194,6 +194,7 @@ impl<D: Document> Draft<D> {
     pub fn switch(&mut self, target: Target<D>, outside: &mut dyn Outside) -> bool {
         self.end_typing();
         self.save(outside);
+        let is_restored = matches!(target, Target::Deleted(_));
         let (id, content) = match target {
             Target::Stored(id) => (Some(id), None),
             Target::Deleted(index) => (None, Self::KEYS.deleted(outside).get(index).and_then(|text| D::read(text))),
@@ -216,6 +217,7 @@ impl<D: Document> Draft<D> {
             Self::KEYS.set_deleted(self.state.history.present(), true, outside);
         }
         *self = next;
+        self.state.is_restored |= is_restored;
         self.save_restored(outside);
         true
     }

@@ -1,11 +1,14 @@
 //! Returns a reloaded tab to the document that it showed.
 
+use super::draft::Draft;
+use super::history::Direction;
 use super::state::{Kind, Screen};
 use super::storage::set_tab_item;
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;
 use crate::app::saved_runs::model::input::{self, Document};
 use crate::app::shell::model::view_state::Panel;
+use crate::app::state_editor::model::sheet::Sheet;
 
 /// The per-tab item that holds a [`Screen`]. `www/early.js` also looks for it.
 const TAB_SCREEN: &str = "screen.1";
@@ -84,7 +87,8 @@ impl Page {
                 self.author.stored.survives_reload() && self.walkthrough().is_none()
             }
             (Kind::Table, Ok(Some(Document::Table(linked)))) => {
-                self.sheet.as_ref().is_some_and(|it| it.survives_reload() && it.content().table != linked)
+                let is_changed = |it: &Draft<Sheet>| it.can(Direction::Undo) || it.content().table != linked;
+                self.sheet.as_ref().is_some_and(|it| it.survives_reload() && is_changed(it))
             }
             _ => false,
         };

@@ -33,7 +33,8 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
     text.trim_end().contains(['\n', '\r', '\t']) && lines(text, heading).iter().all(fits)
 }
 
-/// The table with the cells filled from `first_row` down. Rows are added as needed.
+/// The table with the cells filled from `first_row` down. Rows are added as needed. Names or logs that start an empty
+/// table also decide its size, because spare rows would change the majority.
 ///
 /// # Errors
 /// Why the cells do not fit.
@@ -47,7 +48,10 @@ pub(super) fn fill(table: &Table, first_row: usize, columns: &[(Column, String)]
         return Err(label!("editor-cells-too-wide", count = width, limit = columns.len()));
     }
     let mut table = table.clone();
-    table.rows.resize(height.max(table.rows.len()), Row::default());
+    let starts_table = first_row == 0
+        && matches!(columns.first(), Some((Column::Name | Column::Log, _)))
+        && table.rows.iter().all(|row| *row == Row::default());
+    table.rows.resize(height.max(if starts_table { 1 } else { table.rows.len() }), Row::default());
     for (row, cells) in table.rows[first_row..].iter_mut().zip(lines) {
         for (at, (column, _)) in columns[..width].iter().enumerate() {
             row.set(*column, cells.get(at).copied().unwrap_or(""));

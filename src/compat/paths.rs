@@ -161,7 +161,7 @@ pub mod view {
 
     #[doc(hidden)]
     pub mod findings {
-        pub use crate::app::state_editor::view::finding;
+        pub use crate::app::state_editor::view::{finding, summary};
     }
 
     pub mod inspect {

@@ -13,11 +13,10 @@ use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::state_editor::model::cells::is_cells;
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
-use crate::app::state_editor::model::sheet::Sheet;
-use crate::app::state_editor::view::finding;
+use crate::app::state_editor::view::{finding, summary};
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};
-use crate::scenario::{plain, plain_names};
+use crate::scenario::plain_names;
 use crate::setup::{Cell, Column, Role, Row, Table};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -283,15 +282,6 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on, status, history, draf
     }
 }
 
-/// Names a draft in the list by its logs.
-fn name(sheet: &Sheet) -> String {
-    let row =
-        |row: &Row| [Column::Name, Column::Log].map(|column| plain(row.get(column), 20)).join(" ").trim().to_owned();
-    let rows: Vec<String> = sheet.table.rows.iter().map(row).filter(|text| !text.is_empty()).collect();
-    let title = if rows.is_empty() { label!("panel-custom-initial-state") } else { plain(&rows.join(" / "), 60) };
-    label!("editor-draft-name", title = title, count = sheet.table.rows.len())
-}
-
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
     let (Some(editor), Some(draft)) = (&page.editor, &page.sheet) else { return html! {} };
     let status = html! {
@@ -306,6 +296,6 @@ pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
     };
     html! {
         <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} on={on.clone()} {status}
-            history={history(draft, on)} drafts={drafts(draft, name, Html::default(), on)} />
+            history={history(draft, on)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on)} />
     }
 }

@@ -1,11 +1,23 @@
-//! The sentences for the findings of a state table.
+//! The summary of a state table, and the sentences for its findings.
 
 use crate::app::common::view::wording::language;
 use crate::raft::Family;
 use crate::scenario::plain;
-use crate::setup::Problem;
+use crate::setup::{Column, Problem, Row, Table};
 use crate::text::Sentence;
-use crate::tr;
+use crate::{label, tr};
+
+/// Names a table by its logs and its size.
+#[must_use]
+pub fn summary(table: &Table) -> String {
+    let row = |row: &Row| {
+        let cells = [Column::Name, Column::Log].map(|column| plain(row.get(column), 20));
+        cells.join(if cells.iter().any(String::is_empty) { "" } else { ": " })
+    };
+    let rows: Vec<String> = table.rows.iter().map(row).filter(|text| !text.is_empty()).collect();
+    let title = if rows.is_empty() { label!("panel-custom-initial-state") } else { plain(&rows.join(" / "), 60) };
+    label!("editor-draft-name", title = title, count = table.rows.len())
+}
 
 /// Names the violated property and the values that violate it.
 #[must_use]

@@ -15,6 +15,7 @@ use crate::app::share::model::links;
 use crate::app::shell::model::view_state::{Asks, LookMsg};
 use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::{PanelContext, back};
+use crate::app::state_editor::view::summary;
 use crate::app::walkthrough::model::editor::AuthorMsg;
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
@@ -204,18 +205,20 @@ fn share_walkthrough(shared: &SharedWalkthrough, on_author: &Callback<()>, copie
 
 #[derive(PartialEq, Properties)]
 struct ShareTableProps {
+    name: String,
     /// The URL fragment, or why there is none.
     link: Result<String, String>,
     on: Callback<Action>,
 }
 
 #[component]
-fn ShareTable(ShareTableProps { link, on }: &ShareTableProps) -> Html {
+fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
     let copied = use_state_eq(String::new);
     html! {
         <section aria-label={label!("page-share")}>
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
+            <p class="note drafts">{ name.clone() }</p>
             { match link {
                 Ok(fragment) => link_controls(&format!("{}#{fragment}", browser::address()), &label!("editor-link"), &copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
@@ -328,7 +331,7 @@ fn Takes(props: &TakesProps) -> Html {
 
 pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
     if let Some(table) = page.shared_table() {
-        return html! { <ShareTable link={table.link().map_err(|error| language().bad_link(&error).1)} on={on.clone()} /> };
+        return html! { <ShareTable name={summary(table)} link={table.link().map_err(|error| language().bad_link(&error).1)} on={on.clone()} /> };
     }
     let address = page.address_of_view(&browser::address());
     let lesson = page.school.latest().filter(|course| course.walkthrough().is_none());

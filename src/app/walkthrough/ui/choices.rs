@@ -51,7 +51,7 @@ pub fn choices(index: usize, step: &Step, on: &Callback<Msg>) -> Html {
         };
         let above = at.checked_sub(1).filter(|_| exists);
         html! {
-            <div class="choice-row">
+            <div key={at} class="choice-row">
                 { radio(Some(at), Some(label!("author-choice-correct", number = number))) }
                 <input id={format!("choice-{at}")} type="text" dir="auto" autocomplete="off"
                     aria-label={label!("author-choice", number = number)} placeholder={label!("author-choice", number = number)}
@@ -66,7 +66,7 @@ pub fn choices(index: usize, step: &Step, on: &Callback<Msg>) -> Html {
     html! {
         <fieldset class="field">
             <legend>{ label!("author-choices") }</legend>
-            { for (0..field_count(step)).map(row) }
+            <div>{ for (0..field_count(step)).map(row) }</div>
             <label class="choice-row">{ radio(None, None) }{ label!("author-poll") }</label>
         </fieldset>
     }

@@ -1,6 +1,6 @@
 //! `serve` and `site`: the page that `build.rs` embeds.
 
-use crate::output::{Output, Verdict};
+use crate::output::{Output, Verdict, note};
 use anyhow::{Result, ensure};
 use raftwerk_site::{Server, Site, base_url};
 use serde_json::json;
@@ -23,7 +23,7 @@ pub(crate) struct ServeArgs {
     /// The port to listen on; 0 selects a free one
     #[arg(long, value_name = "N", default_value_t = DEFAULT_PORT)]
     port: u16,
-    /// The address to listen on; 0.0.0.0 admits other machines
+    /// The address to listen on; 0.0.0.0 or :: admits other machines
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1")]
     host: String,
     /// Do not open a browser
@@ -52,11 +52,20 @@ fn embedded() -> Result<Site> {
 pub(crate) fn serve(args: &ServeArgs, out: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
     let site = embedded()?;
-    out.result(format_args!("ready: {}", server.url()), &json!({ "url": server.url() }))?;
+    let (url, others) = (server.url(), server.other_urls());
+    out.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": others }))?;
+    if !out.json {
+        others.iter().for_each(|other| note(format_args!("also:  {other}")));
+        if server.is_local() {
+            note(
+                "note: only this computer can open this address; to serve a class, join a network and pass --host 0.0.0.0",
+            );
+        }
+    }
     if !args.no_open {
         server.open_browser();
     }
-    server.run(move |name| Ok(site.files.get(name).cloned()))?;
+    server.serve(site)?;
     Ok(Verdict::Pass)
 }
 

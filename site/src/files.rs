@@ -27,6 +27,14 @@ pub(crate) fn hash(content: &impl Hash) -> String {
     format!("{:016x}", hasher.finish())
 }
 
+/// Whether a file name has a content hash, by the same rule as in `www/offline.js`. Trunk omits leading zeros.
+#[cfg(feature = "serve")]
+pub(crate) fn is_hashed(name: &str) -> bool {
+    let stem = name.rsplit_once('.').map_or("", |(stem, _)| stem.trim_end_matches("_bg"));
+    let hash = stem.rsplit_once('-').map_or("", |(_, hash)| hash);
+    (8..=16).contains(&hash.len()) && hash.bytes().all(|digit| matches!(digit, b'0'..=b'9' | b'a'..=b'f'))
+}
+
 /// Validates the public URL of a site's directory and adds the final slash.
 pub fn base_url(text: &str) -> Result<String> {
     let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://")).unwrap_or_default();
@@ -95,10 +103,11 @@ impl Site {
         self.replace("offline.js", "FILES", &list)
     }
 
-    /// Adds `NAME.gz` for each file that compression shrinks, for servers that send precompressed files.
+    /// Adds `NAME.gz` for each file that compression shrinks, for servers that send precompressed files. Existing `.gz`
+    /// and `.br` copies are not compressed again.
     pub fn compress(&mut self) -> Result<()> {
         let mut compressed = BTreeMap::new();
-        for (name, content) in &self.files {
+        for (name, content) in self.files.iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br")) {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
             encoder.write_all(content)?;
             let gzip = encoder.finish()?;

@@ -14,6 +14,6 @@ mod wasm;
 pub use assets::{SOURCES, assemble};
 pub use files::{Site, base_url};
 #[cfg(feature = "serve")]
-pub use server::Server;
+pub use server::{Files, Server};
 #[cfg(feature = "build")]
 pub use wasm::{Binary, Compiler, TARGET, has_target};

@@ -33,6 +33,9 @@ enum Task {
         /// Do not open a browser
         #[arg(long)]
         no_open: bool,
+        /// Serve this built site as `raftwerk serve` does, without building anything
+        #[arg(long, value_name = "DIR")]
+        dir: Option<std::path::PathBuf>,
     },
     /// Run the tests, or one part of them
     Test(test::Options),
@@ -102,7 +105,8 @@ impl Forwarded {
 
 fn execute(task: Task) -> Result<ExitCode> {
     match task {
-        Task::Serve { port, no_open } => serve::serve(port, !no_open)?,
+        Task::Serve { port, no_open, dir: None } => serve::serve(port, !no_open)?,
+        Task::Serve { port, no_open, dir: Some(dir) } => serve::serve_built(&dir, port, !no_open)?,
         Task::Test(options) => test::test(&options)?,
         Task::Check { part } => check::check(part)?,
         Task::Fix { part: None, .. } => test::regenerate()?,

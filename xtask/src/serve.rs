@@ -3,8 +3,8 @@
 use crate::process::{root, step};
 use crate::toolchain::compiler;
 use anyhow::{Result, anyhow};
-use raftwerk_site::{Compiler, SOURCES, Server, Site, assemble};
-use std::path::PathBuf;
+use raftwerk_site::{Compiler, Files, SOURCES, Server, Site, assemble};
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, SystemTime};
@@ -16,7 +16,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(300);
 struct Build {
     compiler: Compiler,
     sources: Vec<(PathBuf, SystemTime)>,
-    site: Result<Site>,
+    site: Result<Files>,
 }
 
 impl Build {
@@ -27,7 +27,8 @@ impl Build {
             .collect();
         if sources != self.sources {
             self.sources = sources;
-            self.site = step("building the page", || assemble(&root(), |binary| self.compiler.binary(binary)));
+            self.site =
+                step("building the page", || assemble(&root(), |binary| self.compiler.binary(binary))).map(Files::from);
             if let Err(error) = &self.site {
                 eprintln!("{error:#}");
             }
@@ -35,17 +36,28 @@ impl Build {
     }
 }
 
-/// Builds and serves the page until interrupted.
-pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
-    // Report a port in use before the long build, but accept no connection until the page exists.
-    drop(Server::bind("127.0.0.1", port)?);
-    let mut build = Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(Site::default()) };
-    build.refresh();
+fn listen(port: u16, opens_browser: bool) -> Result<Server> {
     let server = Server::bind("127.0.0.1", port)?;
     println!("ready: {}", server.url());
     if opens_browser {
         server.open_browser();
     }
+    Ok(server)
+}
+
+/// Serves a built site as `raftwerk serve` does, until interrupted.
+pub(crate) fn serve_built(directory: &Path, port: u16, opens_browser: bool) -> Result<()> {
+    let site = Site::read(directory)?;
+    listen(port, opens_browser)?.serve(site)
+}
+
+/// Builds and serves the page until interrupted.
+pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
+    // Report a port in use before the long build, but accept no connection until the page exists.
+    drop(Server::bind("127.0.0.1", port)?);
+    let mut build = Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(Site::default().into()) };
+    build.refresh();
+    let server = listen(port, opens_browser)?;
     let build = Arc::new(Mutex::new(build));
     let watched = Arc::clone(&build);
     thread::spawn(move || {
@@ -54,11 +66,11 @@ pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
             watched.lock().expect("no build panics").refresh();
         }
     });
-    server.run(move |name| {
+    server.run(move |path| {
         let mut build = build.lock().expect("no build panics");
-        if name == "index.html" {
+        if matches!(path, "/" | "/index.html") {
             build.refresh();
         }
-        Ok(build.site.as_ref().map_err(|error| anyhow!("{error:#}"))?.files.get(name).cloned())
+        build.site.as_ref().cloned().map_err(|error| anyhow!("{error:#}"))
     })
 }

@@ -202,6 +202,8 @@ fn browser_tests(options: &Options, quick: bool) -> Result<Command> {
     let cores = thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={}", (cores + 1).min(6)));
     node.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(true));
+    // For `serve --dir`, which has the command's server without its embedded page.
+    node.env("RAFTWERK_XTASK", std::env::current_exe()?);
     Ok(node)
 }
 

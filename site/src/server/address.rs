@@ -1,0 +1,92 @@
+//! Chooses the addresses to announce. It reads the list of interfaces and contacts no host.
+
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+
+/// Name prefixes of the interfaces of containers, virtual machines and VPNs, which a class usually cannot reach.
+const VIRTUAL: [&str; 17] = [
+    "br-",
+    "bridge",
+    "cni",
+    "docker",
+    "lxc",
+    "lxd",
+    "podman",
+    "tailscale",
+    "tap",
+    "tun",
+    "utun",
+    "vboxnet",
+    "veth",
+    "virbr",
+    "virtualbox",
+    "vm",
+    "wg",
+];
+
+/// The name and the address of each interface that is up.
+pub(super) fn interfaces() -> Vec<(String, IpAddr)> {
+    let all = if_addrs::get_if_addrs().unwrap_or_default();
+    all.iter().filter(|it| it.is_oper_up()).map(|it| (it.name.clone(), it.ip())).collect()
+}
+
+/// The addresses under which a socket that is bound to `bound` answers. For a wildcard, physical interfaces precede
+/// virtual ones, IPv4 precedes IPv6, and the loopback address comes last.
+pub(super) fn reachable(
+    bound: IpAddr,
+    accepts_ipv4: bool,
+    interfaces: impl FnOnce() -> Vec<(String, IpAddr)>,
+) -> Vec<IpAddr> {
+    if !bound.is_unspecified() {
+        return vec![bound];
+    }
+    let mut interfaces = interfaces();
+    interfaces.retain(|(_, ip)| match ip {
+        IpAddr::V4(ip) => accepts_ipv4 && !ip.is_loopback() && !ip.is_link_local(),
+        IpAddr::V6(ip) => bound.is_ipv6() && !ip.is_loopback() && !ip.is_unicast_link_local(),
+    });
+    interfaces.sort_by_key(|(name, ip)| (VIRTUAL.iter().any(|it| name.to_lowercase().starts_with(it)), ip.is_ipv6()));
+    let loopback = if bound.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() };
+    interfaces.into_iter().map(|(_, ip)| ip).chain([loopback]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LAPTOP: [(&str, &str); 8] = [
+        ("lo", "127.0.0.1"),
+        ("lo", "::1"),
+        ("docker0", "172.17.0.1"),
+        ("vEthernet (WSL)", "172.20.0.1"),
+        ("eth0", "169.254.3.4"),
+        ("wlan0", "fe80::7"),
+        ("wlan0", "2001:db8::7"),
+        ("wlan0", "192.0.2.7"),
+    ];
+
+    fn announced(bound: &str, accepts_ipv4: bool, interfaces: &[(&str, &str)]) -> String {
+        let interfaces = || interfaces.iter().map(|&(name, ip)| (name.to_owned(), ip.parse().unwrap())).collect();
+        let all = reachable(bound.parse().unwrap(), accepts_ipv4, interfaces);
+        all.iter().map(IpAddr::to_string).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn f05_a_wildcard_announces_the_network_address_first() {
+        assert_eq!(announced("0.0.0.0", true, &LAPTOP), "192.0.2.7 172.17.0.1 172.20.0.1 127.0.0.1");
+        assert_eq!(announced("::", true, &LAPTOP), "192.0.2.7 2001:db8::7 172.17.0.1 172.20.0.1 ::1");
+        assert_eq!(announced("::", false, &LAPTOP), "2001:db8::7 ::1");
+    }
+
+    #[test]
+    fn a_specific_address_is_announced_alone() {
+        for bound in ["127.0.0.1", "172.17.0.1", "2001:db8::7"] {
+            assert_eq!(announced(bound, true, &LAPTOP), bound);
+        }
+    }
+
+    #[test]
+    fn without_a_network_the_loopback_address_remains() {
+        assert_eq!(announced("0.0.0.0", true, &LAPTOP[..2]), "127.0.0.1");
+        assert_eq!(announced("::", true, &[]), "::1");
+    }
+}

@@ -1,0 +1,85 @@
+//! Accepts connections without letting idle ones use up the process's file descriptors.
+//!
+//! A browser keeps six connections open, so 200 of them exceed a common limit of 1,024 descriptors. The server raises its
+//! limit if it may, and keeps connections alive only while they use at most half of it. Beyond that, each response says
+//! `Connection: close`. Closing an idle connection instead could race with the client's next request.
+
+use super::responses::{Files, respond};
+use anyhow::Result;
+use hyper::header::{CONNECTION, HeaderValue};
+use hyper::server::conn::http1;
+use hyper::service::service_fn;
+use hyper_util::rt::{TokioIo, TokioTimer};
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
+use std::time::Duration;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::time::{sleep, timeout};
+
+const DESCRIPTORS_WANTED: u64 = 10_000;
+/// Assumed if the limit cannot be read; it is the default of macOS.
+const DESCRIPTORS_MIN: u64 = 256;
+const ACCEPT_RETRY: Duration = Duration::from_millis(10);
+/// How long a new connection may stay silent while others cannot be accepted, and how many such periods otherwise.
+const SILENCE: Duration = Duration::from_secs(3);
+const SILENCES_MAX: usize = 10;
+
+type Source = Arc<dyn Fn(&str) -> Result<Files> + Send + Sync>;
+
+struct Load {
+    open: AtomicU64,
+    keep_alive_max: u64,
+    /// Whether the last attempt to accept a connection failed, usually for lack of a descriptor.
+    is_full: AtomicBool,
+}
+
+pub(super) async fn accept(listener: std::net::TcpListener, files: Source) -> Result<()> {
+    let descriptors = rlimit::increase_nofile_limit(DESCRIPTORS_WANTED).unwrap_or(DESCRIPTORS_MIN);
+    let load = Arc::new(Load { open: 0.into(), keep_alive_max: descriptors / 2, is_full: false.into() });
+    listener.set_nonblocking(true)?;
+    let listener = TcpListener::from_std(listener)?;
+    loop {
+        let accepted = listener.accept().await;
+        load.is_full.store(accepted.is_err(), Relaxed);
+        let Ok((stream, _)) = accepted else {
+            sleep(ACCEPT_RETRY).await;
+            continue;
+        };
+        let (load, files) = (Arc::clone(&load), Arc::clone(&files));
+        load.open.fetch_add(1, Relaxed);
+        tokio::spawn(async move {
+            if is_used(&stream, &load).await {
+                serve(stream, &load, &files).await;
+            }
+            load.open.fetch_sub(1, Relaxed);
+        });
+    }
+}
+
+/// Waits for the first request. Browsers open connections in advance, and may never use them.
+async fn is_used(stream: &TcpStream, load: &Load) -> bool {
+    for _ in 0..SILENCES_MAX {
+        if timeout(SILENCE, stream.peek(&mut [0])).await.is_ok() {
+            return true;
+        }
+        if load.is_full.load(Relaxed) {
+            break;
+        }
+    }
+    false
+}
+
+async fn serve(stream: TcpStream, load: &Load, files: &Source) {
+    // The headers and the body are separate writes, and the body must not wait for an acknowledgement.
+    let _ = stream.set_nodelay(true);
+    let service = service_fn(|request: hyper::Request<_>| async move {
+        let mut response = respond(files(request.uri().path()), request).await;
+        if load.open.load(Relaxed) > load.keep_alive_max {
+            response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
+        }
+        Ok::<_, Infallible>(response)
+    });
+    // An error means that the client has gone or timed out.
+    let _ = http1::Builder::new().timer(TokioTimer::new()).serve_connection(TokioIo::new(stream), service).await;
+}

@@ -1,5 +1,6 @@
 //! `experiment`: runs a preset over many seeds and compares settings.
 
+use crate::document::Document;
 use crate::output::{Output, Verdict, progress};
 use anyhow::Result;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -17,20 +18,20 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::Relaxed};
   raftwerk experiment --setting '{"election_timeout_ms": [150, 300]}' --csv
   raftwerk experiment --preset figure_16 --open 2,17"#)]
 pub(crate) struct Args {
-    /// The scenario file or link whose cluster the settings change [default: five Raft nodes]
+    /// The scenario file or link whose cluster the settings change, or the link to an experiment [default: five Raft nodes]
     scenario: Option<PathBuf>,
-    /// The state that each trial starts from
-    #[arg(long, value_name = "NAME", default_value = "leader_crash", value_parser = presets())]
-    preset: Preset,
+    /// The state that each trial starts from [default: leader_crash]
+    #[arg(long, value_name = "NAME", value_parser = presets())]
+    preset: Option<Preset>,
     /// A setting to compare, as JSON; up to six
     #[arg(long = "setting", value_name = "JSON", value_parser = |text: &str| serde_json::from_str::<Setting>(text))]
     settings: Vec<Setting>,
-    /// The number of trials per setting, up to 10000
-    #[arg(long, value_name = "N", default_value_t = Design::default().trials)]
-    trials: u32,
-    /// The seed of the first trial
-    #[arg(long, value_name = "N", default_value_t = 0)]
-    seed: u32,
+    /// The number of trials per setting, up to 10000 [default: 1000]
+    #[arg(long, value_name = "N")]
+    trials: Option<u32>,
+    /// The seed of the first trial [default: 0]
+    #[arg(long, value_name = "N")]
+    seed: Option<u32>,
     /// Print one line per trial, as CSV
     #[arg(long, conflicts_with = "json")]
     csv: bool,
@@ -99,16 +100,23 @@ fn table(report: &Report) -> String {
 }
 
 pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
-    let base = match &args.scenario {
-        Some(path) => crate::scenario::open(path)?.0.record(),
-        None => Record::of(Family::PAPER).into_new_run(),
+    let (mut design, base) = match &args.scenario {
+        Some(path) => {
+            let mut document = Document::open(path)?;
+            (document.design.take().unwrap_or_default(), document.into_session()?.record())
+        }
+        None => (Design::default(), Record::of(Family::PAPER).into_new_run()),
     };
-    let mut design = Design::default();
-    (design.preset, design.trials, design.seed) = (args.preset, args.trials, args.seed);
-    design.settings.clone_from(&args.settings);
+    design.preset = args.preset.unwrap_or(design.preset);
+    design.trials = args.trials.unwrap_or(design.trials);
+    design.seed = args.seed.unwrap_or(design.seed);
+    if !args.settings.is_empty() {
+        design.settings.clone_from(&args.settings);
+    }
+    let first_seed = design.seed;
     let study = Study::new(&base, design)?;
     if let Some((setting, seed)) = args.open {
-        let fragment = link::encode(&study.run((setting as usize).wrapping_sub(1), seed.wrapping_sub(args.seed))?);
+        let fragment = link::encode(&study.run((setting as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?);
         out.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
         return Ok(Verdict::Pass);
     }

@@ -1,5 +1,6 @@
 //! The `raftwerk` command. `docs/cli.md` is its manual.
 
+mod document;
 mod experiment;
 mod hunt;
 mod input;

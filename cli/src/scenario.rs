@@ -1,19 +1,16 @@
 //! `run` and `link`: commands that take a scenario file or a link.
 
-use crate::input;
+use crate::document::Document;
 use crate::output::{Output, Verdict, note};
 use crate::page::default_url;
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use clap::{ValueEnum, value_parser};
-use raftwerk::lesson::walkthrough::Walkthrough;
-use raftwerk::scenario::{POSITION_MAX, Record, from_json, link};
+use raftwerk::scenario::{POSITION_MAX, link};
 use raftwerk::session::Session;
 use raftwerk::view::{export, say};
 use serde_json::{Value, json};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-/// Twice the JSON reader's limit, to allow for UTF-16.
-const INPUT_MAX_MB: u64 = 16;
 /// How long a scenario without recorded events runs.
 const DEFAULT_DURATION_US: u64 = 10_000_000;
 /// The number of events that are formatted at once; it is also the limit for a diagram.
@@ -28,7 +25,7 @@ Examples:
   raftwerk run scenario.json --events 40 --format mermaid
   raftwerk link scenario.json | raftwerk run - --json")]
 pub(crate) struct RunArgs {
-    /// A scenario file, a link, a file that contains a link, or - for standard input
+    /// A scenario, saved run or walkthrough file, a link, a file that contains a link, or - for standard input
     #[arg(value_name = "FILE|LINK")]
     source: PathBuf,
     /// The output format
@@ -52,59 +49,18 @@ enum Format {
 #[derive(clap::Args)]
 #[command(after_help = "Example:\n  raftwerk link scenario.json --base-url https://example.org/raft/")]
 pub(crate) struct LinkArgs {
-    /// A scenario or walkthrough file, or - for standard input
+    /// A scenario, saved run or walkthrough file, a link, or - for standard input
     file: PathBuf,
     /// The URL of the page
     #[arg(long, value_name = "URL", default_value_t = default_url())]
     base_url: String,
 }
 
-/// Whether an argument is a URL or a bare fragment (a format number, a dot and a payload) rather than a file name.
-fn is_link(text: &str) -> bool {
-    let is_fragment = text.split_once('.').is_some_and(|(format, rest)| format.parse::<u8>().is_ok() && rest != "json");
-    is_fragment || text.contains('#') || text.contains("://")
-}
-
-fn decode(text: &str) -> Result<Record> {
-    link::decode(link::fragment_of(text))?.context("the URL has no fragment, so it contains no run")
-}
-
-/// The name of the input and its text, which is a link or JSON.
-fn read(source: &Path) -> Result<(String, String)> {
-    Ok(match source.to_str() {
-        Some(text) if is_link(text) && !source.exists() => ("link".into(), text.to_owned()),
-        _ => (input::name(source), input::read_text(source, INPUT_MAX_MB)?),
-    })
-}
-
-/// The record in a text. A walkthrough gives that of its first step.
-fn parse(text: &str) -> Result<(Record, Option<Walkthrough>)> {
-    if !text.trim().starts_with(['{', '[']) && is_link(text.trim()) {
-        return Ok((decode(text.trim())?, Walkthrough::from_link(link::fragment_of(text.trim()))?));
-    }
-    Ok(match Walkthrough::from_file(text)? {
-        Some(walkthrough) => (walkthrough.steps[0].record()?, Some(walkthrough)),
-        None => (from_json(text)?, None),
-    })
-}
-
-/// Reads and replays a scenario, which also validates its commands.
-pub(crate) fn open(source: &Path) -> Result<(Session, Option<Walkthrough>)> {
-    let (name, text) = read(source)?;
-    let (record, walkthrough) = parse(&text).context(name.clone())?;
-    let session = Session::open(record).context(name)?;
-    if session.difference().is_some() {
-        note("warning: the replay differs from the run that was recorded");
-    }
-    Ok((session, walkthrough))
-}
-
 pub(crate) fn link(args: &LinkArgs, out: &mut Output) -> Result<Verdict> {
-    let fragment = match open(&args.file)? {
-        (_, Some(walkthrough)) => walkthrough.link()?,
-        (session, None) => link::encode(&session.record()),
-    };
-    let url = format!("{}#{fragment}", args.base_url.split('#').next().unwrap_or_default());
+    let (query, fragment) = Document::open(&args.file)?.into_link()?;
+    let base = args.base_url.split('#').next().unwrap_or_default();
+    let separator = if base.contains('?') { '&' } else { '?' };
+    let url = format!("{base}{}#{fragment}", query.map(|query| format!("{separator}{query}")).unwrap_or_default());
     out.result(&url, &json!({ "url": url, "fragment": fragment }))?;
     Ok(Verdict::Pass)
 }
@@ -112,18 +68,13 @@ pub(crate) fn link(args: &LinkArgs, out: &mut Output) -> Result<Verdict> {
 pub(crate) fn run(args: &RunArgs, out: &mut Output) -> Result<Verdict> {
     ensure!(!(out.json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
     out.json |= args.format == Format::Json;
-    let (mut session, walkthrough) = open(&args.source)?;
-    if walkthrough.is_some() {
-        note("note: this is a walkthrough; only the run of its first step is replayed");
+    let mut session = Document::open(&args.source)?.into_session()?;
+    advance(&mut session, args.events, args.until_ms);
+    if session.is_full() {
+        note("warning: the run stopped at the simulator's size limit");
     }
-    advance(&mut session, args);
     if args.format == Format::Mermaid {
-        let events = session.position();
-        ensure!(events <= BATCH, "a diagram holds {BATCH} events, but the run has {events}; limit it with --events");
-        out.line(export::mermaid(&session, 1, events).trim_end())?;
-        for line in outcome_text(&session) {
-            out.line(format_args!("  %% {line}"))?;
-        }
+        print_diagram(&session, out)?;
     } else if out.json {
         print_json(&session, out)?;
     } else {
@@ -134,10 +85,10 @@ pub(crate) fn run(args: &RunArgs, out: &mut Output) -> Result<Verdict> {
 }
 
 /// Moves the session to the end of the requested run.
-fn advance(session: &mut Session, args: &RunArgs) {
-    let until_us = if args.events.is_some() || args.until_ms.is_some() {
+fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
+    let until_us = if events.is_some() || until_ms.is_some() {
         session.seek(0);
-        args.until_ms.map_or(u64::MAX, |ms| u64::from(ms) * 1_000)
+        until_ms.map_or(u64::MAX, |ms| u64::from(ms) * 1_000)
     } else {
         session.seek(session.length());
         match session.plans().last() {
@@ -146,11 +97,37 @@ fn advance(session: &mut Session, args: &RunArgs) {
             None => return,
         }
     };
-    let events = args.events.unwrap_or(POSITION_MAX);
+    let events = events.unwrap_or(POSITION_MAX);
     while session.position() < events && session.next_due_us() <= until_us && session.step_unseen() {}
-    if session.is_full() {
-        note("warning: the run stopped at the simulator's size limit");
+}
+
+/// The Mermaid diagram up to the session's position, with the outcome in comments.
+fn diagram(session: &Session) -> String {
+    let comments: String = outcome_text(session).iter().map(|line| format!("  %% {line}\n")).collect();
+    export::mermaid(session, 1, session.position()) + &comments
+}
+
+fn print_diagram(session: &Session, out: &mut Output) -> Result<()> {
+    let events = session.position();
+    let advice = || {
+        let mut shorter = session.clone();
+        let fitting = export::last_fitting_end(0, events.min(BATCH), |events| {
+            advance(&mut shorter, Some(events), None);
+            diagram(&shorter)
+        });
+        format!("the first {0} events fit: pass --events {0}", fitting.unwrap_or(0))
+    };
+    ensure!(events <= BATCH, "a diagram holds {BATCH} events, but the run has {events}; in Mermaid, {}", advice());
+    let text = diagram(session);
+    out.line(text.trim_end())?;
+    let (length, limit) = (export::mermaid_length(&text), export::MERMAID_MAX);
+    if length > limit {
+        note(format_args!(
+            "warning: the diagram has {length} characters, but Mermaid renders only {limit} (maxTextSize); {}",
+            advice()
+        ));
     }
+    Ok(())
 }
 
 /// Formats the events in batches, so that a long run's text is never in memory at once.

@@ -47,3 +47,4 @@ notice-another-lesson = Another lesson
 notice-go-there = Go there
 notice-keep-waiting = Keep waiting
 notice-reload = Reload
+notice-later = Not now

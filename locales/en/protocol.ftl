@@ -121,6 +121,7 @@ bulk-drop-to = Drop all to
 narration-vote = { $now } Event { $event }: { $reason }
 rules-applied = Rules applied
 rules-all = All rules
+rules-other-protocol = These are the rules of { $listed }. This run uses { $running }.
 rules-by = { $node }, event { $event }
 rules-none = No rule was applied during this event.
 rules-start = Select Step to see the rules that a node applies.

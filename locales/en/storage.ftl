@@ -9,6 +9,9 @@ failure-export-time = Nothing was exported. In “{ $detail }”, enter a time i
 failure-export-empty = Nothing was exported: there are no events in this time range.
 failure-export-too-far = Nothing was exported: the range starts more than 100,000 events after the current event. Advance the run, then try again.
 failure-export-too-long = Nothing was exported: the limit is 100,000 events. End the range at { $detail } s and export the rest separately.
+failure-diagram-too-long = The diagram was exported, but it exceeds the 50,000 characters that Mermaid renders. End the range at { $detail } s, or raise Mermaid’s maxTextSize.
+failure-diagram-too-dense = The diagram was exported, but even its first millisecond exceeds the 50,000 characters that Mermaid renders. Raise Mermaid’s maxTextSize.
+failure-log-reader-unavailable = The logs were not imported: the log reader could not be downloaded. Its first use needs a network connection.
 failure-answers-not-saved = Your answers could not be saved in this browser.
 failure-not-deleted = The browser could not delete this run.
 failure-log-not-kept = Imported logs are not stored. Import them again to continue.
@@ -29,4 +32,5 @@ saved-cancel = Cancel
 saved-confirm-delete = Delete permanently
 
 copy-manually = The clipboard is unavailable. Copy the selected text:
+link-local = Local link: it opens only on this computer.
 copy-blocked-link = This embedded page cannot open a new tab. Copy the link:

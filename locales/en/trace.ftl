@@ -220,7 +220,7 @@ trace-position = Event { $number }
 ## Errors
 
 trace-error = The logs were not imported. { $detail }
-trace-error-worker = The log reader failed to load or ran out of memory. Reload the page, or import a shorter excerpt.
+trace-error-worker = The log reader failed to start or ran out of memory. Reload the page, or import a shorter excerpt.
 trace-pasted = The text
 trace-error-empty = { $file } is empty.
 trace-error-binary = { $file } is a binary file, not a text log.

@@ -49,5 +49,6 @@ draft-not-left = The current draft stays open, because your changes to it could 
 qr-show = Show QR code
 qr-code = QR code for the link
 qr-close = Close
+qr-local = Local link: other devices cannot open it. To share it, host the page or run:
 qr-too-long = This link has { $length } characters, but a QR code can hold at most { $limit }.
 walkthrough-link = Link to this walkthrough

@@ -47,3 +47,4 @@ notice-another-lesson = 其他课程
 notice-go-there = 前往
 notice-keep-waiting = 继续等待
 notice-reload = 重新加载
+notice-later = 暂不更新

@@ -113,6 +113,7 @@ bulk-drop-to = 丢弃全部，发往
 narration-vote = { $now }事件 { $event }：{ $reason }
 rules-applied = 应用的规则
 rules-all = 全部规则
+rules-other-protocol = 以下是 { $listed } 的规则，当前模拟使用 { $running }。
 rules-by = { $node }，事件 { $event }
 rules-none = 此事件没有应用任何规则。
 rules-start = 单步执行，即可看到节点应用的规则。

@@ -9,6 +9,9 @@ failure-export-time = 未导出。请在“{ $detail }”中输入秒数，例�
 failure-export-empty = 未导出：此时间范围内没有事件。
 failure-export-too-far = 未导出：起点在 100,000 个事件之后。请先继续运行。
 failure-export-too-long = 未导出：每次最多 100,000 个事件。请把终点设为第 { $detail } 秒，其余部分另行导出。
+failure-diagram-too-long = 时序图已导出，但超过了 Mermaid 可渲染的 50,000 个字符。请把终点设为第 { $detail } 秒，或调大 Mermaid 的 maxTextSize。
+failure-diagram-too-dense = 时序图已导出，但仅第一毫秒就超过了 Mermaid 可渲染的 50,000 个字符。请调大 Mermaid 的 maxTextSize。
+failure-log-reader-unavailable = 日志未导入：无法下载日志读取程序。首次使用需要网络连接。
 failure-answers-not-saved = 无法在此浏览器中保存你的答案。
 failure-not-deleted = 浏览器拒绝删除这次模拟。
 failure-log-not-kept = 导入的日志不会保存。如需继续，请重新打开日志。
@@ -25,4 +28,5 @@ saved-cancel = 取消
 saved-confirm-delete = 永久删除
 
 copy-manually = 剪贴板不可用，请手动复制选中的文字：
+link-local = 本地链接：只能在这台电脑上打开。
 copy-blocked-link = 此框架无法打开新标签页，请复制链接：

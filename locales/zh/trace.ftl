@@ -190,7 +190,7 @@ trace-position = 事件 { $number }
 ## Errors
 
 trace-error = 日志未导入。{ $detail }
-trace-error-worker = 日志读取程序加载失败或内存不足。请刷新页面，或导入较短的片段。
+trace-error-worker = 日志读取程序启动失败或内存不足。请刷新页面，或导入较短的片段。
 trace-pasted = 这段文本
 trace-error-empty = { $file } 是空的。
 trace-error-binary = { $file } 是二进制文件，不是文本日志。

@@ -43,5 +43,6 @@ draft-not-left = 当前草稿的修改未能保存，因此它仍保持打开。
 qr-show = 显示二维码
 qr-code = 链接的二维码
 qr-close = 关闭
+qr-local = 本地链接：其他设备无法打开。如需分享，请将页面部署到服务器，或运行：
 qr-too-long = 此链接有 { $length } 个字符，而二维码最多容纳 { $limit } 个。
 walkthrough-link = 此分步讲解的链接

@@ -22,6 +22,11 @@ pub mod page {
         pub use crate::app::menu::model::{Choices, ChoicesMsg, Wish};
     }
 
+    #[doc(hidden)]
+    pub mod content {
+        pub use crate::app::saved_runs::model::content::{Content, read};
+    }
+
     pub mod details {
         pub use crate::app::details::model::{Button, Deed, Details, List, Purpose, Table, details};
     }
@@ -41,6 +46,8 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod export {
+        #[doc(hidden)]
+        pub use crate::app::share::model::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
         pub use crate::app::share::model::export::{file_name, range};
     }
 

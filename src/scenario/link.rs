@@ -79,6 +79,10 @@ pub fn fragment_of(text: &str) -> &str {
 /// [`LinkError`]; nothing else is ever shown in place of a bad link.
 pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
     let Some(bytes) = unseal(fragment)? else { return Ok(None) };
+    if bytes.first() == Some(&(v1::DocumentKind::StateTable as u8)) {
+        let says = "this is a state table, not a run; it opens in the page's state editor";
+        return Err(InputError::new(Code::Shape, "link", says).into());
+    }
     let record = v1::into_record(v1::unpack(&v1::first_run(bytes).map_err(unreadable)?).map_err(unreadable)?)?;
     validate(&record)?;
     Ok(Some(record))

@@ -41,11 +41,22 @@ pub enum Failure {
     Walkthrough(String),
     /// These parameters of the URL had no effect.
     IgnoredParameters(String),
+    /// The log reader is neither cached nor reachable.
+    LogReaderUnavailable,
+    /// The exported diagram is too long for Mermaid. It would fit if it ended at this second, if any.
+    DiagramTooLong(Option<String>),
 }
 
 impl Failure {
     pub(super) const fn offers_download(&self) -> bool {
         matches!(self, Self::AnswersNotSaved)
+    }
+
+    /// Whether it is about the range of an export.
+    #[cfg(all(feature = "page", target_arch = "wasm32"))]
+    pub(crate) const fn is_of_export(&self) -> bool {
+        use Failure::{DiagramTooLong, ExportEmpty, ExportTime, ExportTooFar, ExportTooLong};
+        matches!(self, ExportTime(_) | ExportEmpty | ExportTooFar | ExportTooLong(_) | DiagramTooLong(_))
     }
 
     /// The message in the language `code`.
@@ -60,6 +71,9 @@ impl Failure {
             Self::ExportEmpty => ("failure-export-empty", ""),
             Self::ExportTooFar => ("failure-export-too-far", ""),
             Self::ExportTooLong(second) => ("failure-export-too-long", second),
+            Self::DiagramTooLong(Some(second)) => ("failure-diagram-too-long", second),
+            Self::DiagramTooLong(None) => ("failure-diagram-too-dense", ""),
+            Self::LogReaderUnavailable => ("failure-log-reader-unavailable", ""),
             Self::AnswersNotSaved => ("failure-answers-not-saved", ""),
             Self::NoDemonstration => ("failure-no-demonstration", ""),
             Self::Walkthrough(reason) => return plain(reason, 300),

@@ -1,5 +1,6 @@
 //! Runs the `raftwerk` binary. The embedded page is tested by `cargo xtask test install`.
 
+mod documents;
 mod golden;
 mod hunt;
 mod scenario;

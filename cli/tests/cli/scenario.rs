@@ -46,6 +46,19 @@ fn mermaid_output_is_a_sequence_diagram() {
 }
 
 #[test]
+fn f08_a_diagram_that_mermaid_does_not_render_names_the_events_that_fit() {
+    for (file, events, status) in [("scenarios/newcomer.json", "3000", 0), ("scenarios/kraft.json", "10001", 2)] {
+        let diagram = |events: &str| raftwerk(&["run", file, "--format", "mermaid", "--events", events], "");
+        let long = diagram(events);
+        assert_eq!(long.status, status);
+        let fitting: u64 = long.stderr.split_once("pass --events ").unwrap().1.trim().parse().unwrap();
+        let [short, next] = [fitting, fitting + 1].map(|events| diagram(&events.to_string()));
+        assert!(short.stdout.encode_utf16().count() <= 50_000 && short.stderr.is_empty(), "{}", short.stderr);
+        assert!(next.stdout.encode_utf16().count() > 50_000 && next.stderr.starts_with("warning:"), "{}", next.stderr);
+    }
+}
+
+#[test]
 fn a_closed_pipe_is_not_an_error() {
     let mut child = spawn(&["run", "-"]);
     drop(child.stdout.take());

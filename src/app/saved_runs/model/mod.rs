@@ -1,5 +1,6 @@
 //! State and update logic.
 
+pub mod content;
 pub mod current;
 pub mod input;
 pub mod opening;

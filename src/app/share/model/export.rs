@@ -1,6 +1,8 @@
 //! The range of events that an export covers, and its file name.
 
+use super::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
 use crate::app::common::model::fields::{read, shown};
+use crate::app::share::view::mermaid;
 use crate::label;
 use crate::session::Session;
 use crate::text::Failure;
@@ -42,6 +44,21 @@ pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u
     }
     let last = run.position();
     if last < first { Err(Failure::ExportEmpty) } else { Ok((run, first, last)) }
+}
+
+/// Checks that Mermaid renders the diagram of a range.
+///
+/// # Errors
+/// [`Failure::DiagramTooLong`], with the last end time that fits.
+pub(crate) fn check_diagram(diagram: &str, run: &Session, from: &str, to: &str) -> Result<(), Failure> {
+    if mermaid_length(diagram) <= MERMAID_MAX {
+        return Ok(());
+    }
+    let seconds = |ms| shown(u32::try_from(ms).unwrap_or(u32::MAX), 1_000);
+    let until = |ms| range(run, from, &seconds(ms)).map(|(run, first, last)| mermaid(&run, first, last)).ok();
+    let [from_ms, to_ms] = [from, to].map(|text| read("", text, 1_000).map_or(0, u64::from));
+    let end = last_fitting_end(from_ms, to_ms, |ms| until(ms).unwrap_or_default());
+    Err(Failure::DiagramTooLong(end.filter(|&ms| until(ms).is_some()).map(seconds)))
 }
 
 /// Runs the events up to a time. Returns false if there are too many.

@@ -1,5 +1,6 @@
 //! State and update logic.
 
+pub mod diagram;
 pub mod export;
 pub mod links;
 pub mod subject;

@@ -3,7 +3,7 @@
 use crate::app::common::ui::bridge::{Bridge, download};
 use crate::app::narration::view::summary::narration;
 use crate::app::saved_runs::model::store;
-use crate::app::share::model::export::{file_name, range};
+use crate::app::share::model::export::{check_diagram, file_name, range};
 use crate::app::share::model::links;
 use crate::app::{Page, share};
 use crate::scenario::{plain, to_json};
@@ -48,7 +48,7 @@ pub fn answers(page: &Page) {
 /// Gives the visitor a file or a picture. For a video it gives the events from which and to which the page has to play.
 ///
 /// # Errors
-/// [`Failure`] if the range cannot be exported.
+/// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.
 pub fn take(session: &Session, take: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
     let title = plain(&session.settings().title, 80);
     let name = file_name(&title);
@@ -70,8 +70,10 @@ pub fn take(session: &Session, take: Format, from: &str, to: &str) -> Result<Opt
         }
         Format::Scenario => save("json", "application/json", to_json(&session.record()) + "\n"),
         Format::Mermaid => {
-            let (run, from, to) = range(session, from, to)?;
-            save("mmd", "text/plain", share::view::mermaid(&run, from, to));
+            let (run, first, last) = range(session, from, to)?;
+            let diagram = share::view::mermaid(&run, first, last);
+            save("mmd", "text/plain", diagram.clone());
+            check_diagram(&diagram, &run, from, to)?;
         }
         Format::JsonLines => {
             let (run, from, to) = range(session, from, to)?;

@@ -1,0 +1,148 @@
+//! Reads the page's links and files for the commands that take a run. What holds no run is named in the error.
+
+use crate::input;
+use crate::output::note;
+use anyhow::{Context, Result, bail};
+use raftwerk::experiment::Design;
+use raftwerk::page::content::{self, Content};
+use raftwerk::scenario::{from_json, link, read_json};
+use raftwerk::session::Session;
+use raftwerk::setup::{Column, Table, evaluate};
+use raftwerk::view::findings::finding;
+use std::path::Path;
+
+/// Twice the JSON reader's limit, to allow for UTF-16.
+const INPUT_MAX_MB: u64 = 16;
+
+/// The URL parameters whose pages have no run in the URL, and the name of each page.
+const PAGES: [(&str, &str); 3] =
+    [("worksheet", "a practice worksheet"), ("practice", "a practice problem"), ("lesson", "a lesson")];
+
+/// The beginnings of the page's exports that cannot be opened again, and the name of each.
+const EXPORTS: [(&str, &str); 4] = [
+    ("sequenceDiagram", "a Mermaid diagram, which opens in Mermaid"),
+    ("{\"at_us\":", "a list of exported events"),
+    ("setting,seed,", "the results of an experiment, which open in a spreadsheet"),
+    ("<svg", "an image, which opens in a browser"),
+];
+
+pub(crate) struct Document {
+    content: Content,
+    /// The run, or the one that the document starts with, after a replay that has validated its commands. A state table
+    /// may have none.
+    session: Result<Session>,
+    /// The design in the link to an experiment.
+    pub(crate) design: Option<Design>,
+}
+
+/// Whether an argument is a URL, a query or a bare fragment (a format number, a dot and a payload) rather than a file name.
+fn is_link(text: &str) -> bool {
+    let is_fragment = text.split_once('.').is_some_and(|(format, rest)| format.parse::<u8>().is_ok() && rest != "json");
+    is_fragment || text.contains('#') || text.contains("://") || text.contains('?') && text.contains('=')
+}
+
+/// A parameter in the query of a URL.
+fn parameter(url: &str, name: &str) -> Option<String> {
+    let (_, query) = url.split('#').next()?.split_once('?')?;
+    form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name).map(|(_, value)| value.into_owned())
+}
+
+fn parse(text: &str) -> Result<(Content, Option<Design>)> {
+    if let Some((_, kind)) = EXPORTS.iter().find(|(start, _)| text.starts_with(start)) {
+        bail!("this is {kind}; it cannot be replayed, so use the run's link or its scenario file from Share");
+    }
+    if text.starts_with('{') {
+        return Ok((content::read(text).map_err(file_error)?, None));
+    }
+    if text.starts_with('[') || !is_link(text) {
+        return Ok((Content::Run(Box::new(from_json(text)?), 1), None));
+    }
+    if !has_fragment(text) {
+        match PAGES.iter().find(|(name, _)| parameter(text, name).is_some()) {
+            Some((_, kind)) => bail!("this is the URL of {kind}, which opens in a browser; it contains no run"),
+            None => bail!("the URL has no fragment, so it contains no run"),
+        }
+    }
+    let design = parameter(text, "experiment").map(|json| read_json("experiment", &json)).transpose()?;
+    Ok((content::read(text)?, design))
+}
+
+/// Whether a link is a bare fragment or has one. Some chat programs escape the `#`.
+fn has_fragment(text: &str) -> bool {
+    match text.split_once('#') {
+        Some((_, fragment)) => !fragment.is_empty(),
+        None => text.contains("%231") || !text.contains(['/', '?']),
+    }
+}
+
+/// The error without its mention of a link.
+fn file_error(error: link::LinkError) -> anyhow::Error {
+    match error {
+        link::LinkError::Invalid(error) => error.into(),
+        other => other.into(),
+    }
+}
+
+/// The run that starts in a table's state. The editor's findings are warnings if there is such a run, and else the error.
+fn start(table: &Table) -> Result<Session> {
+    let (outcome, family) = (evaluate(table), table.settings().protocol.family());
+    let names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
+    let findings: Vec<String> = outcome.findings.iter().map(|it| finding(&it.problem, family).plain(&names)).collect();
+    let Some(record) = outcome.run else {
+        bail!("this state table cannot start; open it in a browser to correct it: {}", findings.join(" "));
+    };
+    findings.iter().for_each(|text| note(format_args!("warning: {text}")));
+    Ok(Session::open(record)?)
+}
+
+impl Document {
+    /// Reads a file, a link, or standard input for `-`.
+    pub(crate) fn open(source: &Path) -> Result<Self> {
+        let (name, text) = match source.to_str() {
+            Some(text) if is_link(text) && !source.exists() => ("link".into(), text.to_owned()),
+            _ => (input::name(source), input::read_text(source, INPUT_MAX_MB)?),
+        };
+        let (content, design) = parse(text.trim()).context(name.clone())?;
+        let session = match &content {
+            Content::Run(record, _) => Ok(Session::open((**record).clone()).context(name)?),
+            Content::Walkthrough(walkthrough) => Ok(walkthrough.steps[0].open().context(name)?),
+            Content::Table(table) => start(table).context(name),
+        };
+        if session.as_ref().is_ok_and(|session| session.difference().is_some()) {
+            note("warning: the replay differs from the run that was recorded");
+        }
+        if let Content::Run(_, branches @ 2..) = content {
+            note(format_args!("note: this saved run has {branches} branches; only the current one is used"));
+        }
+        Ok(Self { content, session, design })
+    }
+
+    /// The query and the fragment of the document's link.
+    pub(crate) fn into_link(self) -> Result<(Option<String>, String)> {
+        let query = self.design.map(|design| {
+            form_urlencoded::Serializer::new(String::new())
+                .append_pair("experiment", &serde_json::json!(design).to_string())
+                .finish()
+        });
+        let fragment = match self.content {
+            Content::Run(..) => link::encode(&self.session?.record()),
+            Content::Walkthrough(walkthrough) => walkthrough.link()?,
+            Content::Table(table) => table.link()?,
+        };
+        Ok((query, fragment))
+    }
+
+    /// The document's run. A note says if that is only a part of it.
+    pub(crate) fn into_session(self) -> Result<Session> {
+        let session = self.session?;
+        match self.content {
+            Content::Run(..) => {}
+            Content::Walkthrough(_) => note("note: this is a walkthrough; only the run of its first step is used"),
+            Content::Table(_) => note("note: this is a state table; the run starts in its state"),
+        }
+        if self.design.is_some() {
+            note("note: this is an experiment; only its base run is used, and `raftwerk experiment` runs its trials");
+        }
+        Ok(session)
+    }
+}

@@ -1,0 +1,117 @@
+//! The commands that take a run read each of the page's documents, or say what it is.
+
+use crate::{raftwerk, utf16};
+use raftwerk::page::store::backup;
+use raftwerk::scenario::{Record, link};
+use raftwerk::session::Session;
+use raftwerk::setup::{Column, Table};
+use serde_json::json;
+
+const PAGE: &str = "https://example.org/raft/";
+/// The arguments of each command that takes a run, with standard input as its source.
+const COMMANDS: [&[&str]; 3] = [&["run", "-", "--events", "5"], &["link", "-"], &["experiment", "-", "--trials", "2"]];
+
+fn table(logs: [&str; 3]) -> String {
+    let mut table = Table::empty(&Record { replicas: 3, ..Record::newcomer() });
+    table.rows.iter_mut().zip(logs).for_each(|(row, log)| row.set(Column::Log, log));
+    table.link().unwrap()
+}
+
+fn saved_run() -> (Session, String) {
+    let mut session = Session::newcomer();
+    for _ in 0..30 {
+        session.step();
+    }
+    let file = backup(&session).remove(0);
+    (session, file)
+}
+
+fn experiment_url() -> String {
+    let design = r#"%7B"preset":"cold_start","trials":3,"seed":7,"settings":[%7B"nodes":3%7D]%7D"#;
+    format!("{PAGE}?lang=en&experiment={design}#{}", link::encode(&Record::newcomer().into_new_run()))
+}
+
+#[test]
+fn f09_every_document_with_a_run_is_read_by_every_command() {
+    let released = std::fs::read_to_string("../tests/golden/documents.txt").unwrap();
+    let fragments: Vec<String> = released.lines().map(str::to_owned).chain([table(["1 1 2", "1 1", "1"])]).collect();
+    let urls = fragments.iter().flat_map(|it| [format!("{PAGE}#{it}\r\n"), format!("{PAGE}?view=protocol%23{it}).")]);
+    let step = json!({ "link": link::encode(&Record::newcomer()), "note": "Why?" });
+    let walkthrough = json!({ "raftwerk_walkthrough": 1, "steps": [step] }).to_string();
+    for text in urls.chain(fragments.clone()).chain([saved_run().1, walkthrough, experiment_url()]) {
+        for args in COMMANDS {
+            let result = raftwerk(args, utf16(&text));
+            assert_eq!(result.status, 0, "{args:?} {text}: {}", result.stderr);
+        }
+    }
+}
+
+#[test]
+fn f09_a_state_table_starts_its_run_and_keeps_its_link() {
+    let fragment = table(["1 1 2", "1 1", "1"]);
+    let run = raftwerk(&["run", &fragment, "--json", "--events", "0"], "");
+    assert!(run.stderr.contains("state table"), "{}", run.stderr);
+    let record = link::decode(run.json()["outcome"]["fragment"].as_str().unwrap()).unwrap().unwrap();
+    assert_eq!(record.starts.iter().map(|start| start.log.len()).collect::<Vec<_>>(), [3, 2, 1]);
+    assert_eq!(raftwerk(&["link", &fragment, "--json"], "").json()["fragment"], fragment);
+    assert!(link::decode(&fragment).unwrap_err().to_string().contains("state table"));
+}
+
+#[test]
+fn f09_an_unfinished_state_table_has_a_link_but_no_run() {
+    let fragment = table(["1 oops", "1", "1"]);
+    let run = raftwerk(&["run", &fragment], "");
+    assert_eq!(run.status, 2);
+    assert!(run.stderr.contains("state table") && run.stderr.contains("oops"), "{}", run.stderr);
+    assert_eq!(raftwerk(&["link", &fragment, "--json"], "").json()["fragment"], fragment);
+}
+
+#[test]
+fn f09_a_saved_run_gives_its_current_branch() {
+    let (session, file) = saved_run();
+    let fragment = link::encode(&session.record());
+    assert_eq!(raftwerk(&["link", "-", "--json"], &file).json()["fragment"], fragment);
+    assert_eq!(raftwerk(&["run", "-"], &file).stdout, raftwerk(&["run", &fragment], "").stdout);
+
+    let mut two: serde_json::Value = serde_json::from_str(&file).unwrap();
+    let other =
+        json!({ "id": 1, "name": "", "fork": null, "length": 0, "link": link::encode(&session.record().rewound()) });
+    two["raftwerk_branches"].as_array_mut().unwrap().push(other);
+    let result = raftwerk(&["link", "-", "--json"], two.to_string());
+    assert!(result.json()["fragment"] == fragment && result.stderr.contains("2 branches"), "{}", result.stderr);
+}
+
+#[test]
+fn f09_an_experiment_link_keeps_its_design() {
+    let csv = |args: &[&str]| raftwerk(&[&["experiment", "--csv"], args].concat(), "").stdout;
+    let (url, base) = (experiment_url(), link::encode(&Record::newcomer().into_new_run()));
+    let expected =
+        csv(&[&base, "--preset", "cold_start", "--trials", "3", "--seed", "7", "--setting", r#"{"nodes":3}"#]);
+    assert_eq!(expected.lines().count(), 4);
+    assert_eq!(csv(&[&url]), expected);
+    assert_eq!(csv(&[raftwerk(&["link", &url], "").stdout.trim()]), expected);
+    assert_eq!(csv(&[&url, "--trials", "1"]).lines().count(), 2);
+    assert!(raftwerk(&["run", &url, "--events", "1"], "").stderr.contains("raftwerk experiment"));
+}
+
+#[test]
+fn f09_a_document_without_a_run_is_named() {
+    let (session, _) = saved_run();
+    let events = raftwerk::view::export::as_json_lines(&raftwerk::view::export::lines(&session, 1, 3));
+    let cases = [
+        (format!("{PAGE}?lesson=two-leaders&chapter=2"), "a lesson, which opens in a browser"),
+        ("?lesson=two-leaders".into(), "a lesson"),
+        (format!("{PAGE}?lang=zh&practice=vote&seed=1#"), "a practice problem, which opens in a browser"),
+        (format!("{PAGE}?practice=vote&seed=1&worksheet=5"), "a practice worksheet"),
+        (raftwerk::view::export::mermaid(&session, 1, 30), "a Mermaid diagram"),
+        (events, "exported events"),
+        (raftwerk(&["experiment", "--trials", "1", "--csv"], "").stdout, "results of an experiment"),
+    ];
+    for (text, kind) in cases {
+        for args in COMMANDS {
+            let result = raftwerk(args, &text);
+            assert!(result.status == 2 && result.stderr.contains(kind), "{args:?} {text}: {}", result.stderr);
+        }
+    }
+    assert!(raftwerk(&["run", "?practice=vote"], "").stderr.contains("a practice problem"));
+}

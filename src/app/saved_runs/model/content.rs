@@ -1,0 +1,27 @@
+//! What a link or a file contains, for the command line. It is read by the same code as in the page.
+
+use super::input::{self, Document};
+use crate::lesson::walkthrough::Walkthrough;
+use crate::scenario::Record;
+use crate::scenario::link::LinkError;
+use crate::setup::Table;
+
+pub enum Content {
+    /// A scenario, a link to a run or a saved run: its current branch, and the number of its branches.
+    Run(Box<Record>, usize),
+    Walkthrough(Walkthrough),
+    Table(Table),
+}
+
+/// # Errors
+/// If the link or the file is invalid.
+pub fn read(text: &str) -> Result<Content, LinkError> {
+    Ok(match input::document(text)? {
+        Some(Document::Walkthrough(walkthrough)) => Content::Walkthrough(walkthrough),
+        Some(Document::Table(table)) => Content::Table(table),
+        None => {
+            let branches = input::branches(text)?;
+            Content::Run(Box::new(branches[0].record.clone()), branches.len())
+        }
+    })
+}

@@ -1,0 +1,45 @@
+//! The size of a diagram that Mermaid renders.
+
+/// Mermaid's default `maxTextSize`. It draws an error in place of a longer diagram.
+pub const MERMAID_MAX: usize = 50_000;
+
+/// The length of a text as Mermaid counts it, in UTF-16 code units.
+#[must_use]
+pub fn mermaid_length(text: &str) -> usize {
+    text.encode_utf16().count()
+}
+
+/// The last end in `first..=last` whose diagram Mermaid renders; `None` if even the first is too long. The search starts
+/// with short diagrams, so its cost does not depend on `last`.
+pub fn last_fitting_end(first: u64, last: u64, mut diagram: impl FnMut(u64) -> String) -> Option<u64> {
+    let mut fits = |end| end <= last && mermaid_length(&diagram(end)) <= MERMAID_MAX;
+    let (mut end, mut step) = (fits(first).then_some(first)?, 1);
+    while fits(end + step) {
+        (end, step) = (end + step, step * 2);
+    }
+    while step > 1 {
+        step /= 2;
+        if fits(end + step) {
+            end += step;
+        }
+    }
+    Some(end)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_search_finds_the_last_end_that_fits() {
+        for (line, units) in [("x", 1), ("节", 1), ("😀", 2)] {
+            for width in [7, 100, 4_999, 25_000] {
+                let diagram = |end| line.repeat(width * usize::try_from(end).unwrap());
+                let expected = (MERMAID_MAX / (width * units)) as u64;
+                assert_eq!(last_fitting_end(1, u32::MAX.into(), diagram), Some(expected));
+                assert_eq!(last_fitting_end(0, 3, diagram), Some(expected.min(3)));
+                assert_eq!(last_fitting_end(expected + 1, u32::MAX.into(), diagram), None);
+            }
+        }
+    }
+}

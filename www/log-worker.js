@@ -1,4 +1,5 @@
-// Streams files through the log importer. Posts the percentage read, then the encoded result, or null after a failure.
+// Streams files through the log importer. Posts the percentage read, then the encoded result, "unavailable" if the importer
+// cannot be downloaded, or null after another failure.
 
 /** @type {{ readAsArrayBuffer(blob: Blob): ArrayBuffer }} */
 const reader = new (Reflect.get(globalThis, "FileReaderSync"))();
@@ -29,14 +30,16 @@ function sources(files) {
 }
 
 addEventListener("message", async ({ data: { files, patterns, build } }) => {
+  let isLoaded = false;
   try {
     // These names have no content hash, so the query keeps an HTTP cache from mixing two builds.
     const query = `?${new URLSearchParams({ build })}`;
     const program = await import(new URL(`raftwerk-logs.js${query}`, location.href).href);
     await program.default({ module_or_path: new URL(`raftwerk-logs_bg.wasm${query}`, location.href) });
+    isLoaded = true;
     const result = program.importLogs(sources(files), patterns);
     postMessage(result, { transfer: [result.buffer] });
   } catch {
-    postMessage(null);
+    postMessage(isLoaded ? null : "unavailable");
   }
 });

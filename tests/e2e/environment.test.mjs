@@ -121,3 +121,26 @@ test("W08 an update reloads only the tab that asks, and is offered to the first 
     await ready(tab);
   }
 });
+
+test("F07 every screen offers an update, and the offer outlasts notices and a reload", async (t) => {
+  const { page, publish } = await visitCopies(t);
+  const [home, practice] = [page.url(), await page.context().newPage()];
+  await practice.goto(`${home}?practice=vote&seed=1`);
+  await practice.locator(".practice").waitFor();
+  await button(page, "Lessons").click();
+  publish("a");
+  // Returning to a tab looks for a new version.
+  await practice.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  for (const tab of [practice, page]) await button(tab, "Reload").waitFor();
+  await button(page, "Not now").click();
+  await button(page, "Reload").waitFor({ state: "detached" });
+  await practice.reload();
+  await button(practice, "Reload").waitFor();
+  await practice.locator('button[lang="zh"]').click();
+  await button(practice, "暂不更新").waitFor();
+
+  await page.goto(`${home}?lang=en&lesson=added-later`);
+  await page.getByText("That lesson does not exist").waitFor();
+  await Promise.all([page.waitForEvent("load"), button(page, "Reload").click()]);
+  assert.match(page.url(), /lesson=added-later/);
+});

@@ -65,3 +65,48 @@ test("W14 without a clipboard each button selects its own text", async (t) => {
     assert.match(await page.locator(".manual-copy :focus").evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd)), text);
   }
 });
+
+test("F08 a diagram that Mermaid does not render names the range that fits", async (t) => {
+  const page = await visit(t, LINKS.election, { real: true });
+  await openShare(page);
+  const length = async (end) => {
+    await page.getByLabel("End time in seconds").last().fill(end);
+    return (await download(page, "Events as a sequence diagram")).bytes.toString().length;
+  };
+  await page.getByLabel("Start time in seconds").last().fill("2");
+  assert.ok(await length("4") < 50_000);
+  assert.equal(await page.locator(".notice").count(), 0);
+  assert.ok(await length("400") > 50_000);
+  const [, end] = (await page.locator(".notice").textContent()).match(/Mermaid renders\. End the range at ([\d.]+) s/);
+  assert.ok(await length(end) <= 50_000);
+  await page.locator(".notice").waitFor({ state: "detached" });
+  assert.ok(await length((Number(end) + 0.001).toFixed(3)) > 50_000);
+});
+
+test("F05 links on a loopback address are marked as local, and others are not", async (t) => {
+  const page = await visit(t, LINKS.election, { real: true, before: () => {} });
+  const home = page.url().split("#")[0];
+  // The browser gets the same files under another host name, without a request to that host.
+  await page.route("http://class.test/**", async (route) => {
+    await route.fulfill({ response: await route.fetch({ url: route.request().url().replace("http://class.test/", home) }) });
+  });
+  for (const [address, notes] of [[home, 1], ["http://class.test/", 0]]) {
+    const assertMarked = async (name) => {
+      const row = button(page, name).locator("..");
+      await row.waitFor();
+      assert.equal(await row.locator(".local-link:visible").count(), notes, `${name} at ${address}`);
+    };
+    await page.goto(`${address}?lesson=two-leaders`);
+    await page.locator(".lesson").waitFor();
+    await openShare(page);
+    for (const name of ["Copy link", "Copy embed code", "Copy my result"]) await assertMarked(name);
+    await button(page, "Show QR code").click();
+    await page.locator("dialog svg").waitFor();
+    assert.equal(await page.locator("dialog").getByText("other devices cannot open it").count(), notes);
+    await page.goto(`${address}?view=protocol${LINKS.election}`);
+    await button(page, "Edit state").click();
+    await assertMarked("Copy link to table");
+    await page.goto(`${address}?experiment={"trials":2}${LINKS.election}`);
+    await assertMarked("Copy link to experiment");
+  }
+});

@@ -112,3 +112,22 @@ test("the log readers load on first use, and then work offline", async () => {
   await page.getByText("offline.log:1").waitFor();
   await context.close();
 });
+
+for (const serviceWorkers of ["allow", "block"]) {
+  test(`F07 the first import without a server says that it needs one (service workers: ${serviceWorkers})`, async () => {
+    const own = await serve();
+    const { page, context } = await open(browser, own.address, { real: true, serviceWorkers });
+    try {
+      if (serviceWorkers === "allow") {
+        await page.evaluate(() => navigator.serviceWorker.ready);
+        await page.reload();
+        await ready(page);
+      }
+    } finally {
+      await own.close();
+    }
+    await drop(page, { "offline.log": "a became leader at term 2" });
+    await page.getByText("Its first use needs a network connection.").waitFor();
+    await context.close();
+  });
+}

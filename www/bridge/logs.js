@@ -34,6 +34,10 @@ function start(files, patterns, event) {
     cancel();
     send(event, result ?? new Uint8Array());
   };
+  const reportUnavailable = () => {
+    finish(null);
+    send("failed", { reason: "log-reader-unavailable" });
+  };
   try {
     worker = new Worker(new URL("log-worker.js", document.baseURI), { type: "module" });
   } catch {
@@ -43,9 +47,10 @@ function start(files, patterns, event) {
   worker.addEventListener("message", ({ data, target }) => {
     if (target !== worker) return;
     if (typeof data === "number") send("logs-progress", data);
+    else if (data === "unavailable") reportUnavailable();
     else finish(data);
   });
-  worker.addEventListener("error", () => finish(null));
+  worker.addEventListener("error", reportUnavailable);
   worker.postMessage({ files, patterns, build });
   send("logs-progress", 0);
 }

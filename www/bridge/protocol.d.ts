@@ -3,7 +3,7 @@
 
 /** An operation that failed. See `src/text/failure.rs`. */
 export interface Failure {
-  reason: "folder" | "file-unreadable" | "picture" | "video" | "video-unsupported" | "worker-blocked";
+  reason: "folder" | "file-unreadable" | "log-reader-unavailable" | "picture" | "video" | "video-unsupported" | "worker-blocked";
   /** The file names, the policy directive, or the browser's error text. */
   detail?: string;
 }
@@ -40,6 +40,8 @@ export interface TextFromPage {
   /** The link fragment of the current run, for the crash screen. */
   "record": string;
   "panic": string;
+  /** The code of the language that the user has selected. */
+  "language": string;
 }
 
 /** Events with a JSON payload that the Rust code sends. */

@@ -2,6 +2,9 @@
 
 import { onText, send } from "./events.js";
 
+/** Browsers look for a new version only when a page loads, so an open tab also asks this often. */
+const CHECK_MS = 15 * 60 * 1_000;
+
 export async function connectUpdates() {
   /** @type {ServiceWorkerRegistration} */
   let registration;
@@ -26,6 +29,12 @@ export async function connectUpdates() {
   watch(registration.waiting);
   watch(registration.installing);
   registration.addEventListener("updatefound", () => watch(registration.installing));
+  const check = () => {
+    // This fails without a network.
+    if (!document.hidden) registration.update().catch(() => {});
+  };
+  setInterval(check, CHECK_MS);
+  document.addEventListener("visibilitychange", check);
   onText("renew", () => {
     const { waiting } = registration;
     if (!waiting) {

@@ -3,14 +3,14 @@
 use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{reveal, send};
-use crate::app::common::view::wording::change;
+use crate::app::common::view::wording::{change, language};
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::panels::Rules;
 use crate::app::rules::view::{AppliedRule, wording};
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::checks::ProtocolRule;
-use crate::raft::{ProtocolSettings, Variant};
+use crate::raft::{Family, ProtocolSettings, Variant};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -21,6 +21,8 @@ pub struct RuleListProps {
     pub is_playing: bool,
     /// The settings of the run, which can change rules.
     pub protocol: Option<ProtocolSettings>,
+    /// The rule that a search has led to. *All rules* then lists its protocol, which may not be the run's.
+    pub found: Option<(Family, &'static ProtocolRule)>,
     pub on: Callback<Msg>,
     pub on_variant: Callback<Variant>,
 }
@@ -51,6 +53,12 @@ pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled
 
 fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
     let RuleListProps { rules, on, shows_all, .. } = props;
+    let found = props.found.filter(|_| *shows_all);
+    let is_found = found.is_some_and(|(_, found)| found == rule);
+    let class = classes!(applied.map(outcome).map(|it| it.0), is_found.then_some("search-target"));
+    if found.is_some_and(|(family, _)| family != rules.family) {
+        return html! { <li {class} tabindex={is_found.then_some("-1")}>{ statement(rule, None, false) }</li> };
+    }
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_without = rule.switch.map(|switch| {
         let (family, open) = (rules.family, on.reform(|run| Msg::Runs(RunsMsg::Given(run))));
@@ -67,8 +75,8 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
     // The actions of the deciding rule are in view; those of the others are one click away.
     let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
     html! {
-        <li class={applied.map(outcome).map(|it| it.0)} aria-current={(*shows_all && applied.is_some()).then_some("true")}>
-            <details open={is_deciding}>
+        <li {class} tabindex={is_found.then_some("-1")} aria-current={(*shows_all && applied.is_some()).then_some("true")}>
+            <details open={is_deciding || is_found}>
                 <summary>{ statement(rule, applied, is_disabled) }</summary>
                 <p class="actions">
                     <button type="button" onclick={send(Msg::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
@@ -86,7 +94,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
 pub fn RuleList(props: &RuleListProps) -> Html {
     let (rules, list) = (&props.rules, use_node_ref());
     // During playback the list changes too often to follow, and scrolling it would force a layout each time.
-    use_effect_with((!props.is_playing).then(|| (rules.caption.clone(), props.shows_all)), {
+    use_effect_with((!props.is_playing && props.found.is_none()).then(|| (rules.caption.clone(), props.shows_all)), {
         let list = list.clone();
         move |shown| {
             if shown.is_some() {
@@ -108,15 +116,22 @@ pub fn RuleList(props: &RuleListProps) -> Html {
             </>
         }
     };
+    let family = props.found.map_or(rules.family, |(family, _)| family);
+    let [listed, running] = [family, rules.family].map(|family| language().words(family).protocol);
     html! {
-        <div class="rule-list scrolls" ref={list}>
-            if props.shows_all {
-                { for rules.family.rulebook().iter().map(topic) }
-                <p class="hint">{ label!("rules-sources") }</p>
-            } else {
-                <p class="hint">{ rules.caption.clone() }</p>
-                <ol aria-label={label!("rules-applied")}>{ for rules.applied.iter().map(|it| item(it.rule, Some(it), props)) }</ol>
+        <>
+            if props.shows_all && family != rules.family {
+                <p class="hint">{ label!("rules-other-protocol", listed = listed, running = running) }</p>
             }
-        </div>
+            <div class="rule-list scrolls" ref={list}>
+                if props.shows_all {
+                    { for family.rulebook().iter().map(topic) }
+                    <p class="hint">{ label!("rules-sources") }</p>
+                } else {
+                    <p class="hint">{ rules.caption.clone() }</p>
+                    <ol aria-label={label!("rules-applied")}>{ for rules.applied.iter().map(|it| item(it.rule, Some(it), props)) }</ol>
+                }
+            </div>
+        </>
     }
 }

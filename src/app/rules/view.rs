@@ -16,9 +16,14 @@ pub struct AppliedRule {
     pub values: Vec<String>,
 }
 
+/// The Fluent id of a rule's wording.
+pub(crate) fn message_id(rule: &ProtocolRule) -> String {
+    format!("rule-{}", rule.id.replace('_', "-"))
+}
+
 #[must_use]
 pub fn wording(rule: &ProtocolRule) -> String {
-    label!(&format!("rule-{}", rule.id.replace('_', "-")))
+    label!(&message_id(rule))
 }
 
 fn relation(left: &Value, right: &Value) -> &'static str {

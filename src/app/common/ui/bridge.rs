@@ -29,6 +29,8 @@ pub enum Bridge {
     Picture,
     Film,
     Answer,
+    // Sent between the page's roots.
+    Language,
 }
 
 impl Bridge {
@@ -55,6 +57,7 @@ impl Bridge {
             Self::Picture => "raftwerk:picture",
             Self::Film => "raftwerk:film",
             Self::Answer => "raftwerk:answer",
+            Self::Language => "raftwerk:language",
         }
     }
 

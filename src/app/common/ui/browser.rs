@@ -157,6 +157,7 @@ pub fn set_language(code: &str) {
     if let Some(storage) = storage(Window::local_storage) {
         let _ = storage.set_item("raftwerk.language", code);
     }
+    Bridge::Language.send(code);
 }
 
 /// Whether the page is a figure in another page.

@@ -1,5 +1,6 @@
 //! A copy button, with a fallback for browsers that deny access to the clipboard.
 
+use super::local_link::local_note;
 use crate::label;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -59,6 +60,7 @@ pub fn CopyButton(CopyButtonProps { label, text, copied, class }: &CopyButtonPro
     html! {
         <>
             <button class={class.clone()} type="button" onclick={copy}>{ if **copied == *text { label!("page-copied").into() } else { label.clone() } }</button>
+            { local_note(text) }
             if *failures > 0 {
                 <ManualCopy text={text.clone()} hint={label!("copy-manually")} attempt={*failures} />
             }

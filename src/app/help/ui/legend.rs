@@ -104,8 +104,8 @@ fn draw(sign: Sign) -> Html {
     html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }
 }
 
-/// A page of its own.
-pub fn marks(on: &Callback<Action>) -> Html {
+/// The help page. `found` is the number of the term that a search has led to.
+pub fn marks(found: Option<usize>, on: &Callback<Action>) -> Html {
     let sign = |(sign, name, says): &(Sign, &'static str, &'static str)| {
         html! { <li>{ draw(*sign) }<b>{ *name }</b><span>{ *says }</span></li> }
     };
@@ -122,7 +122,7 @@ pub fn marks(on: &Callback<Action>) -> Html {
             <h1 tabindex="-1">{ label!("navigation-help") }</h1>
             { for language().signs().iter().map(group) }
             <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
-            { crate::app::help::ui::glossary::glossary() }
+            { crate::app::help::ui::glossary::glossary(found) }
         </main>
     }
 }

@@ -5,5 +5,6 @@ pub mod progress;
 pub mod references;
 pub mod resume;
 pub mod scenario_chapters;
+pub mod search;
 pub mod state;
 pub mod update;

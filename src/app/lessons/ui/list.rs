@@ -1,5 +1,6 @@
 //! The searchable list of lessons. Each card is a link with a picture of the lesson.
 
+use super::hits;
 use crate::app::Msg;
 use crate::app::cluster::ui::animation::Motion;
 use crate::app::cluster::ui::drawing::Stage;
@@ -8,6 +9,7 @@ use crate::app::cluster::view::placement::Ground;
 use crate::app::cluster::view::scene::scene;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::{PRODUCT, language, tongue};
+use crate::app::lessons::model::search::find;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::practice::ui::cards;
 use crate::app::saved_runs::model::current::RunsMsg;
@@ -139,6 +141,8 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         }
     };
     let kinds = cards::matching_kinds(&search);
+    let [terms, rules, variants] = find(&search);
+    let has_hits = !(kinds.is_empty() && terms.is_empty() && rules.is_empty() && variants.is_empty());
 
     html! {
         <main class="marks lessons">
@@ -156,12 +160,15 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                     { saved_runs(earlier, on_earlier) }
                 </section>
             }
+            { hits::section(label!("glossary-heading"), &terms, on) }
             { for SECTIONS.into_iter().enumerate().take(1).map(path) }
             if !all.is_empty() {
                 { cards::section(&kinds) }
             }
             { for SECTIONS.into_iter().enumerate().skip(1).map(path) }
-            if !all.is_empty() && kinds.is_empty() && !all.iter().any(|(_, said)| said.matches(&search)) {
+            { hits::section(label!("tab-rules"), &rules, on) }
+            { hits::section(label!("lessons-rule-variants"), &variants, on) }
+            if !all.is_empty() && !has_hits && !all.iter().any(|(_, said)| said.matches(&search)) {
                 <p class="note" role="status">{ label!("lessons-no-match") }</p>
             }
         </main>

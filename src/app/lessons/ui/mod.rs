@@ -2,4 +2,5 @@
 
 pub mod card;
 pub mod handout;
+pub mod hits;
 pub mod list;

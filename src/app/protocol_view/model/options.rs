@@ -6,6 +6,8 @@ use crate::app::executor::view::other_mode::Mirror;
 use crate::app::executor::view::queues::Mode;
 use crate::app::sequence::view::geometry::Spacing;
 use crate::app::shell::model::view_state::{Look, Panel};
+use crate::raft::Family;
+use crate::raft::checks::ProtocolRule;
 use crate::session::Session;
 use crate::sim::EventName;
 
@@ -50,6 +52,8 @@ pub struct ProtocolView {
     pub(crate) requested: Option<String>,
     /// The next event whose arguments and actions are shown.
     pub(crate) expanded: Option<EventName>,
+    /// The rule that a search has led to, until a tab is selected.
+    pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
     pub(crate) frames: Frames,
     mirror: Option<Box<Mirror>>,
     /// The other executor mode, and whether it has diverged.
@@ -66,6 +70,7 @@ impl Default for ProtocolView {
             selection: None,
             requested: None,
             expanded: None,
+            found_rule: None,
             frames: Frames::default(),
             mirror: None,
             comparison: None,
@@ -76,7 +81,7 @@ impl Default for ProtocolView {
 impl ProtocolView {
     pub fn update(&mut self, msg: ProtocolMsg) {
         match msg {
-            ProtocolMsg::Show(pane) => self.pane = pane,
+            ProtocolMsg::Show(pane) => (self.pane, self.found_rule) = (pane, None),
             ProtocolMsg::Spacing(spacing) => self.spacing = spacing,
             ProtocolMsg::Zoom(true) => self.zoom = (self.zoom + 1).min(EVENT_WIDTHS.len() - 1),
             ProtocolMsg::Zoom(false) => self.zoom = self.zoom.saturating_sub(1),
@@ -98,7 +103,7 @@ impl ProtocolView {
 
     /// Forgets what belongs to the previous run.
     pub(crate) fn reset(&mut self) {
-        (self.first_entry, self.expanded, self.mirror) = (None, None, None);
+        (self.first_entry, self.expanded, self.found_rule, self.mirror) = (None, None, None, None);
     }
 
     /// Keeps the selection and the comparison of modes up to date.

@@ -1,5 +1,6 @@
 //! A link as a QR code.
 
+use crate::app::common::ui::local_link::is_local;
 use crate::label;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
@@ -46,6 +47,9 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
             <button class="quiet" type="button" onclick={move |_| open.set(true)}>{ label!("qr-show") }</button>
             if *is_open {
                 <dialog class="qr" ref={dialog} aria-label={label!("qr-code")} onclose={move |_| close.set(false)}>
+                    if is_local(link) {
+                        <p class="local-link">{ label!("qr-local") }{ " " }<code>{ "raftwerk serve --host 0.0.0.0" }</code></p>
+                    }
                     { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(image) }
                     <form method="dialog"><button class="solid">{ label!("qr-close") }</button></form>
                 </dialog>

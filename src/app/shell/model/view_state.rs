@@ -129,6 +129,8 @@ pub struct Look {
     pub asks: Asks,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
+    /// The number of the glossary term that a search has led to.
+    pub(crate) found_term: Option<usize>,
     /// Whether opening a panel has suspended playback.
     holds: bool,
     /// The id of an open panel that [`Panel`] cannot name. `panel` is then [`Panel::Menu`].
@@ -155,7 +157,7 @@ impl Look {
             LookMsg::Choose(chosen) => self.chosen = chosen.filter(|_| self.chosen != chosen),
             LookMsg::AskWhy => self.asks_why = true,
             LookMsg::Show(panel) => {
-                self.asks_why = false;
+                (self.asks_why, self.found_term) = (false, None);
                 self.chosen = None;
                 let is_open = self.other_panel.take().is_none_or(|_| panel != Panel::Menu) && self.panel == panel;
                 self.panel = if is_open { Panel::Narration } else { panel };

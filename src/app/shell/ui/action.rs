@@ -4,6 +4,7 @@ use super::keyboard::Key;
 use crate::app::Msg;
 use crate::app::common::ui::svg::Press;
 use crate::app::documents::model::state::DocumentMsg;
+use crate::app::lessons::model::search::Target;
 use crate::app::protocol_view::model::frames::FrameMsg;
 use crate::app::share::ui::downloads::Format;
 use crate::app::what_if::model::state::WhatIfMsg;
@@ -20,6 +21,8 @@ pub enum Action {
     /// Opens the registered panel with this id.
     ShowPanel(&'static str),
     ClosePanel,
+    /// Opens a search result of *Lessons*.
+    ShowSearchTarget(Target),
     WhatIf(WhatIfMsg),
     /// A message for the editor that is open.
     Document(DocumentMsg),

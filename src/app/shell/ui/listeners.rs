@@ -56,7 +56,6 @@ pub fn listen(tell: &Callback<Action>) -> Vec<EventListener> {
         on(&document(), Bridge::LogsImported.name(), |event| imported(event, TraceMsg::Imported)),
         on(&document(), Bridge::LogsReread.name(), |event| imported(event, TraceMsg::Reread)),
         on(&document(), Bridge::Filmed.name(), |_| Some(Action::Page(Msg::Recorded))),
-        on(&document(), Bridge::Newer.name(), |_| Some(Action::Page(Msg::Tell(Notice::Newer)))),
         on(&document(), Bridge::Host.name(), |event| Some(Action::Host(payload(event)))),
         // For the test of what is shown when the page breaks down.
         on(&document(), Bridge::TestPanic.name(), |_| Some(Action::Panic)),

@@ -10,3 +10,4 @@ pub mod root;
 pub mod sidebar;
 pub mod sizes;
 pub mod startup;
+pub mod update_offer;

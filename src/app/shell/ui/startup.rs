@@ -2,6 +2,7 @@
 
 use super::root;
 use super::root::Root;
+use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
 use crate::app::practice::ui::app::{self, Practice};
 
@@ -16,6 +17,9 @@ pub fn begin() {
 
 /// Renders the page in place of its static first picture.
 pub fn show() {
+    if let Some(element) = gloo_utils::document().get_element_by_id("update") {
+        yew::Renderer::<UpdateOffer>::with_root(element).render();
+    }
     if let Some(element) = gloo_utils::document().get_element_by_id("page") {
         if app::is_requested() {
             yew::Renderer::<Practice>::with_root(element).render();

@@ -2,7 +2,6 @@
 
 use super::Root;
 use crate::app::cluster::model::actions::Chosen;
-use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::svg::Press;
 use crate::app::lessons::model::state::SchoolMsg;
@@ -104,10 +103,6 @@ impl Root {
     pub(super) fn follow_notice(&mut self) -> Draws {
         let msg = match &self.page.notice {
             Some(Notice::OtherFuture(branch)) => Msg::Futures(FuturesMsg::Switch(*branch)),
-            Some(Notice::Newer) => {
-                Bridge::Renew.send("");
-                return Draws::Nothing;
-            }
             Some(Notice::NotKept) => {
                 downloads::unsaved_runs(&self.page);
                 return Draws::Nothing;

@@ -202,6 +202,11 @@ impl Component for Root {
                 self.page.edit_document(msg, &mut Browser);
                 self.redraw()
             }
+            Action::ShowSearchTarget(target) => {
+                self.page.show_search_target(target, &mut Browser);
+                self.wants_focus = Some(".search-target");
+                self.redraw()
+            }
             Action::ClosePanel => self.close_panel(),
             Action::Frames(msg) => {
                 self.page.protocol.frames.update(msg);
@@ -221,6 +226,15 @@ impl Component for Root {
                 match taken {
                     Some(Ok(Some((from, to)))) => self.dispatch(Msg::Record(from, to)),
                     Some(Err(error)) => self.dispatch(Msg::Tell(Notice::Failed(error))),
+                    // A warning about an earlier export does not apply to this one.
+                    _ if self
+                        .page
+                        .notice
+                        .take_if(|it| matches!(it, Notice::Failed(it) if it.is_of_export()))
+                        .is_some() =>
+                    {
+                        Draws::All
+                    }
                     _ => Draws::Nothing,
                 }
             }
@@ -254,6 +268,7 @@ impl Component for Root {
         }
         if (self.page.look.panel, self.page.look.panel_id()) != (panel, panel_id)
             && self.page.look.panel != Panel::Narration
+            && self.page.look.found_term.is_none()
         {
             self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1'], .what-if h1");
         }
@@ -329,7 +344,7 @@ impl Root {
             return self.traced(traced);
         }
         if self.page.look.panel == Panel::Marks {
-            return marks(&on);
+            return marks(self.page.look.found_term, &on);
         }
         if let Some(session) = self.page.session().filter(|_| self.page.look.panel == Panel::Hunt) {
             let (page, narration, send) = (&self.page, &self.narration, &self.on_page);

@@ -7,6 +7,7 @@ use crate::app::cluster::model::actions::{Chosen, menu};
 use crate::app::cluster::ui::context_menu::ContextMenu;
 use crate::app::cluster::ui::drawing::Stage;
 use crate::app::cluster::view::placement::Point;
+use crate::app::common::ui::local_link::local_note;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::embed::ui::OpenInFull;
@@ -168,7 +169,7 @@ impl Root {
                 <p><b>{ plain(&session.settings().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>
                 <Table table={table.clone()} />
                 { legend(&table) }
-                <p class="note">{ link }</p>
+                <p class="note">{ &link }{ local_note(&link) }</p>
             </section>
         }
     }

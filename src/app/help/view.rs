@@ -1,0 +1,44 @@
+//! The terms of the glossary.
+
+use crate::raft::Family;
+use crate::text::{Art, Language};
+use std::collections::BTreeMap;
+
+const LINKED: [Art; 13] = [
+    Art::Node,
+    Art::Leader,
+    Art::Follower,
+    Art::Candidate,
+    Art::Term,
+    Art::Vote,
+    Art::Log,
+    Art::Entry,
+    Art::Committed,
+    Art::Majority,
+    Art::Patience,
+    Art::Offset,
+    Art::HighWatermark,
+];
+
+pub(crate) struct Term {
+    /// The same in every language.
+    pub(crate) number: usize,
+    pub(crate) name: &'static str,
+    pub(crate) meaning: String,
+}
+
+/// The terms of both protocols, by number. Those that the protocols share occur twice.
+pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
+    let mut vocabularies = Family::ALL.map(|family| language.words(family));
+    // The paper's wording comes last, so it defines the terms that both protocols use.
+    vocabularies.sort_by_key(|words| !words.pulls);
+    let linked = vocabularies.into_iter().flat_map(|words| LINKED.map(|term| language.art(words, term)));
+    let further = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
+    linked.chain(further).enumerate().map(|(number, (name, meaning))| Term { number, name, meaning }).collect()
+}
+
+/// Each term once, in alphabetical order.
+pub(crate) fn glossary(language: &dyn Language) -> Vec<Term> {
+    let by_name = all_terms(language).into_iter().map(|term| (term.name.to_lowercase(), term));
+    by_name.collect::<BTreeMap<_, _>>().into_values().collect()
+}

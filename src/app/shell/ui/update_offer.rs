@@ -1,0 +1,32 @@
+//! Offers a new version of the page. It is a root of its own, so every screen has it and no notice replaces it.
+
+use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::view::wording::language;
+use crate::label;
+use crate::text::Notice;
+use gloo_events::EventListener;
+use gloo_utils::document;
+use yew::prelude::*;
+
+#[component]
+pub fn UpdateOffer() -> Html {
+    let (is_offered, redraw) = (use_state_eq(|| false), use_force_update());
+    let (offer, dismiss) = (is_offered.setter(), is_offered.setter());
+    use_memo((), move |()| {
+        [
+            EventListener::new(&document(), Bridge::Newer.name(), move |_| offer.set(true)),
+            EventListener::new(&document(), Bridge::Language.name(), move |_| redraw.force_update()),
+        ]
+    });
+    if !*is_offered {
+        return Html::default();
+    }
+    let (text, reload) = language().notice(&Notice::Newer);
+    html! {
+        <p>
+            { text }
+            <button class="quiet" type="button" onclick={|_| Bridge::Renew.send("")}>{ reload }</button>
+            <button class="quiet" type="button" onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</button>
+        </p>
+    }
+}

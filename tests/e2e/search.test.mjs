@@ -1,0 +1,67 @@
+// The search in Lessons finds glossary terms, rules and rule variants, and opens them.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, moment } from "./browser.mjs";
+import { LINKS, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const SCREENS = [{ width: 1366, height: 650 }, { width: 390, height: 844 }];
+
+/**
+ * Searches, and opens the first result of a section with the keyboard.
+ * @param {import("playwright-core").Page} page
+ * @param {string} query
+ * @param {string} section
+ */
+async function follow(page, query, section) {
+  await page.locator(".top button").first().click();
+  await page.getByRole("searchbox").fill(query);
+  await page.getByRole("region", { name: section, exact: true }).getByRole("button").first().press("Enter");
+}
+
+/** The text of the result's place, once it has the focus and can be seen. */
+async function target(page) {
+  await page.waitForFunction(() => {
+    const place = document.querySelector(".search-target:focus");
+    const box = place?.getBoundingClientRect();
+    return box && [box.top + 6, box.bottom - 6].every((y) => place.contains(document.elementFromPoint(box.left + box.width / 2, y)));
+  });
+  return page.locator(".search-target").textContent();
+}
+
+for (const viewport of SCREENS) {
+  test(`results open their definition, rule or variant at ${viewport.width} px`, async (t) => {
+    const page = await visit(t, LINKS.election, { real: true, viewport });
+    const run = await moment(page);
+    await follow(page, "split vote", "Glossary");
+    assert.match(await target(page), /^split voteAn election in which/);
+    await button(page, "Back to the run").click();
+
+    await follow(page, "raft TimeoutNow D §3.10", "Rules");
+    assert.match(await target(page), /TimeoutNow.*D §3\.10/);
+    assert.equal(await button(page, "All rules").getAttribute("aria-pressed"), "true");
+
+    await follow(page, "KRaft KIP-853", "Rules");
+    assert.match(await target(page), /KIP-853/);
+    await page.getByText("This run uses Raft.").waitFor();
+    await button(page, "All rules").click();
+    await page.locator(".rule-list", { hasNotText: "KIP-853" }).waitFor();
+
+    await follow(page, "caps leaderCommit", "Rule variants");
+    assert.match(await page.locator(".what-if option:checked").first().textContent(), /caps leaderCommit/);
+    assert.equal(await moment(page), run);
+  });
+}
+
+test("the Chinese page finds Chinese and English words, also during a lesson", async (t) => {
+  const page = await visit(t, "?lang=zh&lesson=two-leaders", { real: true });
+  await page.locator(".lesson").waitFor();
+  await follow(page, "选票瓜分", "术语表");
+  assert.match(await target(page), /^选票瓜分/);
+  await page.keyboard.press("Escape");
+  await follow(page, "consistency check", "规则");
+  assert.match(await target(page), /\p{Script=Han}/u);
+  await follow(page, "日志末尾为", "规则变体");
+  assert.match(await page.locator(".what-if option:checked").first().textContent(), /leaderCommit 的上限/);
+});

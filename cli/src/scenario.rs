@@ -5,6 +5,7 @@ use crate::output::{Output, Verdict, note};
 use crate::page::default_url;
 use anyhow::{Result, ensure};
 use clap::{ValueEnum, value_parser};
+use raftwerk::page::export::{MERMAID_MAX, last_fitting_end, mermaid_length};
 use raftwerk::scenario::{POSITION_MAX, link};
 use raftwerk::session::Session;
 use raftwerk::view::{export, say};
@@ -111,7 +112,7 @@ fn print_diagram(session: &Session, out: &mut Output) -> Result<()> {
     let events = session.position();
     let advice = || {
         let mut shorter = session.clone();
-        let fitting = export::last_fitting_end(0, events.min(BATCH), |events| {
+        let fitting = last_fitting_end(0, events.min(BATCH), |events| {
             advance(&mut shorter, Some(events), None);
             diagram(&shorter)
         });
@@ -120,7 +121,7 @@ fn print_diagram(session: &Session, out: &mut Output) -> Result<()> {
     ensure!(events <= BATCH, "a diagram holds {BATCH} events, but the run has {events}; in Mermaid, {}", advice());
     let text = diagram(session);
     out.line(text.trim_end())?;
-    let (length, limit) = (export::mermaid_length(&text), export::MERMAID_MAX);
+    let (length, limit) = (mermaid_length(&text), MERMAID_MAX);
     if length > limit {
         note(format_args!(
             "warning: the diagram has {length} characters, but Mermaid renders only {limit} (maxTextSize); {}",

@@ -2,9 +2,11 @@
 
 use crate::{raftwerk, utf16};
 use raftwerk::page::store::backup;
+use raftwerk::raft::ReplicaId;
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
 use raftwerk::setup::{Column, Table};
+use raftwerk::sim::Command;
 use serde_json::json;
 
 const PAGE: &str = "https://example.org/raft/";
@@ -17,12 +19,16 @@ fn table(logs: [&str; 3]) -> String {
     table.link().unwrap()
 }
 
+/// A run with two branches, and its download.
 fn saved_run() -> (Session, String) {
     let mut session = Session::newcomer();
     for _ in 0..30 {
         session.step();
     }
+    session.seek(20);
+    session.act(Command::Pause { replica: ReplicaId(0) }).unwrap();
     let file = backup(&session).remove(0);
+    assert!(file.contains("raftwerk_branches"));
     (session, file)
 }
 
@@ -72,13 +78,7 @@ fn f09_a_saved_run_gives_its_current_branch() {
     let fragment = link::encode(&session.record());
     assert_eq!(raftwerk(&["link", "-", "--json"], &file).json()["fragment"], fragment);
     assert_eq!(raftwerk(&["run", "-"], &file).stdout, raftwerk(&["run", &fragment], "").stdout);
-
-    let mut two: serde_json::Value = serde_json::from_str(&file).unwrap();
-    let other =
-        json!({ "id": 1, "name": "", "fork": null, "length": 0, "link": link::encode(&session.record().rewound()) });
-    two["raftwerk_branches"].as_array_mut().unwrap().push(other);
-    let result = raftwerk(&["link", "-", "--json"], two.to_string());
-    assert!(result.json()["fragment"] == fragment && result.stderr.contains("2 branches"), "{}", result.stderr);
+    assert!(raftwerk(&["link", "-"], &file).stderr.contains("2 branches"));
 }
 
 #[test]

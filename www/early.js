@@ -4,7 +4,7 @@
 if (!location.hash) {
   const repaired = location.search
     .replace(/%23(?=\d+(\.|%2E))/i, "#")
-    .replace(/([?&](?:(?:lesson|chapter|variant|answers|lang|view|tab|practice)=[\w-]+|embed|projector|key))[%.,;:!?)\]*][^&#]*/g, "$1")
+    .replace(/([?&](?:(?:lesson|chapter|variant|answers|lang|view|tab|practice|assignment)=[\w-]+|embed|projector|key|collect))[%.,;:!?)\]*][^&#]*/g, "$1")
     // "seed=1.5" and "seed=1,000" are errors, not problem 1.
     .replace(/([?&](?:seed|worksheet)=\d+)(?:[.,;:!?)\]*]|%[\dA-F]{2})(?!\d)[^&#]*/gi, "$1");
   try { if (repaired !== location.search) history.replaceState(null, "", repaired); } catch { /* A sandbox forbids it. */ }
@@ -13,7 +13,7 @@ if (!location.hash) {
 // The page comes with a picture of its first lesson, with which only a first visit begins. Others do not see it.
 {
   const asked = new URLSearchParams(location.search);
-  let isFirst = !location.hash && !asked.has("lesson") && !asked.has("practice") && !asked.has("embed");
+  let isFirst = !location.hash && !asked.has("lesson") && !asked.has("practice") && !asked.has("assignment") && !asked.has("embed");
   try { isFirst &&= ["run", "lessons", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   try { isFirst &&= sessionStorage.getItem("raftwerk.screen.1") === null; } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);

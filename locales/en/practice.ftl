@@ -2,7 +2,7 @@
 
 practice-title = Practice
 practice-intro = Solve problems generated from simulated runs. Rules that you get wrong come up more often.
-practice-keywords = practice practise problems exercises quiz exam homework worksheet
+practice-keywords = practice practise problems exercises quiz exam homework worksheet assignments
 practice-kinds = Problem types
 practice-election = Elections
 practice-commit = Commitment
@@ -65,6 +65,11 @@ practice-correct = Your answer is correct.
 practice-incorrect = Your answer is not correct.
 practice-given = Your answer: { $answer }
 practice-rule = Deciding rule
+practice-missed =
+    { $count ->
+        [one] Rule to review
+       *[other] Rules to review
+    }
 practice-rule-own-term = A leader advances commitIndex only to an entry from its current term.
 practice-rule-majority = A leader commits an entry only when it knows that the entry is stored on a majority of the nodes.
 practice-playback = Playback

@@ -65,6 +65,7 @@ practice-correct = 回答正确。
 practice-incorrect = 回答有误。
 practice-given = 你的答案：{ $answer }
 practice-rule = 起决定作用的规则
+practice-missed = 需要复习的规则
 practice-rule-own-term = 领导者只能把 commitIndex 推进到属于其当前任期的条目。
 practice-rule-majority = 领导者只有确认多数节点已存储某个条目后，才能提交它。
 practice-playback = 回放

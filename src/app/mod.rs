@@ -4,6 +4,7 @@
 //! import `view` (projections of a run). This file holds the state and the messages that tie the features together.
 //! Real time arrives as a message, so everything except `ui` runs in native tests.
 
+pub mod assignments;
 pub mod branches;
 pub mod cluster;
 pub mod common;

@@ -22,7 +22,7 @@ pub(super) struct Source {
 
 macro_rules! language {
     ($code:literal, $name:literal) => {
-        language!($code, $name: "answers", "controls", "events", "explanations", "help", "kraft", "names", "narration",
+        language!($code, $name: "answers", "assignments", "controls", "events", "explanations", "help", "kraft", "names", "narration",
             "notices", "page", "practice", "protocol", "raft", "rules", "settings", "setup", "storage", "trace", "walkthrough",
             "what_if")
     };

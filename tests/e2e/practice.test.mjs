@@ -3,6 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { submit } from "./answer-form.mjs";
 import { button, launch, load, open, pass, serve, until } from "./browser.mjs";
 
 let server;
@@ -17,18 +18,6 @@ const answer = (kind, seed) => JSON.parse(golden.match(new RegExp(`^${kind} ${se
 const start = (query, options) => open(browser, server.address + query, { real: true, reducedMotion: "no-preference", ...options });
 const sees = (page, text) => page.getByText(text).first().waitFor();
 const link = (page, name) => page.getByRole("link", { name });
-
-async function submit(page, kind, parts) {
-  for (const [index, values] of parts.entries()) {
-    const field = page.locator(".response form > div").nth(index);
-    if (kind === "election") for (const id of values) await field.getByLabel(String(id)).check();
-    else if (kind === "bug") await field.getByRole("radio").nth(values[0] - 1).check();
-    else if (kind !== "commit" && index === 0) await field.getByRole("radio").nth(1 - values[0]).check();
-    else await field.getByRole("textbox").fill(values.join(" "));
-  }
-  await page.locator("[type=submit]").click();
-  await page.locator(".feedback").waitFor();
-}
 
 for (const kind of KINDS) {
   test(`${kind}: the answer is hidden, then graded and played`, async () => {

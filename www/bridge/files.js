@@ -2,19 +2,11 @@
 
 import { onText, send } from "./events.js";
 import { importLogs, offer } from "./logs.js";
+import { collectFiles, collectTransfer, isCollecting } from "./results.js";
+import { readText } from "./text.js";
 
 /** A larger file cannot be a scenario or a link. */
 const MAX_BYTES = 20_000_000;
-
-/**
- * Decodes a file. PowerShell writes UTF-16 with a byte order mark.
- * @param {File} file
- */
-async function readText(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
-  return new TextDecoder(encoding).decode(bytes);
-}
 
 /**
  * A single text file may be a scenario, a link or a log. Everything else goes to the log importer.
@@ -35,7 +27,7 @@ function pickFiles() {
   // No filter: rotated logs end in numbers and dates.
   const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
   input.addEventListener("change", () => {
-    if (input.files?.length) openFiles([...input.files]);
+    if (input.files?.length) (isCollecting() ? collectFiles : openFiles)([...input.files]);
   });
   input.click();
 }
@@ -43,6 +35,10 @@ function pickFiles() {
 /** @param {DataTransfer | null} transfer */
 function openTransfer(transfer) {
   if (!transfer) return;
+  if (isCollecting()) {
+    collectTransfer(transfer);
+    return;
+  }
   const text = transfer.getData("text/plain");
   const folder = [...transfer.items].map((item) => item.webkitGetAsEntry()).find((entry) => entry?.isDirectory);
   if (folder) send("failed", { reason: "folder", detail: folder.name });

@@ -20,6 +20,8 @@ export interface ToPage {
   /** The log worker's result for new files, or for new patterns; empty if it failed. */
   "logs-imported": Uint8Array;
   "logs-reread": Uint8Array;
+  /** Texts that may hold assignment results. Pasted text has no name; a file that cannot be read has no text. */
+  "results": [name: string, text: string | null][];
   "filmed": "";
   /** A new version is ready. */
   "newer": "";

@@ -61,6 +61,7 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     if wants(Part::Page) {
         step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs")))?;
         step("practice problems", || run(node()?.arg("tests/e2e/bench-practice.mjs")))?;
+        step("grading an assignment", || run(node()?.arg("tests/e2e/bench-assignment.mjs")))?;
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs").args(&against)))?;
     }
     if wants(Part::Logs) {

@@ -4,3 +4,4 @@ mod figure_2;
 mod golden;
 mod page;
 mod problems;
+mod review;

@@ -5,7 +5,7 @@ use raftwerk::page::practice::{Attempt, Progress, Request};
 use raftwerk::practice::{Case, Kind, Problem};
 
 #[derive(Default)]
-struct Storage {
+pub struct Storage {
     text: String,
     is_full: bool,
 }

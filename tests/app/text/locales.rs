@@ -9,7 +9,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Prefixes of the IDs that the code builds at run time.
-const COMPUTED: [&str; 9] = [
+const COMPUTED: [&str; 10] = [
+    "assignment-rule-",
     "rule-",
     "topic-",
     "trace-unchecked-",

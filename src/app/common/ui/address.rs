@@ -1,6 +1,7 @@
 //! Rewrites the URL and manages the history entry of full-page overlays. A rewrite keeps every parameter that it is not
 //! about.
 
+use crate::app::assignments::model::route::{self, Route};
 use crate::app::practice::model::{PARAMETERS, Request};
 use crate::lesson::LessonStart;
 use gloo_utils::window;
@@ -40,6 +41,10 @@ fn replace(href: &str) {
 fn put_lesson(url: &Url, lesson: Option<(&str, LessonStart)>) {
     let parameters = url.search_params();
     LESSON_PARAMETERS.into_iter().chain(PARAMETERS).for_each(|name| parameters.delete(name));
+    // Without an assignment, its other parameters may belong to the host.
+    if parameters.has("assignment") {
+        route::PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
+    }
     let Some((name, start)) = lesson else { return };
     url.set_hash("");
     parameters.set("lesson", name);
@@ -118,6 +123,27 @@ pub fn of_practice(request: Option<Request>) -> String {
         crate::app::protocol_view::model::url::PARAMETERS.into_iter().for_each(|name| url.search_params().delete(name));
         request.iter().flat_map(Request::parameters).for_each(|(name, value)| url.search_params().set(name, &value));
     })
+}
+
+/// The URL of a page of an assignment, in this visitor's language and presentation.
+pub fn of_assignment(route: &Route) -> String {
+    edited(|url| {
+        url.set_href(&of_practice(None));
+        put_assignment(url, route);
+    })
+}
+
+/// The same URL for others, without this visitor's parameters.
+pub fn of_shared_assignment(route: &Route) -> String {
+    edited(|url| {
+        url.set_search("");
+        url.set_hash("");
+        put_assignment(url, route);
+    })
+}
+
+fn put_assignment(url: &Url, route: &Route) {
+    route.parameters().iter().for_each(|(name, value)| url.search_params().set(name, value));
 }
 
 /// The URL of a problem's run in the protocol view.

@@ -61,11 +61,21 @@ impl Attempt {
 
     /// Grades and counts the answer, unless it is incomplete or was graded before.
     pub fn submit(&mut self, progress: &mut Progress, outside: &mut dyn Outside) {
-        self.shows_errors = true;
-        if let (None, Ok(values)) = (&self.submitted, self.parsed().collect()) {
-            self.submitted = Some(values);
-            progress.record(self.problem.kind, self.problem.seed, self.is_correct(), outside);
+        if let Some(values) = self.check() {
+            progress.record_answer(&self.problem, &values, outside);
+            self.settle(values);
         }
+    }
+
+    /// The answer in the form, unless it is incomplete or was graded before. From now on, errors are shown.
+    pub(crate) fn check(&mut self) -> Option<Vec<Vec<u64>>> {
+        self.shows_errors = true;
+        self.parsed().collect::<Result<_, _>>().ok().filter(|_| self.submitted.is_none())
+    }
+
+    /// Replaces the form by the feedback on an answer.
+    pub(crate) fn settle(&mut self, values: Vec<Vec<u64>>) {
+        self.submitted = Some(values);
     }
 
     /// The student's answer. Until there is one, the page shows nothing but the statement and the form.

@@ -5,7 +5,7 @@ mod attempt;
 mod explanation;
 mod form;
 mod playback;
-mod progress;
+pub mod progress;
 mod request;
 mod statement;
 

@@ -1,7 +1,7 @@
 //! The stored score for each rule, and the choice of the next seed.
 
 use crate::app::common::model::environment::Outside;
-use crate::practice::{Draws, Kind};
+use crate::practice::{Draws, Kind, Problem, term_rule};
 use crate::raft::checks::ProtocolRule;
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +26,8 @@ struct Graded {
     key: String,
     seed: String,
     is_correct: bool,
+    /// An answer is counted under one rule, and changes only the reviews of any others.
+    is_counted: bool,
 }
 
 impl Score {
@@ -35,16 +37,21 @@ impl Score {
     }
 
     fn with(self, answer: &Graded) -> Self {
-        let seed = answer.seed.clone();
+        let (seed, count) = (answer.seed.clone(), u32::from(answer.is_counted));
         if seed == self.seed {
             self
         } else if answer.is_correct {
-            Self { correct: self.correct.saturating_add(1), reviews: self.reviews.saturating_sub(1), seed, ..self }
+            Self { correct: self.correct.saturating_add(count), reviews: self.reviews.saturating_sub(1), seed, ..self }
         } else {
             let reviews = self.reviews.saturating_add(REVIEWS_PER_MISS).min(REVIEWS_MAX);
-            Self { missed: self.missed.saturating_add(1), reviews, seed, ..self }
+            Self { missed: self.missed.saturating_add(count), reviews, seed, ..self }
         }
     }
+}
+
+/// The rules behind the wrong fields of an answer.
+pub fn missed_rules(problem: &Problem, given: &[Vec<u64>]) -> Vec<&'static ProtocolRule> {
+    problem.marks(given).into_iter().filter(|mark| !mark.is_correct).map(|mark| mark.rule).collect()
 }
 
 fn key(kind: Kind, rule: &ProtocolRule) -> String {
@@ -58,9 +65,38 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Counts an answer, and retries any that could not be saved. An unreadable entry is never overwritten.
+    /// Counts an answer under the deciding rule of its seed.
     pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, outside: &mut dyn Outside) {
-        self.unsaved.push(Graded { key: key(kind, kind.case(seed).rule()), seed: seed.to_string(), is_correct });
+        self.count(kind, seed, is_correct, &[kind.case(seed).rule()], outside);
+    }
+
+    /// Counts a wrong answer against the rules behind its wrong fields, and a correct one for the rules that it reviews.
+    pub(super) fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn Outside) {
+        let (kind, seed) = (problem.kind, problem.seed);
+        let missed = missed_rules(problem, given);
+        let is_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
+        if !missed.is_empty() {
+            self.count(kind, seed, false, &missed, outside);
+        } else if problem.adopts_term() && self.scores(kind, outside).iter().any(is_due) {
+            self.count(kind, seed, true, &[term_rule(), problem.case.rule()], outside);
+        } else {
+            self.record(kind, seed, true, outside);
+        }
+    }
+
+    /// Also retries any answers that could not be saved. An unreadable entry is never overwritten.
+    fn count(&mut self, kind: Kind, seed: u64, is_correct: bool, rules: &[&ProtocolRule], outside: &mut dyn Outside) {
+        let seed = seed.to_string();
+        if self.scores(kind, outside).iter().all(|(_, score)| score.seed != seed) {
+            for (index, rule) in rules.iter().enumerate() {
+                self.unsaved.push(Graded {
+                    key: key(kind, rule),
+                    seed: seed.clone(),
+                    is_correct,
+                    is_counted: index == 0,
+                });
+            }
+        }
         self.unsaved.retain(|answer| {
             let text =
                 Score::load(&answer.key, outside).and_then(|score| serde_json::to_string(&score.with(answer)).ok());
@@ -79,7 +115,7 @@ impl Progress {
             let stored = Score::load(&key, outside).unwrap_or_default();
             self.unsaved.iter().filter(|answer| answer.key == key).fold(stored, Score::with)
         };
-        kind.rules().into_iter().map(|rule| (rule, score(key(kind, rule)))).collect()
+        kind.marked_rules().into_iter().map(|rule| (rule, score(key(kind, rule)))).collect()
     }
 
     /// The number of correct answers and of all answers.
@@ -90,16 +126,17 @@ impl Progress {
         })
     }
 
-    /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule.
+    /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule, or of the rule for higher terms if that
+    /// applies and has more reviews.
     #[must_use]
     pub fn next_seed(&self, kind: Kind, entropy: u64, outside: &dyn Outside) -> u64 {
         let (scores, mut draws) = (self.scores(kind, outside), Draws::new(entropy, u8::MAX));
         loop {
             let (seed, threshold) = (u64::from(draws.below(SEEDS)), draws.below(REVIEWS_MAX + 1));
-            let deciding = kind.case(seed).rule();
-            if scores
-                .iter()
-                .any(|(rule, score)| *rule == deciding && score.reviews >= threshold && score.seed != seed.to_string())
+            let is_due = |wanted| scores.iter().any(|(rule, score)| *rule == wanted && score.reviews >= threshold);
+            let adopts_term = || Problem::generate(kind, seed).is_some_and(|problem| problem.adopts_term());
+            if scores.iter().all(|(_, score)| score.seed != seed.to_string())
+                && (is_due(kind.case(seed).rule()) || is_due(term_rule()) && adopts_term())
             {
                 return seed;
             }

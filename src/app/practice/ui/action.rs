@@ -8,11 +8,18 @@ pub enum Action {
     Open(Request),
     AddressChanged,
     Language(&'static str),
+    Answer(AnswerMsg),
+}
+
+/// The messages of the answer form and its feedback.
+pub enum AnswerMsg {
     /// The text of an input changed.
     Edit(usize, String),
     /// An option of an input was selected.
     Select(usize, u64),
     Submit,
+    /// Continue with another problem.
+    Next,
 }
 
 /// A link that is followed without reloading the page.

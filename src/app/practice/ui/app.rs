@@ -1,8 +1,11 @@
 //! The root component of the practice page. The URL determines what it shows.
 
-use super::action::{Action, link};
+use super::action::{Action, AnswerMsg, link};
 use super::exercise::exercise;
+use super::feedback::scores;
 use super::worksheet::Worksheet;
+use crate::app::assignments::model::route::Route;
+use crate::app::assignments::ui::{links, screen};
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::view::wording::{PRODUCT, speak, tongue};
@@ -16,17 +19,25 @@ use gloo_utils::{document, window};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Whether the URL asks for the practice page. A run in the fragment takes precedence.
+/// The initial number of problems on a worksheet.
+const WORKSHEET_PROBLEMS: u64 = 6;
+
+/// Whether the URL asks for practice or an assignment. A run in the fragment takes precedence.
 pub fn is_requested() -> bool {
-    browser::query("practice").is_some() && matches!(crate::scenario::link::decode(&browser::fragment()), Ok(None))
+    ["practice", "assignment"].into_iter().any(|name| browser::query(name).is_some())
+        && matches!(crate::scenario::link::decode(&browser::fragment()), Ok(None))
 }
 
 enum Content {
     Exercise(Attempt),
     Worksheet(Request, Rc<[Problem]>),
+    Assignment(Route),
 }
 
 fn load(progress: &Progress) -> Result<Content, String> {
+    if let Some(route) = Route::parse(browser::query) {
+        return route.map(Content::Assignment);
+    }
     let mut request = Request::parse(browser::query)?;
     request.seed.get_or_insert_with(|| progress.next_seed(request.kind, browser::fresh_seed(), &Browser));
     address::set_practice(request);
@@ -35,6 +46,29 @@ fn load(progress: &Progress) -> Result<Content, String> {
         Some(_) => Content::Worksheet(request, problems.into()),
         None => Content::Exercise(Attempt::new(problems.remove(0))),
     })
+}
+
+fn problem(attempt: &Attempt, progress: &Progress, on: &Callback<Action>) -> Html {
+    let Problem { kind, seed, .. } = *attempt.problem;
+    let worksheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
+    let footer = html! {
+        <>
+            { for attempt.submitted().map(|_| scores(kind, progress)) }
+            <p class="do note">
+                { link(label!("practice-make-worksheet"), worksheet, false, on) }
+                if !browser::is_embedded() {
+                    { links::create() }
+                }
+            </p>
+        </>
+    };
+    exercise(
+        attempt,
+        label!("practice-number", seed = seed),
+        label!("practice-next"),
+        footer,
+        &on.reform(Action::Answer),
+    )
 }
 
 pub struct Practice {
@@ -53,9 +87,10 @@ impl Practice {
     }
 
     fn kind(&self) -> Option<Kind> {
-        self.content.as_ref().ok().map(|content| match content {
-            Content::Exercise(attempt) => attempt.problem.kind,
-            Content::Worksheet(request, _) => request.kind,
+        self.content.as_ref().ok().and_then(|content| match content {
+            Content::Exercise(attempt) => Some(attempt.problem.kind),
+            Content::Worksheet(request, _) => Some(request.kind),
+            Content::Assignment(_) => None,
         })
     }
 
@@ -71,7 +106,9 @@ impl Practice {
                     { for TONGUES.iter().filter(|other| other.code != tongue().code).map(language) }
                     <a href={address::of_practice(None)}>{ label!("practice-leave") }</a>
                 </p>
-                <nav aria-label={label!("practice-kinds")}>{ for Kind::ALL.map(kind) }</nav>
+                if !matches!(self.content, Ok(Content::Assignment(_))) {
+                    <nav aria-label={label!("practice-kinds")}>{ for Kind::ALL.map(kind) }</nav>
+                }
             </header>
         }
     }
@@ -105,13 +142,19 @@ impl Component for Practice {
                     self.reload();
                 }
             }
-            (Action::Edit(input, text), Ok(Content::Exercise(attempt))) => attempt.edit(input, text),
-            (Action::Select(input, value), Ok(Content::Exercise(attempt))) => attempt.select(input, value),
-            (Action::Submit, Ok(Content::Exercise(attempt))) => {
-                attempt.submit(&mut self.progress, &mut Browser);
-                self.focus = Some(".feedback h2, .invalid input");
-            }
-            (Action::Edit(..) | Action::Select(..) | Action::Submit, _) => return false,
+            (Action::Answer(msg), Ok(Content::Exercise(attempt))) => match msg {
+                AnswerMsg::Edit(input, text) => attempt.edit(input, text),
+                AnswerMsg::Select(input, value) => attempt.select(input, value),
+                AnswerMsg::Submit => {
+                    attempt.submit(&mut self.progress, &mut Browser);
+                    self.focus = Some(".feedback h2, .invalid input");
+                }
+                AnswerMsg::Next => {
+                    address::push_practice(Request::of(attempt.problem.kind));
+                    self.reload();
+                }
+            },
+            (Action::Answer(_), _) => return false,
         }
         true
     }
@@ -119,7 +162,8 @@ impl Component for Practice {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let on = ctx.link().callback(|action| action);
         let content = match &self.content {
-            Ok(Content::Exercise(attempt)) => exercise(attempt, &self.progress, &on),
+            Ok(Content::Exercise(attempt)) => problem(attempt, &self.progress, &on),
+            Ok(Content::Assignment(route)) => screen::screen(route),
             Ok(Content::Worksheet(request, problems)) => {
                 html! { <Worksheet key={address::current()} request={*request} problems={problems.clone()} on={on.clone()} /> }
             }
@@ -142,6 +186,7 @@ impl Component for Practice {
             Ok(Content::Exercise(attempt)) => label!("practice-number", seed = attempt.problem.seed),
             Ok(Content::Worksheet(request, _)) if request.is_key => label!("practice-key"),
             Ok(Content::Worksheet(..)) => label!("practice-worksheet"),
+            Ok(Content::Assignment(route)) => route.heading(),
             Err(_) => label!("practice-title"),
         };
         let title: Vec<_> = self.kind().map(name).into_iter().chain([page, PRODUCT.to_owned()]).collect();

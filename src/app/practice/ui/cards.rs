@@ -1,5 +1,6 @@
 //! The list of problem types on the Lessons page.
 
+use crate::app::assignments::ui::links;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
 use crate::app::practice::model::{Progress, Request, name, question};
@@ -34,7 +35,7 @@ pub fn section(kinds: &[Kind]) -> Html {
     html! {
         if !kinds.is_empty() {
             <section class="practice-cards">
-                <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p></div>
+                <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p><p class="note">{ links::create() }</p></div>
                 <ul class="cards">{ for kinds.iter().copied().map(card) }</ul>
             </section>
         }

@@ -1,26 +1,23 @@
 //! One problem on screen: its statement, and then either the form or the feedback.
 
-use super::action::{Action, link};
+use super::action::AnswerMsg;
 use super::exhibit::statement;
 use super::feedback::feedback;
 use super::form::form;
 use super::player::Player;
 use crate::app::common::view::wording::tongue;
-use crate::app::practice::model::{Attempt, Progress, Request, instructions, question};
+use crate::app::practice::model::{Attempt, instructions, question};
 use crate::label;
 use yew::prelude::*;
 
-/// The initial number of problems on a worksheet.
-const WORKSHEET_PROBLEMS: u64 = 6;
-
-pub fn exercise(attempt: &Attempt, progress: &Progress, on: &Callback<Action>) -> Html {
+/// `caption` names the problem, `next` labels the button after the feedback, and `footer` follows the form or the feedback.
+pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, on: &Callback<AnswerMsg>) -> Html {
     let problem = &attempt.problem;
     let (kind, seed) = (problem.kind, problem.seed);
-    let worksheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
     html! {
         <main key={format!("{} {seed} {}", kind.name(), tongue().code)} class={classes!("exercise", attempt.submitted().map(|_| "answered"))}>
             <div class="statement">
-                <p class="note">{ label!("practice-number", seed = seed) }</p>
+                <p class="note">{ caption }</p>
                 <h1 tabindex="-1">{ question(kind) }</h1>
                 <p>{ instructions(kind) }</p>
                 <p class="note">{ label!("practice-assumptions") }</p>
@@ -28,11 +25,11 @@ pub fn exercise(attempt: &Attempt, progress: &Progress, on: &Callback<Action>) -
             </div>
             <div class="response">
                 if attempt.submitted().is_some() {
-                    { feedback(attempt, progress, on) }
+                    { feedback(attempt, next, on) }
                 } else {
                     { form(attempt, on) }
                 }
-                <p class="do note">{ link(label!("practice-make-worksheet"), worksheet, false, on) }</p>
+                { footer }
             </div>
             if attempt.submitted().is_some() {
                 <Player problem={problem.clone()} />

@@ -1,12 +1,12 @@
 //! The answer form.
 
-use super::action::Action;
-use crate::app::practice::model::{Attempt, Control, Input, Request, inputs};
+use super::action::AnswerMsg;
+use crate::app::practice::model::{Attempt, Control, Input, inputs};
 use crate::label;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-fn input(attempt: &Attempt, index: usize, Input { label, control }: Input, on: &Callback<Action>) -> Html {
+fn input(attempt: &Attempt, index: usize, Input { label, control }: Input, on: &Callback<AnswerMsg>) -> Html {
     let (error, is_log, help_id) = (attempt.error(index), control == Control::Log, format!("help-{index}"));
     let is_invalid = error.is_some();
     let help = error.or_else(|| is_log.then(|| label!("practice-log-hint")));
@@ -16,7 +16,7 @@ fn input(attempt: &Attempt, index: usize, Input { label, control }: Input, on: &
             html! {
                 <label>
                     <input type={kind} name={format!("input-{index}")} checked={attempt.is_selected(index, value)}
-                        aria-describedby={described.clone()} onchange={on.reform(move |_| Action::Select(index, value))} />
+                        aria-describedby={described.clone()} onchange={on.reform(move |_| AnswerMsg::Select(index, value))} />
                     { text }
                 </label>
             }
@@ -24,7 +24,7 @@ fn input(attempt: &Attempt, index: usize, Input { label, control }: Input, on: &
         html! { <fieldset><legend>{ label.clone() }</legend>{ for options.into_iter().map(option) }</fieldset> }
     };
     let oninput = on.reform(move |event: InputEvent| {
-        Action::Edit(index, event.target_unchecked_into::<HtmlInputElement>().value())
+        AnswerMsg::Edit(index, event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let control = match control {
         Control::OneOf(all) => options("radio", all),
@@ -48,11 +48,10 @@ fn input(attempt: &Attempt, index: usize, Input { label, control }: Input, on: &
     }
 }
 
-pub fn form(attempt: &Attempt, on: &Callback<Action>) -> Html {
-    let another = Request::of(attempt.problem.kind);
+pub fn form(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
     let onsubmit = on.reform(|event: SubmitEvent| {
         event.prevent_default();
-        Action::Submit
+        AnswerMsg::Submit
     });
     html! {
         <form {onsubmit}>
@@ -60,7 +59,7 @@ pub fn form(attempt: &Attempt, on: &Callback<Action>) -> Html {
             { for inputs(&attempt.problem).into_iter().enumerate().map(|(index, it)| input(attempt, index, it, on)) }
             <p class="do">
                 <button type="submit" class="solid">{ label!("practice-check") }</button>
-                <button type="button" class="quiet" onclick={on.reform(move |_| Action::Open(another))}>{ label!("practice-skip") }</button>
+                <button type="button" class="quiet" onclick={on.reform(|_| AnswerMsg::Next)}>{ label!("practice-skip") }</button>
             </p>
         </form>
     }

@@ -1,0 +1,233 @@
+//! The results that a lecturer has collected for one assignment: what was received, which results count, and their marks.
+//!
+//! Only the received text is stored. Grading generates each problem again, one per step, so the caller can spread it over
+//! time.
+
+use super::assignment::{Assignment, problem};
+use super::scan::scan;
+use super::student_id::StudentId;
+use super::submission::{Submission, Unreadable, id_in};
+use crate::app::common::model::environment::Outside;
+use crate::label;
+use crate::practice::Mark;
+use crate::scenario::plain;
+
+pub const ENTRIES_MAX: usize = 3_000;
+const NAME_MAX: usize = 120;
+/// The symbols of an entry for a file that has no result, and for one that could not be read.
+const NO_RESULT: &str = "no-result";
+const UNREADABLE: &str = "unreadable";
+
+/// The file's name (empty for pasted text), the line (0 for a whole file) and the result's symbols.
+pub type Received = (String, usize, String);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    Counted,
+    /// Counted, although the student has another result with different answers.
+    CountedDespiteConflict,
+    Conflicting,
+    Identical,
+    /// A later result has the same answers and more.
+    Superseded,
+    Foreign,
+    Damaged,
+    NewerVersion,
+    NoResult,
+    UnreadableFile,
+}
+
+pub struct Entry {
+    pub received: Received,
+    pub submission: Option<Submission>,
+    /// The student, even if the rest of the result is damaged.
+    pub id: Option<StudentId>,
+    pub status: Status,
+    /// The marks of the problems graded so far. An unanswered problem has none.
+    pub marks: Vec<Vec<Mark>>,
+}
+
+impl Entry {
+    fn new(received: Received) -> Self {
+        let submission = Submission::decode(&received.2);
+        let status = match (&submission, received.2.as_str()) {
+            (Ok(_), _) => Status::Foreign,
+            (_, NO_RESULT) => Status::NoResult,
+            (_, UNREADABLE) => Status::UnreadableFile,
+            (Err(Unreadable::Damaged), _) => Status::Damaged,
+            (Err(Unreadable::NewerVersion), _) => Status::NewerVersion,
+        };
+        Self { id: id_in(&received.2), received, submission: submission.ok(), status, marks: Vec::new() }
+    }
+
+    pub const fn is_counted(&self) -> bool {
+        matches!(self.status, Status::Counted | Status::CountedDespiteConflict)
+    }
+
+    /// Whether the page shows this entry's score.
+    fn is_scored(&self) -> bool {
+        self.is_counted() || self.status == Status::Conflicting
+    }
+}
+
+pub struct Collection {
+    pub assignment: Assignment,
+    /// In the order of arrival.
+    pub entries: Vec<Entry>,
+    /// The stored text that the entries include.
+    stored: Option<String>,
+    pub is_saved: bool,
+    /// Each removal, with the index at which it happened.
+    removals: Vec<(usize, Vec<Entry>)>,
+}
+
+fn parse(stored: Option<&str>) -> Option<Vec<Received>> {
+    serde_json::from_str(stored.unwrap_or("[]")).ok()
+}
+
+impl Collection {
+    pub fn open(assignment: Assignment, outside: &dyn Outside) -> Self {
+        let mut collection =
+            Self { assignment, entries: Vec::new(), stored: None, is_saved: true, removals: Vec::new() };
+        collection.refresh(outside);
+        collection
+    }
+
+    fn key(&self) -> String {
+        format!("assignment-results.1.{}", self.assignment.digits())
+    }
+
+    /// Adopts the changes of other tabs, and keeps the entries that could not be saved. False if there are none.
+    pub fn refresh(&mut self, outside: &dyn Outside) -> bool {
+        let stored = outside.item(&self.key());
+        if stored == self.stored {
+            return false;
+        }
+        let Some(list) = parse(stored.as_deref()) else {
+            self.is_saved = false;
+            return true;
+        };
+        let mut own = std::mem::take(&mut self.entries);
+        for received in list {
+            let known = own.iter().position(|entry| entry.received == received);
+            self.entries.push(known.map_or_else(|| Entry::new(received), |index| own.remove(index)));
+        }
+        if !self.is_saved {
+            self.entries.append(&mut own);
+        }
+        self.stored = stored;
+        self.classify();
+        true
+    }
+
+    /// Completes a change. A stored list that cannot be read is never overwritten.
+    fn save(&mut self, outside: &mut dyn Outside) {
+        self.classify();
+        let (key, list) = (self.key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
+        let text = serde_json::to_string(&list).ok().filter(|_| !list.is_empty());
+        self.is_saved =
+            outside.item(&key) == self.stored && outside.set_item(&key, text.as_deref()) && outside.item(&key) == text;
+        if self.is_saved {
+            self.stored = text;
+        }
+    }
+
+    /// Adds the results in pasted text, which has no name, or in files, which have no text if they cannot be read.
+    /// Returns how many results were found, or a message if nothing was added.
+    pub fn add(&mut self, sources: &[(String, Option<String>)], outside: &mut dyn Outside) -> Result<usize, String> {
+        self.refresh(outside);
+        let (mut received, mut found) = (Vec::new(), 0);
+        for (name, text) in sources {
+            let mut finds = text.as_deref().map(scan).unwrap_or_default();
+            found += finds.len();
+            if finds.is_empty() && !name.is_empty() {
+                finds.push((0, if text.is_some() { NO_RESULT } else { UNREADABLE }.to_owned()));
+            }
+            let name = plain(name, NAME_MAX);
+            received.extend(finds.into_iter().map(|(line, symbols)| (name.clone(), line, symbols)));
+            if self.entries.len() + received.len() > ENTRIES_MAX {
+                return Err(label!("assignment-too-many", max = ENTRIES_MAX));
+            }
+        }
+        if received.is_empty() {
+            let is_read = sources.iter().all(|(_, text)| text.is_some());
+            return Err(if is_read { label!("assignment-none-pasted") } else { label!("assignment-unreadable") });
+        }
+        self.entries.extend(received.into_iter().map(Entry::new));
+        self.save(outside);
+        Ok(found)
+    }
+
+    /// Removes the entry at an index, or all entries.
+    pub fn remove(&mut self, index: Option<usize>, outside: &mut dyn Outside) {
+        // Another tab may have changed the indexes since they were displayed.
+        if !self.refresh(outside) || !self.is_saved {
+            let end = index.map_or(usize::MAX, |index| index + 1).min(self.entries.len());
+            let start = index.unwrap_or(0).min(end);
+            self.removals.push((start, self.entries.drain(start..end).collect()));
+            self.save(outside);
+        }
+    }
+
+    pub const fn can_undo(&self) -> bool {
+        !self.removals.is_empty()
+    }
+
+    /// Restores the entries of the last removal.
+    pub fn undo(&mut self, outside: &mut dyn Outside) {
+        self.refresh(outside);
+        if let Some((index, entries)) = self.removals.pop() {
+            let later = self.entries.split_off(index.min(self.entries.len()));
+            self.entries.extend(entries);
+            self.entries.extend(later);
+            self.save(outside);
+        }
+    }
+
+    /// Of a student's results, the one with the most answers counts, and of several such results the first.
+    fn classify(&mut self) {
+        let own =
+            self.entries.iter().enumerate().filter_map(|(index, entry)| Some((index, entry.submission.as_ref()?)));
+        let own: Vec<_> = own.filter(|(_, it)| it.assignment == self.assignment).collect();
+        let (mut statuses, mut students) = (Vec::new(), Vec::<Vec<(usize, &Submission)>>::new());
+        for (index, it) in own {
+            match students.iter_mut().find(|versions| versions[0].1.id.key() == it.id.key()) {
+                None => students.push(vec![(index, it)]),
+                Some(versions) if versions.iter().any(|(_, other)| other.answers == it.answers) => {
+                    statuses.push((index, Status::Identical));
+                }
+                Some(versions) => versions.push((index, it)),
+            }
+        }
+        for versions in &students {
+            let Some(&(counted, best)) = versions.iter().rev().max_by_key(|(_, it)| it.answered()) else { continue };
+            let agree = versions.iter().all(|(_, it)| best.includes(it));
+            statuses.extend(versions.iter().map(|&(index, it)| match index == counted {
+                true if agree => (index, Status::Counted),
+                true => (index, Status::CountedDespiteConflict),
+                false if best.includes(it) => (index, Status::Superseded),
+                false => (index, Status::Conflicting),
+            }));
+        }
+        for (index, status) in statuses {
+            self.entries[index].status = status;
+        }
+    }
+
+    /// The numbers of graded problems and of all problems to grade.
+    pub fn progress(&self) -> (usize, usize) {
+        let scored = || self.entries.iter().filter(|entry| entry.is_scored());
+        (scored().map(|entry| entry.marks.len()).sum(), scored().count() * self.assignment.total())
+    }
+
+    /// Grades one problem. False if none is left.
+    pub fn step(&mut self) -> bool {
+        let total = self.assignment.total();
+        let next = self.entries.iter_mut().find(|entry| entry.is_scored() && entry.marks.len() < total);
+        let Some(Entry { submission: Some(submission), marks, .. }) = next else { return false };
+        let grade = |given: &Vec<_>| problem(self.assignment.seeds(&submission.id)[marks.len()]).marks(given);
+        let next = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();
+        marks.push(next);
+        true
+    }
+}

@@ -1,0 +1,98 @@
+//! Finds results in any text: emails, spreadsheets, web pages and chat logs.
+//!
+//! The text is reduced to its ASCII letters and digits, without markup and escape sequences. Every start or end marker
+//! in them yields a find, so a result with a damaged marker is reported too.
+
+use super::student_id::narrow;
+use super::submission::{END, START};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+
+/// More symbols than the longest result has.
+const SYMBOLS_MAX: usize = 4_500;
+/// How much is kept of a result that has no end: enough for the id.
+const FRAGMENT_MAX: usize = 520;
+const TAG_MAX: usize = 500;
+
+/// The line on which a result starts, from 1, and its symbols after the start marker.
+pub type Find = (usize, String);
+
+/// The length of the HTML tag, character reference or escape sequence at the start of a text, or 0.
+fn markup_length(text: &[u8]) -> usize {
+    let until = |end, max, allows: fn(&u8) -> bool| {
+        let length = text[1..].iter().take(max).take_while(|&byte| *byte != end && allows(byte)).count() + 1;
+        if text.get(length) == Some(&end) { length + 1 } else { 0 }
+    };
+    match text {
+        [b'<', b'/' | b'a'..=b'z' | b'A'..=b'Z', ..] => {
+            let length = until(b'>', TAG_MAX, |byte| !b"<\r\n".contains(byte));
+            // Angle brackets around a result are not a tag.
+            if text[..length].windows(2).any(|pair| pair.eq_ignore_ascii_case(b"RW")) { 0 } else { length }
+        }
+        [b'&', ..] => until(b';', 6, |byte| byte.is_ascii_alphanumeric() || *byte == b'#'),
+        [b'=', high, low, ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => 3,
+        [b'\\', b'n' | b'r' | b't', ..] => 2,
+        _ => 0,
+    }
+}
+
+/// The letters and digits of a text, and the offset in them of each line.
+fn symbols(text: &str) -> (String, Vec<usize>) {
+    let (mut symbols, mut lines, mut rest) = (String::new(), vec![0], text);
+    while let Some(letter) = rest.chars().next() {
+        let markup = markup_length(rest.as_bytes());
+        if narrow(letter).is_ascii_alphanumeric() {
+            symbols.push(narrow(letter).to_ascii_uppercase());
+        } else if letter == '\n' {
+            lines.push(symbols.len());
+        }
+        rest = &rest[markup.max(letter.len_utf8())..];
+    }
+    (symbols, lines)
+}
+
+fn marked(text: &str) -> Vec<Find> {
+    let (symbols, lines) = symbols(text);
+    let line = |offset| lines.partition_point(|&start| start <= offset);
+    let (mut finds, mut offset) = (Vec::new(), 0);
+    for section in symbols.split(START) {
+        // Without a version, the marker is a word such as "rw_results.csv".
+        let is_started = offset > 0 && section.starts_with(|symbol: char| symbol.is_ascii_digit());
+        let mut ends = section.match_indices(END).map(|(at, _)| at + END.len()).peekable();
+        if is_started {
+            let end = ends.next_if(|&end| end <= SYMBOLS_MAX).unwrap_or(section.len().min(FRAGMENT_MAX));
+            finds.push((line(offset - START.len()), section[..end].to_owned()));
+        }
+        finds.extend(ends.map(|end| (line(offset + end - 1), END.to_owned())));
+        offset += section.len() + START.len();
+    }
+    finds
+}
+
+/// The results in the Base64 parts of a saved email, each with the line of its part's header.
+fn encoded(text: &str) -> Vec<Find> {
+    let is_base64 = |line: &str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte));
+    let (mut finds, mut lines) = (Vec::new(), (1..).zip(text.lines().map(str::trim)));
+    while let Some((number, _)) = lines.find(|(_, line)| line.eq_ignore_ascii_case("content-transfer-encoding: base64"))
+    {
+        let body = lines.by_ref().map(|(_, line)| line).skip_while(|line| !line.is_empty()).skip(1);
+        let mut body = body.take_while(|line| is_base64(line)).collect::<String>().replace('=', "");
+        // Zero bits complete the last group, even that of a truncated part.
+        body += &"AAA"[..body.len().wrapping_neg() % 4];
+        let part = String::from_utf8_lossy(&STANDARD.decode(body).unwrap_or_default()).replace('\0', "");
+        finds.extend(marked(&part).into_iter().map(|(_, symbols)| (number, symbols)));
+    }
+    finds
+}
+
+pub fn scan(text: &str) -> Vec<Find> {
+    // Only the uncompressed files of a ZIP archive would be found.
+    if text.starts_with("PK\u{3}\u{4}") {
+        return Vec::new();
+    }
+    // UTF-16 without a byte order mark arrives with a null character beside each ASCII character.
+    let text = text.replace('\0', "").replace("\r\n", "\n").replace('\r', "\n");
+    let mut finds = marked(&text);
+    finds.extend(encoded(&text));
+    finds
+}

@@ -1,0 +1,57 @@
+//! A student's id. It is always text, so `007` and `7` are different students.
+//!
+//! The normalisation is frozen, because it selects the problems.
+
+use crate::label;
+use crate::scenario::plain;
+
+pub const LENGTH_MAX: usize = 64;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StudentId {
+    /// The id as typed, with ordinary character widths and single spaces.
+    text: String,
+    /// The id without case and spaces. Ids with the same key belong to the same student.
+    key: String,
+}
+
+fn is_invisible(letter: char) -> bool {
+    letter.is_control() && !letter.is_whitespace()
+        || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
+        || matches!(letter, '\u{2060}'..='\u{206f}' | '\u{fe00}'..='\u{fe0f}' | '\u{feff}')
+}
+
+/// Replaces a full-width form, as Chinese input methods produce, by its ASCII character.
+pub fn narrow(letter: char) -> char {
+    match letter {
+        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
+        _ => letter,
+    }
+}
+
+impl StudentId {
+    /// The error is a message for the student.
+    pub fn new(typed: &str) -> Result<Self, String> {
+        let visible: String = typed.chars().filter(|&letter| !is_invisible(letter)).map(narrow).collect();
+        let text = visible.split_whitespace().collect::<Vec<_>>().join(" ");
+        if !(1..=LENGTH_MAX).contains(&text.chars().count()) {
+            return Err(label!("assignment-bad-id", max = LENGTH_MAX));
+        }
+        // Upper case first, so that letters with two lower-case forms agree.
+        let key = text.replace(' ', "").to_uppercase().to_lowercase();
+        Ok(Self { text, key })
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    pub fn key(&self) -> &str {
+        &self.key
+    }
+
+    /// The id for use within a sentence.
+    pub fn shown(&self) -> String {
+        plain(&self.text, LENGTH_MAX)
+    }
+}

@@ -1,0 +1,101 @@
+//! The result that a student hands in, and its frozen text format.
+//!
+//! Only ASCII letters and digits carry information, in either case, so a result survives wrapping, quoting and any
+//! character encoding. The markers contain letters that the symbols between them never use.
+
+use super::assignment::Assignment;
+use super::checksum::{checksum, verified};
+use super::student_id::StudentId;
+use crate::practice::Kind;
+
+pub const START: &str = "RWRESULT";
+pub const END: &str = "RWCLOSE";
+const VERSION: char = '1';
+
+/// The values of each field of a problem.
+pub type Values = Vec<Vec<u64>>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Submission {
+    pub assignment: Assignment,
+    pub id: StudentId,
+    /// The first answer to each problem.
+    pub answers: Vec<Option<Values>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unreadable {
+    Damaged,
+    NewerVersion,
+}
+
+/// For each field of a kind, whether it is a list of single digits instead of one number.
+const fn lists(kind: Kind) -> &'static [bool] {
+    match kind {
+        Kind::Vote | Kind::Bug => &[false, false],
+        Kind::Append => &[false, false, true, false],
+        Kind::Election => &[true],
+        Kind::Commit => &[false],
+    }
+}
+
+pub fn encode_answer(values: &[Vec<u64>]) -> String {
+    values.iter().map(|field| field.iter().map(u64::to_string).collect()).collect::<Vec<String>>().join("A")
+}
+
+pub fn decode_answer(kind: Kind, text: &str) -> Option<Values> {
+    let field = |(digits, &is_list): (&str, &bool)| {
+        let list = || digits.chars().map(|digit| digit.to_digit(10).map(u64::from)).collect();
+        if is_list && !digits.is_empty() { list() } else { Some(vec![digits.parse().ok()?]) }
+    };
+    let is_whole = text.split('A').count() == lists(kind).len();
+    text.split('A').zip(lists(kind)).map(field).collect::<Option<_>>().filter(|_| is_whole)
+}
+
+pub fn hex(text: &str) -> String {
+    text.bytes().map(|byte| format!("{byte:02X}")).collect()
+}
+
+/// The id at the start of a result's symbols, which can often be read even if the rest is damaged.
+pub fn id_in(symbols: &str) -> Option<StudentId> {
+    let (digits, _) = symbols.get(1..)?.split_once('X')?;
+    let byte = |at| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok();
+    let bytes = (0..digits.len()).step_by(2).map(byte).collect::<Option<_>>()?;
+    StudentId::new(&String::from_utf8(bytes).ok()?).ok()
+}
+
+impl Submission {
+    pub fn encode(&self) -> String {
+        let answers = self.answers.iter().map(|answer| answer.as_deref().map(encode_answer).unwrap_or_default());
+        let body =
+            format!("{}X{}X{}", hex(self.id.text()), self.assignment.digits(), answers.collect::<Vec<_>>().join("B"));
+        format!("{START}{VERSION}-{body}-{}-{END}", checksum(&format!("{VERSION}{body}")))
+    }
+
+    /// Reads the upper-case letters and digits that follow [`START`], up to and including [`END`].
+    pub fn decode(symbols: &str) -> Result<Self, Unreadable> {
+        let body = symbols.strip_suffix(END).and_then(verified).ok_or(Unreadable::Damaged)?;
+        if !body.starts_with(VERSION) {
+            return Err(Unreadable::NewerVersion);
+        }
+        Self::from_body(body).ok_or(Unreadable::Damaged)
+    }
+
+    fn from_body(body: &str) -> Option<Self> {
+        let (digits, answers) = body.split_once('X')?.1.split_once('X')?;
+        let assignment = Assignment::from_digits(digits).filter(|it| it.total() == answers.split('B').count())?;
+        let answer =
+            |(kind, text): (Kind, &str)| if text.is_empty() { Some(None) } else { decode_answer(kind, text).map(Some) };
+        let answers = assignment.kinds().into_iter().zip(answers.split('B')).map(answer).collect::<Option<_>>()?;
+        Some(Self { assignment, id: id_in(body)?, answers })
+    }
+
+    pub fn answered(&self) -> usize {
+        self.answers.iter().flatten().count()
+    }
+
+    /// Whether this has every answer of another result.
+    pub fn includes(&self, other: &Self) -> bool {
+        self.answers.iter().zip(&other.answers).all(|(own, other)| other.is_none() || own == other)
+    }
+}

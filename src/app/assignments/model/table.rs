@@ -1,0 +1,48 @@
+//! A table of the report, and its CSV form.
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cell {
+    Number(usize),
+    /// Our own wording, which may quote a file name but never starts with one.
+    Text(String),
+    /// Text from a student.
+    Id(String),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    pub columns: Vec<String>,
+    pub rows: Vec<Vec<Cell>>,
+}
+
+fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('"', "\"\""))
+}
+
+impl Cell {
+    pub fn text(&self) -> String {
+        match self {
+            Self::Number(number) => number.to_string(),
+            Self::Text(text) | Self::Id(text) => text.clone(),
+        }
+    }
+
+    fn csv(&self) -> String {
+        match self {
+            Self::Number(number) => number.to_string(),
+            // Where the semicolon is the separator, a spreadsheet would start a new cell, and possibly a formula, there.
+            Self::Text(text) => quoted(&text.replace(';', ",")),
+            // Spreadsheets convert even quoted fields to numbers, dates and formulas, but leave a string constant alone.
+            Self::Id(id) => quoted(&format!("={}", quoted(id))),
+        }
+    }
+}
+
+impl Table {
+    /// RFC 4180, with the byte order mark that Excel needs to recognise UTF-8.
+    pub fn to_csv(&self) -> String {
+        let line = |row: &Vec<Cell>| row.iter().map(Cell::csv).collect::<Vec<_>>().join(",") + "\r\n";
+        let head = self.columns.iter().cloned().map(Cell::Text).collect();
+        self.rows.iter().fold(format!("\u{feff}{}", line(&head)), |text, row| text + &line(row))
+    }
+}

@@ -1,0 +1,166 @@
+//! The lecturer's collection and its tables.
+
+use super::super::assignment::Assignment;
+use super::super::collection::{Collection, ENTRIES_MAX, Status};
+use super::super::report::{Report, rule_name};
+use super::super::submission::Submission;
+use super::super::table::{Cell, Table};
+use super::{Storage, assignment, solved};
+use crate::practice::Kind;
+
+fn small() -> Assignment {
+    assignment([1, 0, 0, 1, 0])
+}
+
+fn paste(collection: &mut Collection, text: &str, storage: &mut Storage) -> Result<usize, String> {
+    collection.add(&[(String::new(), Some(text.to_owned()))], storage)
+}
+
+fn report(collection: &mut Collection) -> Report {
+    while collection.step() {}
+    let (graded, total) = collection.progress();
+    assert_eq!(graded, total);
+    Report::new(collection)
+}
+
+fn lines(table: &Table) -> Vec<String> {
+    table.rows.iter().map(|row| row.iter().map(Cell::text).collect::<Vec<_>>().join("|")).collect()
+}
+
+fn ids(collection: &Collection) -> Vec<&str> {
+    collection.entries.iter().map(|entry| entry.id.as_ref().unwrap().text()).collect()
+}
+
+fn with_wrong_term(mut result: Submission) -> Submission {
+    result.answers[0].as_mut().unwrap()[1] = vec![99];
+    result
+}
+
+fn without(index: usize, mut result: Submission) -> Submission {
+    result.answers[index] = None;
+    result
+}
+
+#[test]
+fn results_are_graded_by_student_and_by_the_rule_behind_each_field() {
+    let (storage, assignment) = (&mut Storage::default(), assignment([1; 5]));
+    let results =
+        [solved(assignment, "Zoë"), with_wrong_term(solved(assignment, "007")), without(4, solved(assignment, "7"))];
+    let mut collection = Collection::open(assignment, storage);
+    assert_eq!(paste(&mut collection, &results.map(|it| it.encode()).join(" "), storage), Ok(3));
+    assert_eq!(collection.progress(), (0, 15));
+    let Report { students, rules, .. } = report(&mut collection);
+    assert_eq!(
+        lines(&students),
+        ["007|4|5|0|1|1|1|1|Higher term|", "7|4|4|1|1|1|1|0||Incomplete: 4 of 5 answered.", "Zoë|5|5|1|1|1|1|1||"]
+    );
+    // Each student gives a term in two problems.
+    let missed: Vec<_> = rules.rows.iter().filter(|row| row[2] != Cell::Number(0)).map(|row| &row[..4]).collect();
+    assert_eq!(missed, [[Cell::Text("Higher term".into()), Cell::Number(5), Cell::Number(1), Cell::Number(1)]]);
+    assert_eq!(report(&mut Collection::open(assignment, storage)).students, students);
+}
+
+#[test]
+fn every_rule_has_a_name() {
+    for rule in Kind::ALL.into_iter().flat_map(Kind::marked_rules) {
+        assert!(!rule_name(rule).contains(rule.id));
+    }
+}
+
+#[test]
+fn everything_that_is_not_counted_is_named() {
+    let storage = &mut Storage::default();
+    let file = |name: &str, text: String| (name.to_owned(), Some(text));
+    let whole = |typed| solved(small(), typed);
+    let files = [
+        file("a.txt", [without(1, whole("ann")), whole("Ann"), whole("A N N")].map(|it| it.encode()).join("\r\n")),
+        file("b.txt", [with_wrong_term(whole("bo")), whole("bo")].map(|it| it.encode()).join("\n\n")),
+        file("c.txt", whole("cy").encode()[..30].to_owned()),
+        file("d.txt", solved(assignment([1, 0, 0, 0, 0]), "di").encode()),
+        file("e.txt", "See the attachment.".into()),
+        file("f.zip", format!("PK\u{3}\u{4}{}", whole("fay").encode())),
+        ("g.txt".to_owned(), None),
+    ];
+    let mut collection = Collection::open(small(), storage);
+    assert_eq!(collection.add(&files, storage), Ok(7));
+    let Report { students, notices, noticed, .. } = report(&mut collection);
+    let expected = [
+        ("|No result was found", "File e.txt"),
+        ("|No result was found", "File f.zip"),
+        ("|The data could not be read", "File g.txt"),
+        ("bo|Conflict", "is counted (1 correct).|File b.txt, line 1"),
+        ("bo|Conflict", "is not counted (2 correct).|File b.txt, line 3"),
+        ("cy|Damaged", "File c.txt, line 1"),
+        ("di|Other assignment", "File d.txt, line 1"),
+        ("ann|Duplicate: the counted result has the same answers and more", "File a.txt, line 1"),
+        ("A N N|Duplicate: identical", "File a.txt, line 3"),
+    ];
+    assert_eq!(notices.rows.len(), expected.len());
+    for (line, (start, end)) in lines(&notices).iter().zip(expected) {
+        assert!(line.starts_with(start) && line.ends_with(end), "{line}");
+    }
+    assert!(lines(&students)[1].starts_with("bo|1|2|0|1|Higher term|Conflict"));
+
+    collection.remove(Some(noticed[3]), storage);
+    assert_eq!(lines(&report(&mut collection).students), ["Ann|2|2|1|1||", "bo|2|2|1|1||"]);
+    collection.remove(None, storage);
+    assert!(storage.items.is_empty());
+    collection.undo(storage);
+    collection.undo(storage);
+    let reloaded = report(&mut Collection::open(small(), storage));
+    assert_eq!((reloaded.students, reloaded.notices), (students, notices));
+}
+
+#[test]
+fn two_tabs_and_a_failed_write_lose_no_result() {
+    let storage = &mut Storage::default();
+    let [mut first, mut second] = [(); 2].map(|()| Collection::open(small(), storage));
+    let [a, b, c, d] = ["a", "b", "c", "d"].map(|typed| solved(small(), typed).encode());
+    paste(&mut first, &a, storage).unwrap();
+    storage.is_full = true;
+    paste(&mut first, &b, storage).unwrap();
+    assert_eq!((first.is_saved, ids(&first)), (false, vec!["a", "b"]));
+    storage.is_full = false;
+    paste(&mut second, &c, storage).unwrap();
+    paste(&mut first, &d, storage).unwrap();
+    // The second tab has not yet shown the newest results, so it must not remove them.
+    second.remove(None, storage);
+    assert_eq!((first.is_saved, ids(&Collection::open(small(), storage))), (true, vec!["a", "c", "b", "d"]));
+}
+
+#[test]
+fn stored_results_open_and_an_unreadable_list_is_kept() {
+    let (storage, key) = (&mut Storage::default(), "assignment-results.1.0100000100482913");
+    storage.items.insert(key.into(), r#"[["a.txt",0,"no-result"],["",3,"137X01"],["b",0,"unreadable"]]"#.into());
+    let statuses: Vec<_> = Collection::open(small(), storage).entries.iter().map(|entry| entry.status).collect();
+    assert_eq!(statuses, [Status::NoResult, Status::Damaged, Status::UnreadableFile]);
+    storage.items.insert(key.into(), "{".into());
+    let mut collection = Collection::open(small(), storage);
+    paste(&mut collection, &solved(small(), "a").encode(), storage).unwrap();
+    assert_eq!((collection.is_saved, ids(&collection), storage.items[key].as_str()), (false, vec!["a"], "{"));
+}
+
+#[test]
+fn a_paste_without_results_or_with_too_many_changes_nothing() {
+    let (storage, code) = (&mut Storage::default(), solved(small(), "a").encode());
+    let mut collection = Collection::open(small(), storage);
+    paste(&mut collection, &code, storage).unwrap();
+    assert!(paste(&mut collection, &"<a &= ".repeat(200_000), storage).unwrap_err().contains("No result was found"));
+    assert!(paste(&mut collection, &code.repeat(ENTRIES_MAX), storage).unwrap_err().contains("at most 3000"));
+    assert_eq!(ids(&Collection::open(small(), storage)), ["a"]);
+}
+
+#[test]
+fn a_spreadsheet_gets_ids_as_string_constants() {
+    let rows = ["007", "1e5", "=1+1", "a\"),cmd", "张伟"].map(|id| vec![Cell::Id(id.into()), Cell::Number(7)]).to_vec();
+    let expected = [
+        "\u{feff}\"id\",\"File a,=1\"",
+        r#""=""007""",7"#,
+        r#""=""1e5""",7"#,
+        r#""=""=1+1""",7"#,
+        r#""=""a""""),cmd""",7"#,
+        r#""=""张伟""",7"#,
+        "",
+    ];
+    assert_eq!(Table { columns: vec!["id".into(), "File a;=1".into()], rows }.to_csv(), expected.join("\r\n"));
+}

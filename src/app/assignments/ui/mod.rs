@@ -1,0 +1,9 @@
+//! Components. They are shown within the practice page.
+
+pub mod collect;
+pub mod copyable;
+pub mod create;
+pub mod links;
+pub mod screen;
+pub mod solve;
+pub mod tables;

@@ -1,0 +1,66 @@
+//! The tables of a report, each with its CSV download.
+
+use crate::app::assignments::model::report::Report;
+use crate::app::assignments::model::table::{Cell, Table};
+use crate::app::common::ui::bridge::download;
+use crate::label;
+use yew::prelude::*;
+
+fn cell((column, cell): (usize, &Cell)) -> Html {
+    let class = match cell {
+        Cell::Number(_) => "count",
+        _ if cell.text().is_empty() => "",
+        _ => "text",
+    };
+    if column == 0 && !cell.text().is_empty() {
+        html! { <th scope="row"><bdi>{ cell.text() }</bdi></th> }
+    } else {
+        html! { <td {class}>{ cell.text() }</td> }
+    }
+}
+
+/// `action` gives a last cell for a row.
+fn section(title: String, file: String, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
+    let Some(first) = table.rows.first() else { return Html::default() };
+    let csv = table.to_csv();
+    let column = |(name, cell): (&String, &Cell)| {
+        html! { <th scope="col" class={matches!(cell, Cell::Number(_)).then_some("count")}>{ name.clone() }</th> }
+    };
+    let row = |(index, cells): (usize, &Vec<Cell>)| {
+        html! { <tr>{ for cells.iter().enumerate().map(cell) }{ for action.map(|action| action(index)) }</tr> }
+    };
+    html! {
+        <div class="assignment-table">
+            <div class="do">
+                <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
+                <button type="button" class="quiet" aria-label={format!("{}: {title}", label!("experiment-csv"))}
+                    onclick={move |_| download(&file, "text/csv", &csv)}>{ label!("experiment-csv") }</button>
+            </div>
+            <div role="region" aria-label={title} tabindex="0">
+                <table class="others">
+                    <thead><tr>{ for table.columns.iter().zip(first).map(column) }{ for action.map(|_| html! { <td /> }) }</tr></thead>
+                    <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
+                </table>
+            </div>
+        </div>
+    }
+}
+
+/// `remove` receives the index of an entry.
+pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>) -> Html {
+    let file = |name| format!("raftwerk-{serial}-{name}.csv");
+    let button = |row: usize| {
+        let index = report.noticed[row];
+        html! { <td><button type="button" class="quiet" onclick={remove.reform(move |_| index)}>{ label!("assignment-remove") }</button></td> }
+    };
+    html! {
+        <>
+            { section(label!("assignment-notices"), file("notices"), &report.notices, Some(&button)) }
+            if !report.students.rows.is_empty() {
+                { section(label!("assignment-by-student"), file("students"), &report.students, None) }
+                { section(label!("assignment-by-rule"), file("rules"), &report.rules, None) }
+                <p class="note">{ label!("assignment-rules-note") }</p>
+            }
+        </>
+    }
+}

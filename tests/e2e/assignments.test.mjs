@@ -1,0 +1,218 @@
+// Assignments from the lecturer's form to the table. The correct answers come from the golden file, which native tests check.
+
+import { after, before, test } from "node:test";
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { submit } from "./answer-form.mjs";
+import { button, launch, load, open, serve } from "./browser.mjs";
+import { gradeClass } from "./grading.mjs";
+
+let server;
+let browser;
+before(async () => { server = await serve(); browser = await launch(); });
+after(async () => { await browser?.close(); await server?.close(); });
+
+const golden = readFileSync(new URL("../golden/assignments.txt", import.meta.url), "utf8").trim().split("\n").slice(1).map((line) => {
+  const [code, id, seeds, result] = line.split("\t");
+  const answers = result.split("-")[1].split("X")[2].split("B");
+  const problems = seeds.split(" ").map((text, index) => {
+    const [kind, seed] = text.split(":");
+    return { kind, seed, answer: answers[index].split("A").map((field) => [...field].map(Number)) };
+  });
+  return { code, id, problems, result };
+});
+const [BOND, ZHANG, MARKUP, FOREIGN] = golden;
+const STUDENT = `?assignment=${BOND.code}`;
+
+const start = (query, options) => open(browser, server.address + query, { real: true, ...options });
+const sees = (page, text) => page.getByText(text).first().waitFor();
+const resultText = (page) => page.getByRole("textbox", { name: "Result text" }).inputValue();
+
+async function enter(page, id) {
+  await page.locator("main input").fill(id);
+  await page.keyboard.press("Enter");
+  await page.locator(".assignment-steps").waitFor();
+}
+
+async function rows(page, name) {
+  const table = page.getByRole("region", { name });
+  await table.waitFor();
+  return table.locator("tbody tr").evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
+}
+
+async function downloaded(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  return readFileSync(await download.path());
+}
+
+async function choose(page, files) {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Choose files").click()]);
+  await chooser.setFiles(Object.entries(files).map(([name, data]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(data) })));
+}
+
+test("a lecturer creates an assignment, three students solve it, and the table is right", async () => {
+  // The serial number of the golden file.
+  const { page, done } = await start("?practice=vote&seed=1", { script: () => { Math.random = () => 0.4829135; } });
+  await page.getByRole("link", { name: "Create an assignment" }).click();
+  await page.getByLabel("Title").fill("Week 3 & <i>4</i>");
+  await page.getByLabel("Elections").fill("43");
+  await button(page, "Create link").click();
+  await sees(page, "1 to 50 problems in total, but this one has 51");
+  await page.getByLabel("Elections").fill("2");
+  await button(page, "Create link").click();
+  const link = await page.getByRole("textbox", { name: "Link for students" }).inputValue();
+  assert.ok(link.endsWith(`&assignment=${BOND.code}`), link);
+
+  const solve = async ({ id, problems }, { count = 10, wrongTerm = -1 } = {}) => {
+    const student = await open(browser, link, { real: true, lessons: true });
+    await sees(student.page, "Week 3 & <i>4</i>");
+    await sees(student.page, "practice, not a secure exam");
+    await enter(student.page, id);
+    for (const [index, { kind, seed, answer }] of problems.slice(0, count).entries()) {
+      if (index === 2) await student.page.reload();
+      await sees(student.page, `Problem ${index + 1} of 10`);
+      assert.equal(await student.page.locator(".solution, .reason, .stage, main a").count(), 0);
+      assert.ok(!(await student.page.content() + student.page.url()).includes(seed));
+      await submit(student.page, kind, index === wrongTerm ? answer.with(1, [99]) : answer);
+      await button(student.page, index === 9 ? "Show my result" : "Next problem").click();
+    }
+    await button(student.page, "Your result").click();
+    const text = await resultText(student.page);
+    assert.equal(String(await downloaded(student.page, "Download as a file")).trim(), text);
+    await student.done();
+    return text;
+  };
+  const texts = [await solve(BOND), await solve(ZHANG, { wrongTerm: 0 }), await solve(MARKUP, { count: 3 })];
+  assert.ok(texts[0].endsWith(BOND.result));
+
+  await page.getByLabel("Paste results").fill(`Dear lecturer,\n> ${texts[0].replace(/.{40}/g, "$&\n> ")}\nRegards`);
+  await button(page, "Add results").click();
+  await choose(page, { "export.csv": Buffer.from(`\ufeffName,Text\r\nZhang,"${texts[1]}"\r\n`, "utf16le"), "third.txt": texts[2] });
+  await sees(page, "Found 2 results.");
+  const expected = [
+    ["007", "10", "10", "2", "2", "2", "2", "2", "", ""],
+    ["=1+<b>x</b>", "3", "3", "2", "1", "0", "0", "0", "", "Incomplete: 3 of 10 answered."],
+    ["张伟", "9", "10", "1", "2", "2", "2", "2", "Higher term", ""],
+  ];
+  assert.deepEqual(await rows(page, "By student"), expected);
+  // The students gave 4, 4 and 3 terms.
+  assert.deepEqual((await rows(page, "By rule")).filter((row) => row[2] !== "0").map((row) => row.slice(0, 4)), [["Higher term", "10", "1", "1"]]);
+  const csv = String(await downloaded(page, "Download CSV: By student")).split("\r\n");
+  assert.deepEqual(csv.map((line) => line.split(",")[0]), ['\ufeff"Student id"', '"=""007"""', '"=""=1+<b>x</b>"""', '"=""张伟"""', ""]);
+
+  await page.getByRole("link", { name: "Create an assignment" }).click();
+  await page.getByRole("link", { name: "Week 3 & <i>4</i>" }).click();
+  assert.deepEqual(await rows(page, "By student"), expected);
+  await done();
+});
+
+test("a second tab shows the first answer, and a second student has their own work", async () => {
+  const { page, context, done } = await start(STUDENT);
+  const [{ kind, answer }] = BOND.problems;
+  await enter(page, "007");
+  const other = await context.newPage();
+  await other.goto(server.address + STUDENT);
+  await enter(other, " ００７");
+  await submit(page, kind, answer.with(1, [99]));
+  await sees(other, "Your answer: 99");
+  await button(page, "Use another id").click();
+  await page.reload();
+  await enter(page, "7");
+  await button(page, "Problem 1, not answered").waitFor();
+  await button(page, "Use another id").click();
+  await enter(page, "007");
+  await button(page, "Problem 1, wrong").waitFor();
+  await sees(page, "Problem 2 of 10");
+  await done();
+});
+
+test("without storage, a student is warned and can still hand in", async () => {
+  const script = () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; };
+  const { page, done } = await start(STUDENT, { script });
+  await enter(page, "007");
+  await submit(page, "vote", BOND.problems[0].answer);
+  await sees(page, "could not be saved");
+  // Playwright dismisses the confirmation.
+  await button(page, "Use another id").click();
+  await button(page, "Your result").click();
+  assert.match(await resultText(page), /1 of 10 answered/);
+  await done();
+});
+
+test("a dropped folder is read, its faulty results are named, and a removal can be undone", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "results-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const files = { a: `<p>${BOND.result}</p>`, b: BOND.result, c: ZHANG.result.slice(0, -20), d: FOREIGN.result, e: "Sorry!" };
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(join(folder, name));
+    writeFileSync(join(folder, name, "text.html"), text);
+  }
+  const { page, context, done } = await start(`${STUDENT}&collect`);
+  const cdp = await context.newCDPSession(page);
+  for (const type of ["dragEnter", "dragOver", "drop"]) {
+    await cdp.send("Input.dispatchDragEvent", { type, x: 200, y: 100, data: { items: [], files: [folder], dragOperationsMask: 1 } });
+  }
+  const notices = async () => (await rows(page, "Results to check")).map(([id, note]) => `${id} ${note.split(/[:.]/)[0]}`);
+  const expected = [" No result was found in this file", "Zoë Weiß Other assignment", "张伟 Damaged", "007 Duplicate"];
+  assert.deepEqual(await notices(), expected);
+  await button(page, "Remove").nth(1).click();
+  assert.deepEqual(await notices(), expected.toSpliced(1, 1));
+  await button(page, "Remove all").click();
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Enter");
+  await page.reload();
+  assert.deepEqual(await notices(), expected);
+  await page.getByLabel("Paste results").fill("no result");
+  await button(page, "Add results").click();
+  await sees(page, "A result starts with RWRESULT");
+  assert.equal(await page.getByLabel("Paste results").inputValue(), "no result");
+  await done();
+});
+
+test("the page draws its progress while it grades a class", async () => {
+  const { updates } = await gradeClass(browser, server.address, 40);
+  assert.ok(updates >= 4, `${updates} updates`);
+});
+
+test("a truncated link is explained, and trailing punctuation is ignored", async () => {
+  const { page, done } = await start(STUDENT.slice(0, -1));
+  await sees(page, "The assignment code is incomplete");
+  await page.goto(`${server.address}${STUDENT}).`);
+  await sees(page, "Assignment 482913");
+  await page.getByRole("link", { name: "Simulator" }).click();
+  await button(page, "Lessons").click();
+  await page.getByRole("link", { name: "Create an assignment" }).click();
+  await button(page, "Create link").waitFor();
+  await done();
+});
+
+const PHONE = { viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true, colorScheme: "dark" };
+for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone", "en", PHONE]]) {
+  test(`axe finds nothing and nothing overflows: ${name}, ${lang}`, async () => {
+    const { page, done } = await start(`?assignment&lang=${lang}`, options);
+    const check = async (selector) => {
+      await page.locator(selector).first().waitFor();
+      await page.evaluate(load("axe-core").source);
+      const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
+      assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], selector);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth) <= page.viewportSize().width, selector);
+    };
+    await check("fieldset");
+    await page.goto(`${server.address}${STUDENT}&lang=${lang}`);
+    await page.locator("[type=submit]").click();
+    await check("main [role=alert]");
+    await enter(page, "W".repeat(64));
+    await submit(page, "vote", [[0], [99]]);
+    await check(".playback .node");
+    await page.locator(".assignment-steps button").last().click();
+    await check("textarea");
+    const text = await page.locator("textarea").inputValue();
+    await page.goto(`${server.address}${STUDENT}&collect&lang=${lang}`);
+    await page.locator("textarea:not([readonly])").fill(`${text} ${BOND.result} RWCLOSE`);
+    await page.locator("button.solid").last().click();
+    await check("table");
+    await done();
+  });
+}

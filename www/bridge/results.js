@@ -1,0 +1,61 @@
+// Reads the files, folders and text that a lecturer adds to an assignment. The Rust code finds the results in them.
+
+import { send } from "./events.js";
+import { readText } from "./text.js";
+
+/** The most that is read at once. `assignment-unreadable` in the locales states this limit. */
+const MAX_BYTES = 30_000_000;
+
+/** A file and its path. The file is missing if it cannot be opened. @typedef {[name: string, file?: File]} Source */
+
+export const isCollecting = () => document.querySelector(".collect") !== null;
+
+/** @param {Source[]} sources */
+async function collect(sources) {
+  let room = MAX_BYTES;
+  /** @type {[string, string | null][]} */
+  const texts = [];
+  for (const [name, file] of sources) {
+    const text = file && file.size <= room ? await readText(file).catch(() => null) : null;
+    if (file && text !== null) room -= file.size;
+    texts.push([name, text]);
+  }
+  send("results", texts);
+}
+
+/** @param {File[]} files */
+export const collectFiles = (files) => collect(files.map((file) => [file.name, file]));
+
+/**
+ * The files in a folder and its subfolders. Course platforms export one folder for each student.
+ * @param {FileSystemEntry} entry
+ * @returns {Promise<Source[]>}
+ */
+async function walk(entry) {
+  const name = entry.fullPath.slice(1);
+  try {
+    if (entry.isFile) {
+      return [[name, await new Promise((resolve, reject) => { /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject); })]];
+    }
+    const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+    const sources = [];
+    for (;;) {
+      /** @type {FileSystemEntry[]} */
+      const batch = await new Promise((resolve, reject) => { reader.readEntries(resolve, reject); });
+      if (batch.length === 0) return sources;
+      for (const child of batch) sources.push(...await walk(child));
+    }
+  } catch {
+    return [[name]];
+  }
+}
+
+/** @param {DataTransfer} transfer */
+export async function collectTransfer(transfer) {
+  const text = transfer.getData("text/plain");
+  const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
+  if (entries.some((entry) => entry.isDirectory)) await collect((await Promise.all(entries.map(walk))).flat());
+  // Spreadsheets copy a picture of the cells along with their text.
+  else if ([...transfer.files].some((file) => !text || !file.type.startsWith("image/"))) await collectFiles([...transfer.files]);
+  else if (text.trim()) await collect([["", new File([text], "")]]);
+}

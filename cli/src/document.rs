@@ -15,8 +15,12 @@ use std::path::Path;
 const INPUT_MAX_MB: u64 = 16;
 
 /// The URL parameters whose pages have no run in the URL, and the name of each page.
-const PAGES: [(&str, &str); 3] =
-    [("worksheet", "a practice worksheet"), ("practice", "a practice problem"), ("lesson", "a lesson")];
+const PAGES: [(&str, &str); 4] = [
+    ("assignment", "an assignment"),
+    ("worksheet", "a practice worksheet"),
+    ("practice", "a practice problem"),
+    ("lesson", "a lesson"),
+];
 
 /// The beginnings of the page's exports that cannot be opened again, and the name of each.
 const EXPORTS: [(&str, &str); 4] = [
@@ -53,6 +57,9 @@ fn parse(text: &str) -> Result<(Content, Option<Design>)> {
     }
     if text.starts_with('{') {
         return Ok((content::read(text).map_err(file_error)?, None));
+    }
+    if text.contains("RWRESULT") && text.contains("RWCLOSE") {
+        bail!("this is the result of an assignment; paste it into the assignment's page, which collects results");
     }
     if text.starts_with('[') || !is_link(text) {
         return Ok((Content::Run(Box::new(from_json(text)?), 1), None));

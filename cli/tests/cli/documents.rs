@@ -104,6 +104,8 @@ fn f09_a_document_without_a_run_is_named() {
         (format!("{PAGE}?lang=zh&practice=vote&seed=1#"), "a practice problem, which opens in a browser"),
         (format!("{PAGE}?practice=vote&seed=1&worksheet=5"), "a practice worksheet"),
         (raftwerk::view::export::mermaid(&session, 1, 30), "a Mermaid diagram"),
+        (format!("{PAGE}?title=Week+3&assignment=1-0202020202-482913-9EF4AFD4&collect"), "an assignment, which opens"),
+        ("RWRESULT1-303037X0202020202482913X1A4-7A15E5A2-RWCLOSE".into(), "the result of an assignment"),
         (events, "exported events"),
         (raftwerk(&["experiment", "--trials", "1", "--csv"], "").stdout, "results of an experiment"),
     ];

@@ -5,8 +5,9 @@ mod build;
 mod capture;
 mod finding;
 mod invariants;
+mod log_cell;
 mod parse;
-mod paste;
+pub mod paste;
 mod table;
 
 pub use build::{Outcome, evaluate};

@@ -1,7 +1,7 @@
 //! Parses the cells of a table, and chooses values for the empty ones.
 
 use super::finding::{Cell, Finding, Problem};
-use super::paste::{GAP, entries};
+use super::log_cell::{GAP, entries};
 use super::table::{Column, Role, Table};
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::scenario::number::read;
@@ -149,16 +149,15 @@ fn time_us(text: &str) -> Option<u32> {
     read("", text.trim_end_matches("ms"), 1_000).ok().filter(|&us| us <= TIME_US_MAX)
 }
 
-fn log(text: &str) -> Result<Vec<u32>, Problem> {
+pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
     let (words, mut log) = (entries(text), Vec::new());
     if words.len() > ENTRIES_MAX {
         return Err(Problem::TooManyEntries(ENTRIES_MAX));
     }
-    for (index, word) in (1..).zip(words) {
-        if word == GAP {
-            return Err(Problem::Gap { index });
-        }
-        let (term, previous) = (number(&word, 1, TERM_MAX)?, last(&log).0);
+    // Text that is not a term is reported first, because it may be the cause of an apparent violation.
+    let terms = words.iter().map(|word| (word != GAP).then(|| number(word, 1, TERM_MAX)).transpose());
+    for (index, term) in (1..).zip(terms.collect::<Result<Vec<_>, _>>()?) {
+        let (term, previous) = (term.ok_or(Problem::Gap { index })?, last(&log).0);
         if term < previous {
             return Err(Problem::TermDecreases { index, term, previous });
         }

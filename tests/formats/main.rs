@@ -1,4 +1,4 @@
-//! Links, scenario files, generated schemas and imported logs.
+//! Links, scenario files, generated schemas, imported logs and pasted logs.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../common/mod.rs"]
@@ -6,5 +6,6 @@ mod common;
 
 mod generated;
 mod links;
+mod paste;
 mod scenarios;
 mod trace;

@@ -1,0 +1,170 @@
+//! Removes formatting, and gives each punctuation mark one spelling. This is the only stage that drops text without a
+//! note, so it drops nothing but the markup that it knows.
+//!
+//! In the result, `\n` ends a line of the source, and `\r` ends a row within such a line.
+
+use crate::scenario::number::ascii_number;
+
+/// A comma that does not end a cell.
+pub const SOFT_COMMA: char = '、';
+
+pub fn strip(text: &str) -> String {
+    let text: String = text.replace("\r\n", "\n").chars().filter_map(plain_char).collect();
+    let is_markup = |line: &str| {
+        line.trim_start().starts_with("```") && !line.contains(char::is_numeric) || line.starts_with("sep=")
+    };
+    let lines = text.split('\n').map(|line| if is_markup(line) { "" } else { line });
+    let mut text = lines.collect::<Vec<_>>().join("\n");
+    if text.contains(['\\', '$']) {
+        text = strip_latex(&text);
+    }
+    for (from, to) in [
+        ("**", ""),
+        ("`", ""),
+        ("<br>", " "),
+        ("<br/>", " "),
+        ("&nbsp;", " "),
+        ("'s ", " "),
+        ("'", " "),
+        (". . .", "…"),
+        ("...", "…"),
+        ("<--", "←"),
+        ("<-", "←"),
+        (":=", "←"),
+        ("-->", "→"),
+        ("->", "→"),
+        ("=>", "→"),
+        ("//", "#"),
+    ] {
+        if text.contains(from) {
+            text = text.replace(from, to);
+        }
+    }
+    strip_quotes(&text)
+}
+
+fn plain_char(letter: char) -> Option<char> {
+    Some(match letter {
+        '\t' | '\n' => letter,
+        '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => '\n',
+        '\u{ad}' | '\u{200c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' => {
+            return None;
+        }
+        '\u{feff}' | '\u{fe0f}' => return None,
+        _ if letter.is_whitespace() || letter.is_control() || letter == '\u{200b}' => ' ',
+        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0)?,
+        '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => ascii_number(&letter.to_string()).chars().next()?,
+        '。' => '.',
+        '∶' => ':',
+        '【' | '〔' | '〖' | '「' | '『' | '⟦' => '[',
+        '】' | '〕' | '〗' | '」' | '』' | '⟧' => ']',
+        '〈' | '《' | '⟨' => '<',
+        '〉' | '》' | '⟩' => '>',
+        '“' | '”' | '„' => '"',
+        '‘' | '’' => '\'',
+        '│' | '┃' | '║' | '¦' | '∣' => '|',
+        '\u{2010}'..='\u{2015}' | '−' | '\u{2500}'..='\u{257f}' => '-',
+        '⟵' | '⇐' | '⬅' => '←',
+        '⟶' | '⇒' | '➔' | '➜' => '→',
+        '⋯' | '⋮' => '…',
+        '∅' | '·' | '□' | '⊥' => '_',
+        // Word and PowerPoint copy their bullets as private-use characters.
+        '◦' | '▪' | '■' | '●' | '○' | '‣' | '➢' | '►' | '\u{f000}'..='\u{f0ff}' => '•',
+        _ => letter,
+    })
+}
+
+/// What replaces a LaTeX command, and how many of its arguments only describe the layout.
+fn latex_command(name: &str) -> Option<(&'static str, usize)> {
+    Some(match name {
+        "leftarrow" | "gets" => ("←", 0),
+        "rightarrow" | "to" => ("→", 0),
+        "dots" | "ldots" | "cdots" | "vdots" => ("…", 0),
+        "emptyset" | "varnothing" | "bot" => ("_", 0),
+        "langle" => ("<", 0),
+        "rangle" => (">", 0),
+        "caption" => ("\r# ", 0),
+        "item" | "newline" | "tabularnewline" => ("\r", 0),
+        "quad" | "qquad" => (" ", 0),
+        "hline" | "toprule" | "midrule" | "bottomrule" | "centering" | "small" | "left" | "right" | "bf" | "tt"
+        | "textbf" | "textit" | "texttt" | "textsf" | "textsc" | "text" | "emph" | "underline" | "mathbf"
+        | "mathit" | "mathrm" | "mathtt" | "mathsf" | "fbox" | "boxed" => ("", 0),
+        "end" | "label" | "cline" | "cmidrule" | "cellcolor" | "rowcolor" | "color" | "textcolor" | "hspace" => ("", 1),
+        "begin" | "multicolumn" | "multirow" => ("", 2),
+        _ => return None,
+    })
+}
+
+/// The text after one argument in braces, and after the options before it.
+fn skip_argument(text: &str) -> &str {
+    let start =
+        text.strip_prefix('[').and_then(|rest| rest.get(rest.bytes().take(20).position(|it| it == b']')? + 1..));
+    let start = start.unwrap_or(text);
+    let mut depth = 0;
+    for (at, byte) in start.bytes().enumerate().take(200).take_while(|&(_, byte)| byte != b'\n') {
+        depth += i32::from(byte == b'{') - i32::from(byte == b'}');
+        if depth <= 0 {
+            return if at == 0 { start } else { &start[at + 1..] };
+        }
+    }
+    start
+}
+
+fn strip_latex(mut text: &str) -> String {
+    let mut plain = String::new();
+    while let Some(letter) = text.chars().next() {
+        text = &text[letter.len_utf8()..];
+        match letter {
+            '$' | '{' | '}' => {}
+            '_' if plain.ends_with(char::is_alphabetic) => {}
+            '~' => plain.push(' '),
+            '\\' => {
+                let (name, rest) = text.split_at(text.bytes().take_while(u8::is_ascii_alphabetic).count());
+                if let Some((replacement, arguments)) = latex_command(name) {
+                    plain.push_str(replacement);
+                    text = (0..arguments).fold(rest, |rest, _| skip_argument(rest));
+                } else if let Some(escaped) = text.chars().next().filter(|it| "\\{}_&%#,;! ()[]".contains(*it)) {
+                    plain.push(match escaped {
+                        '\\' => '\r',
+                        '{' | '}' | '_' | '&' | '%' | '#' => escaped,
+                        // Markdown escapes brackets, and LaTeX encloses formulas in them.
+                        _ => ' ',
+                    });
+                    text = &text[1..];
+                } else {
+                    plain.push(letter);
+                }
+            }
+            _ => plain.push(letter),
+        }
+    }
+    plain
+}
+
+/// Quotes keep the commas and line breaks of a CSV cell from ending the cell.
+fn strip_quotes(text: &str) -> String {
+    let (mut plain, mut rest, mut hidden_lines) = (String::new(), text, 0);
+    loop {
+        let (outside, after) = rest.split_once('"').map_or((rest, None), |(outside, after)| (outside, Some(after)));
+        match outside.split_once('\n') {
+            Some((end, next)) => plain.extend([end, &"\n".repeat(1 + std::mem::take(&mut hidden_lines)), next]),
+            None => plain.push_str(outside),
+        }
+        let Some(after) = after else { return plain };
+        let is_cell = plain.ends_with(['\t', ',', ';']);
+        plain.push(' ');
+        rest = after;
+        if let Some((inside, after)) =
+            after.split_once('"').filter(|(it, _)| it.matches('\n').count() <= usize::from(is_cell))
+        {
+            hidden_lines += inside.matches('\n').count();
+            plain.extend(inside.chars().map(|letter| match letter {
+                ',' | ';' => SOFT_COMMA,
+                '\n' => ' ',
+                _ => letter,
+            }));
+            plain.push(' ');
+            rest = after;
+        }
+    }
+}

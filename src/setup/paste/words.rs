@@ -1,0 +1,128 @@
+//! The words that have a meaning in a paste, in English and Chinese.
+
+use crate::setup::table::{Column, Role};
+use std::collections::BTreeMap;
+use std::sync::OnceLock;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Word {
+    /// "node", "server"
+    Node,
+    /// "name", "id"
+    Id,
+    Log,
+    Index,
+    /// The term of a node or of an entry.
+    Term,
+    Variable(Column),
+    /// Unlike a commit index, it counts entries even where offsets start at 0.
+    HighWatermark,
+    /// A variable that the table does not have, such as lastApplied.
+    OtherVariable,
+    Command,
+    /// "role", "state"
+    State,
+    Role(Role),
+    /// "old", as in "old leader"
+    Former,
+    Negation,
+    /// A word that changes nothing, such as "the".
+    Filler,
+    Empty,
+    /// The first word of a caption, such as "Figure".
+    Caption,
+    /// `T3`
+    Entry(u64),
+    /// Letters with digits, such as `S1`. It holds the first letter.
+    Identifier(char),
+    Letter(char),
+    Other,
+}
+
+impl Word {
+    /// Whether a value follows it.
+    pub const fn is_key(self) -> bool {
+        matches!(self, Self::Term | Self::Variable(_) | Self::HighWatermark | Self::OtherVariable)
+    }
+
+    /// The role that a letter stands for in a column of roles. "C" could be a candidate or a crash.
+    pub const fn abbreviated_role(self) -> Option<Self> {
+        match self {
+            Self::Letter('l') => Some(Self::Role(Role::Leader)),
+            Self::Letter('f') => Some(Self::Role(Role::Follower)),
+            _ => None,
+        }
+    }
+}
+
+/// Lower case, without spaces, hyphens or underscores.
+const WORDS: &[(Word, &str)] = &[
+    (
+        Word::Node,
+        "node nodes server servers replica replicas peer machine host broker process member 节点 结点 服务器 副本",
+    ),
+    (Word::Id, "name id nodeid serverid 名称 编号"),
+    (Word::Log, "log logs entry entries terms epochs logentries logterms 日志 条目 日志条目"),
+    (
+        Word::Index,
+        "index indexes indices idx logindex offset offsets slot position pos 索引 日志索引 下标 位置 偏移量 序号",
+    ),
+    (Word::Term, "term epoch 任期 任期号 纪元"),
+    (Word::Variable(Column::Term), "currentterm curterm currterm leaderepoch currentepoch 当前任期"),
+    (Word::Variable(Column::Vote), "votedfor votefor voted vote votedid 投票 投票给 投给"),
+    (Word::Variable(Column::Commit), "commitindex commitidx commit committedindex 提交索引 已提交索引"),
+    (Word::Variable(Column::Next), "nextindex nextidx"),
+    (Word::Variable(Column::Match), "matchindex matchidx"),
+    (Word::Variable(Column::Timeout), "timeout electiontimeout 超时 选举超时"),
+    (Word::Variable(Column::Side), "partition 分区"),
+    (Word::HighWatermark, "highwatermark hwm hw 高水位"),
+    (
+        Word::OtherVariable,
+        "lastapplied applied committed lastindex lastterm lastlogindex lastlogterm length len 已提交 长度",
+    ),
+    (Word::Command, "command commands cmd value op data 命令 指令"),
+    (Word::State, "role state status 角色 状态"),
+    (Word::Role(Role::Leader), "leader 领导者 领导人 领导 主节点"),
+    (Word::Role(Role::Follower), "follower 跟随者 追随者 从节点"),
+    (Word::Role(Role::Candidate), "candidate 候选人 候选者"),
+    (Word::Role(Role::Crashed), "crashed down dead offline failed stopped 崩溃 宕机 故障 离线"),
+    (Word::Role(Role::Spare), "spare learner observer nonvoter 备用 学习者 观察者"),
+    (Word::Former, "old former previous ex stale deposed was 旧 前 前任 原"),
+    (Word::Negation, "not non no never 非 不是 未"),
+    (
+        Word::Filler,
+        "the is has have of for in at and with per each by contains holds new current now 的 是 为 已 新 当前 现任",
+    ),
+    (Word::Empty, "empty emptylog noentries none null nil nan ø 空 无 空日志"),
+    (
+        Word::Caption,
+        "figure fig table question exercise problem homework quiz exam example slide page lecture chapter section step \
+         case scenario note hint answer total majority quorum 图 表 题 问题 习题 练习 例 第 注 答案",
+    ),
+];
+
+/// The meaning of a keyword, whatever its case, spaces, hyphens and underscores.
+pub fn keyword(text: &str) -> Option<Word> {
+    static INDEX: OnceLock<BTreeMap<&str, Word>> = OnceLock::new();
+    let index = INDEX.get_or_init(|| {
+        WORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).collect()
+    });
+    let key: String = text.chars().filter(|it| !" -_".contains(*it)).flat_map(char::to_lowercase).collect();
+    index.get(key.as_str()).copied()
+}
+
+/// The meaning of a word that is not a keyword.
+pub fn by_shape(text: &str) -> Word {
+    let mut letters = text.chars();
+    let first = letters.next().unwrap_or_default().to_ascii_lowercase();
+    match letters.as_str() {
+        "" if first.is_ascii() => Word::Letter(first),
+        rest if first == 't'
+            && let Ok(term) = rest.parse() =>
+        {
+            Word::Entry(term)
+        }
+        _ if text.contains(char::is_numeric) => Word::Identifier(first),
+        _ => Word::Other,
+    }
+}

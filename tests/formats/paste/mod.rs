@@ -1,0 +1,4 @@
+//! Logs that are pasted into the state editor.
+
+mod examples;
+mod layouts;

@@ -3,7 +3,7 @@
 ## Editor
 
 editor-open = Edit state
-editor-paste = Paste logs (one node per line)
+editor-paste = Paste logs (text or a table)
 editor-node = name
 editor-log = log
 editor-timeout = timeout (ms)
@@ -38,6 +38,59 @@ editor-status = { $count ->
         [one] 1 problem found
        *[other] { $count } problems found
     }
+
+## Pasted logs
+
+paste-read = { $count ->
+        [one] Read 1 node.
+       *[other] Read { $count } nodes.
+    }
+paste-question = This text can be read in more than one way. Which did you mean?
+paste-undecided = Choose a reading of the pasted text, or delete the text.
+paste-readings = { $count } possible readings
+paste-use = Use reading { $number }
+paste-more-notes = { $count ->
+        [one] 1 more note
+       *[other] { $count } more notes
+    }
+paste-no-logs = No logs were found, so the table is unchanged. Write one node per line, such as “S1: 1 1 2”.
+paste-too-long = The text is larger than { $limit } MB, so the table is unchanged. Paste only the logs.
+paste-too-many-readings = Too many parts of this text are ambiguous, so the table is unchanged. Delete the lines that are not logs, or write one node per line, such as “S1: 1 1 2”.
+paste-unused = Not used in line { $line }: “{ $text }”
+paste-unused-column = Column “{ $heading }” is not used: “{ $text }”
+paste-commands = The table holds only terms, so commands are not used: “{ $text }”
+paste-unreadable = In line { $line }, “{ $text }” could not be read as entries. Correct the text or the log cell.
+paste-missing = Line { $line } gives no clear term for index { $range }. Replace each “?” in the log with a term.
+paste-filled = In line { $line }, the ellipsis at index { $range } was filled with term { $term }.
+paste-repeated-name = Line { $line } repeats the name “{ $name }”. It was read as another node without a name.
+paste-line-node = Line { $line } is a node.
+paste-line-text = Line { $line } is not a node.
+paste-line-indexes = Line { $line } lists the indexes.
+paste-bullets-nodes = Lines that start with a single letter or number are nodes.
+paste-bullets-text = Lines that start with a single letter or number are not nodes.
+paste-names-first = The logs follow the list of names, in the same order.
+paste-unnamed-nodes = A line without a name is another node.
+paste-unnamed-continue = A line without a name continues the log above it.
+paste-unnamed-text = A line without a name is not a log.
+paste-number-name = The first number in a line identifies the node.
+paste-number-log = The first number in a line is an entry.
+paste-term-current = The number after “term” is the node’s current term.
+paste-term-log = The numbers after “term” are the log.
+paste-index-first = Each pair is an index and then a term.
+paste-term-first = Each pair is a term and then an index.
+paste-no-pairs = The numbers are terms, not pairs.
+paste-digits = Spaces were lost, so a run of digits is several entries.
+paste-whole-numbers = Each number is one entry.
+paste-keep-indexes = The indexes are kept, and the entries before index { $index } get term 1.
+paste-renumber = The entries are renumbered, so index { $index } becomes index 1.
+paste-former-leads = The old leader still acts as a leader.
+paste-former-follows = The old leader has stepped down.
+paste-rows = Each row is a node.
+paste-columns = Each column is a node.
+paste-aligned = Each value belongs to the heading above it.
+paste-packed = The values fill the columns in order, whatever their alignment.
+paste-columns-entries = The unidentified columns hold entries.
+paste-columns-text = The unidentified columns are not part of the log.
 
 ## Findings. $index and $term include their nouns, as in “index 3” and “term 2”.
 

@@ -3,7 +3,7 @@
 ## Editor
 
 editor-open = 编辑状态
-editor-paste = 粘贴日志（每行一个节点）
+editor-paste = 粘贴日志（文本或表格）
 editor-node = 名称
 editor-log = 日志
 editor-timeout = 超时（毫秒）
@@ -34,6 +34,53 @@ editor-status = { $count ->
         [0] 未发现问题。这并不证明 Raft 能到达该状态。
        *[other] 发现 { $count } 个问题
     }
+
+## Pasted logs
+
+paste-read = 已读取 { $count } 个节点。
+paste-question = 这段文本有多种读法。你指的是哪一种？
+paste-undecided = 请为粘贴的文本选择一种读法，或删除该文本。
+paste-readings = { $count } 种可能的读法
+paste-use = 使用读法 { $number }
+paste-more-notes = 另有 { $count } 条说明
+paste-no-logs = 未找到日志，表格保持不变。请每行写一个节点，例如“S1: 1 1 2”。
+paste-too-long = 文本超过 { $limit } MB，表格保持不变。请只粘贴日志。
+paste-too-many-readings = 这段文本的歧义过多，表格保持不变。请删除不是日志的行，或每行写一个节点，例如“S1: 1 1 2”。
+paste-unused = 第 { $line } 行未使用：“{ $text }”
+paste-unused-column = 未使用“{ $heading }”列：“{ $text }”
+paste-commands = 表格只保存任期，因此未使用命令：“{ $text }”
+paste-unreadable = 第 { $line } 行的“{ $text }”无法读作条目。请修改文本或日志单元格。
+paste-missing = 第 { $line } 行没有明确给出索引 { $range } 的任期。请把日志中的每个“?”替换为任期。
+paste-filled = 第 { $line } 行索引 { $range } 处的省略号已用任期 { $term } 填充。
+paste-repeated-name = 第 { $line } 行重复了名称“{ $name }”，已读作另一个没有名称的节点。
+paste-line-node = 第 { $line } 行是一个节点。
+paste-line-text = 第 { $line } 行不是节点。
+paste-line-indexes = 第 { $line } 行列出的是索引。
+paste-bullets-nodes = 以单个字母或数字开头的行是节点。
+paste-bullets-text = 以单个字母或数字开头的行不是节点。
+paste-names-first = 日志按相同顺序排在名称列表之后。
+paste-unnamed-nodes = 没有名称的行是另一个节点。
+paste-unnamed-continue = 没有名称的行是上一行日志的延续。
+paste-unnamed-text = 没有名称的行不是日志。
+paste-number-name = 行中的第一个数字是节点编号。
+paste-number-log = 行中的第一个数字是条目。
+paste-term-current = “任期”后的数字是节点的当前任期。
+paste-term-log = “任期”后的数字是日志。
+paste-index-first = 每个数对先写索引，后写任期。
+paste-term-first = 每个数对先写任期，后写索引。
+paste-no-pairs = 这些数字都是任期，不是数对。
+paste-digits = 空格已丢失，连续的数字是多个条目。
+paste-whole-numbers = 每个数是一个条目。
+paste-keep-indexes = 保留索引，索引 { $index } 之前的条目使用任期 1。
+paste-renumber = 条目重新编号，索引 { $index } 变为索引 1。
+paste-former-leads = 旧领导者仍以领导者身份运行。
+paste-former-follows = 旧领导者已退位。
+paste-rows = 每一行是一个节点。
+paste-columns = 每一列是一个节点。
+paste-aligned = 每个值属于其正上方的表头。
+paste-packed = 各值按顺序填入各列，不考虑对齐。
+paste-columns-entries = 无法识别的列包含条目。
+paste-columns-text = 无法识别的列不属于日志。
 
 ## Findings. $index and $term include their nouns, as in “index 3” and “term 2”.
 

@@ -58,6 +58,7 @@ use crate::app::saved_runs::model::current::{Runs, RunsMsg};
 use crate::app::share::model::export::Recording;
 use crate::app::shell::model::view_state::{Look, LookMsg};
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
+use crate::app::state_editor::model::paste::{LastRead, Pasted};
 use crate::app::state_editor::model::sheet::Sheet;
 use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::app::what_if::model::state::WhatIf;
@@ -191,6 +192,9 @@ pub struct Page {
     sheet: Option<Draft<Sheet>>,
     /// Whether the state editor opened with an earlier table instead of the current moment.
     is_table_resumed: bool,
+    /// What the state editor has read from pasted logs.
+    pasted: Option<Pasted>,
+    last_read: LastRead,
 }
 
 impl Page {
@@ -240,6 +244,8 @@ impl Page {
             documents: Documents::default(),
             sheet: Sheet::restore(outside),
             is_table_resumed: false,
+            pasted: None,
+            last_read: LastRead::default(),
         };
         page.look.is_close = page.choices.is_close;
         page.look.hidden = menu::model::preview(outside).unwrap_or_default().1;

@@ -12,4 +12,5 @@ mod table;
 
 pub use build::{Outcome, evaluate};
 pub use finding::{Cell, Finding, Problem};
+pub(crate) use parse::ENTRIES_MAX;
 pub use table::{Column, Role, Row, Table};

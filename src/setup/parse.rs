@@ -7,7 +7,7 @@ use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::scenario::number::read;
 use std::ops::RangeInclusive;
 
-pub(super) const ENTRIES_MAX: usize = 10_000;
+pub(crate) const ENTRIES_MAX: usize = 10_000;
 const TERM_MAX: u32 = 999_999_999;
 const INDEX_MAX: u32 = 1_000_000;
 const TIME_US_MAX: u32 = 600_000_000;

@@ -41,8 +41,10 @@ function openTransfer(transfer) {
   }
   const text = transfer.getData("text/plain");
   const folder = [...transfer.items].map((item) => item.webkitGetAsEntry()).find((entry) => entry?.isDirectory);
+  // Spreadsheets and slides put a picture of the selection beside its text.
+  const isPictureOfText = text.trim() !== "" && [...transfer.files].every((file) => file.type.startsWith("image/"));
   if (folder) send("failed", { reason: "folder", detail: folder.name });
-  else if (transfer.files.length > 0) openFiles([...transfer.files]);
+  else if (transfer.files.length > 0 && !isPictureOfText) openFiles([...transfer.files]);
   else if (text.trim()) send("open", text);
 }
 

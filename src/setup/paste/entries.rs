@@ -111,7 +111,10 @@ impl Parts {
                 Kind::Number(number) => self.numbers.push(*number),
                 Kind::Word(Word::Entry(term)) => self.terms.push(*term),
                 // "1x3" may mean three entries.
-                Kind::Word(Word::Identifier('x')) if follows_number => self.is_garbled = true,
+                Kind::Word(Word::Identifier('x')) if follows_number || is_enclosed && tokens.len() == 1 => {
+                    self.is_garbled = true
+                }
+                Kind::Word(Word::Snapshot) => self.is_garbled = true,
                 Kind::Word(_) => {
                     let length = command_length(&tokens[at..]);
                     self.commands.extend_from_slice(&tokens[at..at + length]);

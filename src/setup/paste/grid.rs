@@ -3,7 +3,7 @@
 use super::entries::{Entry, Log, Value};
 use super::facts::Variable;
 use super::header::Header;
-use super::heading::{Cell, Heading, aligned, delimited, spaced};
+use super::heading::{Cell, Heading, aligned, delimited, is_list, spaced, split_at_colon};
 use super::label::{Form, Name, split};
 use super::node::Node;
 use super::reader::Reader;
@@ -62,14 +62,8 @@ fn fit(header: &Header, line: &Line, reader: &mut Reader<'_>) -> Vec<Cell> {
     let between_delimiters = header.delimiter.and_then(|it| delimited(&line.tokens, it));
     let is_spaced = between_delimiters.is_none();
     let mut cells = between_delimiters.unwrap_or_else(|| spaced(&line.tokens, true));
-    // "S1: 1, 1, 2" under "node, log"
-    if let Some(colon) = cells[0]
-        .iter()
-        .position(|it| it.is_mark(":"))
-        .filter(|&at| at + 1 < cells[0].len() && headings[0] == Heading::Name)
-    {
-        let rest = cells[0].split_off(colon + 1);
-        cells.insert(1, rest);
+    if headings[0] == Heading::Name {
+        split_at_colon(&mut cells);
     }
     while cells.len() > headings.len() && cells.pop_if(|it| it.is_empty()).is_some() {}
     let lined_up = aligned(&cells, &header.cells, header.position(Heading::Log)).filter(|_| is_spaced);
@@ -194,8 +188,15 @@ impl<'a> Grid<'a> {
             let is_spaced = self.header.delimiter.is_none_or(|it| delimited(&line.tokens, it).is_none());
             let is_text = cells.iter().all(|it| word_at(it, 0) == Some(Word::Other) || it.is_empty())
                 || is_spaced && word_at(&line.tokens, 0).is_some_and(|it| !matches!(it, Word::Entry(_)) && !has_index);
-            let heading =
-                if has_index { Heading::read(&cells[0]) } else { Some(Heading::Entry(rows.len() as u64 + 1)) };
+            let heading = if has_index {
+                Heading::read(&cells[0])
+            } else if rows.is_empty()
+                && cells.iter().any(|it| is_list(it) && (it.len() > 1 || matches!(it[0].kind, Kind::Group('[', _))))
+            {
+                Some(Heading::Log)
+            } else {
+                Some(Heading::Entry(rows.len() as u64 + 1))
+            };
             let Some(heading) = heading.filter(|it| {
                 !is_text
                     && matches!(

@@ -1,11 +1,11 @@
 //! Decides whether a line is the header of a table, and what its columns hold.
 
 use super::entries::Log;
-use super::heading::{Cell, Heading, delimited, delimiter, is_node, spaced};
+use super::heading::{Cell, Heading, delimited, delimiter, is_list, is_node, spaced, split_at_colon};
 use super::label::split;
 use super::reader::Reader;
 use super::reading::Choice;
-use super::token::{Line, Token, word_at};
+use super::token::{Line, Token, leaves, word_at};
 use super::words::Word;
 
 pub struct Header {
@@ -71,9 +71,8 @@ impl Header {
         let starts_with_value = Heading::read(&first[0])
             .is_none_or(|it| !matches!(it, Heading::Node | Heading::Unknown))
             && split(&first[0], false).label.iter().all(|it| it.number().is_some() || it.is_mark("#"));
-        let has_plain_names = (corner == Heading::Index
-            || header.delimiter.is_some_and(|it| "\t|&".contains(it))
-            || header.delimiter.is_some() && first.len() > 2)
+        let has_cells = header.delimiter.is_some_and(|it| "\t|&".contains(it));
+        let has_plain_names = (corner == Heading::Index || has_cells || header.delimiter.is_some() && first.len() > 2)
             && first.len() == header.cells.len()
             && corner != Heading::Name;
         let is_header = names.iter().all(|it| matches!(it, Heading::Node | Heading::Unknown | Heading::Unused))
@@ -81,7 +80,9 @@ impl Header {
                 || has_plain_names && count(Heading::Unused) == 0 && (names.len() > 1 || count(Heading::Node) == 1))
             && !line.tokens.iter().any(|it| it.is_mark(":=") && header.delimiter.is_none())
             && starts_with_value
-            && (matches!(Heading::read(&first[0]), Some(Heading::Variable(_))) || first.iter().all(is_single));
+            && (matches!(Heading::read(&first[0]), Some(Heading::Variable(_)))
+                || first.iter().all(is_single)
+                || has_cells && count(Heading::Node) > 1);
         if !is_header {
             return None;
         }
@@ -268,14 +269,22 @@ impl Header {
 
     /// The header of rows such as `S1 | 2 | 1 1 2`, if only the cell with several entries is the log.
     pub fn implied(lines: &[Line], reader: &mut Reader<'_>) -> Option<Self> {
-        let has_numbers = |cell: &Cell| cell.iter().any(|it| it.number().is_some()) && word_at(cell, 0).is_none();
-        let is_list = |cell: &Cell| Log::read(cell).entries.iter().filter(|it| it.has_term()).count() > 1;
+        let has_numbers =
+            |cell: &Cell| leaves(cell).iter().any(|it| it.number().is_some()) && word_at(cell, 0).is_none();
+
         let (delimiter, cells) = lines.iter().take(30).find_map(|line| {
             let delimiter = delimiter(&line.tokens)?;
-            let cells = delimited(&line.tokens, delimiter)?;
-            let lists = cells.iter().filter(|it| is_list(it)).count();
+            let mut cells = delimited(&line.tokens, delimiter)?;
+            split_at_colon(&mut cells);
+            // Commas also occur within a log, so there only brackets set it apart.
+            let lists = cells.iter().filter(|it| is_list(it) && (delimiter != ',' || it.len() == 1)).count();
+            let has_pairs = cells
+                .iter()
+                .filter(|it| it.first().is_some_and(|first| first.inner().is_some()) && has_numbers(it))
+                .count()
+                > 1;
             let has_name = word_at(&cells[0], 0).is_some() && split(&cells[0], true).body.is_empty();
-            (has_name && lists == 1 && cells[1..].iter().filter(|it| has_numbers(it)).count() > 1)
+            (has_name && !has_pairs && lists == 1 && cells[1..].iter().filter(|it| has_numbers(it)).count() > 1)
                 .then_some((delimiter, cells))
         })?;
         if reader.ask(&[Choice::ColumnsAreText, Choice::ColumnsAreEntries]) == Choice::ColumnsAreEntries {

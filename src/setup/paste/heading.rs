@@ -1,6 +1,6 @@
 //! Divides a line into cells, and recognises what a heading stands for.
 
-use super::entries::phrases;
+use super::entries::{Log, phrases};
 use super::facts::Facts;
 use super::label::{Name, split};
 use super::token::{DELIMITERS, Kind, Token, leaves, word_at};
@@ -75,6 +75,11 @@ pub fn is_node(cell: &[Token]) -> bool {
         && Name::read(parts.label, false, &mut Facts::default()).form.is_name()
 }
 
+/// Whether a cell holds several entries.
+pub fn is_list(cell: &[Token]) -> bool {
+    Log::read(cell).entries.iter().filter(|it| it.has_term()).count() > 1
+}
+
 pub fn delimiter(line: &[Token]) -> Option<char> {
     DELIMITERS.into_iter().find(|&mark| line.iter().any(|it| it.kind == Kind::Mark(mark)))
 }
@@ -90,6 +95,14 @@ pub fn delimited(line: &[Token], delimiter: char) -> Option<Vec<Cell>> {
         cells.pop();
     }
     Some(cells)
+}
+
+/// Gives the name in `S1: 1, 1, 2` a cell of its own.
+pub fn split_at_colon(cells: &mut Vec<Cell>) {
+    if let Some(colon) = cells[0].iter().position(|it| it.is_mark(":")).filter(|&at| at + 1 < cells[0].len()) {
+        let rest = cells[0].split_off(colon + 1);
+        cells.insert(1, rest);
+    }
 }
 
 /// The cells between spaces. A remark or a command stays with the cell before it, and so does the number in

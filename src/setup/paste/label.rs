@@ -52,7 +52,7 @@ fn continues(tokens: &[Token], at: usize, is_numbered: bool) -> bool {
                         && colon_follows(&after[1..]))
         }
         Kind::Word(word) if word.is_key() => false,
-        Kind::Word(Word::Index | Word::Empty | Word::State | Word::Command) => false,
+        Kind::Word(Word::Index | Word::Empty | Word::State | Word::Command | Word::Snapshot) => false,
         Kind::Word(word) => {
             let is_variable = matches!(word, Word::Letter(_) | Word::Other)
                 && previous.is_some_and(|it| !matches!(it.word(), Some(Word::Node | Word::Role(_) | Word::Log)));
@@ -69,19 +69,19 @@ fn continues(tokens: &[Token], at: usize, is_numbered: bool) -> bool {
             Some(_) if token.spaces == 0 => true,
             Some(previous) => {
                 let is_first = !tokens[..at].iter().any(|it| it.number().is_some());
-                let takes_number = previous
-                    .word()
-                    .is_some_and(|it| !matches!(it, Word::Identifier(_) | Word::Letter(_) | Word::Filler));
+                let takes_number = previous.word().is_some_and(|it| !matches!(it, Word::Identifier(_) | Word::Filler));
+                let is_letter = matches!(previous.word(), Some(Word::Letter(_)));
                 takes_number
                     && is_first
+                    && (!is_letter || at == 1 && tokens.len() > 2)
                     && (is_numbered
                         || colon_follows(after)
                         || previous.is(Word::Node) && mark_at(after, 0, ":")
-                        || mark_at(after, 0, "\t"))
+                        || mark_at(after, 0, "\t") && !is_letter)
             }
         },
         Kind::Group(_, inner) => {
-            let is_number = matches!(&inner[..], [only] if only.number().is_some());
+            let is_number = matches!(&inner[..], [only] if only.number().is_some() || at > 0 && matches!(only.word(), Some(Word::Entry(_))));
             is_enclosed_name(token)
                 || (is_remark(token) || is_number) && colon_follows(after)
                 || at == 0 && is_number && number_at(after, 0).is_some()
@@ -94,6 +94,14 @@ fn continues(tokens: &[Token], at: usize, is_numbered: bool) -> bool {
                 && after.first().is_some_and(|it| it.spaces == 0 && (it.word().is_some() || it.number().is_some()))
         }
     }
+}
+
+/// The number of tokens in a list of names at the start, such as `S1, S2 and S4` or `S1-S3`.
+pub fn name_list(tokens: &[Token]) -> Option<usize> {
+    let is_name = |at: usize| matches!(word_at(tokens, at), Some(Word::Identifier(_)));
+    let is_link = |at: usize| mark_at(tokens, at, ",、&/-…") || word_at(tokens, at) == Some(Word::Filler);
+    let links = (0..).take_while(|count| is_link(2 * count + 1) && is_name(2 * count + 2)).count();
+    (is_name(0) && links > 0).then_some(2 * links + 1)
 }
 
 /// Divides a line. If `is_numbered`, its first number identifies the node even without a colon.
@@ -121,7 +129,8 @@ pub fn split(line: &[Token], is_numbered: bool) -> Split<'_> {
     if end == 0 && glued < tokens.len() && tokens[0].word().is_none() && colon_follows(&tokens[glued..]) {
         end = glued;
     }
-    let (label, mut body) = tokens.split_at(end);
+    let (label, mut body) = tokens.split_at(name_list(tokens).filter(|&at| mark_at(tokens, at, ":=")).unwrap_or(end));
+    let end = label.len();
     let has_colon = end > 0 && (mark_at(body, 0, ":=") || mark_at(body, 0, ").") && body[0].spaces == 0);
     body = &body[usize::from(has_colon)..];
     if end > 0 && body.first().is_some_and(|it| it.is_separator() || it.is_mark("←")) {
@@ -163,6 +172,11 @@ pub struct Name {
 impl Name {
     /// Reads a label. Its roles and remarks go to `facts`.
     pub fn read(label: &[Token], has_colon: bool, facts: &mut Facts) -> Self {
+        if let Some(Word::Identifier(first)) =
+            word_at(label, 0).filter(|_| has_colon && name_list(label) == Some(label.len()))
+        {
+            return Self { form: Form::Identifier(first), tokens: label.to_vec(), padding: Vec::new() };
+        }
         let mut tokens = Vec::new();
         for token in label {
             match &token.kind {
@@ -170,7 +184,16 @@ impl Name {
                     return Self { form: Form::Letter, tokens: label.to_vec(), padding: Vec::new() };
                 }
                 Kind::Group(_, inner)
-                    if is_enclosed_name(token) || label.len() == 1 || inner.len() == 1 && !is_remark(token) =>
+                    if let [letter] = &inner[..]
+                        && let Some(role) = letter.word().and_then(Word::abbreviated_role)
+                        && matches!(word_at(label, 0), Some(Word::Identifier(_))) =>
+                {
+                    facts.add_roles(&[Token { kind: Kind::Word(role), ..letter.clone() }]);
+                }
+                Kind::Group(_, inner)
+                    if is_enclosed_name(token)
+                        || label.len() == 1
+                        || inner.len() == 1 && inner[0].number().is_some() =>
                 {
                     tokens.extend(inner.iter().map(|it| Token { spaces: 1, ..it.clone() }));
                 }

@@ -19,7 +19,8 @@ const QUESTIONS_MAX: usize = 8;
 /// Whether the first number of each line identifies the node, as in `Server 2 1 1` or `2 1 1`.
 fn numbered(splits: &[Split<'_>], reader: &mut Reader<'_>) -> Vec<bool> {
     let is_open = |it: &Split<'_>| {
-        let takes_number = |last: &Token| matches!(last.word(), Some(Word::Node | Word::Role(_) | Word::Other));
+        let takes_number =
+            |last: &Token| matches!(last.word(), Some(Word::Node | Word::Role(_) | Word::Letter(_) | Word::Other));
         let is_whole = it.body.get(1).is_none_or(|next| next.spaces > 0 || next.is_separator());
         !it.has_colon
             && number_at(it.body, 0).is_some()
@@ -64,6 +65,18 @@ fn numbered(splits: &[Split<'_>], reader: &mut Reader<'_>) -> Vec<bool> {
     is_numbered
 }
 
+/// A slide with the names in one text box and the logs in another is copied as all names, then all logs.
+fn match_names_with_logs(drafts: &mut [Node], reader: &mut Reader<'_>) {
+    let Some(at) = drafts.iter().position(Node::has_log) else { return };
+    let (above, below) = drafts.split_at_mut(at);
+    let names = above.iter().rev().take_while(|it| it.name.form.is_name() && it.log.entries.is_empty()).count();
+    let logs = below.iter().take_while(|it| it.name.form == Form::Absent && it.has_log()).count();
+    if names > 1 && names == logs && !below[logs..].iter().any(|it| it.name.form.is_name()) {
+        reader.state(Choice::NamesBeforeLogs);
+        above[at - names..].iter_mut().zip(below).for_each(|(name, log)| name.absorb(std::mem::take(log)));
+    }
+}
+
 /// Removes what only lays the logs out: a dash after every name, empty columns, and indentation.
 fn remove_spacers(nodes: &mut [Node], has_ruler: bool) {
     let starts_with_dash =
@@ -95,15 +108,20 @@ pub fn read(lines: &[&Line], known: &mut Vec<Node>, reader: &mut Reader<'_>) -> 
     let entries_have_term = splits
         .iter()
         .any(|it| !it.label.is_empty() && repeats_term(it.body) && !it.body.iter().any(|token| token.is(Word::Other)));
-    let drafts: Vec<Node> = (records.iter().zip(numbered(&splits, reader)))
+    let mut drafts: Vec<Node> = (records.iter().zip(numbered(&splits, reader)))
         .map(|(it, is_numbered)| Node::read(&it.tokens[0], &split(&it.tokens, is_numbered), entries_have_term, reader))
         .collect();
+    match_names_with_logs(&mut drafts, reader);
     let context = Context::new(known, &drafts, reader);
     let (mut nodes, mut remarks): (Vec<Node>, Vec<(String, Node)>) = (Vec::new(), Vec::new());
     let (mut drafts, mut is_block) = (drafts.into_iter().zip(&records).peekable(), false);
     let mut indent = 0;
     while let Some((node, record)) = drafts.next() {
-        let verdict = if node.name.form == Form::Absent {
+        // "nextIndex: 3 2" lists a variable of several nodes.
+        let is_variable = word_at(&record.tokens, 0).is_some_and(|it| it.is_key() && it != Word::Term);
+        let verdict = if is_variable && node.has_log() && !node.has_log_key {
+            Verdict::Text
+        } else if node.name.form == Form::Absent {
             let is_indented = record.tokens[0].columns.start > indent && !node.has_log();
             context.unnamed(&node, record.is_item, nodes.last().map(|it| (it, is_block || is_indented)), reader)
         } else {

@@ -12,6 +12,11 @@ pub enum Choice {
     LineIsNode(usize),
     LineIsText(usize),
     LineIsIndexes(usize),
+    /// Lines such as `(a) 2` below nodes with other names.
+    BulletsAreNodes,
+    BulletsAreText,
+    /// All names come first, and then all logs.
+    NamesBeforeLogs,
     UnnamedAreNodes,
     UnnamedContinue,
     UnnamedAreText,

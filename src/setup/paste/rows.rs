@@ -2,11 +2,13 @@
 
 use super::facts::{RoleNote, Variable};
 use super::indexes::{Origin, log_text, origin};
+use super::label::name_list;
 use super::node::Node;
 use super::reader::Reader;
 use super::reading::{Choice, Note, PasteError};
 use super::token::Token;
 use super::words::{Word, keyword};
+use crate::raft::REPLICAS_MAX;
 use crate::setup::parse::NO_VOTE;
 use crate::setup::table::{Column, Role, Row};
 
@@ -78,7 +80,7 @@ fn value(variable: &Variable, column: Column, origin: Origin, text: String) -> S
 }
 
 /// The names for the table, where a name cannot be a number or be used twice.
-fn table_names(names: &[String], nodes: &[Node], reader: &mut Reader<'_>) -> Vec<String> {
+fn table_names(names: &[String], nodes: &[&Node], reader: &mut Reader<'_>) -> Vec<String> {
     let is_number = |name: &str| !name.is_empty() && name.bytes().all(|it| it.is_ascii_digit());
     let is_row_number = (1..).zip(names).all(|(row, name)| !is_number(name) || *name == format!("{row}"));
     let name = |(row, name): (usize, &String)| {
@@ -97,9 +99,34 @@ fn table_names(names: &[String], nodes: &[Node], reader: &mut Reader<'_>) -> Vec
     names.iter().enumerate().map(name).collect()
 }
 
+/// The names in a label. `S1, S2` and `S1-S3` give several nodes the same log.
+fn names(tokens: &[Token], reader: &Reader<'_>) -> Vec<String> {
+    if name_list(tokens) != Some(tokens.len()) {
+        return vec![reader.text(tokens)];
+    }
+    let mut names: Vec<String> = Vec::new();
+    for (at, token) in tokens.iter().enumerate().step_by(2) {
+        let name = reader.text([token]);
+        let stem = &name[..name.len() - suffix(&name).len()];
+        let number = |name: &str| name.strip_prefix(stem)?.parse::<u64>().ok();
+        if let Some((first, last)) =
+            names.last().filter(|_| tokens[at - 1].is_mark("-…")).and_then(|it| number(it).zip(number(&name)))
+        {
+            names.extend((first..last).skip(1).take(REPLICAS_MAX.into()).map(|it| format!("{stem}{it}")));
+        }
+        names.push(name);
+    }
+    names
+}
+
 pub fn rows(mut nodes: Vec<Node>, reader: &mut Reader<'_>) -> Result<Vec<Row>, PasteError> {
     let origin = origin(&mut nodes, reader);
-    let names: Vec<String> = nodes.iter().map(|it| reader.text(&it.name.tokens)).collect();
+    let named =
+        nodes.iter().flat_map(|node| names(&node.name.tokens, reader).into_iter().map(move |name| (name, node)));
+    let (names, nodes): (Vec<String>, Vec<&Node>) = named.unzip();
+    if nodes.len() > REPLICAS_MAX.into() {
+        return Err(PasteError::TooManyNodes);
+    }
     let shown = table_names(&names, &nodes, reader);
     let mut rows = Vec::new();
     for (own, node) in nodes.iter().enumerate() {
@@ -125,7 +152,7 @@ pub fn rows(mut nodes: Vec<Node>, reader: &mut Reader<'_>) -> Result<Vec<Row>, P
         rows.push(row);
     }
     reader.notes.dedup();
-    let commands: Vec<Token> = nodes.into_iter().flat_map(|it| it.log.commands).collect();
+    let commands: Vec<Token> = nodes.into_iter().flat_map(|it| it.log.commands.clone()).collect();
     if !commands.is_empty() {
         reader.account(&commands);
         reader.notes.push(Note::Commands(reader.text(&commands)));

@@ -15,10 +15,11 @@ const ATTEMPTS_MAX: usize = 24;
 fn attempt(lines: &[Line], reader: &mut Reader<'_>) -> Result<Vec<Row>, PasteError> {
     let (mut nodes, rest) = grid::read(lines, reader)?;
     list::read(&rest, &mut nodes, reader)?;
-    if !nodes
-        .iter()
-        .any(|node| node.has_log() || node.has_colon && node.log.entries.is_empty() || rest.len() < lines.len())
-    {
+    if !nodes.iter().any(|node| {
+        node.has_log()
+            || node.has_colon && node.log.entries.is_empty() && node.log.commands.is_empty()
+            || rest.len() < lines.len()
+    }) {
         return Err(PasteError::NoLogs);
     }
     terms::resolve_pairs(&mut nodes, terms::legend(lines), reader);
@@ -82,6 +83,19 @@ pub fn read(text: &str) -> Result<Readings, PasteError> {
     Ok(Readings { all: plausible.into_iter().chain(others).map(|(reading, _)| reading).collect(), chosen })
 }
 
+impl PasteError {
+    pub(crate) fn problem(self) -> Problem {
+        let invalid = |cause: &str| Problem::Invalid(InputError::new(Code::Shape, "logs", cause));
+        match self {
+            Self::TooLong => invalid("the text is too long"),
+            Self::TooManyNodes => Problem::TooManyNodes(REPLICAS_MAX),
+            Self::TooManyEntries => Problem::TooManyEntries(ENTRIES_MAX),
+            Self::TooManyReadings => invalid("the text can be read in several ways"),
+            Self::NoLogs => invalid("the text contains no logs"),
+        }
+    }
+}
+
 impl Table {
     /// Replaces the rows with those of a reading.
     pub fn use_reading(&mut self, reading: &Reading) {
@@ -93,15 +107,11 @@ impl Table {
     /// # Errors
     /// If the paste cannot be read, or has several plausible readings; then the table is unchanged.
     pub fn paste(&mut self, text: &str) -> Result<(), Problem> {
-        let invalid = |cause: &str| Problem::Invalid(InputError::new(Code::Shape, "logs", cause));
         match read(text) {
             Ok(Readings { all, chosen: Some(chosen) }) => self.use_reading(&all[chosen]),
-            Ok(_) | Err(PasteError::TooManyReadings) => return Err(invalid("the text can be read in several ways")),
+            Ok(_) => return Err(PasteError::TooManyReadings.problem()),
             Err(PasteError::NoLogs) if text.trim().is_empty() => {}
-            Err(PasteError::NoLogs) => return Err(invalid("the text contains no logs")),
-            Err(PasteError::TooLong) => return Err(invalid("the text is too long")),
-            Err(PasteError::TooManyNodes) => return Err(Problem::TooManyNodes(REPLICAS_MAX)),
-            Err(PasteError::TooManyEntries) => return Err(Problem::TooManyEntries(ENTRIES_MAX)),
+            Err(error) => return Err(error.problem()),
         }
         Ok(())
     }

@@ -124,6 +124,15 @@ impl Context {
                 return Verdict::Text;
             }
         }
+        let is_bullet = form == Form::Letter || node.name.tokens.iter().all(|it| it.number().is_some());
+        if is_bullet
+            && node.terms() < 2
+            && self.count(|it| it != form && matches!(it, Form::Identifier(_) | Form::Node)) > 1
+            && node.log.stray_words == 0
+        {
+            let is_node = reader.ask(&[Choice::BulletsAreText, Choice::BulletsAreNodes]) == Choice::BulletsAreNodes;
+            return if is_node { Verdict::Node } else { Verdict::Text };
+        }
         let peers = self.count(|it| it == form).saturating_sub(usize::from(is_clean(node)));
         let is_odd = peers == 0 && self.count(|it| it != form) > 1;
         let is_sure = match form {

@@ -20,6 +20,8 @@ pub enum Word {
     /// A variable that the table does not have, such as lastApplied.
     OtherVariable,
     Command,
+    /// It stands for entries whose terms are unknown.
+    Snapshot,
     /// "role", "state"
     State,
     Role(Role),
@@ -81,6 +83,7 @@ const WORDS: &[(Word, &str)] = &[
         "lastapplied applied committed lastindex lastterm lastlogindex lastlogterm length len 已提交 长度",
     ),
     (Word::Command, "command commands cmd value op data 命令 指令"),
+    (Word::Snapshot, "snapshot snap 快照"),
     (Word::State, "role state status 角色 状态"),
     (Word::Role(Role::Leader), "leader 领导者 领导人 领导 主节点"),
     (Word::Role(Role::Follower), "follower 跟随者 追随者 从节点"),
@@ -91,7 +94,7 @@ const WORDS: &[(Word, &str)] = &[
     (Word::Negation, "not non no never 非 不是 未"),
     (
         Word::Filler,
-        "the is has have of for in at and with per each by contains holds new current now 的 是 为 已 新 当前 现任",
+        "the is has have of for in at and with per each by contains holds new current now 和 的 是 为 已 新 当前 现任",
     ),
     (Word::Empty, "empty emptylog noentries none null nil nan ø 空 无 空日志"),
     (

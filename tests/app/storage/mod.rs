@@ -6,6 +6,7 @@ mod editors;
 mod input;
 mod lessons;
 mod migration;
+mod pasted_logs;
 mod release_1_1;
 mod runs;
 mod tab;

@@ -19,6 +19,8 @@ pub enum DocumentMsg {
     /// Pastes spreadsheet cells into the state table, from this row down and into these columns, which are given with
     /// their headings.
     PasteCells(usize, Vec<(Column, String)>, String),
+    /// Chooses a reading of the pasted logs by its position.
+    ChooseReading(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -22,7 +22,7 @@ pub(crate) struct Keystroke {
 }
 
 /// The length in bytes of what two texts start with, and what each has between that and their common end.
-pub(super) fn difference<'a>(before: &'a str, after: &'a str) -> (usize, &'a str, &'a str) {
+pub(crate) fn difference<'a>(before: &'a str, after: &'a str) -> (usize, &'a str, &'a str) {
     let common = |(one, other): (char, char)| (one == other).then(|| one.len_utf8());
     let start: usize = before.chars().zip(after.chars()).map_while(common).sum();
     let (before, after) = (&before[start..], &after[start..]);

@@ -5,10 +5,16 @@ use crate::app::common::model::environment::Outside;
 use crate::app::import_logs::model::worker;
 use crate::app::playback::model::player::Time;
 use crate::app::saved_runs::model::current::{self, RunsMsg, Source};
+use crate::app::state_editor::model::draft::EditorMsg;
 use crate::text::Notice;
 
 impl Page {
     pub(crate) fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn Outside) {
+        if let RunsMsg::Given(text) = &mut msg
+            && self.is_for_state_editor(text)
+        {
+            return self.update_editor(EditorMsg::Paste(std::mem::take(text)), outside);
+        }
         if let RunsMsg::Address(text) | RunsMsg::Given(text) = &msg {
             let source = if matches!(msg, RunsMsg::Address(_)) { Source::Address } else { Source::Given };
             match self.open_document(text, source, outside) {

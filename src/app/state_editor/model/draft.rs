@@ -1,5 +1,6 @@
 //! The messages of the state editor, and what it shows of a [`Sheet`].
 
+use super::paste::Pasted;
 use super::sheet::Sheet;
 use crate::app::new_cluster::model::Draft;
 use crate::setup::{Outcome, Problem, Table, evaluate};
@@ -25,13 +26,16 @@ pub struct Editor {
 }
 
 impl Editor {
-    pub(super) fn of(sheet: &Sheet) -> Self {
+    pub(super) fn of(sheet: &Sheet, pasted: Option<&Pasted>) -> Self {
+        let mut outcome = evaluate(&sheet.table);
+        // Until the user chooses a reading, the table is not the one that was pasted.
+        outcome.run.take_if(|_| pasted.is_some_and(Pasted::is_undecided));
         Self {
             table: sheet.table.clone(),
             settings: sheet.settings(),
             pasted: sheet.pasted.clone(),
-            paste_error: sheet.table.clone().paste(&sheet.pasted).err(),
-            outcome: evaluate(&sheet.table),
+            paste_error: pasted.and_then(|it| Some(it.result.as_ref().as_ref().err()?.problem())),
+            outcome,
         }
     }
 }

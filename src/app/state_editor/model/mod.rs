@@ -3,5 +3,6 @@
 pub mod cells;
 pub mod draft;
 pub mod merge;
+pub mod paste;
 pub mod sheet;
 pub mod update;

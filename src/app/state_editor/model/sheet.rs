@@ -21,6 +21,9 @@ const SETTINGS_FIELDS: usize = usize::MAX - 1;
 pub(crate) struct Sheet {
     /// The text in *Paste logs*.
     pub pasted: String,
+    /// The reading of that text that the user chose.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reading: Option<usize>,
     origins: Origins,
     pub table: Table,
     /// The fields of *Settings* as typed; empty if they show the table's settings.
@@ -44,7 +47,14 @@ impl Document for Sheet {
 
 impl Sheet {
     pub fn new(table: Table) -> Self {
-        Self { pasted: String::new(), origins: Origins::default(), table, settings: Vec::new(), follows_run: false }
+        Self {
+            pasted: String::new(),
+            reading: None,
+            origins: Origins::default(),
+            table,
+            settings: Vec::new(),
+            follows_run: false,
+        }
     }
 
     pub fn at_moment(session: &Session) -> Self {

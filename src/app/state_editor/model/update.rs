@@ -3,6 +3,7 @@
 
 use super::cells;
 use super::draft::{Editor, EditorMsg};
+use super::paste::Pasted;
 use super::sheet::Sheet;
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;
@@ -14,14 +15,6 @@ use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::view_state::Panel;
 use crate::label;
 use crate::setup::Table;
-
-/// The table that a pasted text describes, with the settings of `table`.
-fn read(text: &str, table: &Table) -> Option<Table> {
-    let mut read = table.clone();
-    read.rows.clear();
-    read.paste(text).ok()?;
-    (!read.rows.is_empty()).then_some(read)
-}
 
 impl Page {
     /// Creates the editor when its panel opens, and drops it when the panel closes.
@@ -44,7 +37,7 @@ impl Page {
     pub(crate) fn reopen_table(&mut self) {
         let Some(draft) = &self.sheet else { return };
         self.is_table_resumed = !draft.content().follows_run;
-        self.editor = Some(Editor::of(draft.content()));
+        self.project_sheet();
         self.look.show("state_editor");
     }
 
@@ -64,7 +57,11 @@ impl Page {
     }
 
     /// Applies a change as one undo step. The change returns the keystroke that caused it, if one did.
-    fn change_sheet(&mut self, change: impl FnOnce(&mut Sheet) -> Option<Keystroke>, outside: &mut dyn Outside) {
+    pub(super) fn change_sheet(
+        &mut self,
+        change: impl FnOnce(&mut Sheet) -> Option<Keystroke>,
+        outside: &mut dyn Outside,
+    ) {
         let Some(draft) = &mut self.sheet else { return };
         let mut sheet = draft.content().clone();
         let keystroke = change(&mut sheet);
@@ -78,8 +75,14 @@ impl Page {
         }
     }
 
+    fn project_sheet(&mut self) {
+        let sheet = self.sheet.as_ref().map(Draft::content);
+        self.pasted = sheet.and_then(|sheet| Pasted::of(sheet, &mut self.last_read));
+        self.editor = sheet.map(|sheet| Editor::of(sheet, self.pasted.as_ref()));
+    }
+
     fn show_sheet(&mut self, outside: &mut dyn Outside) {
-        self.editor = self.sheet.as_ref().map(|draft| Editor::of(draft.content()));
+        self.project_sheet();
         self.leave_link(Kind::Table, outside);
     }
 
@@ -87,10 +90,7 @@ impl Page {
         let (Some(session), Some(editor)) = (self.session(), &self.editor) else { return };
         match msg {
             EditorMsg::Set(table) => self.change_sheet(|sheet| sheet.set_table(table), outside),
-            EditorMsg::Paste(text) => {
-                let table = read(&text, &editor.table);
-                self.change_sheet(|sheet| sheet.set_pasted(text, table), outside);
-            }
+            EditorMsg::Paste(text) => self.paste_logs(text, outside),
             EditorMsg::Settings(form) => self.change_sheet(|sheet| sheet.set_settings(form), outside),
             EditorMsg::LoadMoment => self.replace_sheet(Sheet::at_moment(session), outside),
             EditorMsg::LoadStart => self.replace_sheet(Sheet::new(Table::at_start(session)), outside),
@@ -122,6 +122,7 @@ impl Page {
             DocumentMsg::Restore(index) => self.switch_table(Target::Deleted(index), outside),
             DocumentMsg::New => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),
             DocumentMsg::Delete => self.replace_sheet(Sheet::at_moment(session), outside),
+            DocumentMsg::ChooseReading(choice) => self.choose_reading(choice, outside),
             DocumentMsg::PasteCells(row, columns, text) => match cells::fill(&editor.table, row, &columns, &text) {
                 Ok(table) => self.change_sheet(|sheet| sheet.set_table(table).and(None), outside),
                 Err(reason) => self.reject_edit(reason),

@@ -81,7 +81,7 @@ impl Page {
             DocumentMsg::Restore(index) => self.switch_draft(Target::Deleted(index), outside),
             DocumentMsg::New => return self.update_author(AuthorMsg::Switch(None), outside),
             DocumentMsg::Delete => return self.update_author(AuthorMsg::DeleteDraft, outside),
-            DocumentMsg::PasteCells(..) => {}
+            DocumentMsg::PasteCells(..) | DocumentMsg::ChooseReading(_) => {}
         }
         self.finish_authoring(outside);
     }

@@ -1,5 +1,7 @@
 //! The summary of a state table, and the sentences for its findings.
 
+pub mod paste;
+
 use crate::app::common::view::wording::language;
 use crate::raft::Family;
 use crate::scenario::plain;

@@ -1,5 +1,7 @@
 //! The state editor: one row for each node, a matrix of link delays, and the settings.
 
+mod paste;
+
 use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
@@ -13,18 +15,21 @@ use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::state_editor::model::cells::is_cells;
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
+use crate::app::state_editor::model::paste::Pasted;
 use crate::app::state_editor::view::{finding, summary};
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};
 use crate::scenario::plain_names;
 use crate::setup::{Cell, Column, Role, Row, Table};
+use paste::PasteField;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct StateEditorProps {
+struct StateEditorProps {
     pub editor: Rc<Editor>,
+    pub pasted: Option<Pasted>,
     pub on_edit: Callback<EditorMsg>,
     pub on: Callback<Action>,
     /// What to know about the draft, its undo and redo buttons, and the list of drafts.
@@ -214,7 +219,7 @@ impl Grid<'_> {
 }
 
 #[component]
-pub fn StateEditor(StateEditorProps { editor, on_edit, on, status, history, drafts }: &StateEditorProps) -> Html {
+fn StateEditor(StateEditorProps { editor, pasted, on_edit, on, status, history, drafts }: &StateEditorProps) -> Html {
     let copied = use_state_eq(String::new);
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
     let grid = Grid { editor, on_edit, on, family: editor.settings.family, names: plain_names(&names) };
@@ -230,20 +235,20 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on, status, history, draf
     } else {
         label!("panel-start-from-here")
     };
+    let verdict = if pasted.as_ref().is_some_and(Pasted::is_undecided) {
+        label!("paste-undecided")
+    } else {
+        label!("editor-status", count = outcome.findings.len() + usize::from(editor.settings.error.is_some()))
+    };
     html! {
         <form class="state-editor" aria-label={label!("panel-custom-initial-state")} {onsubmit}>
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("panel-custom-initial-state") }</h1>
             <p class="note">{ label!("panel-initial-state-help") }</p>
             { status.clone() }
-            <label class="field">
-                { label!("editor-paste") }
-                <textarea rows="2" spellcheck="false" placeholder={"S1: 1 1 2\nS2: 1 1 3"} value={editor.pasted.clone()}
-                    oninput={on_edit.reform(|event| EditorMsg::Paste(typed(&event)))} />
-            </label>
-            if let Some(problem) = &editor.paste_error {
-                <p class="wrong" role="alert">{ finding(problem, grid.family).plain(&[]) }</p>
-            }
+            <PasteField text={editor.pasted.clone()} pasted={pasted.clone()} family={grid.family} columns={grid.columns()}
+                on_text={on_edit.reform(EditorMsg::Paste)}
+                on_choose={on.reform(|choice| Action::Document(DocumentMsg::ChooseReading(choice)))} />
             { grid.nodes() }
             <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
@@ -273,7 +278,7 @@ pub fn StateEditor(StateEditorProps { editor, on_edit, on, status, history, draf
                 if let Ok(fragment) = editor.table.link() {
                     <CopyButton class="quiet" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
                 }
-                <span class="note" role="status">{ label!("editor-status", count = outcome.findings.len() + usize::from(editor.settings.error.is_some())) }</span>
+                <span class="note" role="status">{ verdict }</span>
                 if !editor.table.has_fixed_voters() {
                     <span class="note">{ label!("editor-status-changed-voters") }</span>
                 }
@@ -296,6 +301,7 @@ pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
     };
     html! {
         <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} on={on.clone()} {status}
+            pasted={page.pasted.clone()}
             history={history(draft, on)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on)} />
     }
 }

@@ -58,7 +58,7 @@ use crate::app::saved_runs::model::current::{Runs, RunsMsg};
 use crate::app::share::model::export::Recording;
 use crate::app::shell::model::view_state::{Look, LookMsg};
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
-use crate::app::state_editor::model::paste::{LastRead, Pasted};
+use crate::app::state_editor::model::pasted::{LastRead, Pasted};
 use crate::app::state_editor::model::sheet::Sheet;
 use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::app::what_if::model::state::WhatIf;

@@ -112,7 +112,7 @@ impl Parts {
                 Kind::Word(Word::Entry(term)) => self.terms.push(*term),
                 // "1x3" may mean three entries.
                 Kind::Word(Word::Identifier('x')) if follows_number || is_enclosed && tokens.len() == 1 => {
-                    self.is_garbled = true
+                    self.is_garbled = true;
                 }
                 Kind::Word(Word::Snapshot) => self.is_garbled = true,
                 Kind::Word(_) => {

@@ -35,10 +35,10 @@ fn node<'c>(first: &Token, cells: impl Iterator<Item = (Heading, &'c Cell)>) -> 
                 node.log.entries.push(Entry { index: entry.index.or(Some(index)), ..entry });
             }
             Heading::Ellipsis if cell.iter().all(|it| it.is_mark("…")) => {
-                node.log.entries.push(Entry::new(Value::Ellipsis, cell))
+                node.log.entries.push(Entry::new(Value::Ellipsis, cell));
             }
             Heading::Variable(word) if !cell.is_empty() => {
-                node.facts.variables.push(Variable { word, key: Vec::new(), value: cell.clone() })
+                node.facts.variables.push(Variable { word, key: Vec::new(), value: cell.clone() });
             }
             Heading::State
                 if let [letter] = &cell[..]

@@ -224,14 +224,14 @@ impl Header {
                 Heading::Blank | Heading::Unknown => self.headings[at] = Heading::Name,
                 Heading::Index | Heading::Log if first_entry.is_some() => self.headings[at] = Heading::Name,
                 Heading::Variable(Word::Term) if first_entry == Some(at + 1) && first.len() <= self.cells.len() => {
-                    self.headings[at] = Heading::Name
+                    self.headings[at] = Heading::Name;
                 }
                 _ if let Some(at) = first
                     .iter()
                     .position(|it| is_node(it))
                     .filter(|&at| at > 0 && self.headings.get(at) == Some(&Heading::Unknown)) =>
                 {
-                    self.headings[at] = Heading::Name
+                    self.headings[at] = Heading::Name;
                 }
                 Heading::Index if self.position(Heading::Log).is_some() => self.headings[at] = Heading::Name,
                 _ if has_name => self.insert_first(Heading::Name),
@@ -273,7 +273,8 @@ impl Header {
             |cell: &Cell| leaves(cell).iter().any(|it| it.number().is_some()) && word_at(cell, 0).is_none();
 
         let (delimiter, cells) = lines.iter().take(30).find_map(|line| {
-            let delimiter = delimiter(&line.tokens)?;
+            // In a single line, semicolons separate the nodes.
+            let delimiter = delimiter(&line.tokens).filter(|&it| it != ';' || lines.len() > 1)?;
             let mut cells = delimited(&line.tokens, delimiter)?;
             split_at_colon(&mut cells);
             // Commas also occur within a log, so there only brackets set it apart.

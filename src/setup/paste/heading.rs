@@ -127,7 +127,7 @@ pub fn spaced(line: &[Token], has_names: bool) -> Vec<Cell> {
                     || phrase[0].is_mark(":")
                     || has_names && is_suffix && matches!(&cell[..], [only] if only.is(Word::Node)) =>
             {
-                cell.extend_from_slice(phrase)
+                cell.extend_from_slice(phrase);
             }
             _ => cells.push(phrase.to_vec()),
         }

@@ -38,7 +38,8 @@ fn ordered(entry: &Entry, order: Choice) -> Option<(u64, u64)> {
     Some(if order == Choice::IndexFirst { (first, second) } else { (second, first) })
 }
 
-/// How well an order fits: 0 if its indexes do not increase, 1 if they skip, 2 if they count, and 3 if they count from 1.
+/// How well an order fits: 0 if its indexes do not increase, 1 if they skip, 2 if they count, 3 if they count
+/// from 1.
 fn fit(logs: &[Vec<Entry>], order: Choice) -> u8 {
     let fit = |log: &Vec<Entry>| {
         let indexes: Vec<u64> = log.iter().filter_map(|it| ordered(it, order)).map(|it| it.0).collect();
@@ -136,7 +137,7 @@ pub fn resolve_digits(nodes: &mut [Node], reader: &mut Reader<'_>) {
     let is_single = nodes.iter().all(|it| it.terms() <= 1);
     let stands_out = highest > 110 || terms.windows(2).any(|it| it[0] < 10 && it[1] > it[0] + 7);
     let is_ordered = |node: &Node| node.log.entries.iter().filter_map(split).flatten().is_sorted();
-    if !is_single && !(stands_out && nodes.iter().all(is_ordered)) {
+    if !(is_single || stands_out && nodes.iter().all(is_ordered)) {
         return;
     }
     let parts: Vec<Vec<Option<Vec<u64>>>> = nodes.iter().map(|it| it.log.entries.iter().map(split).collect()).collect();

@@ -146,6 +146,8 @@ impl Context {
             Form::Prose => return Verdict::Text,
             _ if !node.has_colon && node.log.stray_words > 0 => match node.terms() {
                 0 | 1 if form == Form::Words || node.terms() == 0 => return Verdict::Text,
+                // As a node, it has a cell that points at the problem.
+                _ if form.is_name() && node.log.entries.iter().any(|it| it.value == Value::Unreadable) => true,
                 terms => form.is_name() && terms > node.log.stray_words,
             },
             Form::Words if node.has_log() => {

@@ -61,13 +61,15 @@ impl Word {
 const WORDS: &[(Word, &str)] = &[
     (
         Word::Node,
-        "node nodes server servers replica replicas peer machine host broker process member 节点 结点 服务器 副本",
+        "node nodes server servers replica replicas peer machine host broker process member \
+         节点 结点 服务器 副本",
     ),
     (Word::Id, "name id nodeid serverid 名称 编号"),
     (Word::Log, "log logs entry entries terms epochs logentries logterms 日志 条目 日志条目"),
     (
         Word::Index,
-        "index indexes indices idx logindex offset offsets slot position pos 索引 日志索引 下标 位置 偏移量 序号",
+        "index indexes indices idx logindex offset offsets slot position pos \
+         索引 日志索引 下标 位置 偏移量 序号",
     ),
     (Word::Term, "term epoch 任期 任期号 纪元"),
     (Word::Variable(Column::Term), "currentterm curterm currterm leaderepoch currentepoch 当前任期"),
@@ -94,7 +96,8 @@ const WORDS: &[(Word, &str)] = &[
     (Word::Negation, "not non no never 非 不是 未"),
     (
         Word::Filler,
-        "the is has have of for in at and with per each by contains holds new current now 和 的 是 为 已 新 当前 现任",
+        "the is has have of for in at and with per each by contains holds new current now \
+         和 的 是 为 已 新 当前 现任",
     ),
     (Word::Empty, "empty emptylog noentries none null nil nan ø 空 无 空日志"),
     (

@@ -4,6 +4,7 @@ use crate::properties::random::{Random, seeds};
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, Verdict};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
+use raftwerk::setup::paste::{self, Choice};
 use raftwerk::setup::{Cell, Column, Role, Table, evaluate};
 use raftwerk::sim::{Command, Groups, What};
 use raftwerk::view::findings::finding;
@@ -129,7 +130,15 @@ fn states_of_real_runs_are_accepted_and_rebuilt() {
             rebuilt.seek(200);
             assert_eq!(rebuilt.sim().violations(), [], "seed {seed}: {captured:?}");
             assert_eq!(Table::at_start(&rebuilt), again, "seed {seed}");
-            start(&table(&column(&captured, Column::Log).iter().map(|log| format!("S: {log}\n")).collect::<String>()));
+            let logs = column(&captured, Column::Log);
+            let readings = paste::read(&logs.iter().map(|log| format!("S: {log}\n")).collect::<String>()).unwrap();
+            // "1 12" may have lost a space, so it has two readings.
+            let right =
+                readings.all.iter().find(|it| readings.chosen.is_some() || it.choices == [Choice::WholeNumbers]);
+            let mut pasted = Table::empty(&Record::newcomer());
+            pasted.use_reading(right.unwrap());
+            assert_eq!(column(&pasted, Column::Log), logs, "seed {seed}");
+            start(&pasted);
         }
     }
 }

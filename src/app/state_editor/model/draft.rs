@@ -1,6 +1,6 @@
 //! The messages of the state editor, and what it shows of a [`Sheet`].
 
-use super::paste::Pasted;
+use super::pasted::Pasted;
 use super::sheet::Sheet;
 use crate::app::new_cluster::model::Draft;
 use crate::setup::{Outcome, Problem, Table, evaluate};

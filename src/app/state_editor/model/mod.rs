@@ -4,5 +4,6 @@ pub mod cells;
 pub mod draft;
 pub mod merge;
 pub mod paste;
+pub mod pasted;
 pub mod sheet;
 pub mod update;

@@ -3,7 +3,7 @@
 
 use super::cells;
 use super::draft::{Editor, EditorMsg};
-use super::paste::Pasted;
+use super::pasted::Pasted;
 use super::sheet::Sheet;
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;

@@ -15,7 +15,7 @@ use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::state_editor::model::cells::is_cells;
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
-use crate::app::state_editor::model::paste::Pasted;
+use crate::app::state_editor::model::pasted::Pasted;
 use crate::app::state_editor::view::{finding, summary};
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};

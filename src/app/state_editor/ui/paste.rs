@@ -3,7 +3,7 @@
 use crate::app::common::ui::clipboard::pasted_text;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
-use crate::app::state_editor::model::paste::Pasted;
+use crate::app::state_editor::model::pasted::Pasted;
 use crate::app::state_editor::view::paste::{choice_text, differences, error_text, note_text, preview};
 use crate::label;
 use crate::raft::{Family, ReplicaId, RoleKind};

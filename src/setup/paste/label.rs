@@ -81,7 +81,8 @@ fn continues(tokens: &[Token], at: usize, is_numbered: bool) -> bool {
             }
         },
         Kind::Group(_, inner) => {
-            let is_number = matches!(&inner[..], [only] if only.number().is_some() || at > 0 && matches!(only.word(), Some(Word::Entry(_))));
+            let is_term = |token: &Token| at > 0 && matches!(token.word(), Some(Word::Entry(_)));
+            let is_number = matches!(&inner[..], [only] if only.number().is_some() || is_term(only));
             is_enclosed_name(token)
                 || (is_remark(token) || is_number) && colon_follows(after)
                 || at == 0 && is_number && number_at(after, 0).is_some()

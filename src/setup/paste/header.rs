@@ -17,6 +17,8 @@ pub struct Header {
     pub is_transposed: bool,
     /// The number of lines that it takes.
     pub height: usize,
+    /// The column of the paste that is moved to the front, because it holds the indexes.
+    moved: usize,
 }
 
 fn counts_up(mut numbers: impl Iterator<Item = Option<u64>>) -> bool {
@@ -30,7 +32,12 @@ fn number(cell: &[Token]) -> Option<u64> {
 
 impl Header {
     pub fn row(&self, line: &Line) -> Vec<Cell> {
-        self.delimiter.and_then(|it| delimited(&line.tokens, it)).unwrap_or_else(|| spaced(&line.tokens, true))
+        let Some(mut cells) = self.delimiter.and_then(|it| delimited(&line.tokens, it)) else {
+            return spaced(&line.tokens, true);
+        };
+        cells.resize(cells.len().max(self.moved + 1), Cell::new());
+        cells[..=self.moved].rotate_right(1);
+        cells
     }
 
     pub fn position(&self, heading: Heading) -> Option<usize> {
@@ -48,7 +55,7 @@ impl Header {
             delimiter.and_then(|it| delimited(&line.tokens, it)).unwrap_or_else(|| spaced(&line.tokens, has_names));
         while cells.pop_if(|it| it.is_empty()).is_some() {}
         let headings: Vec<Heading> = cells.iter().map(|it| Heading::read(it)).collect::<Option<_>>()?;
-        (cells.len() > 1).then_some(Self { delimiter, cells, headings, is_transposed: false, height: 1 })
+        (cells.len() > 1).then_some(Self { delimiter, cells, headings, is_transposed: false, height: 1, moved: 0 })
     }
 
     /// Reads the first line as a header, given the lines below it.
@@ -60,6 +67,11 @@ impl Header {
     /// A header that names the nodes.
     fn of_nodes(line: &Line, below: &[Line]) -> Option<Self> {
         let mut header = Self { is_transposed: true, ..Self::new(line, true)? };
+        if let Some(at) = header.position(Heading::Index).filter(|_| header.delimiter.is_some()) {
+            header.moved = at;
+            header.cells[..=at].rotate_right(1);
+            header.headings[..=at].rotate_right(1);
+        }
         let rows: Vec<Vec<Cell>> = below.iter().take(8).map(|it| header.row(it)).collect();
         let first = &rows[0];
         let count = |heading| header.headings.iter().filter(|it| **it == heading).count();
@@ -300,6 +312,7 @@ impl Header {
             headings,
             is_transposed: false,
             height: 0,
+            moved: 0,
         })
     }
 }

@@ -40,6 +40,7 @@ impl Heading {
             ([], _) => Self::Blank,
             ([only], _) if only.is_mark("…") => Self::Ellipsis,
             _ if words.iter().any(|it| matches!(it, Word::Entry(_))) => return None,
+            (_, &[index, 0]) if cell.len() == 3 && cell[1].is_mark(".") => Self::Entry(index),
             (_, &[index]) if words.iter().all(is_index_word) => Self::Entry(index),
             _ if is_node(cell) => Self::Node,
             (_, [_, ..]) => return None,

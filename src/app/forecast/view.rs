@@ -50,9 +50,14 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         let can_run = (session.sim().campaign(id).is_some() || because == Because::Nothing)
             && !is_timer_cancelled(session.sim(), id)
             && !matches!(because, Because::IsPaused | Because::VotesAreGone { .. });
-        // After a violation, nodes can be in states that the prediction does not cover, so a win must be played.
-        let needs_proof = can_win && because == Because::Nothing && !session.sim().violations().is_empty();
-        if needs_proof && session.demonstrate(Demonstration::Election(id)).is_none() {
+        // After a violation, nodes can be in states that the prediction does not cover. A win must then be played, and
+        // votes from before a node lost its term can still be in flight.
+        let is_unproven = || match because {
+            Because::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
+            Because::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
+            _ => false,
+        };
+        if !session.sim().violations().is_empty() && is_unproven() {
             let subject = format!("? {}", wording::node(session, id));
             return Forecast { subject, reason: label!("outlook-unproven-win"), demonstration: None };
         }

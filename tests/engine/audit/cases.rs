@@ -325,6 +325,8 @@ fn disconnected_client() -> Session {
 
 /// A random run in which a KRaft node with a wiped disk has the votes to win, but cannot.
 pub const WIPED_VOTERS_SEED: u64 = 4522;
+/// A changed run in which a candidate keeps its own vote, so that the other node cannot win.
+pub const KEPT_VOTE_SEED: u64 = 2122;
 /// A troubled run in which a removed node redirects the client to another removed node.
 pub const REDIRECT_LOOP_SEED: u64 = 5613;
 

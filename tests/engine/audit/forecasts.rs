@@ -14,7 +14,8 @@ use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::say;
 
 /// A phrase of each verdict.
-const ELECTION_VERDICTS: [&str; 14] = [
+const ELECTION_VERDICTS: [&str; 15] = [
+    "under the changed rules",
     "found no election",
     "can win with",
     "can win after",

@@ -61,7 +61,7 @@ fn rules_and_headlines_are_true_after_every_event() {
 fn forecasts_can_be_played_and_are_not_refuted() {
     let mut report = Report::default();
     let random = seeds(150).chain([cases::WIPED_VOTERS_SEED]).map(runs::random);
-    for record in random.chain(seeds(72).map(runs::changed)) {
+    for record in random.chain(seeds(72).chain([cases::KEPT_VOTE_SEED]).map(runs::changed)) {
         let mut random = Random::new(record.seed);
         let mut session = Session::open(record).expect("the run opens");
         session.seek(random.below(session.position().try_into().expect("a short run")).into());

@@ -207,7 +207,10 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
         let has_one_configuration = sets().all(|set| Some(set) == sets().next());
         let majority_fits =
             |count| sets().any(|sets| sets.len() == 1 && i64::try_from(sets[0].len() / 2 + 1) == Ok(count));
-        is_between("currentTerm", |status| status.epoch.into())
+        // A node that stops in this event keeps only what it persists.
+        let has_lost_term =
+            status(after, node).is_none() && after.settings().protocol.changes().contains(&"volatile_term");
+        (has_lost_term || is_between("currentTerm", |status| status.epoch.into()))
             && is_between("commitIndex", |status| status.committed.unwrap_or(0).try_into().unwrap())
             && (!has_one_configuration || it.number("majority").is_none_or(majority_fits))
             && (!has_one_configuration

@@ -56,12 +56,16 @@ impl Event<'_> {
 
     fn commits_another_entry(&self) -> bool {
         let own = log(self.after, self.node);
+        let entry_at = |offset| own.get(offset).or_else(|| log(self.before, self.node).get(offset));
         let differs =
-            |(&offset, &entry): (&u64, &Entry)| own.get(offset).is_some_and(|it| !is_same(Some(it), Some(entry)));
-        // A sole voter can append, commit and compact an entry in one event, so that the audit never sees it.
-        let is_unseen = |offset| offset < self.past.highest_commit && !self.past.committed.contains_key(&offset);
+            |(&offset, &entry): (&u64, &Entry)| entry_at(offset).is_some_and(|it| !is_same(Some(it), Some(entry)));
+        // A node can append, commit and compact an entry in one event, so that the audit never sees it.
+        let is_unseen = |offset| {
+            offset < self.past.highest_commit
+                && (!self.past.committed.contains_key(&offset) || entry_at(offset).is_none())
+        };
         let (start, end) = (commit(self.before, self.node), commit(self.after, self.node));
-        self.past.committed.range(..end).any(differs) || self.after.replicas() == 1 && (start..end).any(is_unseen)
+        self.past.committed.range(..end).any(differs) || (start..end).any(is_unseen)
     }
 
     fn breaks_log_matching(&self) -> bool {

@@ -68,6 +68,9 @@ impl<'a> Answerer<'a> {
                 self.language.reason(words, Reason::NewDisk)
             }
             Because::Unknown if is_shutting_down() => tr!(in self.language, "answer-shutting-down"),
+            Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
+                tr!(in self.language, "answer-changed-rule")
+            }
             Because::LogBehind { ahead, .. } if sim.settings().protocol.changes_log_comparison() => {
                 self.say.about("answer-changed-comparison", ahead)
             }

@@ -4,14 +4,12 @@
 //   node tests/trace/real-etcd.mjs --out FOLDER [--etcd PATH] [--raftwerk PATH] [-- ETCD_FLAGS...]
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
-import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { execFileSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
+import { call, Cluster, located, retry } from "./cluster.mjs";
+
+/** @typedef {import("./cluster.mjs").Server} Server */
 
 const { values: options, positionals: flags } = parseArgs({
   allowPositionals: true,
@@ -22,112 +20,75 @@ const { values: options, positionals: flags } = parseArgs({
   },
 });
 assert.ok(options.out, "--out FOLDER is required");
-const etcd = options.etcd.includes("/") ? resolve(options.etcd) : options.etcd;
-const [version, minor] = execFileSync(etcd, ["--version"], { encoding: "utf8" }).match(/3\.(\d+)\.\d+/);
-const api = { 1: "v3alpha", 2: "v3alpha", 3: "v3beta" }[minor] ?? "v3";
+const etcd = located(options.etcd);
+const [version, minor] = execFileSync(etcd, ["--version"], { encoding: "utf8" }).match(/3\.(\d+)\.\d+/) ?? [];
+const api = { 1: "v3alpha", 2: "v3alpha", 3: "v3beta" }[Number(minor)] ?? "v3";
 
-async function freeUrls(count) {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
-  await Promise.all(servers.map((server) => once(server, "listening")));
-  const urls = servers.map((server) => `http://127.0.0.1:${server.address().port}`);
-  await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return urls;
-}
-
-const urls = await freeUrls(8);
-const members = ["n1", "n2", "n3", "n4"].map((name) => (
-  { name, peer: urls.pop(), client: urls.pop(), log: join(options.out, `${name}.log`) }
-));
-const running = () => members.filter((member) => member.process);
-const data = mkdtempSync(join(tmpdir(), "raftwerk-etcd-"));
-const truth = [];
+const cluster = await Cluster.create(options.out, 4, 2);
+/** @type {{ term: number, leader: string, cause: string }[]} */
 const reported = [];
 
-function record(text) {
-  truth.push(`${new Date().toISOString().slice(11, 23)} ${text}\n`);
-}
+/** @param {Server} member */
+const peerUrl = (member) => `http://127.0.0.1:${member.ports[1]}`;
 
-function start(member, cluster, state) {
-  record(`start ${member.name}`);
-  const log = openSync(member.log, "w");
-  member.process = spawn(etcd, [
+/** @type {(member: Server, path: string, body?: object) => Promise<any>} */
+const post = (member, path, body = {}) => call(member.ports[0], "POST", `${api}/${path}`, { body });
+
+/**
+ * @param {Server} member
+ * @param {Server[]} members
+ * @param {"new" | "existing"} state
+ */
+function start(member, members, state) {
+  const clientUrl = `http://127.0.0.1:${member.ports[0]}`;
+  cluster.start(member, etcd, [
     `--name=${member.name}`,
     `--data-dir=${member.name}`,
-    `--listen-peer-urls=${member.peer}`,
-    `--initial-advertise-peer-urls=${member.peer}`,
-    `--listen-client-urls=${member.client}`,
-    `--advertise-client-urls=${member.client}`,
-    `--initial-cluster=${cluster.map(({ name, peer }) => `${name}=${peer}`)}`,
+    `--listen-peer-urls=${peerUrl(member)}`,
+    `--initial-advertise-peer-urls=${peerUrl(member)}`,
+    `--listen-client-urls=${clientUrl}`,
+    `--advertise-client-urls=${clientUrl}`,
+    `--initial-cluster=${members.map((it) => `${it.name}=${peerUrl(it)}`)}`,
     `--initial-cluster-state=${state}`,
     ...flags,
-  ], { cwd: data, env: { PATH: process.env.PATH, TZ: "UTC" }, stdio: ["ignore", log, log] });
-  member.exited = once(member.process, "exit");
-  closeSync(log);
+  ]);
 }
 
-async function stop(member, signal) {
-  record(`${signal} ${member.name}`);
-  member.process.kill(signal);
-  member.process = undefined;
-  await member.exited;
-}
-
-async function call(member, path, body = {}) {
-  const request = { method: "POST", body: JSON.stringify(body), signal: AbortSignal.timeout(5000) };
-  const response = await fetch(`${member.client}/${api}/${path}`, request);
-  const text = await response.text();
-  assert.ok(response.ok, text);
-  return JSON.parse(text);
-}
-
-async function retry(action) {
-  for (const deadline = Date.now() + 60_000; ; await sleep(100)) {
-    try {
-      return await action();
-    } catch (error) {
-      if (Date.now() > deadline) throw error;
-    }
-  }
-}
-
-/** Waits until all running members name the same running leader. */
+/**
+ * Waits until all running members name the same running leader.
+ * @param {string} cause
+ */
 const awaitLeader = (cause) => retry(async () => {
-  const statuses = await Promise.all(running().map((member) => call(member, "maintenance/status")));
+  const statuses = await Promise.all(cluster.running.map((member) => post(member, "maintenance/status")));
   const [{ leader: id, raftTerm }] = statuses;
-  const leader = running()[statuses.findIndex(({ header }) => header.member_id === id)];
+  const leader = cluster.running[statuses.findIndex(({ header }) => header.member_id === id)];
   assert.ok(leader && statuses.every((status) => status.leader === id && status.raftTerm === raftTerm), "no leader");
   if (reported.at(-1)?.term !== Number(raftTerm)) {
     reported.push({ term: Number(raftTerm), leader: leader.name, cause });
-    record(`  status: ${leader.name} leads term ${raftTerm}`);
+    cluster.record(`  status: ${leader.name} leads term ${raftTerm}`);
   }
   return Object.assign(leader, { id });
 });
 
-mkdirSync(options.out, { recursive: true });
-record(["etcd", version, ...flags].join(" "));
+cluster.record(["etcd", version, ...flags].join(" "));
 try {
-  const founders = members.slice(0, 3);
+  const [founders, newcomer] = [cluster.servers.slice(0, 3), cluster.servers[3]];
   for (const member of founders) start(member, founders, "new");
   const first = await awaitLeader("startup");
   await sleep(2000);
-  await stop(first, "SIGKILL");
+  await cluster.stop(first, "SIGKILL");
   const second = await awaitLeader("unreachable");
-  record(`replace ${first.name} with n4`);
-  await retry(() => call(second, "cluster/member/remove", { ID: first.id }));
-  await retry(() => call(second, "cluster/member/add", { peerURLs: [members[3].peer] }));
-  start(members[3], [...running(), members[3]], "existing");
+  cluster.record(`replace ${first.name} with n4`);
+  await retry(() => post(second, "cluster/member/remove", { ID: first.id }));
+  await retry(() => post(second, "cluster/member/add", { peerURLs: [peerUrl(newcomer)] }));
+  start(newcomer, [...cluster.running, newcomer], "existing");
   await sleep(2000);
-  await stop(await awaitLeader("unexpected"), "SIGTERM");
+  await cluster.stop(await awaitLeader("unexpected"), "SIGTERM");
   await awaitLeader("shutdown_transfer");
 } finally {
-  await Promise.all(running().map((member) => stop(member, "SIGKILL")));
-  rmSync(data, { recursive: true });
-  writeFileSync(join(options.out, "truth.txt"), truth.join(""));
+  await cluster.close();
 }
 
-const result = spawnSync(options.raftwerk, ["trace", "--json", ...members.map(({ log }) => log)], { encoding: "utf8" });
-assert.equal(result.status, 0, result.error ?? result.stdout);
-const { elections } = JSON.parse(result.stdout);
-console.table(elections, ["term", "leader", "time", "leaderless_ms", "cause_text"]);
+const elections = cluster.elections(options.raftwerk);
 assert.deepEqual(elections.map(({ term, leader, cause }) => ({ term, leader, cause })), reported);
 console.log(`The table agrees with etcd ${version}.`);

@@ -1,0 +1,54 @@
+// Configures and queries Nomad servers. There are no clients, which would probe cloud metadata addresses.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { call } from "./cluster.mjs";
+
+/** @typedef {import("./cluster.mjs").Server} Server */
+
+/** @param {Server} server */
+const status = async (server) => (await call(server.ports[0], "GET", "v1/agent/self")).stats.raft;
+
+/**
+ * @param {import("./cluster.mjs").Cluster} cluster
+ * @returns {import("./real-hashicorp.mjs").Product}
+ */
+export const nomad = (cluster) => ({
+  command: "agent",
+  configuration({ name, ports: [http, rpc, serf] }, isJson) {
+    return {
+      name,
+      data_dir: join(cluster.data, name),
+      log_json: isJson,
+      disable_update_check: true,
+      bind_addr: "127.0.0.1",
+      advertise: { http: "127.0.0.1", rpc: "127.0.0.1", serf: "127.0.0.1" },
+      ports: { http, rpc, serf },
+      // Nomad always looks for a Consul agent, by default on port 8500.
+      consul: {
+        address: `unix://${join(cluster.data, "no-consul")}`,
+        auto_advertise: false,
+        server_auto_join: false,
+        client_auto_join: false,
+      },
+      server: {
+        enabled: true,
+        bootstrap_expect: 3,
+        num_schedulers: 1,
+        server_join: { retry_join: cluster.servers.map(({ ports }) => `127.0.0.1:${ports[2]}`), retry_interval: "1s" },
+      },
+      autopilot: { cleanup_dead_servers: false },
+    };
+  },
+  async open() {},
+  isLeader: async (server) => (await status(server)).state === "Leader",
+  term: async (leader) => Number((await status(leader)).term),
+  async assertHealthy(leader) {
+    const { Servers } = await call(leader.ports[0], "GET", "v1/operator/autopilot/health");
+    assert.equal(Servers.filter((/** @type {any} */ it) => it.Voter && it.Healthy).length, 3);
+  },
+  async transfer(leader) {
+    const successor = cluster.running.find((server) => server !== leader);
+    await call(leader.ports[0], "PUT", `v1/operator/raft/transfer-leadership?address=127.0.0.1:${successor?.ports[1]}`);
+  },
+});

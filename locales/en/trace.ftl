@@ -25,6 +25,12 @@ trace-event-initializing = { $node } loads its persistent state.
 trace-event-new-server = { $node } starts with no stored state.
 trace-event-log-lost = { $node } is told to commit index { $commit }, but its log ends at index { $last }.
 trace-event-gap = The log output of { $node } may be missing lines at this point.
+trace-event-has-leader = { $node } follows a leader.
+trace-event-newer-term = { $node } learns that a peer has a higher term.
+trace-event-transferred = { $node } has transferred leadership.
+trace-event-transfer-failed = { $node } fails to transfer leadership.
+trace-event-forced = { $node } starts with a configuration that an operator has forced.
+trace-event-pause = { $node } logs nothing more until it restarts.
 trace-event-own-vote = { $node } counts its own vote.
 trace-event-own-entries = { $node } has persisted its entries.
 trace-event-follows = { $node } follows { $peer }.
@@ -58,10 +64,11 @@ trace-none = none
 trace-unknown = unknown
 trace-end = end of log
 trace-at-least = at least { $duration }
-trace-roughly = about { $duration }
-trace-under = under { $duration }
+trace-at-most = at most { $duration }
+trace-between = { $shortest } to { $longest }
+trace-on-one-node = unknown ({ $duration } on { $node })
 trace-old-leader = the leader
-trace-cause-unknown = not in the log
+trace-cause-unknown = not recognized
 trace-cause-startup = cluster start
 trace-cause-timeout = timeout waiting for { $leader }
 trace-cause-unreachable = connection to { $leader } lost
@@ -71,6 +78,11 @@ trace-cause-shutdown-transfer = { $leader } shut down and transferred leadership
 trace-cause-quorum-lost = { $leader } lost contact with a majority
 trace-cause-higher-term = { $leader } stepped down: { $peer } had a higher term
 trace-cause-restart = { $leader } restarted
+trace-cause-all-restarted = all nodes restarted
+trace-cause-nodes-restarted = { $nodes } were down together and restarted
+trace-cause-forced = a new cluster was forced on { $node }
+trace-other-node = another node
+trace-after-unlisted = { $cause }; earlier elections may be missing
 trace-cause-no-quorum = { $cause }; no quorum without { $nodes }
 
 ## Report
@@ -111,6 +123,7 @@ trace-unchecked-majority = Cannot check the winner’s majority in { $count } of
         [one] 1 election
        *[other] { $total } elections
     }: the files do not record the votes or the voter set.
+trace-unchecked-elections = Elections may be missing from the table, because the log files do not cover all nodes at all times.
 trace-unchecked-nodes = Cannot check nodes whose log output is missing: { $nodes }.
 trace-evidence = Evidence
 trace-line = Line { $number }

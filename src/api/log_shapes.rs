@@ -1,6 +1,6 @@
 //! The result of `judgeTrace`.
 
-use crate::app::import_logs::view::report::{Citation, ElectionRow, Finding, SectionReport};
+use crate::app::import_logs::view::report::{Citation, CitedInterval, ElectionRow, Finding, SectionReport};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -38,6 +38,19 @@ impl From<Citation> for LogLine {
     }
 }
 
+/// The two lines between which a bound is measured.
+#[derive(Serialize, Tsify)]
+pub struct LogInterval {
+    pub from: LogLine,
+    pub to: LogLine,
+}
+
+impl From<CitedInterval> for LogInterval {
+    fn from(CitedInterval { from, to, .. }: CitedInterval) -> Self {
+        Self { from: from.into(), to: to.into() }
+    }
+}
+
 /// A row of the election table. Values that the log does not show are null.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
@@ -52,10 +65,18 @@ pub struct LoggedElection {
     /// A code from `traces.md`.
     pub cause: String,
     pub cause_text: String,
-    /// The time since the first sign of the cause.
+    /// The time since the first sign of the cause. This is an estimate, not a bound.
     pub leaderless_ms: Option<f64>,
     /// The time since the first node gave up on the previous leader.
     pub since_detection_ms: Option<f64>,
+    /// The cluster had no leader for at least this long.
+    pub leaderless_min_ms: Option<f64>,
+    /// The cluster had no leader for at most this long.
+    pub leaderless_max_ms: Option<f64>,
+    pub min_between: Option<LogInterval>,
+    pub max_between: Option<LogInterval>,
+    /// Whether elections may be missing between the previous row and this one.
+    pub may_follow_unlisted: bool,
     pub at: LogLine,
     pub cause_at: Option<LogLine>,
 }
@@ -118,6 +139,11 @@ impl Judgement {
                 cause_text,
                 leaderless_ms,
                 since_detection_ms,
+                leaderless_min_ms: row.leaderless_min_ms,
+                leaderless_max_ms: row.leaderless_max_ms,
+                min_between: row.min_between.map(LogInterval::from),
+                max_between: row.max_between.map(LogInterval::from),
+                may_follow_unlisted: row.may_follow_unlisted,
                 at,
                 cause_at,
             }

@@ -195,8 +195,8 @@ pub mod view {
 
     pub mod log_report {
         pub use crate::app::import_logs::view::report::{
-            Citation, ElectionRow, Finding, SectionReport, Unchecked, columns, notes, place, report, summary, title,
-            unchecked,
+            Citation, CitedInterval, ElectionRow, Finding, SectionReport, Unchecked, columns, notes, place, report,
+            summary, title, unchecked,
         };
     }
 
@@ -281,7 +281,8 @@ pub mod view {
     }
 
     pub mod traced {
-        pub use crate::app::import_logs::view::replay::{duration, narration, plain, reigns, words};
+        pub use crate::app::import_logs::view::duration::duration;
+        pub use crate::app::import_logs::view::replay::{narration, plain, reigns, words};
         pub use crate::compat::scene::imported_scene as scene;
     }
 }

@@ -37,6 +37,13 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::NewServer => event!("trace-event-new-server"),
             Note::LogLost { commit, last } => event!("trace-event-log-lost", commit = commit, last = last),
             Note::Gap => event!("trace-event-gap"),
+            Note::Follows => event!("trace-event-has-leader"),
+            Note::NewerTerm(_) => event!("trace-event-newer-term"),
+            Note::Transferred => event!("trace-event-transferred"),
+            Note::TransferFailed => event!("trace-event-transfer-failed"),
+            Note::ForcedNewCluster => event!("trace-event-forced"),
+            Note::Pause { .. } => event!("trace-event-pause"),
+            Note::Announced => describe(language, term_word, &Event { what: What::State, ..event.clone() }),
         },
         What::Send(ref message) | What::Receive(ref message) if message.from == message.to => match message.kind {
             Kind::Vote | Kind::PreVote => event!("trace-event-own-vote"),

@@ -46,6 +46,17 @@ impl Draft {
         self.what.peer().into_iter().chain(self.voters.iter().flatten())
     }
 
+    /// Removes peers that cannot be identified, but keeps the fact that `node` had a leader or met a later term.
+    pub(super) fn forget_peers(&mut self, node: &str) {
+        let had_leader = self.leader.take().is_some();
+        match &mut self.what {
+            What::Note(Note::Timeout { leader: Some(peer) } | Note::NewerTerm(peer)) => node.clone_into(peer),
+            What::State if had_leader => self.what = What::Note(Note::Follows),
+            what if what.peer().is_some() => self.what = What::State,
+            _ => {}
+        }
+    }
+
     pub(super) fn validate(self) -> Result<Self, String> {
         let (index, commit) = match self.what {
             What::Send(Message { index, commit, .. }) | What::Receive(Message { index, commit, .. }) => (index, commit),

@@ -17,6 +17,20 @@ pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format)
     }
 }
 
+/// Keeps a Kafka controller's lines only until the node's first Raft line. They repeat its changes of state, but lag.
+pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
+    let is_announcement = |place: usize| events[place].what == What::Note(Note::Announced);
+    let is_raft = |&&place: &&usize| events[place].now.term.is_some() && !is_announcement(place);
+    let Some(first_us) = files.iter().flatten().filter(is_raft).map(|&place| events[place].at_us).min() else { return };
+    for file in files {
+        let has_announcements = file.iter().any(|&place| is_announcement(place));
+        let has_raft = file.iter().any(|place| is_raft(&place));
+        // The pauses in a file of announcements go with them.
+        let is_redundant = |place: usize| is_announcement(place) || has_announcements && !has_raft;
+        file.retain(|&place| events[place].at_us < first_us || !is_redundant(place));
+    }
+}
+
 /// Terms never decrease, so a vote or a victory between two lines of one term is in that term.
 fn enclosed_terms(events: &mut [Event], sequence: &[usize]) {
     let mut previous = None;

@@ -166,7 +166,10 @@ impl Judge {
         let id = event.node;
         let mind = &mut self.minds[id.index()];
         // A process still logs while it closes its connections.
-        if !matches!(event.what, What::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown)) {
+        if !matches!(
+            event.what,
+            What::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown | Note::Pause { .. })
+        ) {
             (mind.is_down, mind.is_unreachable) = (false, false);
         }
         match &event.what {

@@ -213,6 +213,8 @@ fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, to: S) -> Result<S:
 #[non_exhaustive]
 pub enum Note<Node = ReplicaId> {
     /// Its election timeout expired, while it followed `leader` if the line says so.
+    ///
+    /// Here and in `NewerTerm`, the node itself stands for a peer that the line names but that cannot be identified.
     Timeout {
         leader: Option<Node>,
     },
@@ -248,6 +250,21 @@ pub enum Note<Node = ReplicaId> {
     },
     /// Lines of this node may be missing here. The event has no line of its own and refers to the next one.
     Gap,
+    /// It follows a leader that the line names but that cannot be identified.
+    Follows,
+    /// As leader, it learned that this node has a later term, which the line does not state.
+    NewerTerm(Node),
+    /// As leader, it has finished transferring leadership.
+    Transferred,
+    TransferFailed,
+    /// It starts with a configuration that an operator has forced.
+    ForcedNewCluster,
+    /// The line is from the application, which learns of a change of leader shortly after Raft does.
+    Announced,
+    /// Its process logged nothing for this long, and then restarted. The line itself may be about anything.
+    Pause {
+        ms: u64,
+    },
 }
 
 /// What has happened.
@@ -275,6 +292,7 @@ impl<Node> What<Node> {
                 Note::Timeout { leader: Some(peer) }
                 | Note::LostLeader(peer)
                 | Note::HigherTerm { from: peer, .. }
+                | Note::NewerTerm(peer)
                 | Note::IgnoredVote(peer)
                 | Note::TimeoutNow(peer)
                 | Note::Unreachable(peer)
@@ -283,6 +301,11 @@ impl<Node> What<Node> {
             ) => Some(peer),
             _ => None,
         }
+    }
+
+    /// Whether the event marks a pause in the output rather than a statement.
+    pub(crate) const fn is_pause(&self) -> bool {
+        matches!(self, Self::Note(Note::Pause { .. }))
     }
 }
 
@@ -313,6 +336,13 @@ impl What<String> {
                 Note::Initializing => Note::Initializing,
                 Note::NewServer => Note::NewServer,
                 Note::Gap => Note::Gap,
+                Note::Follows => Note::Follows,
+                Note::NewerTerm(peer) => Note::NewerTerm(id(&peer)),
+                Note::Transferred => Note::Transferred,
+                Note::TransferFailed => Note::TransferFailed,
+                Note::ForcedNewCluster => Note::ForcedNewCluster,
+                Note::Announced => Note::Announced,
+                Note::Pause { ms } => Note::Pause { ms },
             }),
         }
     }

@@ -19,14 +19,14 @@ pub(super) fn merge(mut parts: Vec<Part>) -> Result<(Section, usize), ReadError>
     let authors: Vec<_> = parts.iter().map(Authors::new).collect();
     let nodes = Nodes::new(format, authors.iter().flat_map(|it| it.records(&authors)).map(|record| record.draft))?;
 
-    let mut unused: usize = parts.iter().map(|part| part.length).sum();
+    let mut unused: usize = parts.iter().map(|part| part.statements).sum();
     let mut events: Vec<Event> = Vec::with_capacity(unused + files * nodes.names.len());
     let mut stamps = vec![Vec::new(); files];
     let mut by_node_and_file = vec![vec![Vec::new(); files]; nodes.names.len()];
     for (file, part) in authors.iter().enumerate() {
         for record in part.records(&authors) {
             let (stamp, may_lack_end) = (record.draft.time, record.may_lack_end);
-            unused -= 1;
+            unused -= usize::from(!record.draft.what.is_pause());
             let Some(event) = nodes.event(record.line, record.draft) else { continue };
             if may_lack_end && has_cut_term(&event, &events[events.len() - stamps[file].len()..]) {
                 unused += 1;
@@ -45,7 +45,8 @@ pub(super) fn merge(mut parts: Vec<Part>) -> Result<(Section, usize), ReadError>
         clock
     });
     let mut sequences = Vec::new();
-    for files in by_node_and_file {
+    for mut files in by_node_and_file {
+        infer::drop_announcements(&events, &mut files);
         let sequence = rotation::join(&mut events, files, clock, format);
         infer::complete(&mut events, &sequence, format);
         sequences.push(sequence);

@@ -9,6 +9,7 @@
 //! | remove the log collector's envelope | `unwrap` |
 //! | read the time | `timestamp`, `clock` |
 //! | read the statement | `readers`, which produce a `draft` |
+//! | use the times of unrelated lines | `process` |
 //! | separate test runs and Raft groups | `split` |
 //! | merge files | `merge`, with `nodes`, `rotation`, `infer` and `order` |
 //! | check | `judge` and `mind`; `evidence`, `coverage` |
@@ -30,6 +31,7 @@ mod merge;
 mod mind;
 mod nodes;
 mod order;
+mod process;
 mod read;
 mod readers;
 mod replay;
@@ -42,7 +44,7 @@ mod unwrap;
 
 pub use clock::Clock;
 pub use coverage::{Check, Coverage};
-pub use elections::{Cause, Election, elections};
+pub use elections::{Cause, Election, Interval, elections};
 pub use error::{FileProblem, Limit, ReadError};
 pub use evidence::evidence;
 pub use import::{Excerpts, Format, Import, Location, Section, Trace, Unread};

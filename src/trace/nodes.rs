@@ -77,24 +77,16 @@ impl<'a> Authors<'a> {
                 None if stands_alone || stream.is_raft && stream.spans.is_empty() => {
                     // Peers know this node by an address that cannot be related to the file.
                     draft.voters = None;
+                    let name = source_name(record.origin, &self.part.file);
                     if !is_excerpt || streams().nth(1).is_some() {
-                        draft.leader = None;
-                        draft.what = without_peer(std::mem::take(&mut draft.what));
+                        draft.forget_peers(&name);
                     }
-                    source_name(record.origin, &self.part.file)
+                    name
                 }
                 None => return None,
             };
             Some(record)
         })
-    }
-}
-
-fn without_peer(what: What<String>) -> What<String> {
-    match what {
-        What::Note(Note::Timeout { .. }) => What::Note(Note::Timeout { leader: None }),
-        what if what.peer().is_some() => What::State,
-        what => what,
     }
 }
 

@@ -5,6 +5,7 @@ use super::error::{FileProblem, Limit, ReadError};
 use super::import::{Excerpts, Import, Trace, Unread};
 use super::judge::judge;
 use super::merge::merge;
+use super::process::{Entry, Processes};
 use super::readers::Readers;
 use super::split::{Record, Splitter};
 use super::unwrap::{origin, unwrap};
@@ -17,6 +18,9 @@ const UNREAD_MAX: usize = 100;
 #[derive(Debug)]
 pub struct Importer {
     readers: Readers,
+    processes: Processes,
+    /// The entries that `processes` has released to the splitter.
+    ready: Vec<Entry>,
     splitter: Splitter,
     import: Import,
     line: u32,
@@ -35,6 +39,8 @@ impl Importer {
     pub fn new(patterns: &str) -> Result<Self, ReadError> {
         Ok(Self {
             readers: Readers::new(patterns)?,
+            processes: Processes::default(),
+            ready: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
             import: Import::default(),
             line: 0,
@@ -67,6 +73,17 @@ impl Importer {
             Limit::Bytes.check(self.bytes + lines.bytes)?;
         }
         self.bytes += lines.bytes;
+        self.processes.finish(&mut self.ready);
+        self.split_ready()
+    }
+
+    fn split_ready(&mut self) -> Result<(), FileProblem> {
+        self.events += self.ready.len();
+        Limit::Events.check(self.events)?;
+        for Entry { line, origin, may_lack_start, may_lack_end, reading } in self.ready.drain(..) {
+            let record = Record { line, origin: &origin, may_lack_start, may_lack_end, draft: reading.draft };
+            self.splitter.add(reading.format, reading.group, &record)?;
+        }
         Ok(())
     }
 
@@ -89,7 +106,10 @@ impl Importer {
                 if *count <= UNREAD_MAX {
                     self.import.unread.push(Unread { line: self.line, why: unread.err().unwrap_or_default() });
                 }
-                return Ok(());
+                if self.processes.is_following() {
+                    self.processes.add_unrelated(self.line, &text, origin(&text), &mut self.ready);
+                }
+                return self.split_ready();
             }
         };
         if self.splitter.is_between_tests() {
@@ -97,20 +117,18 @@ impl Importer {
             return Ok(());
         }
         self.import.understood += 1;
-        self.events += readings.len();
-        Limit::Events.check(self.events)?;
         for reading in readings {
             let is_known_system = reading.format.is_known_system();
-            let record = Record {
+            let entry = Entry {
                 line: self.line,
-                origin: if is_known_system { origin(&text) } else { "" },
+                origin: if is_known_system { origin(&text).to_owned() } else { String::new() },
                 may_lack_start: is_first && is_known_system && text.starts_with(&reading.draft.node),
                 may_lack_end: !line.is_terminated && text.ends_with(|letter: char| letter.is_ascii_digit()),
-                draft: reading.draft,
+                reading,
             };
-            self.splitter.add(reading.format, reading.group, &record)?;
+            self.processes.add(entry, &text, &mut self.ready);
         }
-        Ok(())
+        self.split_ready()
     }
 
     /// Merges the files. The result has at least one section.

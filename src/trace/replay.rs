@@ -132,7 +132,7 @@ impl Replay {
     #[must_use]
     pub fn leadership(&self) -> Option<&Election> {
         let (latest, next) = self.elections_around();
-        latest.filter(|_| next.is_none())
+        latest.filter(|it| next.is_none() && it.unknown_from.is_none_or(|event| event >= self.position))
     }
 
     /// The election that ends the current period without a leader.

@@ -32,7 +32,9 @@ pub(super) struct Part {
     nodes: BTreeSet<String>,
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
     records: Vec<u8>,
-    pub length: usize,
+    length: usize,
+    /// The records that stand for an understood line.
+    pub statements: usize,
 }
 
 impl Part {
@@ -126,6 +128,7 @@ impl Splitter {
                 nodes: BTreeSet::new(),
                 records: Vec::new(),
                 length: 0,
+                statements: 0,
             });
             self.parts.len() - 1
         });
@@ -137,6 +140,7 @@ impl Splitter {
         }
         part.records = postcard::to_extend(record, std::mem::take(&mut part.records)).expect("records are plain data");
         part.length += 1;
+        part.statements += usize::from(!record.draft.what.is_pause());
         Limit::Sections.check(self.parts.len())
     }
 

@@ -51,6 +51,7 @@ const STATEMENTS: &[Statement] = &[
     (r"<node> stepped down to follower since quorum is not active", |it| it.note(Note::QuorumLost)),
     (r"<node> \[term #term#\] starts to transfer leadership to", |it| it.note(Note::Transfer)),
     (r"<node> sen(?:ds|t) MsgTimeoutNow to", |it| it.note(Note::Transfer)),
+    (r"<node> \[term #term#\] abort previous transferring leadership to", |it| it.note(Note::TransferFailed)),
     (r"<node> \[term #term#\] received MsgTimeoutNow from <peer>", |it| it.note(Note::TimeoutNow(it.get("peer")?))),
     // A joint configuration also needs a majority of this first, incoming half. Only here are IDs decimal.
     (r"<node> switched to configuration voters=\((?<voters>[\d ]*)\)", |it| {
@@ -68,6 +69,8 @@ const STATEMENTS: &[Statement] = &[
     // The server.
     (r"peer (?:<peer> )?became (?<down>in)?active", connection),
     (r"received (?:signal;|\w+ signal,) shutting down", |it| it.note(Note::ShuttingDown)),
+    (r"leadership transfer failed|<node> failed to transfer leadership \(", |it| it.note(Note::TransferFailed)),
+    (r"forcing restart (?:member|of member <node>)", |it| it.note(Note::ForcedNewCluster)),
     (r"closed etcd server|data-dir used by this member must be removed", |it| it.event(What::Stop)),
     (r"published (?:local member to cluster through raft[^N]*)?\{Name:(?<name>\S+) ClientURLs", |it| it.alias(false)),
     (r"(?:embed|etcdserver): name = (?<name>\S+)", |it| it.alias(true)),

@@ -31,17 +31,24 @@ const STATEMENTS: &[Statement] = &[
         let candidate = it.get("peer").or_else(|| address(it, &["from", "candidate"]))?;
         it.event(What::Send(it.vote(candidate, it.text("pre").is_some(), false)))
     }),
-    (r"failed to make requestVote RPC: target=.\{\w+ \S+ (?<peer>[^\s}]+)\}", |it| {
-        it.note(Note::RequestFailed(it.get("peer")?))
-    }),
+    (r"[Ff]ailed to make [Rr]equestVote RPC", |it| it.note(Note::RequestFailed(server(it)?))),
+    (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |it| it.note(Note::NewerTerm(server(it)?))),
     (r"[Ff]ailed to contact quorum of nodes, stepping down", |it| it.note(Note::QuorumLost)),
-    (r"starting leadership transfer", |it| it.note(Note::Transfer)),
+    (r"starting leadership transfer|stepping down from active operation", |it| it.note(Note::Transfer)),
+    (r#"(?:nomad[\w.]*: |server: |"@message":")(?:successfully )?transferred leadership"#, |it| {
+        it.note(Note::Transferred)
+    }),
+    (r#"(?:nomad[\w.]*: |server: |"@message":")failed to transfer leadership"#, |it| it.note(Note::TransferFailed)),
+    (r"found peers.json file, recovering Raft|raft recovery initiated", |it| it.note(Note::ForcedNewCluster)),
     (r#"[Ii]nitial configuration(?:: index=| \(index=|",)"#, start),
-    (r#"agent: Caught:? signal|Vault shutdown triggered|==> Caught signal"#, |it| {
-        let stops = ["terminated", "interrupt", "shutdown"].iter().any(|signal| it.line.contains(signal));
+    (r#"agent: Caught:? signal|"@message":"Caught(?: signal|")|Vault shutdown triggered|==> Caught signal"#, |it| {
+        let signals = ["terminated", "interrupt", "shutdown", r#""signal":15"#, r#""signal":2"#];
+        let stops = signals.iter().any(|signal| it.line.contains(signal));
         it.note(Note::ShuttingDown).filter(|_| stops)
     }),
-    (r"agent: shutdown complete", |it| it.event(What::Stop)),
+    (r#"(?:core: |"@message":")marked as sealed"#, |it| it.note(Note::ShuttingDown)),
+    (r#"(?:core: |"@message":")vault is sealed"#, |it| it.event(What::Stop)),
+    (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |it| it.event(What::Stop)),
     (r"Node name: '(?<name>[^']+)'", |it| it.alias(true)),
 ];
 
@@ -59,9 +66,17 @@ fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
 
 /// The products often share a host and its journal.
 fn group(line: &str) -> Option<String> {
-    let has = |markers: [&str; 2]| markers.iter().any(|marker| line.contains(marker));
-    let products = [("Vault", ["storage.raft", "Vault shutdown"]), ("Nomad", ["nomad.raft", "==> Caught"])];
-    products.into_iter().find(|&(_, markers)| has(markers)).map(|(product, _)| product.to_owned())
+    static VAULT: Expression = Expression::new(r#"storage\.raft|Vault shutdown|\] +core: |"@module":"core""#);
+    static NOMAD: Expression =
+        Expression::new(r#"nomad\.raft|\] +nomad[\w.]*: |"@module":"nomad|(?:==> |"@message":")Caught signal"#);
+    let products = [("Vault", &VAULT), ("Nomad", &NOMAD)];
+    products.into_iter().find(|(_, markers)| markers.is_match(line)).map(|(product, _)| product.to_owned())
+}
+
+/// The address in `{Voter id address}`, or in the same structure as JSON.
+fn server(found: &Match<'_>) -> Option<String> {
+    static SERVER: Expression = Expression::new(r#"\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}|"Address":"([^"]+)""#);
+    SERVER.group(found.line).map(str::to_owned)
 }
 
 fn address(found: &Match<'_>, keys: &[&str]) -> Option<String> {

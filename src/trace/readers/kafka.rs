@@ -14,20 +14,31 @@ const STATEMENTS: &[Statement] = &[
     (r"Vote request VoteRequestData\(", vote),
     (r"High watermark set to (?:Optional\[)?LogOffsetMetadata\(offset=#commit#,", |it| Some(it.state())),
     (r"Truncated to offset #last# ", |it| Some(it.state())),
-    (r"due to fetch timeout|Re-elect as candidate after election backoff", |it| {
+    (r"due to fetch timeout|Re-elect as candidate after election backoff|Election timed out before receiving", |it| {
         it.note(Note::Timeout { leader: None })
     }),
+    (r"Connection to node #peer# \(.*\) could not be established", |it| it.note(Note::RequestFailed(it.get("peer")?))),
     (r"Did not receive fetch request from the majority", |it| it.note(Note::QuorumLost)),
     (r"Beginning graceful shutdown", |it| it.note(Note::ShuttingDown)),
     (r"Graceful shutdown (?:of RaftClient )?(?:completed|timed out)", |it| it.event(What::Stop)),
     (r"(?:Starting voters are|Latest set of voters is) VoterSet\(", |it| {
         Some(Draft { voters: voters(it.rest()), ..it.state() })
     }),
+    // The controller, which has a log file of its own.
+    (r"Becoming the (?<controller>active) controller at epoch #term#,", |it| announcement(it, RoleKind::Leader)),
+    (r"[Ii]n the (?<controller>new) epoch #term#, the leader is (?:#leader#\.|\(none\))", |it| {
+        announcement(it, if it.text("leader").is_some() { RoleKind::Follower } else { RoleKind::Unattached })
+    }),
 ];
 
 fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
     static NODE: Expression = Expression::new(r"\[RaftManager (?:id|nodeId)=(\d+)\]");
-    NODE.group(found.line)
+    static CONTROLLER: Expression = Expression::new(r"\[(?:QuorumController id=|Controller (?:id=)?)(\d+)\]");
+    if found.text("controller").is_some() { &CONTROLLER } else { &NODE }.group(found.line)
+}
+
+fn announcement(found: &Match<'_>, role: RoleKind) -> Option<Draft> {
+    Some(Draft { role: Some(role), ..found.note(Note::Announced)? })
 }
 
 /// The voters as a list, or as the keys of a map.

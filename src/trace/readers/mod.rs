@@ -21,6 +21,7 @@ use std::sync::LazyLock;
 static CATALOGUE: LazyLock<Catalogue> =
     LazyLock::new(|| Catalogue::new(&[&kafka::SYSTEM, &raft_rs::SYSTEM, &etcd::SYSTEM, &hashicorp::SYSTEM]));
 
+#[derive(Debug)]
 pub(super) struct Reading {
     pub format: Format,
     /// The Raft group; empty if the line names none.

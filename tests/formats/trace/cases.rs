@@ -97,7 +97,7 @@ fn l07_times_are_read_in_every_layout() {
         let import = text(format!("{first} a became candidate at term 2\n{second} a became leader at term 2\n"));
         assert_eq!(import.sections[0].trace.events[1].at_us, us, "{first}");
     }
-    assert_eq!(table(&text("a became leader at term 2")), ["2 | a | unknown | unknown | not in the log"]);
+    assert_eq!(table(&text("a became leader at term 2")), ["2 | a | unknown | unknown | not recognized"]);
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn l08_followers_name_the_leader_and_a_log_may_end_without_one() {
     let replay = at_end(text(case("L08-follower-only.log")));
     assert_eq!(plain(&replay.trace, &narration(&replay).headline), "c3c0ffee00000003 is the leader in term 5.");
     let stuck = table(&text(case("L08-pre-vote-only.log")));
-    assert_eq!(stuck, ["– | none | end of log | at least 4.0 s | timeout waiting for the leader"]);
+    assert_eq!(stuck, ["– | none | end of log | unknown (4.0 s on a1c0ffee00000001) | timeout waiting for the leader"]);
 }
 
 #[test]

@@ -22,11 +22,11 @@ fn l01_l17_l18_etcd_json_has_the_known_elections() {
     let import = import(&cluster("etcd-json"));
     let expected = [
         "2 | n2 | 23:00:57.950 | – | cluster start",
-        "3 | n1 | 23:01:02.095 | 1.0 s | connection to n2 lost",
-        "4 | n2 | 23:01:10.473 | at least 7 ms | timeout waiting for n1",
-        "5 | n3 | 23:01:16.615 | 12 ms | n2 transferred leadership",
-        "6 | n1 | 23:01:31.187 | 12.5 s | connection to n3 lost; no quorum without n1, n3",
-        "7 | n3 | 23:01:51.387 | 21 ms | n1 shut down and transferred leadership",
+        "3 | n1 | 23:01:02.095 | 1.0 s to 4.2 s | connection to n2 lost",
+        "4 | n2 | 23:01:10.473 | 4 ms to 5.3 s | timeout waiting for n1",
+        "5 | n3 | 23:01:16.615 | 1 ms to 12 ms | n2 transferred leadership",
+        "6 | n1 | 23:01:31.187 | 12.4 s to 14.6 s | connection to n3 lost; no quorum without n1, n3",
+        "7 | n3 | 23:01:51.387 | 10 ms to 21 ms | n1 shut down and transferred leadership",
     ];
     assert_eq!(table(&import), expected);
     let rows = &report(&import)[0].elections;
@@ -42,12 +42,12 @@ fn l01_l17_l18_etcd_json_has_the_known_elections() {
 fn l07_etcd_text_has_the_known_elections() {
     let expected = [
         "2 | n2 | 23:00:59 | – | cluster start",
-        "3 | n3 | 23:01:03 | about 1 s | connection to n2 lost",
-        "4 | n2 | 23:01:12 | unknown | timeout waiting for n3",
-        "5 | n3 | 23:01:18 | under 1 s | n2 transferred leadership",
-        "6 | n3 | 23:01:32 | about 12 s | connection to n3 lost; no quorum without n1, n3",
-        "15 | n1 | 23:01:34 | about 2 s | n3 stepped down: n2 had a higher term",
-        "16 | n2 | 23:01:43 | under 1 s | n1 shut down and transferred leadership",
+        "3 | n3 | 23:01:03 | at most 5 s | connection to n2 lost",
+        "4 | n2 | 23:01:12 | at most 7 s | timeout waiting for n3",
+        "5 | n3 | 23:01:18 | at most 1 s | n2 transferred leadership",
+        "6 | n3 | 23:01:32 | 11 s to 15 s | connection to n3 lost; no quorum without n1, n3",
+        "15 | n1 | 23:01:34 | 1 s to 3 s | n3 stepped down: n2 had a higher term",
+        "16 | n2 | 23:01:43 | at most 1 s | n1 shut down and transferred leadership",
     ];
     assert_eq!(table(&import(&cluster("etcd-text"))), expected);
 }
@@ -56,9 +56,9 @@ fn l07_etcd_text_has_the_known_elections() {
 fn l10_consul_has_the_known_elections() {
     let expected = [
         "2 | n1 | 23:01:31.509 | – | cluster start",
-        "5 | n2 | 23:01:46.153 | at least 2.3 s | timeout waiting for n1",
-        "7 | n3 | 23:02:05.138 | at least 1.5 s | timeout waiting for n2",
-        "9 | n1 | 23:02:17.514 | 3.0 s | n3 shut down",
+        "5 | n2 | 23:01:46.153 | 2.2 s to 14.4 s | timeout waiting for n1",
+        "7 | n3 | 23:02:05.138 | 1.4 s to 19.0 s | timeout waiting for n2",
+        "9 | n1 | 23:02:17.514 | 3.0 s to 3.1 s | n3 shut down",
     ];
     assert_eq!(table(&import(&cluster("consul"))), expected);
 }

@@ -5,6 +5,7 @@ mod clusters;
 mod files;
 mod formats;
 mod mutations;
+mod outages;
 mod student;
 mod tikv;
 

@@ -1,5 +1,6 @@
 //! Projections of the run.
 
+pub mod duration;
 pub mod panels;
 pub mod replay;
 pub mod report;

@@ -1,6 +1,7 @@
 //! The state table, sequence diagram and time axis for an imported log.
 
-use super::replay::{describe, duration, ids, role_and_term, rpc, short_name, silent, words};
+use super::duration::duration;
+use super::replay::{describe, ids, role_and_term, rpc, short_name, silent, words};
 use crate::app::common::view::wording::language;
 use crate::app::node_table::view::variables::{StateCell, StateTable, Variable};
 use crate::app::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
@@ -142,7 +143,13 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &Reigns) -> Axis {
         })
     };
     let outages = replay.elections.iter().filter_map(|election| {
-        let length_us = election.leaderless_us(&replay.trace.events).filter(|&us| us > reigns.until_us / 40)?;
+        // After a restart of the whole cluster, the first sign is near the end of the outage.
+        let longest = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
+        let longest = longest.filter(|it| replay.trace.events[it.from].what.is_pause());
+        let length_us =
+            longest.map(|it| it.length_us(&replay.trace.events)).or(election.leaderless_us(&replay.trace.events));
+        let length_us =
+            length_us.filter(|&us| us > reigns.until_us / 40 && election.shortest.or(election.longest).is_some())?;
         let (end_us, text) = (replay.trace.events[election.event].at_us, duration(&replay.trace, clock, election)?);
         Some(((end_us - length_us, end_us), [label!("trace-outage", duration = text.as_str()), text]))
     });

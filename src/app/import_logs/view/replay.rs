@@ -10,7 +10,7 @@ use crate::executor::in_order;
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
 use crate::text::{Sentence, Words, capital, fluent, log_event};
-use crate::trace::{Cause, Clock, Election, Flying, Format, Kind, Message, Mind, Replay, Trace};
+use crate::trace::{Flying, Format, Kind, Message, Mind, Replay, Trace};
 use crate::{label, tr};
 use std::rc::Rc;
 
@@ -37,27 +37,6 @@ pub(crate) fn node_name(trace: &Trace, id: ReplicaId) -> String {
 
 fn names(trace: &Trace) -> Vec<String> {
     (0..).map(ReplicaId).take(trace.names.len()).map(|id| node_name(trace, id)).collect()
-}
-
-/// The time without a leader before an election, no more precisely than the log shows it.
-#[must_use]
-pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Option<String> {
-    let (is_coarse, ms) = (clock?.is_coarse(), election.leaderless_us(&trace.events)? / 1000);
-    let second = |event: usize| trace.events[event].at_us / 1_000_000;
-    let seconds = if is_coarse { second(election.event) - second(election.cause_event?) } else { ms / 1000 };
-    // A leader that stalls or crashes silently is gone for some time before any line shows it.
-    let is_lower_bound = election.leader.is_none()
-        || matches!(election.cause, Cause::Timeout | Cause::Unknown | Cause::Restart | Cause::QuorumLost);
-    let text = match seconds {
-        0 if is_coarse => return (!is_lower_bound).then(|| label!("trace-under", duration = "1 s")),
-        0 => format!("{ms} ms"),
-        1..120 if is_coarse => format!("{seconds} s"),
-        1..120 => format!("{}.{} s", (ms + 50) / 1000, (ms + 50) / 100 % 10),
-        120..7200 => format!("{} min {} s", seconds / 60, seconds % 60),
-        _ => format!("{} h {} min", seconds / 3600, seconds / 60 % 60),
-    };
-    let text = if is_coarse { label!("trace-roughly", duration = text) } else { text };
-    Some(if is_lower_bound { label!("trace-at-least", duration = text) } else { text })
 }
 
 pub(crate) fn silent() -> &'static str {
@@ -266,7 +245,8 @@ pub fn reigns(replay: &Replay) -> Reigns {
     let grain_us = ends_us / MARKS + 1;
     for (place, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
-        let end_us = replay.elections.get(place + 1).map_or(ends_us, |next| at(next.cause_event.unwrap_or(next.event)));
+        let next = replay.elections.get(place + 1).map(|next| next.cause_event.unwrap_or(next.event));
+        let end_us = election.unknown_from.or(next).map_or(ends_us, at);
         match line.reigns.last_mut() {
             Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * grain_us => last.span_us.1 = end_us,
             _ => {

@@ -1,11 +1,14 @@
 //! The report on imported logs that the page, the command and the package share.
 
-use super::replay::{duration, node_name, plain, trace_words};
+use super::duration::{Side, bound_us, duration};
+use super::replay::{node_name, plain, trace_words};
 use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
-use crate::trace::{Cause, Clock, Coverage, Election, Fault, Import, Section, Trace, elections, evidence, judge};
+use crate::trace::{
+    Cause, Clock, Coverage, Election, Fault, Import, Interval, Section, Trace, elections, evidence, judge,
+};
 use serde::Serialize;
 use std::fmt;
 
@@ -40,6 +43,14 @@ pub fn place(file: &str, line: u32) -> String {
     if file.is_empty() { language().line(line) } else { format!("{file}:{line}") }
 }
 
+/// The two lines between which a bound is measured.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct CitedInterval {
+    pub from: Citation,
+    pub to: Citation,
+}
+
 /// A row of the election table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
@@ -52,10 +63,17 @@ pub struct ElectionRow {
     /// A stable code.
     pub cause: &'static str,
     pub cause_text: String,
-    /// Since the first sign of the cause.
+    /// Since the first sign of the cause. This is an estimate, not a bound.
     pub leaderless_ms: Option<f64>,
     /// Since the first node gave up on the previous leader.
     pub since_detection_ms: Option<f64>,
+    /// The bounds of the time without a leader, and their lines.
+    pub leaderless_min_ms: Option<f64>,
+    pub leaderless_max_ms: Option<f64>,
+    pub min_between: Option<CitedInterval>,
+    pub max_between: Option<CitedInterval>,
+    /// Whether elections may be missing between the previous row and this one.
+    pub may_follow_unlisted: bool,
     pub at: Citation,
     pub cause_at: Option<Citation>,
     /// The row as text, in the order of [`columns`].
@@ -92,7 +110,18 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
         Cause::QuorumLost => ("quorum_lost", label!("trace-cause-quorum-lost", leader = leader)),
         Cause::Restart => ("restart", label!("trace-cause-restart", leader = leader)),
         Cause::HigherTerm(peer) => {
-            ("higher_term", label!("trace-cause-higher-term", leader = leader, peer = node_name(trace, peer)))
+            let peer =
+                if election.previous == Some(peer) { label!("trace-other-node") } else { node_name(trace, peer) };
+            ("higher_term", label!("trace-cause-higher-term", leader = leader, peer = peer))
+        }
+        Cause::ClusterRestart(nodes) if nodes.len() as usize == trace.names.len() && nodes.len() > 2 => {
+            ("cluster_restart", label!("trace-cause-all-restarted"))
+        }
+        Cause::ClusterRestart(nodes) => {
+            ("cluster_restart", label!("trace-cause-nodes-restarted", nodes = node_names(trace, nodes)))
+        }
+        Cause::ForcedNewCluster(node) => {
+            ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }
     };
     match election.missing_quorum {
@@ -120,10 +149,19 @@ impl ElectionRow {
                 (.., time) => time.clone().unwrap_or_else(|| label!("trace-unknown")),
             },
             duration(trace, clock, election).unwrap_or_else(unknown),
-            cause_text.clone(),
+            if election.may_follow_unlisted {
+                label!("trace-after-unlisted", cause = cause_text.as_str())
+            } else {
+                cause_text.clone()
+            },
         ];
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
         let ms = |us: Option<u64>| clock.and(us).map(|us| us as f64 / 1e3);
+        let bound = |interval: Option<Interval>, side| ms(Some(bound_us(trace, clock?, interval?, side)));
+        let cite = |event| Citation::new(import, trace, event);
+        let between = |interval: Option<Interval>| {
+            clock.and(interval).map(|it| CitedInterval { from: cite(it.from), to: cite(it.to) })
+        };
         Self {
             term: election.term,
             leader,
@@ -133,8 +171,13 @@ impl ElectionRow {
             cause_text,
             leaderless_ms: ms(election.leaderless_us(&trace.events)),
             since_detection_ms: ms(election.since_detection_us(&trace.events)),
-            at: Citation::new(import, trace, election.event),
-            cause_at: election.cause_event.map(|event| Citation::new(import, trace, event)),
+            leaderless_min_ms: bound(election.shortest, Side::Lower),
+            leaderless_max_ms: bound(election.longest, Side::Upper),
+            min_between: between(election.shortest),
+            max_between: between(election.longest),
+            may_follow_unlisted: election.may_follow_unlisted,
+            at: cite(election.event),
+            cause_at: election.cause_event.map(cite),
             cells,
         }
     }
@@ -178,7 +221,10 @@ pub struct Unchecked {
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
     let total = elections.iter().filter(|election| election.leader.is_some()).count();
     let (count, absent) = (total.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
+    let ends_unknown = elections.last().is_some_and(|last| last.unknown_from.is_some());
+    let is_incomplete = ends_unknown || elections.iter().any(|election| election.may_follow_unlisted);
     let partial = [
+        is_incomplete.then(|| ("elections", label!("trace-unchecked-elections"))),
         (!absent.is_empty()).then(|| ("nodes", label!("trace-unchecked-nodes", nodes = node_names(trace, absent)))),
         (count > 0).then(|| ("majority", label!("trace-unchecked-majority", count = count, total = total))),
     ];

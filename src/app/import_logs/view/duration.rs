@@ -1,0 +1,62 @@
+//! The time without a leader, no more precisely than the log shows it.
+
+use super::replay::node_name;
+use crate::label;
+use crate::trace::{Clock, Election, Interval, Trace};
+
+const MS_US: u64 = 1_000;
+const SECOND_US: u64 = 1_000_000;
+
+/// The side to which an uncertain length is moved, so that it remains a bound.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Side {
+    Lower,
+    Upper,
+}
+
+/// The length of an interval. With whole seconds in the log, each of its ends may be up to a second later.
+pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, side: Side) -> u64 {
+    if !clock.is_coarse() {
+        return interval.length_us(&trace.events);
+    }
+    let second = |event: usize| trace.events[event].at_us / SECOND_US;
+    let seconds = second(interval.to).saturating_sub(second(interval.from));
+    SECOND_US * if side == Side::Lower { seconds.saturating_sub(1) } else { seconds + 1 }
+}
+
+fn text(us: u64, clock: Clock, side: Side) -> String {
+    let unit_us = match us / SECOND_US {
+        0 => MS_US,
+        1..120 => 100 * MS_US,
+        120..7200 => SECOND_US,
+        _ => 60 * SECOND_US,
+    };
+    let ms = if side == Side::Lower { us / unit_us } else { us.div_ceil(unit_us) } * unit_us / MS_US;
+    match ms / 1000 {
+        0 => format!("{ms} ms"),
+        seconds @ 1..120 if clock.is_coarse() => format!("{seconds} s"),
+        seconds @ 1..120 => format!("{seconds}.{} s", ms / 100 % 10),
+        seconds @ 120..7200 => format!("{} min {} s", seconds / 60, seconds % 60),
+        seconds => format!("{} h {} min", seconds / 3600, seconds / 60 % 60),
+    }
+}
+
+/// The bounds of the time without a leader before an election, or else that time on a single node.
+#[must_use]
+pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Option<String> {
+    let clock = clock?;
+    let bound = |interval: Option<Interval>, side| {
+        let us = bound_us(trace, clock, interval?, side);
+        (side == Side::Upper || us >= MS_US).then(|| text(us, clock, side))
+    };
+    Some(match (bound(election.shortest, Side::Lower), bound(election.longest, Side::Upper)) {
+        (Some(shortest), Some(longest)) if shortest == longest => shortest,
+        (Some(shortest), Some(longest)) => label!("trace-between", shortest = shortest, longest = longest),
+        (Some(shortest), None) => label!("trace-at-least", duration = shortest),
+        (None, Some(longest)) => label!("trace-at-most", duration = longest),
+        (None, None) => {
+            let node = node_name(trace, trace.events[election.on_one_node?.from].node);
+            label!("trace-on-one-node", duration = bound(election.on_one_node, Side::Lower)?, node = node)
+        }
+    })
+}

@@ -1,0 +1,269 @@
+//! The shortest and the longest outage that the lines allow, however the files were cut.
+//!
+//! The shortest runs from a line that proves the end of the old leadership to one that proves that the new one has not
+//! begun, and only if no other leader can have come between. One node without a leader proves nothing: it may be
+//! isolated. The longest runs from the last line that shows the old leader in office to the first that shows the new one.
+//!
+//! Both assume that the clocks agree, and that a leader which logs no trouble is in office until it shuts down, hands
+//! over, or writes its last line before a restart.
+
+use super::cause::Explanation;
+use super::history::{History, TIMEOUT_MAX_US, is_start};
+use super::signs::{Signs, abdication};
+use super::victories::Victory;
+use super::{Cause, Interval};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::import::Format;
+use crate::trace::line::{Event, Note, What};
+
+/// What one node's own lines prove at the end of an outage.
+#[derive(Clone, Copy, Default)]
+struct Absence {
+    /// Since this event, it has not supported the old leader.
+    left: Option<usize>,
+    /// Whether it has a later term, so that it cannot return to the old leader.
+    is_final: bool,
+    /// The event in which it lost the old leader, unless its own restart was the reason.
+    lost: Option<usize>,
+    /// Since this event, it has had no leader at all.
+    searching: Option<usize>,
+    /// Whether its vote requests to the old leader failed.
+    has_missed_leader: bool,
+    last_event: usize,
+}
+
+impl Absence {
+    fn read(&mut self, history: &History<'_>, signs: &Signs, place: usize) {
+        let event = &history.events[place];
+        let Event { what, now, .. } = event;
+        let is_campaigning = matches!(now.role, Some(RoleKind::Prospective | RoleKind::Candidate));
+        let had_leader = now.leader.is_some() && !is_campaigning
+            || matches!(what, What::Note(Note::Follows | Note::Timeout { leader: Some(_) }));
+        if had_leader || *what == What::Note(Note::Gap) && !self.is_final {
+            *self = Self::default();
+        }
+        match *what {
+            What::Note(Note::Gap) => self.searching = None,
+            // It reports a change of leader some time afterwards.
+            What::Note(Note::Announced) => {}
+            What::Note(Note::Unreachable(peer)) if signs.leader == Some(peer) => self.lose(place),
+            What::Note(Note::Reachable(peer)) if signs.leader == Some(peer) && self.searching.is_none() => {
+                *self = if self.is_final { *self } else { Self::default() };
+            }
+            What::Note(Note::RequestFailed(peer)) => self.has_missed_leader |= signs.leader == Some(peer),
+            What::Note(Note::Timeout { .. }) => {
+                self.lose(place);
+                self.search(place);
+            }
+            _ if had_leader => {}
+            What::Stop | What::Note(Note::LostLeader(_) | Note::QuorumLost) => self.search(place),
+            _ if is_campaigning => self.search(place),
+            _ if history.names_leaders && (is_start(event) || now.role == Some(RoleKind::Unattached)) => {
+                self.search(place);
+            }
+            _ if !history.names_leaders && (is_start(event) || now.role == Some(RoleKind::Follower)) => {
+                // A hashicorp/raft candidate that becomes a follower without a leader has seen a later term.
+                let was_candidate = self.searching.take().is_some() && !is_start(event);
+                self.is_final |= was_candidate && history.format == Format::Hashicorp;
+                *self = if self.is_final { *self } else { Self::default() };
+            }
+            _ => {}
+        }
+        // The term of a hashicorp/raft candidate may be that of a pre-vote.
+        let is_real_term = history.format != Format::Hashicorp && now.role != Some(RoleKind::Prospective);
+        if is_real_term && signs.term().is_some() && now.term > signs.term() {
+            (self.left, self.is_final) = (self.left.or(Some(place)), true);
+        }
+        self.last_event = place;
+    }
+
+    fn lose(&mut self, place: usize) {
+        if self.left.is_none() {
+            (self.left, self.lost) = (Some(place), Some(place));
+        }
+    }
+
+    fn search(&mut self, place: usize) {
+        self.left.get_or_insert(place);
+        self.searching.get_or_insert(place);
+    }
+}
+
+/// The period before one row of the election table.
+pub(super) struct Outage<'a> {
+    history: &'a History<'a>,
+    signs: &'a Signs,
+    explanation: &'a Explanation,
+    victory: Option<Victory>,
+    absences: Vec<Absence>,
+}
+
+impl<'a> Outage<'a> {
+    pub(super) fn new(
+        history: &'a History<'a>,
+        signs: &'a Signs,
+        explanation: &'a Explanation,
+        victory: Option<Victory>,
+    ) -> Self {
+        let mut absences = vec![Absence::default(); signs.witnesses.len()];
+        for place in signs.start..victory.map_or(history.events.len(), |it| it.event) {
+            absences[history.events[place].node.index()].read(history, signs, place);
+        }
+        Self { history, signs, explanation, victory, absences }
+    }
+
+    fn voters(&self) -> impl Iterator<Item = (ReplicaId, &Absence)> {
+        self.signs.electorate.voters.iter().map(|node| (node, &self.absences[node.index()]))
+    }
+
+    fn is_next_term(&self) -> bool {
+        let terms = self.signs.term().zip(self.victory.and_then(|it| it.term));
+        terms.is_some_and(|(old, new)| old.checked_add(1) == Some(new))
+    }
+
+    /// Whether any leader between two events would have left a line in the log.
+    fn is_watched(&self, from: usize, to: usize) -> bool {
+        let electorate = self.signs.electorate;
+        let covered: ReplicaSet =
+            electorate.voters.iter().filter(|&node| self.history.covers(node, from, to)).collect();
+        // The log of a leader that stopped for good just ends. The winner looked for it all the time, and in vain.
+        let winner = self.victory.map(|it| self.absences[it.leader.index()]);
+        let is_gone = winner.is_some_and(|it| {
+            it.has_missed_leader && it.searching.is_some_and(|since| self.history.is_near(from, since))
+        });
+        let is_known = |node: ReplicaId| covered.contains(node) || is_gone && self.signs.leader == Some(node);
+        electorate.is_fully_named() && electorate.voters.iter().all(is_known)
+            || self.history.names_leaders && covered.len() as usize >= electorate.blocking
+    }
+
+    pub(super) fn may_follow_unlisted(&self) -> bool {
+        let terms = self.signs.term().zip(self.victory.and_then(|it| it.term));
+        let from = self.explanation.first_sign.unwrap_or(self.signs.start);
+        self.signs.is_after_unlisted
+            || terms.is_some_and(|(old, new)| new.saturating_sub(old) > 1)
+                && !self.is_watched(from, self.explanation.event)
+    }
+
+    /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and no node kept looking.
+    pub(super) fn is_stale(&self, sign: usize) -> bool {
+        let (history, end) = (self.history, self.explanation.event);
+        let search = self.absences.iter().filter_map(|it| it.searching).min().unwrap_or(end);
+        let falls_silent = || (sign..end).any(|place| history.elapsed_us(place, place + 1) > TIMEOUT_MAX_US);
+        !self.is_next_term() && !self.is_watched(sign, end) && (!history.is_near(sign, search) || falls_silent())
+    }
+
+    pub(super) fn shortest(&self) -> Option<Interval> {
+        let Some(victory) = self.victory else { return self.shortest_at_end() };
+        self.explanation.first_sign?;
+        let to = if victory.is_exact { victory.event } else { self.before_any_vote(victory)? };
+        let from = [self.leader_left(), self.followers_left(to), self.leader_crashed()].into_iter().flatten().min()?;
+        let is_only_outage = victory.is_exact && self.is_next_term() || self.is_watched(from, to);
+        (from < to && is_only_outage).then_some(Interval { from, to })
+    }
+
+    /// The first event in the winner's term. The election comes later if a blocking number of logs is complete.
+    fn before_any_vote(&self, victory: Victory) -> Option<usize> {
+        let events = self.history.events;
+        let first = (self.signs.start..=victory.event).find(|&place| events[place].now.term >= victory.term)?;
+        let is_prompt = self.history.names_leaders && events[first].what != What::Note(Note::Announced);
+        (is_prompt && victory.term.is_some()).then_some(first)
+    }
+
+    /// The time in which a blocking number of voters was looking for a leader.
+    fn shortest_at_end(&self) -> Option<Interval> {
+        let mut all: Vec<_> = self.voters().filter_map(|(_, it)| Some((it.last_event, it.searching?))).collect();
+        all.sort_unstable();
+        let latest = &all[all.len().checked_sub(self.signs.electorate.blocking)?..];
+        let (from, to) = (latest.iter().map(|it| it.1).max()?, latest[0].0);
+        (from < to).then_some(Interval { from, to })
+    }
+
+    /// The old leader's first line out of office. While it shuts down, it leads until its output ends.
+    fn leader_left(&self) -> Option<usize> {
+        let (first, _) = self.signs.abdication?;
+        let own = self.history.events_from(self.signs.leader?, first);
+        let has_left = |event: &Event| match event.what {
+            What::Note(Note::ShuttingDown) => false,
+            What::Note(Note::Pause { .. }) => true,
+            _ => abdication(event).is_some(),
+        };
+        own.take_while(|it| it.0 < self.explanation.event).find(|it| has_left(it.1)).map(|it| it.0)
+    }
+
+    /// The event from which a blocking number of voters no longer supported the old leader.
+    fn followers_left(&self, to: usize) -> Option<usize> {
+        let left = |(node, it): (ReplicaId, &Absence)| {
+            it.left.filter(|&left| it.is_final || self.history.covers(node, left, to))
+        };
+        let mut all: Vec<_> = self.voters().filter_map(left).collect();
+        all.sort_unstable();
+        all.get(self.signs.electorate.blocking.checked_sub(1)?).copied()
+    }
+
+    /// The event in which a follower lost a leader that logged nothing more until it restarted.
+    ///
+    /// A running leader of etcd or hashicorp/raft would have logged the loss too. Kafka's leader does not.
+    fn leader_crashed(&self) -> Option<usize> {
+        let history = self.history;
+        let pause = self.signs.pause.filter(|_| history.format != Format::Kafka)?;
+        let What::Note(Note::Pause { ms }) = history.events[pause].what else { return None };
+        let is_during = |node: ReplicaId, lost: usize| {
+            pause < lost && history.elapsed_us(pause, lost) / 1000 < ms && history.covers(node, pause, lost)
+        };
+        let has_restarted = |node: ReplicaId| self.signs.witnesses[node.index()].started.is_some();
+        self.voters()
+            .filter_map(|(node, it)| it.lost.filter(|&lost| is_during(node, lost) && !has_restarted(node)))
+            .min()
+    }
+
+    pub(super) fn longest(&self) -> Option<Interval> {
+        let (to, sign) = (self.victory?.event, self.explanation.first_sign);
+        let from = self.decision().or_else(|| self.last_in_office(sign.unwrap_or(to)))?;
+        // Followers that were running would have noticed earlier. The bound is then true, but far too wide to be of use.
+        let was_down = self.explanation.cause == Cause::Restart || self.explanation.cause.is_of_cluster();
+        (was_down || self.history.elapsed_us(from, sign.unwrap_or(to)) <= TIMEOUT_MAX_US)
+            .then_some(Interval { from, to })
+    }
+
+    /// The line in which the leader began to shut down or hand over, or the shutdown of a follower just before it.
+    fn decision(&self) -> Option<usize> {
+        let (history, signs) = (self.history, self.signs);
+        let place = self.explanation.first_sign.filter(|_| self.explanation.is_voluntary && !signs.was_cut_off)?;
+        // A shutdown line without a timestamp may have the time of the next start.
+        if signs.leader_started.is_some_and(|start| history.elapsed_us(place, start) == 0) {
+            return None;
+        }
+        let down =
+            signs.witnesses.iter().filter_map(|it| it.shut_down.filter(|_| it.started.is_none_or(|up| up > place)));
+        down.filter(|&earlier| history.is_near(earlier, place)).chain([place]).min()
+    }
+
+    /// The last line before `end` that shows the old leader in office.
+    fn last_in_office(&self, end: usize) -> Option<usize> {
+        let (history, signs) = (self.history, self.signs);
+        let elected = signs.elected?;
+        let shows_leader = |&place: &usize| {
+            let Event { node, what, now, .. } = &history.events[place];
+            let is_same_term = now.term.is_none() || now.term == elected.term;
+            // A node may name a leader that it only remembers, except where it logs this on the leader's message.
+            let is_contact = matches!(history.format, Format::Etcd | Format::Hashicorp) && *what == What::State;
+            signs.pause == Some(place)
+                || is_same_term
+                    && *node == elected.leader
+                    && now.role == Some(RoleKind::Leader)
+                    && place == elected.event
+                || is_same_term && is_contact && now.leader == Some(elected.leader)
+        };
+        (elected.event..end).rev().find(shows_leader)
+    }
+
+    pub(super) fn on_one_node(&self) -> Option<Interval> {
+        let sign = self.explanation.first_sign.filter(|_| self.explanation.cause != Cause::Unknown)?;
+        let interval = |(node, it): (ReplicaId, &Absence)| {
+            let victory = self.victory.filter(|victory| self.history.events[victory.event].node == node);
+            let to = if self.victory.is_some() { victory?.event } else { it.last_event };
+            Some(Interval { from: it.searching?, to }).filter(|it| sign <= it.from && it.from < to)
+        };
+        (0..).map(ReplicaId).zip(&self.absences).filter_map(interval).max_by_key(|it| it.length_us(self.history.events))
+    }
+}

@@ -1,0 +1,102 @@
+//! What a trace shows about each node as a whole: which periods its log covers, and what its system logs.
+
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::trace::import::{Format, Trace};
+use crate::trace::line::{Event, Note, What};
+
+/// Signs that are further apart than this belong to different incidents.
+pub(super) const INCIDENT_US: u64 = 10_000_000;
+/// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
+pub(super) const TIMEOUT_MAX_US: u64 = 120_000_000;
+/// How many events a start may log before the one that marks it.
+const START_EVENTS: usize = 6;
+
+/// The voters during one election.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Electorate {
+    /// The voters that the log names. There may be more.
+    pub voters: ReplicaSet,
+    /// Every majority includes one of any this many voters.
+    pub blocking: usize,
+}
+
+impl Electorate {
+    pub(super) fn is_fully_named(self) -> bool {
+        self.voters.len() as usize + 1 >= 2 * self.blocking
+    }
+}
+
+/// How many voters must fail for the others to lose their majority.
+pub(super) const fn blocking(voters: ReplicaSet) -> usize {
+    voters.len().div_ceil(2) as usize
+}
+
+pub(super) const fn is_start(event: &Event) -> bool {
+    matches!(event.what, What::Start | What::Note(Note::Initializing | Note::NewServer | Note::ForcedNewCluster))
+}
+
+pub(super) struct History<'a> {
+    pub events: &'a [Event],
+    pub format: Format,
+    pub nodes: ReplicaSet,
+    /// The nodes that have lines in the log.
+    pub authors: ReplicaSet,
+    /// Whether a follower logs each leader that it accepts. Otherwise a quiet follower may have any leader, or none.
+    pub names_leaders: bool,
+    /// For each node, its events, and those of them before which lines may be missing.
+    own: Vec<(Vec<usize>, Vec<usize>)>,
+}
+
+impl<'a> History<'a> {
+    pub(super) fn new(trace: &'a Trace) -> Self {
+        let (events, format) = (trace.events.as_slice(), trace.format);
+        let mut own = vec![(Vec::new(), Vec::new()); trace.names.len()];
+        for (place, event) in events.iter().enumerate() {
+            let (all, gaps) = &mut own[event.node.index()];
+            all.push(place);
+            gaps.extend((event.what == What::Note(Note::Gap)).then_some(place));
+        }
+        Self {
+            events,
+            format,
+            nodes: (0..).map(ReplicaId).take(own.len()).collect(),
+            authors: events.iter().map(|event| event.node).collect(),
+            names_leaders: matches!(format, Format::Etcd | Format::Kafka)
+                && events.iter().any(|event| event.now.leader.is_some()),
+            own,
+        }
+    }
+
+    pub(super) fn elapsed_us(&self, earlier: usize, later: usize) -> u64 {
+        self.events[later].at_us.saturating_sub(self.events[earlier].at_us)
+    }
+
+    pub(super) fn is_near(&self, earlier: usize, later: usize) -> bool {
+        self.elapsed_us(earlier, later) <= INCIDENT_US
+    }
+
+    /// The node's events from `place` on.
+    pub(super) fn events_from(&self, node: ReplicaId, place: usize) -> impl Iterator<Item = (usize, &Event)> {
+        let all = &self.own[node.index()].0;
+        all[all.partition_point(|&event| event < place)..].iter().map(|&event| (event, &self.events[event]))
+    }
+
+    /// Whether the log has all that the node logged between two events.
+    pub(super) fn covers(&self, node: ReplicaId, from: usize, to: usize) -> bool {
+        let (all, gaps) = &self.own[node.index()];
+        let next_gap = gaps.get(gaps.partition_point(|&gap| gap <= from));
+        let next = self.events_from(node, to).next();
+        all.first().is_some_and(|&first| first <= from)
+            && next.is_some_and(|(next, _)| next_gap.is_none_or(|&gap| gap > next))
+    }
+
+    /// Whether the next thing that the node's log shows from `place` on is a start.
+    pub(super) fn starts_next(&self, node: ReplicaId, place: usize) -> bool {
+        let is_preliminary = |event: &Event| match event.what {
+            What::State => event.now.role.is_none() && event.now.term.is_none(),
+            _ => matches!(event.what, What::Stop | What::Note(Note::Pause { .. } | Note::Unreachable(_))),
+        };
+        let mut next = self.events_from(node, place).take(START_EVENTS);
+        next.find(|(_, event)| !is_preliminary(event)).is_some_and(|(_, event)| is_start(event))
+    }
+}

@@ -1,0 +1,333 @@
+//! Collects the signs that a leadership ended. Signs that a later line revokes are forgotten.
+
+use super::Cause;
+use super::history::{Electorate, History, TIMEOUT_MAX_US, blocking, is_start};
+use super::victories::Victory;
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::import::Format;
+use crate::trace::line::{Event, Note, What};
+
+/// What one follower logged since it last had the leader.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Witness {
+    pub disconnected: Option<usize>,
+    pub gave_up: Option<usize>,
+    pub timeouts: u32,
+    campaigns: u32,
+    /// After a restart, the time at which it gives up says nothing about the leader.
+    pub has_restarted: bool,
+    pub shut_down: Option<usize>,
+    pub started: Option<usize>,
+    /// Whether it failed in several elections before it restarted.
+    pub was_stuck: bool,
+    pub last_event: Option<usize>,
+}
+
+impl Witness {
+    pub(super) fn first_sign(&self) -> Option<usize> {
+        self.disconnected.into_iter().chain(self.gave_up).min()
+    }
+
+    pub(super) fn rounds(&self) -> u32 {
+        self.timeouts.max(self.campaigns)
+    }
+}
+
+/// The signs between one election and the next.
+#[derive(Default)]
+pub(super) struct Signs {
+    /// The first event that concerns this leadership.
+    pub start: usize,
+    pub leader: Option<ReplicaId>,
+    /// Its election, if the table has it.
+    pub elected: Option<Victory>,
+    /// Whether a line shows that a leader without a row was in office since the previous row.
+    pub is_after_unlisted: bool,
+    /// If so, the first sign that the leader of the previous row was out of office.
+    pub listed_end: Option<usize>,
+    pub electorate: Electorate,
+    pub witnesses: Vec<Witness>,
+    /// The nodes that became followers, in a system where they then do not log whether they find a leader.
+    pub quiet: ReplicaSet,
+    /// The first line in which the leader gives up its role.
+    pub abdication: Option<(usize, Cause)>,
+    /// The leader's last line before it restarted, if it was still in office.
+    pub pause: Option<usize>,
+    pub leader_started: Option<usize>,
+    /// Whether the leader could not reach a majority when it gave up.
+    pub was_cut_off: bool,
+    /// The start of a transfer that is not known to have failed.
+    pub transfer: Option<usize>,
+    pub is_transferred: bool,
+    pub forced: Option<usize>,
+    pub missing_quorum: Option<ReplicaSet>,
+    pub has_startup: bool,
+}
+
+impl Signs {
+    pub(super) fn term(&self) -> Option<u32> {
+        self.elected?.term
+    }
+}
+
+/// What a node has logged about its peers, across elections.
+#[derive(Clone, Copy, Default)]
+struct Peers {
+    voters: ReplicaSet,
+    unreachable: ReplicaSet,
+    /// The votes that it counted in its latest campaign.
+    tally: u32,
+    /// What it had logged before it returned to a leader that it may only remember.
+    before_return: Option<Witness>,
+}
+
+pub(super) struct Observer<'a> {
+    history: &'a History<'a>,
+    peers: Vec<Peers>,
+    /// The leader before the current one.
+    predecessor: Option<ReplicaId>,
+}
+
+impl<'a> Observer<'a> {
+    pub(super) fn new(history: &'a History<'a>) -> Self {
+        Self { history, peers: vec![Peers::default(); history.nodes.len() as usize], predecessor: None }
+    }
+
+    /// Reads the events from one victory to the next, or from the start or to the end of the log.
+    pub(super) fn collect(&mut self, previous: Option<Victory>, next: Option<Victory>) -> Signs {
+        let events = self.history.events;
+        let start = previous.map_or(0, |it| it.event);
+        let mut signs = Signs { leader: previous.map(|it| it.leader), elected: previous, ..self.no_signs(start) };
+        let before = previous.map(|it| self.electorate(Some(it)));
+        for place in start..next.map_or(events.len(), |it| it.event) {
+            self.track_peers(&events[place]);
+            self.notice_leader(&mut signs, place);
+            self.read(&mut signs, place);
+        }
+        let after = self.electorate(next);
+        signs.electorate = Electorate { blocking: after.blocking.max(before.map_or(0, |it| it.blocking)), ..after };
+        self.peers.iter_mut().for_each(|peers| peers.before_return = None);
+        self.predecessor = signs.leader;
+        signs
+    }
+
+    fn no_signs(&self, start: usize) -> Signs {
+        Signs { start, witnesses: vec![Witness::default(); self.peers.len()], ..Signs::default() }
+    }
+
+    fn electorate(&self, victory: Option<Victory>) -> Electorate {
+        let History { format, nodes, events, .. } = *self.history;
+        let winner = victory.map(|it| &self.peers[it.leader.index()]);
+        let views = || self.peers.iter().map(|peers| peers.voters).max_by_key(|voters| voters.len());
+        let own = victory.and_then(|it| events[it.event].now.voters).into_iter().chain(winner.map(|it| it.voters));
+        // hashicorp/raft logs its configuration only at startup.
+        match own.chain(views()).find(|voters| !voters.is_empty()).filter(|_| format != Format::Hashicorp) {
+            Some(voters) => Electorate { voters, blocking: blocking(voters) },
+            None => {
+                // A real cluster has three voters unless its winner needed another number of votes.
+                let assumed = if format.is_known_system() { blocking(nodes).max(2) } else { blocking(nodes) };
+                let tally = winner.map(|it| it.tally as usize).filter(|&votes| votes > 0);
+                Electorate { voters: nodes, blocking: tally.unwrap_or(assumed) }
+            }
+        }
+    }
+
+    fn track_peers(&mut self, event: &Event) {
+        let peers = &mut self.peers[event.node.index()];
+        peers.voters = event.now.voters.filter(|voters| !voters.is_empty()).unwrap_or(peers.voters);
+        match event.what {
+            What::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => peers.unreachable.insert(peer),
+            What::Note(Note::Reachable(peer)) => peers.unreachable.remove(peer),
+            What::Note(Note::Tally(votes)) => peers.tally = votes,
+            What::Start | What::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
+                (peers.unreachable, peers.tally) = (ReplicaSet::default(), 0);
+            }
+            // Only etcd logs that a peer is reachable again.
+            _ if self.history.format != Format::Etcd
+                && matches!(event.now.role, Some(RoleKind::Follower | RoleKind::Leader)) =>
+            {
+                peers.unreachable = ReplicaSet::default();
+            }
+            _ => {}
+        }
+    }
+
+    /// Follows a line that shows who was leader without being a victory. A change of leader voids all earlier signs.
+    fn notice_leader(&self, signs: &mut Signs, place: usize) {
+        let history = self.history;
+        let event = &history.events[place];
+        let witness = signs.witnesses[event.node.index()];
+        // Whether the leader that the node had just now cannot be the one that the signs are about.
+        let has_outlived = signs.abdication.is_some_and(|(_, cause)| match witness.gave_up {
+            _ if signs.leader == Some(event.node) => true,
+            gave_up => gave_up.is_some() && cause != Cause::Shutdown,
+        });
+        // A quiet follower starts a campaign without a timeout only if a leader tells it to.
+        let is_prompted = event.now.role == Some(RoleKind::Candidate)
+            && signs.quiet.contains(event.node)
+            && witness.started.or(signs.leader_started).is_none()
+            && signs.abdication.is_none_or(|(_, cause)| cause != Cause::QuorumLost);
+        let (named, is_another) = match event.what {
+            _ if is_prompted => (None, has_outlived || witness.gave_up.is_some() && signs.transfer.is_none()),
+            What::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
+                let others_noticed = || signs.witnesses.iter().filter_map(Witness::first_sign);
+                let is_lagging = Some(leader) == self.predecessor
+                    && witness.last_event.is_none()
+                    && others_noticed().any(|sign| history.is_near(sign, place));
+                (Some(leader), has_outlived || signs.leader.is_some_and(|it| it != leader) && !is_lagging)
+            }
+            What::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, has_outlived),
+            What::Note(Note::LostLeader(leader) | Note::TimeoutNow(leader)) => (Some(leader), false),
+            What::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
+                (Some(event.node), false)
+            }
+            _ => return,
+        };
+        if is_another {
+            let first_signs = signs.witnesses.iter().filter_map(Witness::first_sign);
+            let end = first_signs.chain(signs.abdication.map(|it| it.0)).min().unwrap_or(place);
+            let listed_end = signs.listed_end.or(Some(end));
+            let transfer = Some(place).filter(|_| is_prompted);
+            *signs = Signs { leader: named, is_after_unlisted: true, listed_end, transfer, ..self.no_signs(place) };
+        } else if signs.leader.is_none() && matches!(event.what, What::Note(Note::Timeout { .. } | Note::Follows)) {
+            let is_after_unlisted = signs.is_after_unlisted || witness.gave_up.is_some() || signs.has_startup;
+            if is_after_unlisted && witness.last_event.is_some() {
+                *signs = Signs { is_after_unlisted, listed_end: signs.listed_end, ..self.no_signs(place) };
+            }
+            (signs.leader, signs.has_startup) = (named, false);
+        } else {
+            signs.leader = signs.leader.or(named);
+        }
+    }
+
+    fn read(&mut self, signs: &mut Signs, place: usize) {
+        let history = self.history;
+        let event = &history.events[place];
+        let Event { node, what, now, .. } = event;
+        signs.has_startup |= matches!(what, What::Start | What::Note(Note::NewServer)) || now.term == Some(0);
+        if *what == What::Note(Note::ForcedNewCluster) {
+            signs.forced.get_or_insert(place);
+        }
+        // A lagging node may still be reacting to the leadership before this one.
+        if now.term.is_some() && now.term < signs.term() && *what != What::Start {
+            return;
+        }
+        match *what {
+            What::Note(Note::TimeoutNow(leader)) if signs.leader == Some(leader) => self.start_transfer(signs, place),
+            _ if signs.leader == Some(*node) => self.read_leader(signs, place),
+            _ => self.read_follower(signs, place),
+        }
+        match now.role {
+            Some(RoleKind::Follower) if history.format == Format::Hashicorp => signs.quiet.insert(*node),
+            Some(_) => signs.quiet.remove(*node),
+            None if matches!(what, What::Note(Note::Timeout { .. })) => signs.quiet.remove(*node),
+            None => {}
+        }
+    }
+
+    fn start_transfer(&self, signs: &mut Signs, place: usize) {
+        signs.transfer = signs.transfer.filter(|&first| self.history.is_near(first, place)).or(Some(place));
+    }
+
+    fn read_leader(&self, signs: &mut Signs, place: usize) {
+        let event = &self.history.events[place];
+        let is_in_office = signs.abdication.is_none();
+        if is_in_office && signs.transfer.is_none() {
+            let Peers { voters, unreachable, .. } = self.peers[event.node.index()];
+            let voters = if voters.is_empty() { self.history.nodes } else { voters };
+            signs.was_cut_off = unreachable.intersection(voters).len() as usize >= blocking(voters);
+        }
+        match event.what {
+            What::Note(Note::Transfer) => self.start_transfer(signs, place),
+            What::Note(Note::Transferred) => {
+                self.start_transfer(signs, place);
+                signs.is_transferred = true;
+            }
+            What::Note(Note::TransferFailed) => (signs.transfer, signs.is_transferred) = (None, false),
+            What::Note(Note::Pause { .. }) if is_in_office && !signs.was_cut_off => {
+                signs.pause = signs.pause.or(Some(place).filter(|_| self.history.starts_next(event.node, place)));
+            }
+            _ => signs.abdication = signs.abdication.or_else(|| Some((place, abdication(event)?))),
+        }
+        if is_start(event) {
+            signs.leader_started.get_or_insert(place);
+        }
+    }
+
+    fn read_follower(&mut self, signs: &mut Signs, place: usize) {
+        let history = self.history;
+        let event = &history.events[place];
+        let (Event { node, what, now, .. }, term) = (event, signs.term());
+        let (witness, peers) = (&mut signs.witnesses[node.index()], &mut self.peers[node.index()]);
+        let is_leader = |peer: ReplicaId| signs.leader == Some(peer);
+        let is_later_term = now.term.is_none() || now.term > term;
+
+        // A running node that stopped timing out had found a leader.
+        let was_quiet = !history.names_leaders
+            && witness.last_event.is_some_and(|last| history.elapsed_us(last, place) > TIMEOUT_MAX_US)
+            && witness.shut_down.is_none_or(|it| Some(it) < witness.started)
+            && !history.starts_next(*node, place);
+        if was_quiet || matches!(what, What::Note(Note::Timeout { leader: Some(_) } | Note::Follows)) {
+            (*witness, signs.missing_quorum) = (Witness::default(), None);
+        }
+        let gives_up = match *what {
+            What::Note(Note::Unreachable(peer)) if is_leader(peer) => {
+                witness.disconnected.get_or_insert(place);
+                false
+            }
+            What::Note(Note::Reachable(peer)) if is_leader(peer) && witness.gave_up.is_none() => {
+                witness.disconnected = witness.disconnected.filter(|_| signs.abdication.is_some());
+                false
+            }
+            What::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
+                let is_prompt = witness.last_event.is_some_and(|last| history.is_near(last, place));
+                *witness = peers.before_return.take().filter(|_| is_prompt).unwrap_or(*witness);
+                false
+            }
+            What::Stop | What::Note(Note::ShuttingDown) => {
+                witness.shut_down = witness.shut_down.filter(|&it| Some(it) > witness.started).or(Some(place));
+                false
+            }
+            What::Note(Note::Timeout { .. }) => {
+                witness.timeouts += 1;
+                true
+            }
+            What::Note(Note::LostLeader(leader)) => is_leader(leader) && (is_later_term || witness.timeouts > 0),
+            What::Note(Note::Announced) => now.leader.is_none() && is_later_term,
+            _ => now.role == Some(RoleKind::Prospective) || now.role == Some(RoleKind::Candidate) && is_later_term,
+        };
+        if gives_up {
+            witness.gave_up.get_or_insert(place);
+            witness.campaigns += u32::from(now.role == Some(RoleKind::Prospective));
+        } else if now.leader.is_some_and(is_leader) && (now.term.is_none() || now.term == term) {
+            // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.
+            peers.before_return = Some(*witness).filter(|it| history.format == Format::Kafka && it.gave_up.is_some());
+            *witness = Witness::default();
+            signs.missing_quorum = signs.missing_quorum.filter(|_| peers.before_return.is_some());
+        }
+        if is_start(event) {
+            witness.has_restarted |= witness.first_sign().is_none() && now.leader.is_none();
+            witness.was_stuck |= witness.rounds() > 1 && witness.started.is_none();
+            witness.started = witness.started.filter(|&it| history.is_near(it, place)).or(Some(place));
+        }
+        if witness.rounds() > 1 && matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_))) {
+            let is_stated = !peers.voters.is_empty() && history.format != Format::Hashicorp;
+            let voters = if is_stated { peers.voters } else { history.nodes };
+            let down = peers.unreachable.intersection(voters);
+            signs.missing_quorum =
+                Some(down).filter(|_| down.len() as usize >= blocking(voters)).or(signs.missing_quorum);
+        }
+        witness.last_event = Some(place);
+    }
+}
+
+/// The reason, if a leader's line shows that it gives up its role.
+pub(super) fn abdication(event: &Event) -> Option<Cause> {
+    match event.what {
+        _ if is_start(event) => Some(Cause::Restart),
+        What::Stop | What::Note(Note::ShuttingDown) => Some(Cause::Shutdown),
+        What::Note(Note::QuorumLost) => Some(Cause::QuorumLost),
+        What::Note(Note::HigherTerm { from, .. } | Note::NewerTerm(from)) => Some(Cause::HigherTerm(from)),
+        _ => event.now.role.filter(|&role| role != RoleKind::Leader).map(|_| Cause::Unknown),
+    }
+}

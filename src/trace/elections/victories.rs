@@ -1,0 +1,47 @@
+//! Finds the leaderships that a trace shows.
+
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::import::Trace;
+use crate::trace::line::{Event, Note, What};
+use std::collections::BTreeSet;
+
+#[derive(Clone, Copy)]
+pub(super) struct Victory {
+    pub leader: ReplicaId,
+    pub term: Option<u32>,
+    pub event: usize,
+    /// Whether the event is the election itself. Other lines name a leader some time after it was elected.
+    pub is_exact: bool,
+}
+
+/// The first event that shows each leadership, in the leader's own log or in a follower's.
+pub(super) fn victories(trace: &Trace) -> Vec<Victory> {
+    let logs_roles: ReplicaSet = trace.events.iter().filter(|it| it.now.role.is_some()).map(|it| it.node).collect();
+    let (mut all, mut seen, mut leading) = (Vec::<Victory>::new(), BTreeSet::new(), ReplicaSet::default());
+    let mut highest = None;
+    for (event, Event { node, now, what, .. }) in trace.events.iter().enumerate() {
+        let (claims, led) = (now.role == Some(RoleKind::Leader), leading.contains(*node));
+        match now.role {
+            Some(RoleKind::Leader) => leading.insert(*node),
+            Some(_) => leading.remove(*node),
+            None => {}
+        }
+        // Other programs may print a new term beside the old leader.
+        let is_reliable = |leader: &ReplicaId| {
+            (trace.format.is_known_system() && now.term.is_some() || !logs_roles.contains(*leader))
+                && (now.term.is_none() || now.term >= highest)
+        };
+        let Some(leader) = claims.then_some(*node).or(now.leader.filter(is_reliable)) else { continue };
+        let is_new = match now.term {
+            Some(term) => seen.insert((term, leader)),
+            None if claims => !led,
+            None => all.last().is_none_or(|last| last.leader != leader),
+        };
+        if is_new {
+            highest = highest.max(now.term);
+            let is_exact = claims && *what != What::Note(Note::Announced);
+            all.push(Victory { leader, term: now.term, event, is_exact });
+        }
+    }
+    all
+}

@@ -1,0 +1,242 @@
+//! Follows the output of each server process, including the lines that no reader understands.
+//!
+//! Those lines matter for their times alone: they date a statement without a timestamp, and they show how long a
+//! process ran before it restarted. Most lines of a log are unrelated, so their timestamps are only compared, and are
+//! parsed when one is needed.
+
+use super::draft::Draft;
+use super::expression::Expression;
+use super::import::Format;
+use super::line::{Note, What};
+use super::readers::Reading;
+use super::timestamp::{self, Stamp};
+use std::collections::BTreeMap;
+
+/// A shorter pause is not a restart.
+const PAUSE_MIN_MS: u64 = 100;
+/// Of the pauses before a start, the last one of this length is taken for the downtime, or else the longest.
+const PAUSE_LONG_MS: u64 = 5_000;
+/// The most processes per file that are followed.
+const PROCESSES_MAX: usize = 1_000;
+
+/// A reading, and where it was found.
+#[derive(Debug)]
+pub(super) struct Entry {
+    pub line: u32,
+    pub origin: String,
+    pub may_lack_start: bool,
+    pub may_lack_end: bool,
+    pub reading: Reading,
+}
+
+/// A line with a timestamp in the layout of a known system's logger.
+#[derive(Clone, Debug, Default)]
+struct Timed {
+    line: u32,
+    /// Grows with the time, but has jumps between months.
+    ordinal_ms: u64,
+    text: String,
+    /// The offset before which the timestamp is found, unless it is a field.
+    statement: usize,
+}
+
+impl Timed {
+    fn stamp(&self) -> Option<Stamp> {
+        timestamp::of_line(&self.text, self.statement)
+    }
+}
+
+/// The ordinal of the line's timestamp, and the offset of its statement. Other programs share a journal or a terminal.
+fn logger_time(line: &str) -> Option<(u64, usize)> {
+    static TIME: Expression = Expression::new(
+        r#"(?x) "(?:ts|@timestamp)":"\d{4}-\d\d-\d\dT[\d:.]{8,}[^"]*"      # zap, hclog
+        | \d{4}[-/]\d\d[-/]\d\d[T\x20][\d:.,]{8,}\S*\x20
+          (?: [DINWEC]\x20\| | \[[A-Z]{3,5}\] | (?:INFO|WARN|ERROR)\b )     # capnslog, hclog, log4j"#,
+    );
+    let found = TIME.find(line)?;
+    let mut digits = found.as_str().bytes().skip_while(|byte| !byte.is_ascii_digit());
+    let mut number = |length| {
+        digits.by_ref().take(length).filter(u8::is_ascii_digit).fold(0, |sum, it| sum * 10 + u64::from(it - b'0'))
+    };
+    // Each field is followed by a separator.
+    let seconds = [(5, 0), (3, 12), (3, 31), (3, 24), (3, 60), (3, 60)]
+        .into_iter()
+        .fold(0, |sum, (length, base)| sum * base + number(length));
+    let statement = if found.as_str().starts_with('"') { line.find('{').unwrap_or(0) } else { found.end() };
+    Some((seconds * 1000 + number(3), statement))
+}
+
+/// Whether the line is among the first that a server prints.
+fn is_banner(line: &str) -> bool {
+    static BANNER: Expression = Expression::new(concat!(
+        "starting an etcd server|etcdmain: etcd Version|restarting (?:local )?member|Vault server configuration",
+        "|Starting (?:Nomad|Consul) agent|Registered .?kafka:type=kafka.Log4jController"
+    ));
+    BANNER.is_match(line)
+}
+
+/// The program that a syslog prefix names: `etcd` in `host etcd[71]: `.
+fn program(line: &str) -> &str {
+    let head = &line[..line.floor_char_boundary(120)];
+    let tag = head.split_once("]: ").and_then(|(tag, _)| tag.rsplit_once('['));
+    tag.filter(|(_, pid)| pid.parse::<u32>().is_ok()).and_then(|(name, _)| name.rsplit(' ').next()).unwrap_or_default()
+}
+
+#[derive(Debug, Default)]
+struct Process {
+    /// The system and group of its latest Raft statement.
+    system: Option<(Format, String)>,
+    last: Option<Timed>,
+    /// The line before the likely downtime, among those since the latest statement, and the length of the pause.
+    pause: Option<(Timed, u64)>,
+    phase: Phase,
+    /// A statement that waits for the next timestamp.
+    undated: Option<Entry>,
+    /// The peers to which requests have failed since its last other statement.
+    failing: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Phase {
+    #[default]
+    Running,
+    /// After a banner without a timestamp.
+    Announced,
+    /// From the first timestamp of a start until Raft runs. Pauses in this phase are not downtime.
+    Starting,
+}
+
+impl Process {
+    fn advance(&mut self, line: u32, text: &str, origin: &str, is_start: bool, out: &mut Vec<Entry>) {
+        if self.phase == Phase::Running && (is_start || is_banner(text)) {
+            self.phase = Phase::Announced;
+        }
+        let Some((ordinal_ms, statement)) = logger_time(text) else { return };
+        if self.undated.is_some() {
+            self.date(timestamp::of_line(text, statement), out);
+        }
+        if let Some(last) = self.last.as_mut().filter(|_| self.phase != Phase::Starting) {
+            let longest_ms = self.pause.as_ref().map_or(0, |it| it.1).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
+            match ordinal_ms.checked_sub(last.ordinal_ms) {
+                Some(ms) if ms >= longest_ms => {
+                    let pause = self.pause.get_or_insert_default();
+                    std::mem::swap(&mut pause.0, last);
+                    pause.1 = ms;
+                }
+                // Another file begins here, or the newest line comes first.
+                None if last.ordinal_ms - ordinal_ms > PAUSE_LONG_MS => self.pause = None,
+                _ => {}
+            }
+        }
+        let last = self.last.get_or_insert_default();
+        (last.line, last.ordinal_ms, last.statement) = (line, ordinal_ms, statement);
+        text.clone_into(&mut last.text);
+        if self.phase == Phase::Announced {
+            self.phase = Phase::Starting;
+            out.extend(self.pause_entry(origin));
+        }
+    }
+
+    fn pause_entry(&mut self, origin: &str) -> Option<Entry> {
+        let ((before, ms), (format, group)) = (self.pause.take()?, self.system.clone()?);
+        let time = before.stamp()?;
+        // The ordinal overstates a pause across the end of a month.
+        let until_start_ms = self.last.as_ref()?.stamp()?.local_us.abs_diff(time.local_us) / 1000;
+        let draft =
+            Draft { time: Some(time), ..Draft::default() }.with_note(Note::Pause { ms: ms.min(until_start_ms) });
+        let reading = Reading { format, group, draft };
+        Some(Entry {
+            line: before.line,
+            origin: origin.to_owned(),
+            may_lack_start: false,
+            may_lack_end: false,
+            reading,
+        })
+    }
+
+    /// Releases the undated statement with the later time of its neighbours; the newest line may come first.
+    fn date(&mut self, next: Option<Stamp>, out: &mut Vec<Entry>) {
+        let Some(mut entry) = self.undated.take() else { return };
+        let neighbours = self.last.as_ref().and_then(Timed::stamp).into_iter().chain(next);
+        entry.reading.draft.time = neighbours.max_by_key(|stamp| (stamp.scale, stamp.local_us));
+        out.push(entry);
+    }
+
+    fn add(&mut self, mut entry: Entry, out: &mut Vec<Entry>) {
+        let Reading { format, group, draft } = &mut entry.reading;
+        if draft.alias.is_some() {
+            return out.push(entry);
+        }
+        match &self.system {
+            // An agent's last line does not say which product it is.
+            Some((Format::Hashicorp, product)) if group.is_empty() && draft.what == What::Stop => {
+                group.clone_from(product)
+            }
+            _ if draft.role.is_some() => self.system = Some((*format, group.clone())),
+            _ => {}
+        }
+        if draft.role.is_some() || draft.what == What::Start {
+            self.phase = Phase::Running;
+        }
+        self.pause = None;
+        // Kafka repeats a failed connection many times per second.
+        match &draft.what {
+            What::Note(Note::RequestFailed(peer)) if self.failing.contains(peer) => return,
+            What::Note(Note::RequestFailed(peer)) => self.failing.push(peer.clone()),
+            _ => self.failing.clear(),
+        }
+        self.date(draft.time, out);
+        // A panic is the end of its process, so the next timestamp is not its own.
+        if draft.time.is_none() && self.last.is_some() && !matches!(draft.what, What::Note(Note::LogLost { .. })) {
+            self.undated = Some(entry);
+        } else {
+            out.push(entry);
+        }
+    }
+}
+
+/// The processes of one file. Each method appends the entries that are ready to `out`.
+#[derive(Debug, Default)]
+pub(super) struct Processes {
+    by_origin: BTreeMap<String, BTreeMap<String, Process>>,
+    count: usize,
+}
+
+impl Processes {
+    /// False until the file has a statement of a known system.
+    pub(super) const fn is_following(&self) -> bool {
+        self.count > 0
+    }
+
+    fn get(&mut self, origin: &str, text: &str) -> Option<&mut Process> {
+        self.by_origin.get_mut(origin)?.get_mut(program(text))
+    }
+
+    pub(super) fn add_unrelated(&mut self, line: u32, text: &str, origin: &str, out: &mut Vec<Entry>) {
+        if let Some(process) = self.get(origin, text) {
+            process.advance(line, text, origin, false, out);
+        }
+    }
+
+    pub(super) fn add(&mut self, entry: Entry, text: &str, out: &mut Vec<Entry>) {
+        let is_known_system = entry.reading.format.is_known_system();
+        if is_known_system && self.count < PROCESSES_MAX && self.get(&entry.origin, text).is_none() {
+            self.by_origin
+                .entry(entry.origin.clone())
+                .or_default()
+                .insert(program(text).to_owned(), Process::default());
+            self.count += 1;
+        }
+        let process = if is_known_system { self.get(&entry.origin, text) } else { None };
+        let Some(process) = process else { return out.push(entry) };
+        let is_start =
+            matches!(entry.reading.draft.what, What::Start | What::Note(Note::NewServer | Note::ForcedNewCluster));
+        process.advance(entry.line, text, &entry.origin, is_start, out);
+        process.add(entry, out);
+    }
+
+    pub(super) fn finish(&mut self, out: &mut Vec<Entry>) {
+        let processes = std::mem::take(self).by_origin.into_values().flat_map(BTreeMap::into_values);
+        processes.for_each(|mut process| process.date(None, out));
+    }
+}

@@ -1,0 +1,6 @@
+//! The durations and causes in the election table.
+
+mod bounds;
+mod causes;
+mod model;
+mod wording;

@@ -64,11 +64,21 @@ fn causes(events: &[Event], sequences: &[Vec<usize>], format: Format) -> Vec<Opt
             _ => {}
         }
     }
+    // A node also becomes a follower within its term, so only a rise shows that it entered the term on that line.
+    let mut stays_in_term = vec![false; events.len()];
+    for sequence in sequences {
+        let mut term = None;
+        for &place in sequence {
+            let Event { what, now, .. } = &events[place];
+            stays_in_term[place] = now.role == Some(RoleKind::Follower) && term.is_none_or(|it| Some(it) >= now.term);
+            term = now.term.or(term).filter(|_| *what != What::Note(Note::Gap));
+        }
+    }
     for (place, event) in all().rev() {
         if let What::Send(message) = &event.what {
             sends.entry(name(message)).and_modify(|sends| sends.push(place));
         }
-        for milestone in milestones(event) {
+        for milestone in milestones(event).filter(|_| !stays_in_term[place]) {
             reached.entry(milestone).and_modify(|first| *first = Some(place));
         }
     }

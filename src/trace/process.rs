@@ -170,7 +170,7 @@ impl Process {
         match &self.system {
             // An agent's last line does not say which product it is.
             Some((Format::Hashicorp, product)) if group.is_empty() && draft.what == What::Stop => {
-                group.clone_from(product)
+                group.clone_from(product);
             }
             _ if draft.role.is_some() => self.system = Some((*format, group.clone())),
             _ => {}

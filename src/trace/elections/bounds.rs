@@ -123,13 +123,14 @@ impl<'a> Outage<'a> {
 
     /// Whether any leader between two events would have left a line in the log.
     fn is_watched(&self, from: usize, to: usize) -> bool {
+        let sign = self.explanation.first_sign.map_or(from, |sign| sign.max(from));
         let electorate = self.signs.electorate;
         let covered: ReplicaSet =
             electorate.voters.iter().filter(|&node| self.history.covers(node, from, to)).collect();
         // The log of a leader that stopped for good just ends. The winner looked for it all the time, and in vain.
         let winner = self.victory.map(|it| self.absences[it.leader.index()]);
         let is_gone = winner.is_some_and(|it| {
-            it.has_missed_leader && it.searching.is_some_and(|since| self.history.is_near(from, since))
+            it.has_missed_leader && it.searching.is_some_and(|since| self.history.is_near(sign, since))
         });
         let is_known = |node: ReplicaId| covered.contains(node) || is_gone && self.signs.leader == Some(node);
         electorate.is_fully_named() && electorate.voters.iter().all(is_known)
@@ -137,11 +138,12 @@ impl<'a> Outage<'a> {
     }
 
     pub(super) fn may_follow_unlisted(&self) -> bool {
-        let terms = self.signs.term().zip(self.victory.and_then(|it| it.term));
-        let from = self.explanation.first_sign.unwrap_or(self.signs.start);
-        self.signs.is_after_unlisted
-            || terms.is_some_and(|(old, new)| new.saturating_sub(old) > 1)
-                && !self.is_watched(from, self.explanation.event)
+        let has_room = match self.signs.elected.zip(self.victory).map(|(old, new)| old.term.zip(new.term)) {
+            Some(Some((old, new))) => new.saturating_sub(old) > 1,
+            Some(None) => self.history.format.is_known_system(),
+            None => false,
+        };
+        self.signs.is_after_unlisted || has_room && !self.is_watched(self.signs.start, self.explanation.event)
     }
 
     /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and no node kept looking.

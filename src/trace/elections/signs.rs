@@ -99,8 +99,8 @@ impl<'a> Observer<'a> {
         let start = previous.map_or(0, |it| it.event);
         let mut signs = Signs { leader: previous.map(|it| it.leader), elected: previous, ..self.no_signs(start) };
         let before = previous.map(|it| self.electorate(Some(it)));
-        for place in start..next.map_or(events.len(), |it| it.event) {
-            self.track_peers(&events[place]);
+        for (place, event) in (start..).zip(&events[start..next.map_or(events.len(), |it| it.event)]) {
+            self.track_peers(event);
             self.notice_leader(&mut signs, place);
             self.read(&mut signs, place);
         }

@@ -119,13 +119,16 @@ fn an_isolated_follower_is_not_an_outage() {
         "50.5 b became leader at term 3",
     ];
     assert_eq!(table(&timed(&lines[..4])).len(), 1);
-    assert_eq!(table(&timed(&lines))[1], "3 | b | 10:00:50.500 | at least 500 ms | timeout waiting for a");
+    assert_eq!(table(&timed(&lines))[1], "3 | b | 10:00:50.500 | at most 50.4 s | timeout waiting for a");
     let rejoins = [
         "09.0 a [term: 2] received a MsgVote message with higher term from c [term: 5]",
         "10.0 a became leader at term 6",
     ];
     let disrupted = table(&timed(&[&lines[..4], &rejoins].concat()));
-    assert_eq!(disrupted[1], "6 | a | 10:00:10.000 | 1.0 s | a stepped down: c had a higher term");
+    assert_eq!(
+        disrupted[1],
+        "6 | a | 10:00:10.000 | at most 9.9 s | a stepped down: c had a higher term; earlier elections may be missing"
+    );
 }
 
 #[test]

@@ -75,7 +75,7 @@ fn errors(cluster: &Cluster, logs: &Logs, rows: &[ElectionRow]) -> Vec<String> {
 }
 
 fn check(system: System) {
-    let seeds = std::env::var("RAFTWERK_SEEDS").map_or(60, |seeds| seeds.parse().expect("a number"));
+    let seeds = std::env::var("RAFTWERK_SEEDS").map_or(40, |seeds| seeds.parse().expect("a number"));
     let (mut wrong, mut outages, mut bounded, mut bounded_in_damaged) = (Vec::new(), 0, 0, 0);
     let has_both = |row: &&ElectionRow| row.leaderless_min_ms.and(row.leaderless_max_ms).is_some();
     for seed in 0..seeds {

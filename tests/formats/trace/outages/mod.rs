@@ -3,4 +3,5 @@
 mod bounds;
 mod causes;
 mod model;
+mod recorded;
 mod wording;

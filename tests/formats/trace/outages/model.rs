@@ -331,27 +331,27 @@ impl Cluster {
 
     fn lead(&mut self, node: usize) {
         let (term, peers) = (self.nodes[node].term, self.reachable(node));
-        if let Some(&peer) = peers.iter().find(|&&peer| self.nodes[peer].term > term) {
+        if self.is_majority(peers.len()) {
+            self.nodes[node].contact_ms = self.now_ms;
+        } else if self.nodes[node].contact_ms + TIMEOUT_MS <= self.now_ms {
+            return self.enter(node, Role::Follower, Statement::QuorumLost);
+        }
+        let (current, ahead): (Vec<usize>, Vec<usize>) = peers.iter().partition(|&&peer| self.nodes[peer].term <= term);
+        for peer in current {
+            let state = &mut self.nodes[peer];
+            let (is_new, was_follower) =
+                ((state.leader, state.term) != (Some(node), term), state.role == Role::Follower);
+            (state.role, state.leader, state.term) = (Role::Follower, Some(node), term);
+            (state.contact_ms, state.count_ms) = (self.now_ms, None);
+            self.reset_timer(peer);
+            if is_new {
+                self.say(peer, Statement::Follows { leader: node, was_follower });
+            }
+        }
+        if let Some(&peer) = ahead.first() {
             let newer = self.nodes[peer].term;
             self.enter(node, Role::Follower, Statement::SawNewerTerm { peer, term: newer });
             self.nodes[node].term = newer;
-        } else if self.is_majority(peers.len()) || self.now_ms < self.nodes[node].contact_ms + TIMEOUT_MS {
-            if self.is_majority(peers.len()) {
-                self.nodes[node].contact_ms = self.now_ms;
-            }
-            for peer in peers {
-                let state = &mut self.nodes[peer];
-                let (is_new, was_follower) =
-                    ((state.leader, state.term) != (Some(node), term), state.role == Role::Follower);
-                (state.role, state.leader, state.term) = (Role::Follower, Some(node), term);
-                (state.contact_ms, state.count_ms) = (self.now_ms, None);
-                self.reset_timer(peer);
-                if is_new {
-                    self.say(peer, Statement::Follows { leader: node, was_follower });
-                }
-            }
-        } else {
-            self.enter(node, Role::Follower, Statement::QuorumLost);
         }
     }
 

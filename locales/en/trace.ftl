@@ -88,6 +88,13 @@ trace-cause-no-quorum = { $cause }; no quorum without { $nodes }
 ## Report
 
 trace-section = Run { $number }
+trace-restart-snapshot = restored from a snapshot
+trace-restart-reformatted = reformatted
+trace-restart-empty = restarted without data
+trace-restart-older = restarted with older data
+trace-restart-title = { $title }, { $reason }
+trace-restart-note = A new history starts here ({ $reason }). Its terms may repeat earlier ones, and earlier entries may be lost.
+trace-reformatted = Reformatted while the cluster kept running: { $nodes }. A node with a new directory ID is checked as a new replica.
 trace-summary = Recognized { $understood } of { $lines ->
         [one] 1 line
        *[other] { $lines } lines
@@ -100,6 +107,11 @@ trace-between-tests = { $count ->
         [one] One line between two tests was
        *[other] { $count } lines between tests were
     } not checked.
+trace-unattributed = { $count ->
+        [one] One Raft line was
+       *[other] { $count } Raft lines were
+    } left out because the node is unknown (first: { $place }), so causes may be missing. Import one file per server.
+trace-mixed-servers = The lines of several servers seem to be mixed, and no known prefix tells them apart, so the result may be wrong. Import one file per server.
 trace-no-times = At least one file has no timestamps, so no durations are shown.
 trace-coarse = The timestamps have a resolution of one second.
 trace-zone = Times are in { $zone }.

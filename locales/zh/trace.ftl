@@ -79,9 +79,18 @@ trace-cause-no-quorum = { $cause }；缺少 { $nodes }，不足法定人数
 ## Report
 
 trace-section = 第 { $number } 次运行
+trace-restart-snapshot = 从快照恢复
+trace-restart-reformatted = 重新格式化
+trace-restart-empty = 以空数据重启
+trace-restart-older = 以较旧的数据重启
+trace-restart-title = { $title }，{ $reason }
+trace-restart-note = 新的历史从这里开始（{ $reason }）。任期可能与之前重复，之前的条目可能已丢失。
+trace-reformatted = 在集群运行期间被重新格式化：{ $nodes }。目录 ID 改变的节点按新副本检查。
 trace-summary = 共 { $lines } 行，已识别 { $understood } 行。
 trace-rejected = 有 { $count } 行跟踪记录被拒绝，结果不完整。
 trace-between-tests = 测试之间的 { $count } 行未检查。
+trace-unattributed = 有 { $count } 行 Raft 日志因无法确定所属节点而被略过（第一处：{ $place }），原因可能不完整。请为每台服务器导入单独的文件。
+trace-mixed-servers = 多台服务器的日志似乎混在一起，且没有可识别的前缀加以区分，结果可能有误。请为每台服务器导入单独的文件。
 trace-no-times = 至少有一个文件没有时间，因此不显示时长。
 trace-coarse = 日志的时间只精确到秒。
 trace-zone = 时区为 { $zone }。

@@ -161,3 +161,7 @@ traffic-records = records
 traffic-fetches-without-records = fetches without records
 
 trace-section = Run { $number }
+trace-restart-snapshot = restored from a snapshot
+trace-restart-reformatted = reformatted
+trace-restart-empty = restarted without data
+trace-restart-older = restarted with older data

@@ -25,6 +25,11 @@ impl Clock {
         self.0.scale == Scale::Elapsed
     }
 
+    /// The clock of events whose times count from `at_us` instead of from 0.
+    pub(super) const fn starting_at(self, at_us: u64) -> Self {
+        Self(Stamp { local_us: self.0.local_us.saturating_add_unsigned(at_us), ..self.0 })
+    }
+
     fn civil(self, at_us: u64) -> Option<DateTime> {
         civil(self.0.local_us.checked_add_unsigned(at_us)?).filter(|_| !self.is_elapsed())
     }

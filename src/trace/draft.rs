@@ -18,11 +18,23 @@ pub(super) struct Alias {
     pub is_banner: bool,
 }
 
+/// IDs that tell servers, their data directories and their clusters apart.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) enum Identity {
+    /// The node's cluster, from a line that is not an event.
+    Cluster(String),
+    /// The node's data directory.
+    Directory(String),
+    /// The IDs and addresses of any servers.
+    Addresses(Vec<(String, String)>),
+}
+
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Draft {
     /// Empty if the line does not name its node.
     pub node: String,
     pub alias: Option<Alias>,
+    pub identity: Option<Identity>,
     pub time: Option<Stamp>,
     pub what: What<String>,
     pub role: Option<RoleKind>,
@@ -39,6 +51,10 @@ pub(super) struct Draft {
 impl Draft {
     pub(super) fn with_note(self, note: Note<String>) -> Self {
         Self { what: What::Note(note), ..self }
+    }
+
+    pub(super) const fn is_event(&self) -> bool {
+        self.alias.is_none() && !matches!(self.identity, Some(Identity::Cluster(_)))
     }
 
     /// Every node that the line names, except its own and those in `vote` and `leader`.

@@ -5,6 +5,7 @@
 
 use super::clock::Clock;
 use super::line::Event;
+use crate::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -55,7 +56,34 @@ pub struct Trace {
     pub moved: usize,
 }
 
-/// One Raft group in one test run. Sections are checked independently.
+/// Why a cluster started a new history, in which terms may repeat. The most specific reason comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Restart {
+    /// etcd members were restored from a snapshot.
+    Snapshot,
+    /// Kafka nodes have new directory IDs.
+    Reformatted,
+    /// The nodes started without data.
+    Empty,
+    /// The nodes started in earlier terms, as they do from a backup of their disks.
+    OlderData,
+}
+
+impl Restart {
+    /// A stable name for programs.
+    #[must_use]
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Snapshot => "snapshot",
+            Self::Reformatted => "reformatted",
+            Self::Empty => "empty",
+            Self::OlderData => "older",
+        }
+    }
+}
+
+/// One history of one Raft group in one test run. Sections are checked independently.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Section {
@@ -66,6 +94,11 @@ pub struct Section {
     pub clock: Option<Clock>,
     /// Observers that were left out to stay within the node limit.
     pub omitted_observers: usize,
+    /// Why this history does not continue that of the previous section.
+    pub restart: Option<Restart>,
+    /// Nodes that got a new data directory while the cluster kept running.
+    #[serde(serialize_with = "super::line::members")]
+    pub reformatted: ReplicaSet,
 }
 
 /// A line in a file.
@@ -99,6 +132,10 @@ pub struct Import {
     pub rejected: usize,
     /// Trace lines after the end of one test and before the next header. They may belong to either, and are not checked.
     pub between_tests: usize,
+    /// Lines about Raft that were left out because their node is unknown: their number, and the first one.
+    pub unattributed: Option<(usize, u32)>,
+    /// Whether the lines of several servers were taken for one server's, because no known prefix tells them apart.
+    pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<Unread>,
 }

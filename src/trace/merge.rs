@@ -1,66 +1,152 @@
-//! Merges the files of one section into a trace.
+//! Merges the files of one test run and Raft group into a section for each cluster and history.
 
-use super::clock::align;
-use super::error::ReadError;
-use super::import::{Section, Trace};
+use super::authors::Authors;
+use super::clock::{Clock, align};
+use super::clusters::Clusters;
+use super::draft::Identity;
+use super::error::{Limit, ReadError};
+use super::histories::{self, History};
+use super::import::{Format, Import, Section, Trace};
 use super::line::Event;
-use super::nodes::{Authors, Nodes};
+use super::nodes::Nodes;
 use super::split::Part;
+use super::timestamp::Stamp;
 use super::{infer, order, rotation};
+use crate::raft::REPLICAS_MAX;
+use std::collections::BTreeMap;
 
 /// The spacing of events without a time, in microseconds.
 const STEP_US: u64 = 20_000;
 
-/// Returns the section, and the number of lines that could not be attributed to a node.
-pub(super) fn merge(mut parts: Vec<Part>) -> Result<(Section, usize), ReadError> {
+/// The events of one cluster, in the order of their files and lines.
+struct Cluster {
+    title: String,
+    nodes: Nodes,
+    events: Vec<Event>,
+    /// The times of the events, by file.
+    stamps: Vec<Vec<Option<Stamp>>>,
+    by_node_and_file: Vec<Vec<Vec<usize>>>,
+    /// The ID of the data directory, for the events that state it.
+    directories: BTreeMap<usize, String>,
+    used_lines: usize,
+}
+
+/// Adds the sections to the import, and corrects its counts for the lines that belong to no node.
+pub(super) fn merge(mut parts: Vec<Part>, import: &mut Import) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
     parts.sort_by(|one, other| one.file.cmp(&other.file));
-    let (format, title, files) = (parts[0].format, parts[0].title.clone(), parts.len());
-    let authors: Vec<_> = parts.iter().map(Authors::new).collect();
-    let nodes = Nodes::new(format, authors.iter().flat_map(|it| it.records(&authors)).map(|record| record.draft))?;
-
-    let mut unused: usize = parts.iter().map(|part| part.statements).sum();
-    let mut events: Vec<Event> = Vec::with_capacity(unused + files * nodes.names.len());
-    let mut stamps = vec![Vec::new(); files];
-    let mut by_node_and_file = vec![vec![Vec::new(); files]; nodes.names.len()];
-    for (file, part) in authors.iter().enumerate() {
-        for record in part.records(&authors) {
-            let (stamp, may_lack_end) = (record.draft.time, record.may_lack_end);
-            unused -= usize::from(!record.draft.what.is_pause());
-            let Some(event) = nodes.event(record.line, record.draft) else { continue };
-            if may_lack_end && has_cut_term(&event, &events[events.len() - stamps[file].len()..]) {
-                unused += 1;
-                continue;
-            }
-            by_node_and_file[event.node.index()][file].push(events.len());
-            stamps[file].push(stamp);
-            events.push(event);
-        }
+    let (format, authors) = (parts[0].format, Authors::new(&parts)?);
+    let drafts = || (0..parts.len()).flat_map(|file| authors.records(file)).map(|record| record.draft);
+    let may_be_several = matches!(format, Format::Etcd | Format::Hashicorp);
+    let clusters = if may_be_several { Clusters::new(drafts(), &authors.servers) } else { Clusters::default() };
+    if clusters.count() > usize::from(REPLICAS_MAX) {
+        return Err(ReadError::TooManyNodes);
     }
+    let collect = |cluster| Cluster::collect(&parts, &authors, &clusters, cluster);
+    let clusters: Vec<_> = (0..clusters.count()).map(collect).collect::<Result<_, _>>()?;
+
+    let unused =
+        parts.iter().map(|it| it.statements).sum::<usize>() - clusters.iter().map(|it| it.used_lines).sum::<usize>();
+    import.understood = import.understood.saturating_sub(unused);
+    import.has_mixed_servers |= authors.has_mixed_stream();
+    let unattributed = (unused > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
+    import.unattributed = unattributed.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)));
     drop(authors);
     drop(parts);
+    let sections = clusters.into_iter().flat_map(|cluster| cluster.sections(format));
+    import.sections.extend(sections.filter(|section| !section.trace.events.is_empty()));
+    Limit::Sections.check(import.sections.len()).map_err(|problem| ReadError::File { name: String::new(), problem })
+}
 
-    let clock = align(&stamps).map(|(clock, times)| {
-        events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
-        clock
-    });
-    let mut sequences = Vec::new();
-    for mut files in by_node_and_file {
-        infer::drop_announcements(&events, &mut files);
-        let sequence = rotation::join(&mut events, files, clock, format);
-        infer::complete(&mut events, &sequence, format);
-        sequences.push(sequence);
+impl Cluster {
+    fn collect(parts: &[Part], authors: &Authors<'_>, clusters: &Clusters, number: usize) -> Result<Self, ReadError> {
+        let records = |file| authors.records(file).filter(|record| clusters.of(&record.draft.node) == number);
+        let (files, servers) = (parts.len(), &authors.servers);
+        let nodes = Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.draft), servers)?;
+        let capacity =
+            parts.iter().map(|part| part.statements).sum::<usize>() / clusters.count() + files * nodes.names.len();
+        let titles =
+            Some(parts[0].title.clone()).filter(|title| !title.is_empty()).into_iter().chain(clusters.title(number));
+        let mut cluster = Self {
+            title: titles.collect::<Vec<_>>().join(", "),
+            events: Vec::with_capacity(capacity),
+            stamps: vec![Vec::new(); files],
+            by_node_and_file: vec![vec![Vec::new(); files]; nodes.names.len()],
+            directories: BTreeMap::new(),
+            used_lines: 0,
+            nodes,
+        };
+        let Self { nodes, events, stamps, by_node_and_file, directories, used_lines, .. } = &mut cluster;
+        for file in 0..files {
+            for record in records(file) {
+                let (stamp, may_lack_end) = (record.draft.time, record.may_lack_end);
+                let directory = match &record.draft.identity {
+                    Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
+                    _ => None,
+                };
+                *used_lines += usize::from(!record.draft.what.is_pause());
+                let Some(event) = nodes.event(record.line, record.draft, servers) else { continue };
+                if may_lack_end && has_cut_term(&event, &events[events.len() - stamps[file].len()..]) {
+                    *used_lines -= 1;
+                    continue;
+                }
+                directories.extend(directory);
+                by_node_and_file[event.node.index()][file].push(events.len());
+                stamps[file].push(stamp);
+                events.push(event);
+            }
+        }
+        Ok(cluster)
     }
-    if clock.is_none() && files > 1 {
-        sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
+
+    fn sections(self, format: Format) -> Vec<Section> {
+        let Self { title, nodes, mut events, stamps, by_node_and_file, directories, .. } = self;
+        let clock = align(&stamps).map(|(clock, times)| {
+            events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
+            clock
+        });
+        let mut sequences = Vec::new();
+        for mut files in by_node_and_file {
+            infer::drop_announcements(&events, &mut files);
+            let sequence = rotation::join(&mut events, files, clock, format);
+            infer::complete(&mut events, &sequence, format);
+            sequences.push(sequence);
+        }
+        let histories = histories::split(&mut events, sequences, format, &directories);
+        let is_whole = histories.len() == 1;
+        let section = |History { restart, mut sequences, reformatted }| {
+            let (mut events, clock) =
+                if is_whole { (std::mem::take(&mut events), clock) } else { extract(&events, &mut sequences, clock) };
+            if clock.is_none() && stamps.len() > 1 {
+                sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
+            }
+            let mut moved = order::interleave(&mut events, &sequences, format, clock.is_some_and(Clock::is_coarse));
+            if clock.is_none() {
+                events.iter_mut().zip(0..).for_each(|(event, place)| event.at_us = place * STEP_US);
+                moved = 0;
+            }
+            let trace = Trace { format, names: nodes.names.clone(), events, unread: (0, Vec::new()), moved };
+            Section {
+                title: title.clone(),
+                trace,
+                clock,
+                omitted_observers: nodes.omitted_observers,
+                restart,
+                reformatted,
+            }
+        };
+        histories.into_iter().map(section).collect()
     }
-    let mut moved = order::interleave(&mut events, &sequences, format, clock.is_some_and(|clock| clock.is_coarse()));
-    if clock.is_none() {
-        events.iter_mut().zip(0..).for_each(|(event, place)| event.at_us = place * STEP_US);
-        moved = 0;
-    }
-    let trace = Trace { format, names: nodes.names, events, unread: (0, Vec::new()), moved };
-    Ok((Section { title, trace, clock, omitted_observers: nodes.omitted_observers }, unused))
+}
+
+/// Copies the events of some sequences, which then refer to the copies. Their times count from the first one's second.
+fn extract(events: &[Event], sequences: &mut [Vec<usize>], clock: Option<Clock>) -> (Vec<Event>, Option<Clock>) {
+    let mut places = sequences.concat();
+    places.sort_unstable();
+    sequences.iter_mut().flatten().for_each(|place| *place = places.partition_point(|other| other < place));
+    let start_us = places.iter().map(|&place| events[place].at_us).min().unwrap_or(0) / 1_000_000 * 1_000_000;
+    let copy = |&place: &usize| Event { at_us: events[place].at_us - start_us, ..events[place].clone() };
+    (places.iter().map(copy).collect(), clock.map(|clock| clock.starting_at(start_us)))
 }
 
 /// Whether the term in a file's unterminated last line has fewer digits than the node's previous or next term.

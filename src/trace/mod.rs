@@ -11,11 +11,15 @@
 //! | read the statement | `readers`, which produce a `draft` |
 //! | use the times of unrelated lines | `process` |
 //! | separate test runs and Raft groups | `split` |
-//! | merge files | `merge`, with `nodes`, `rotation`, `infer` and `order` |
+//! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
+//! | merge files | `merge`, with `rotation`, `infer` and `order` |
+//! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
 //! | check | `judge` and `mind`; `evidence`, `coverage` |
 //! | explain | `elections`, `replay` |
 
+mod authors;
 mod clock;
+mod clusters;
 mod coverage;
 mod decode;
 mod draft;
@@ -23,6 +27,7 @@ mod elections;
 mod error;
 mod evidence;
 mod expression;
+mod histories;
 mod import;
 mod infer;
 mod judge;
@@ -31,6 +36,7 @@ mod merge;
 mod mind;
 mod nodes;
 mod order;
+mod partition;
 mod process;
 mod read;
 mod readers;
@@ -38,6 +44,8 @@ mod replay;
 mod rotation;
 #[cfg(test)]
 mod schema;
+mod servers;
+mod sources;
 mod split;
 mod timestamp;
 mod unwrap;
@@ -47,7 +55,7 @@ pub use coverage::{Check, Coverage};
 pub use elections::{Cause, Election, Interval, elections};
 pub use error::{FileProblem, Limit, ReadError};
 pub use evidence::evidence;
-pub use import::{Excerpts, Format, Import, Location, Section, Trace, Unread};
+pub use import::{Excerpts, Format, Import, Location, Restart, Section, Trace, Unread};
 pub use judge::{Fault, Wrong, judge};
 pub use line::{Event, Kind, Known, Message, Note, What, wire};
 pub use mind::Mind;

@@ -1,100 +1,12 @@
-//! Determines which node wrote each line, and numbers and names the nodes of a section.
+//! Numbers and names the nodes of a section.
 
 use super::draft::Draft;
 use super::error::ReadError;
 use super::import::Format;
-use super::line::{Event, Known, Note, What};
-use super::split::{Part, Record};
+use super::line::{Event, Known};
+use super::servers::Servers;
 use crate::raft::{REPLICAS_MAX, ReplicaId, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The lines of one file that have the same prefix.
-#[derive(Default)]
-struct Stream {
-    /// The first and last line in which each node names itself.
-    spans: BTreeMap<String, (u32, u32)>,
-    /// Whether some line is about Raft beyond doubt, unlike a shutdown message.
-    is_raft: bool,
-}
-
-impl Stream {
-    /// The author of a line that names none, unless the lines of several nodes are interleaved around it.
-    fn author(&self, line: u32, is_banner: bool) -> Option<&String> {
-        let mut around = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
-        if let Some((node, _)) = around.next() {
-            return around.next().is_none().then_some(node);
-        }
-        let previous = self.spans.iter().filter(|(_, span)| span.1 < line).max_by_key(|(_, span)| span.1);
-        let next = self.spans.iter().filter(|(_, span)| span.0 > line).min_by_key(|(_, span)| span.0);
-        let overlaps = |(node, own): (&String, &(u32, u32))| {
-            self.spans.iter().any(|(other, span)| other != node && span.0 < own.1 && own.0 < span.1)
-        };
-        let nearest = if is_banner { next.or(previous) } else { previous.or(next) };
-        nearest.filter(|&nearest| !overlaps(nearest)).map(|(node, _)| node)
-    }
-}
-
-/// Attributes the lines of one part to nodes.
-pub(super) struct Authors<'a> {
-    part: &'a Part,
-    streams: BTreeMap<&'a str, Stream>,
-}
-
-impl<'a> Authors<'a> {
-    pub(super) fn new(part: &'a Part) -> Self {
-        let mut streams = BTreeMap::<_, Stream>::new();
-        for Record { line, origin, draft, may_lack_start, .. } in part.records() {
-            let stream = streams.entry(origin).or_default();
-            stream.is_raft |= draft.role.is_some();
-            if !draft.node.is_empty() && !may_lack_start {
-                stream.spans.entry(draft.node).or_insert((line, line)).1 = line;
-            }
-        }
-        Self { part, streams }
-    }
-
-    /// The records whose author is known, with `node` filled in.
-    pub(super) fn records(&self, all: &[Self]) -> impl Iterator<Item = Record<'a>> {
-        let streams = || all.iter().flat_map(|authors| authors.streams.values());
-        let is_excerpt = streams().all(|stream| stream.spans.is_empty());
-        self.part.records().filter_map(move |mut record| {
-            let (stream, draft) = (&self.streams[record.origin], &mut record.draft);
-            if !draft.node.is_empty() {
-                // etcd's IDs have about 16 digits; shorter names may really end in one another.
-                let completes = |id: &String| id.len() > draft.node.len().max(12) && id.ends_with(&draft.node);
-                let is_cut = record.may_lack_start && streams().flat_map(|it| it.spans.keys()).any(completes);
-                return (!is_cut).then_some(record);
-            }
-            let is_banner = draft.alias.as_ref().is_some_and(|alias| alias.is_banner)
-                || matches!(draft.what, What::Start | What::Note(Note::NewServer | Note::Timeout { .. }));
-            let stands_alone = match draft.what {
-                What::Note(Note::LogLost { .. }) => true,
-                What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_)) | What::Send(_) => is_excerpt,
-                _ => false,
-            };
-            draft.node = match stream.author(record.line, is_banner) {
-                Some(node) => node.clone(),
-                None if stands_alone || stream.is_raft && stream.spans.is_empty() => {
-                    // Peers know this node by an address that cannot be related to the file.
-                    draft.voters = None;
-                    let name = source_name(record.origin, &self.part.file);
-                    if !is_excerpt || streams().nth(1).is_some() {
-                        draft.forget_peers(&name);
-                    }
-                    name
-                }
-                None => return None,
-            };
-            Some(record)
-        })
-    }
-}
-
-/// Names a node after its prefix, or after its file without the extension and rotation suffix.
-fn source_name(origin: &str, file: &str) -> String {
-    let stem = file.rsplit_once(".log").map_or(file, |(stem, _)| stem);
-    [origin, stem].into_iter().find(|name| !name.is_empty()).unwrap_or("?").to_owned()
-}
 
 /// The nodes of a section.
 pub(super) struct Nodes {
@@ -104,7 +16,11 @@ pub(super) struct Nodes {
 }
 
 impl Nodes {
-    pub(super) fn new(format: Format, drafts: impl Iterator<Item = Draft>) -> Result<Self, ReadError> {
+    pub(super) fn new(
+        format: Format,
+        drafts: impl Iterator<Item = Draft>,
+        servers: &Servers,
+    ) -> Result<Self, ReadError> {
         let (mut members, mut observers, mut aliases) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
         for draft in drafts {
             if let Some(alias) = draft.alias {
@@ -113,7 +29,8 @@ impl Nodes {
             }
             // In these two fields, 0 means "none" unless a node 0 appears elsewhere.
             let chosen = draft.leader.iter().chain(draft.vote.iter().flatten());
-            members.extend(chosen.filter(|name| *name != "0" || format == Format::Kafka).chain(draft.peers()).cloned());
+            let peers = chosen.filter(|name| *name != "0" || format == Format::Kafka).chain(draft.peers());
+            members.extend(peers.map(|peer| servers.name(peer, draft.time).to_owned()));
             let may_observe = matches!(draft.role, None | Some(RoleKind::Follower | RoleKind::Unattached));
             if format == Format::Kafka && may_observe { &mut observers } else { &mut members }.insert(draft.node);
             if members.len() > usize::from(REPLICAS_MAX) {
@@ -139,10 +56,10 @@ impl Nodes {
         })
     }
 
-    /// The event of a draft; `None` for an alias or an omitted observer.
-    pub(super) fn event(&self, line: u32, draft: Draft) -> Option<Event> {
-        let id = |name: &str| self.ids.get(name).copied();
-        let node = id(&draft.node).filter(|_| draft.alias.is_none())?;
+    /// The event of a draft; `None` if it is no event, or that of an omitted observer.
+    pub(super) fn event(&self, line: u32, draft: Draft, servers: &Servers) -> Option<Event> {
+        let id = |name: &str| self.ids.get(servers.name(name, draft.time)).copied();
+        let node = *self.ids.get(&draft.node).filter(|_| draft.is_event())?;
         let now = Known {
             role: draft.role,
             term: draft.term,

@@ -164,7 +164,7 @@ impl Process {
 
     fn add(&mut self, mut entry: Entry, out: &mut Vec<Entry>) {
         let Reading { format, group, draft } = &mut entry.reading;
-        if draft.alias.is_some() {
+        if !draft.is_event() {
             return out.push(entry);
         }
         match &self.system {

@@ -8,7 +8,7 @@ use super::merge::merge;
 use super::process::{Entry, Processes};
 use super::readers::Readers;
 use super::split::{Record, Splitter};
-use super::unwrap::{origin, unwrap};
+use super::unwrap::{Unwrapped, Unwrapper, origin};
 use std::io::Read;
 
 /// The most rejected lines that are listed, and the most unrelated ones.
@@ -22,6 +22,7 @@ pub struct Importer {
     /// The entries that `processes` has released to the splitter.
     ready: Vec<Entry>,
     splitter: Splitter,
+    has_patterns: bool,
     import: Import,
     line: u32,
     bytes: usize,
@@ -42,6 +43,7 @@ impl Importer {
             processes: Processes::default(),
             ready: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
+            has_patterns: !patterns.trim().is_empty(),
             import: Import::default(),
             line: 0,
             bytes: 0,
@@ -64,11 +66,25 @@ impl Importer {
 
     fn add_lines(&mut self, source: &mut dyn Read) -> Result<(), FileProblem> {
         let (mut lines, first) = (Lines::new(source)?, self.line + 1);
+        let (mut unwrapper, mut record_start) = (Unwrapper::new(!self.has_patterns), None);
         while !self.splitter.has_too_many_nodes
             && let Some(line) = lines.next()?
         {
             self.line += 1;
-            self.add_line(&line, self.line == first)?;
+            match unwrapper.unwrap(&line.text) {
+                Unwrapped::Line(text) => {
+                    let number = record_start.take().unwrap_or(self.line);
+                    self.add_line(number, &Line { text, ..line }, number == first)?;
+                }
+                // Each entry counts as a line, so that it can be cited.
+                Unwrapped::Batch(entries) => {
+                    for (entry, number) in entries.into_iter().zip(self.line..) {
+                        self.line = number;
+                        self.add_line(number, &Line { text: entry.into(), is_terminated: true }, false)?;
+                    }
+                }
+                Unwrapped::Incomplete => record_start = record_start.or(Some(self.line)),
+            }
             Limit::Lines.check(self.line as usize)?;
             Limit::Bytes.check(self.bytes + lines.bytes)?;
         }
@@ -87,27 +103,27 @@ impl Importer {
         Ok(())
     }
 
-    fn add_line(&mut self, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
+    fn add_line(&mut self, number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
         if line.text.trim_start().is_empty() {
             return Ok(());
         }
         self.import.lines += 1;
-        let text = unwrap(&line.text);
-        let readings = self.readers.read(&text);
+        let text = &*line.text;
+        let readings = self.readers.read(text);
         if let Some(excerpts) = &mut self.excerpts {
-            excerpts.add(self.line, &text, readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
+            excerpts.add(number, text, readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
         }
         let readings = match readings {
             Ok(readings) if !readings.is_empty() => readings,
             unread => {
-                self.splitter.read_header(&text);
+                self.splitter.read_header(text);
                 let count = if unread.is_ok() { &mut self.unrelated } else { &mut self.import.rejected };
                 *count += 1;
                 if *count <= UNREAD_MAX {
-                    self.import.unread.push(Unread { line: self.line, why: unread.err().unwrap_or_default() });
+                    self.import.unread.push(Unread { line: number, why: unread.err().unwrap_or_default() });
                 }
                 if self.processes.is_following() {
-                    self.processes.add_unrelated(self.line, &text, origin(&text), &mut self.ready);
+                    self.processes.add_unrelated(number, text, origin(text), &mut self.ready);
                 }
                 return self.split_ready();
             }
@@ -120,13 +136,13 @@ impl Importer {
         for reading in readings {
             let is_known_system = reading.format.is_known_system();
             let entry = Entry {
-                line: self.line,
-                origin: if is_known_system { origin(&text).to_owned() } else { String::new() },
+                line: number,
+                origin: if is_known_system { origin(text).to_owned() } else { String::new() },
                 may_lack_start: is_first && is_known_system && text.starts_with(&reading.draft.node),
                 may_lack_end: !line.is_terminated && text.ends_with(|letter: char| letter.is_ascii_digit()),
                 reading,
             };
-            self.processes.add(entry, &text, &mut self.ready);
+            self.processes.add(entry, text, &mut self.ready);
         }
         self.split_ready()
     }
@@ -138,9 +154,7 @@ impl Importer {
     pub fn finish(self) -> Result<Import, ReadError> {
         let mut import = self.import;
         for parts in self.splitter.finish() {
-            let (section, unused) = merge(parts)?;
-            import.understood = import.understood.saturating_sub(unused);
-            import.sections.extend(Some(section).filter(|section| !section.trace.events.is_empty()));
+            merge(parts, &mut import)?;
         }
         if !import.sections.is_empty() {
             return Ok(import);

@@ -135,8 +135,9 @@ impl Splitter {
         let (part, node) = (&mut self.parts[place], &record.draft.node);
         if !node.is_empty() && !part.nodes.contains(node) {
             part.nodes.insert(node.clone());
-            // Kafka's brokers are observers, which can be left out.
-            self.has_too_many_nodes |= format != Format::Kafka && part.nodes.len() > usize::from(REPLICAS_MAX);
+            // Kafka's brokers are observers, which can be left out, and a hashicorp/raft server may have many addresses.
+            self.has_too_many_nodes |=
+                !matches!(format, Format::Kafka | Format::Hashicorp) && part.nodes.len() > usize::from(REPLICAS_MAX);
         }
         part.records = postcard::to_extend(record, std::mem::take(&mut part.records)).expect("records are plain data");
         part.length += 1;

@@ -40,8 +40,11 @@ export function vault(cluster) {
       if (!key) ({ keys: [key], root_token: token } = await request(server, "PUT", "init", { secret_shares: 1, secret_threshold: 1 }));
       await retry(async () => assert.ok(!(await request(server, "PUT", "unseal", { key })).sealed, "sealed"));
     },
-    // A server becomes active shortly after it wins the election.
-    isLeader: async (server) => (await request(server, "GET", "leader")).is_self,
+    // A server becomes active shortly after it wins the election, but may stay so after it has lost the majority.
+    async isLeader(server) {
+      const write = () => request(server, "PUT", "policies/acl/probe", { policy: "# No rules." }).then(() => true, () => false);
+      return (await request(server, "GET", "leader")).is_self && write();
+    },
     async term(leader) {
       const { status, last_term } = (await members(leader))[leader.name];
       assert.ok(status === "leader" && last_term > 0);

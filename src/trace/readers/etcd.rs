@@ -2,7 +2,7 @@
 
 use super::statement::{Match, Statement, System, field, numbers};
 use crate::raft::RoleKind;
-use crate::trace::draft::{Alias, Draft};
+use crate::trace::draft::{Alias, Draft, Identity};
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
 use crate::trace::line::{Message, Note, What};
@@ -74,6 +74,10 @@ const STATEMENTS: &[Statement] = &[
     (r"closed etcd server|data-dir used by this member must be removed", |it| it.event(What::Stop)),
     (r"published (?:local member to cluster through raft[^N]*)?\{Name:(?<name>\S+) ClientURLs", |it| it.alias(false)),
     (r"(?:embed|etcdserver): name = (?<name>\S+)", |it| it.alias(true)),
+    (r"starting (?:local member|member <node> in cluster <cluster>)", |it| {
+        let cluster = it.get("cluster").or_else(|| it.field("cluster-id"))?;
+        Some(Draft { identity: Some(Identity::Cluster(cluster)), ..it.state() })
+    }),
     (r"starting an etcd server", |it| {
         let alias = Alias { name: it.field("name")?, is_banner: true };
         Some(Draft { alias: Some(alias), ..it.state() })

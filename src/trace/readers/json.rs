@@ -165,6 +165,7 @@ impl Object<'_> {
         Ok(Some(Draft {
             node: self.node("node")?,
             alias: None,
+            identity: None,
             time: self.optional("time", "seconds or an ISO 8601 time", time)?,
             what,
             role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),

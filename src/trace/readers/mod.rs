@@ -3,6 +3,7 @@
 mod etcd;
 mod etcd_state;
 mod hashicorp;
+mod identity;
 mod json;
 mod kafka;
 mod pattern;
@@ -52,7 +53,8 @@ impl Readers {
         if !objects.as_ref().is_ok_and(|objects| !objects.is_empty())
             && let Some((system, start, draft)) = CATALOGUE.read(line)
         {
-            let draft = Draft { time: timestamp::of_line(line, start), ..draft };
+            let identity = draft.identity.or_else(|| identity::read(system.format, line));
+            let draft = Draft { time: timestamp::of_line(line, start), identity, ..draft };
             return Ok(vec![reading(system.format, (system.group)(line).unwrap_or_default(), draft)?]);
         }
         objects?.into_iter().map(|(group, draft)| reading(Format::Lines, group, draft)).collect()

@@ -29,7 +29,7 @@ fn timed(lines: &[&str]) -> Import {
 #[test]
 fn l01_to_l14_give_the_expected_results() {
     let expected: Map<String, Value> = serde_json::from_str(&case("expected.json")).expect("JSON");
-    assert_eq!(expected.len(), 32);
+    assert_eq!(expected.len(), 40);
     for (name, expected) in expected {
         let patterns = expected["patterns"].as_str().map(case).unwrap_or_default();
         for log in [case(&name), case(&name).trim_end().replace('\n', "\r\n")] {
@@ -38,6 +38,13 @@ fn l01_to_l14_give_the_expected_results() {
             assert!(Some(import.understood as u64) >= expected["events"].as_u64() && import.rejected == 0, "{name}");
             let names = &import.sections[0].trace.names;
             assert!(expected["nodes"].as_u64().is_none_or(|nodes| nodes == names.len() as u64), "{name}: {names:?}");
+            let rows: Vec<_> = report(&import).into_iter().flat_map(|section| section.elections).collect();
+            let terms: Vec<_> = rows.iter().map(|row| row.term).collect();
+            assert!(expected.get("terms").is_none_or(|it| *it == json!(terms)), "{name}: {terms:?}");
+            for wanted in expected["rows"].as_array().into_iter().flatten() {
+                let row = rows.iter().find(|row| json!(row.term) == wanted["term"]).expect(&name);
+                assert!(wanted["cause"].as_array().is_none_or(|it| it.contains(&json!(row.cause))), "{name}: {row:?}");
+            }
         }
     }
 }

@@ -40,6 +40,16 @@ pub fn fault_lines(import: &Import) -> Vec<u32> {
     report(import).iter().flat_map(|section| &section.faults).map(|finding| finding.at.line).collect()
 }
 
+pub fn titles(import: &Import) -> Vec<String> {
+    report(import).into_iter().map(|section| section.title).collect()
+}
+
+/// The term and the leader of each row.
+pub fn leaders(import: &Import) -> Vec<String> {
+    let rows = report(import).into_iter().flat_map(|section| section.elections);
+    rows.map(|row| format!("{} {}", row.cells[0], row.cells[1])).collect()
+}
+
 pub fn table(import: &Import) -> Vec<String> {
     report(import).iter().flat_map(|section| &section.elections).map(|row| row.cells.join(" | ")).collect()
 }

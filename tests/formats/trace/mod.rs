@@ -2,10 +2,14 @@
 
 mod cases;
 mod clusters;
+mod collectors;
 mod files;
 mod formats;
+mod hashicorp;
+mod histories;
 mod mutations;
 mod outages;
+mod servers;
 mod student;
 mod tikv;
 

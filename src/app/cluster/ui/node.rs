@@ -90,7 +90,7 @@ pub fn Node(props: &NodeProps) -> Html {
             }
             { for plates.iter().enumerate().map(|(index, text)| html! {
                 <g class={if badges.clock.as_ref() == Some(*text) { "nameplate clock-rate" } else { "nameplate" }} transform={level(index)}>
-                    { plate(&shortened(text, (3.2 * radius / rem).max(4.5)), rem, false) }
+                    { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, false) }
                 </g>
             }) }
             if node.votes.is_some() || !voters.is_empty() {
@@ -103,15 +103,19 @@ pub fn Node(props: &NodeProps) -> Html {
     }
 }
 
-/// As much of a name as fits in a width.
-fn shortened(name: &str, width_rem: f64) -> String {
+/// As much of a name as fits in a width. The start is cut off if the node's label would be otherwise, as in an address.
+fn shortened(name: &str, label: &str, width_rem: f64) -> String {
     let name = name.trim_matches(['\u{2068}', '\u{2069}']);
     let fits = |text: &str| text_width(text) * TEXT_REM <= width_rem;
     if fits(name) {
         return name.to_owned();
     }
     let end = name.char_indices().map(|(end, _)| end).take_while(|&end| fits(&name[..end])).last().unwrap_or(0);
-    format!("{}…", &name[..end])
+    let start = name.char_indices().map(|(start, _)| start).find(|&start| fits(&name[start..])).unwrap_or(name.len());
+    match name.rfind(label) {
+        Some(at) if at >= start && at + label.len() > end => format!("…{}", &name[start..]),
+        _ => format!("{}…", &name[..end]),
+    }
 }
 
 /// Text on a plate that is centred on the origin.

@@ -1,7 +1,8 @@
 //! The state table, sequence diagram and time axis for an imported log.
 
 use super::duration::duration;
-use super::replay::{describe, ids, role_and_term, rpc, short_name, silent, words};
+use super::names::heading;
+use super::replay::{describe, ids, role_and_term, rpc, silent, words};
 use crate::app::common::view::wording::language;
 use crate::app::node_table::view::variables::{StateCell, StateTable, Variable};
 use crate::app::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
@@ -13,7 +14,7 @@ use crate::{label, trace};
 const UNKNOWN: &str = "?";
 
 fn name(replay: &Replay, id: ReplicaId) -> String {
-    short_name(&replay.trace.names, &replay.trace.names[id.index()])
+    heading(&replay.trace.names, &replay.trace.names[id.index()])
 }
 
 /// The variables that the log shows at the current moment. Cells that differ from `before` are marked.

@@ -43,17 +43,6 @@ pub(crate) fn silent() -> &'static str {
     fluent::constant(language().code(), "trace-silent")
 }
 
-/// Up to four characters that tell a node from the others: `1` for `etcd-1.example.org:2380`.
-pub(crate) fn short_name(names: &[String], name: &str) -> String {
-    if names.iter().all(|name| name.chars().count() <= 4) {
-        return name.to_owned();
-    }
-    let shared = |other: &String| name.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
-    let prefix = names.iter().filter(|other| *other != name).map(shared).min().unwrap_or(0);
-    let short: String = name.chars().skip(prefix).take_while(|letter| letter.is_alphanumeric()).take(4).collect();
-    if short.is_empty() { name.chars().take(4).collect() } else { short }
-}
-
 /// A sentence about a trace as plain text.
 #[must_use]
 pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
@@ -118,7 +107,7 @@ pub fn scene(replay: &Replay) -> Scene {
         let name = &replay.trace.names[id.index()];
         Rc::new(Node {
             id,
-            label: short_name(&replay.trace.names, name),
+            label: super::names::label(&replay.trace.names, name),
             name: plain(&replay.trace, &language().replica_name(words, id, word, known_term, false, None)),
             hint: String::new(),
             // Somebody of whom nothing is known is drawn as waiting.

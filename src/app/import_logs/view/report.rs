@@ -7,7 +7,7 @@ use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
 use crate::trace::{
-    Cause, Clock, Coverage, Election, Fault, Import, Interval, Section, Trace, elections, evidence, judge,
+    Cause, Clock, Coverage, Election, Fault, Import, Interval, Restart, Section, Trace, elections, evidence, judge,
 };
 use serde::Serialize;
 use std::fmt;
@@ -233,11 +233,18 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
     partial.into_iter().flatten().chain(impossible).map(|(code, text)| Unchecked { code, text }).collect()
 }
 
+fn reason(restart: Restart) -> String {
+    label!(&format!("trace-restart-{}", restart.code()))
+}
+
 /// Caveats about the times and nodes of a section.
 #[must_use]
 pub fn notes(section: &Section) -> Vec<String> {
     let (clock, moved, omitted) = (section.clock, section.trace.moved, section.omitted_observers);
+    let reformatted = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
     let notes = [
+        section.restart.map(|restart| label!("trace-restart-note", reason = reason(restart))),
+        reformatted.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
         clock.is_none().then(|| label!("trace-no-times")),
         clock.and_then(|clock| clock.zone()).map(|zone| label!("trace-zone", zone = zone)),
         clock.filter(|clock| clock.is_coarse()).map(|_| label!("trace-coarse")),
@@ -254,6 +261,11 @@ pub fn summary(import: &Import) -> String {
         Some(label!("trace-summary", understood = import.understood, lines = import.lines)),
         (import.rejected > 0).then(|| label!("trace-rejected", count = import.rejected)),
         (import.between_tests > 0).then(|| label!("trace-between-tests", count = import.between_tests)),
+        import.unattributed.map(|(count, line)| {
+            let first = import.locate(line);
+            label!("trace-unattributed", count = count, place = place(first.file, first.line))
+        }),
+        import.has_mixed_servers.then(|| label!("trace-mixed-servers")),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
@@ -261,9 +273,13 @@ pub fn summary(import: &Import) -> String {
 /// The name of a section in a list.
 #[must_use]
 pub fn title(import: &Import, section: usize) -> String {
-    match import.sections[section].title.as_str() {
+    let title = match import.sections[section].title.as_str() {
         "" => label!("trace-section", number = section + 1),
         title => title.to_owned(),
+    };
+    match import.sections[section].restart {
+        Some(restart) => label!("trace-restart-title", title = title, reason = reason(restart)),
+        None => title,
     }
 }
 

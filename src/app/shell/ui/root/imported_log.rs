@@ -26,7 +26,7 @@ impl Root {
         };
         let stage = match (&self.page.scene, &self.main.floor) {
             (Some(scene), Some(floor)) => html! {
-                <Stage scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
+                <Stage names={Rc::from(replay.trace.names.as_slice())} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
                     is_asking=false on_press={Callback::noop()} />
             },
             _ => html! { <svg class="stage" ref={self.main.motion.stage()} /> },

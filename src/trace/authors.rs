@@ -1,0 +1,163 @@
+//! Determines which node wrote each line.
+
+use super::draft::Draft;
+use super::error::ReadError;
+use super::import::Format;
+use super::line::{Note, What};
+use super::servers::Servers;
+use super::sources::Sources;
+use super::split::{Part, Record};
+use crate::raft::RoleKind;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most nodes in one stream, before clusters are separated and Kafka's observers are left out.
+const STREAM_NODES_MAX: usize = 250;
+
+/// The lines of one file that have the same prefix.
+#[derive(Default)]
+struct Stream {
+    /// The first and last line in which each node names itself.
+    spans: BTreeMap<String, (u32, u32)>,
+    /// Whether some line is about Raft beyond doubt, unlike a shutdown message.
+    is_raft: bool,
+    /// The role in the last line that has one. A start counts as unattached, and a timeout as prospective.
+    role: Option<RoleKind>,
+    /// Whether two successive lines, read in either order, cannot be from one hashicorp/raft server.
+    is_mixed: bool,
+}
+
+impl Stream {
+    fn follow_role(&mut self, draft: &Draft) {
+        use RoleKind::{Leader, Prospective, Unattached};
+        let role = match (&draft.what, draft.role) {
+            (What::Start | What::Note(Note::NewServer), _) => Unattached,
+            (What::Note(Note::Timeout { .. }), _) => Prospective,
+            (_, Some(role)) => role,
+            _ => return,
+        };
+        self.is_mixed |= match (self.role.replace(role), role) {
+            (Some(Prospective), Leader) | (Some(Leader), Prospective) => true,
+            (previous, _) => previous == Some(role) && role != Prospective,
+        };
+    }
+
+    /// The author of a line that names none, unless the lines of several nodes are interleaved around it.
+    fn author(&self, line: u32, is_banner: bool) -> Option<&String> {
+        let mut around = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
+        if let Some((node, _)) = around.next() {
+            return around.next().is_none().then_some(node);
+        }
+        let previous = self.spans.iter().filter(|(_, span)| span.1 < line).max_by_key(|(_, span)| span.1);
+        let next = self.spans.iter().filter(|(_, span)| span.0 > line).min_by_key(|(_, span)| span.0);
+        let overlaps = |(node, own): (&String, &(u32, u32))| {
+            self.spans.iter().any(|(other, span)| other != node && span.0 < own.1 && own.0 < span.1)
+        };
+        let nearest = if is_banner { next.or(previous) } else { previous.or(next) };
+        nearest.filter(|&nearest| !overlaps(nearest)).map(|(node, _)| node)
+    }
+}
+
+/// Attributes the lines of a section to nodes.
+pub(super) struct Authors<'a> {
+    parts: &'a [Part],
+    /// The streams of each part, by prefix.
+    streams: Vec<BTreeMap<&'a str, Stream>>,
+    sources: Sources,
+    /// The nodes that name themselves in each source, in any file.
+    by_source: BTreeMap<String, BTreeSet<String>>,
+    pub servers: Servers,
+}
+
+impl<'a> Authors<'a> {
+    pub(super) fn new(parts: &'a [Part]) -> Result<Self, ReadError> {
+        let sources = Sources::new(parts);
+        let servers = Servers::new(parts, &sources);
+        let (mut all, mut by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        for part in parts {
+            let mut streams = BTreeMap::<_, Stream>::new();
+            for Record { line, origin, draft, may_lack_start, .. } in part.records() {
+                let stream = streams.entry(origin).or_default();
+                stream.is_raft |= draft.role.is_some();
+                stream.follow_role(&draft);
+                if !draft.node.is_empty() && !may_lack_start {
+                    stream.spans.entry(servers.name(&draft.node, draft.time).to_owned()).or_insert((line, line)).1 =
+                        line;
+                }
+                if stream.spans.len() > STREAM_NODES_MAX && part.format != Format::Kafka {
+                    return Err(ReadError::TooManyNodes);
+                }
+            }
+            for (origin, stream) in streams.iter().filter(|(_, stream)| !stream.spans.is_empty()) {
+                let source = sources.name(origin, &part.file).to_owned();
+                by_source.entry(source).or_default().extend(stream.spans.keys().cloned());
+            }
+            all.push(streams);
+        }
+        Ok(Self { parts, streams: all, sources, by_source, servers })
+    }
+
+    fn streams(&self) -> impl Iterator<Item = &Stream> {
+        self.streams.iter().flat_map(BTreeMap::values)
+    }
+
+    /// Whether lines that name no server were taken for one server's, but must be from several.
+    pub(super) fn has_mixed_stream(&self) -> bool {
+        self.parts[0].format == Format::Hashicorp && self.streams().any(|it| it.is_mixed && it.spans.is_empty())
+    }
+
+    /// The number of lines about Raft whose author is unknown, and the first of them.
+    pub(super) fn unattributed(&self) -> Option<(usize, u32)> {
+        let files = (0..self.parts.len()).filter(|&file| self.parts[file].format.is_known_system());
+        let records = files.flat_map(|file| self.attempts(file)).filter(|record| record.draft.node.is_empty());
+        // Any program may log that it shuts down.
+        let is_raft = |draft: &Draft| {
+            draft.is_event() && !matches!(draft.what, What::Stop | What::Note(Note::ShuttingDown | Note::Pause { .. }))
+        };
+        let lines = records.filter(|record| is_raft(&record.draft)).map(|record| (1, record.line));
+        lines.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)))
+    }
+
+    /// The records of a part whose author is known, with `node` filled in.
+    pub(super) fn records(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
+        self.attempts(file).filter(|record| !record.draft.node.is_empty())
+    }
+
+    fn attempts(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
+        let (part, is_excerpt) = (&self.parts[file], self.by_source.is_empty());
+        part.records().filter_map(move |mut record| {
+            let (stream, draft) = (&self.streams[file][record.origin], &mut record.draft);
+            if !draft.node.is_empty() {
+                // etcd's IDs have about 16 digits; shorter names may really end in one another.
+                let completes = |id: &String| id.len() > draft.node.len().max(12) && id.ends_with(&draft.node);
+                let is_cut = record.may_lack_start && self.by_source.values().flatten().any(completes);
+                if part.format == Format::Hashicorp {
+                    draft.node = self.servers.name(&draft.node, draft.time).to_owned();
+                }
+                return (!is_cut).then_some(record);
+            }
+            let is_banner = draft.alias.as_ref().is_some_and(|alias| alias.is_banner)
+                || matches!(draft.what, What::Start | What::Note(Note::NewServer | Note::Timeout { .. }));
+            let stands_alone = match draft.what {
+                What::Note(Note::LogLost { .. }) => true,
+                What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_)) | What::Send(_) => is_excerpt,
+                _ => false,
+            };
+            let source = self.sources.name(record.origin, &part.file);
+            // A rotated file may have no line in which its node names itself.
+            let in_other_file = || self.by_source.get(source).filter(|all| all.len() == 1 && source != "?")?.first();
+            draft.node = match stream.author(record.line, is_banner).or_else(in_other_file) {
+                Some(node) => node.clone(),
+                None if stands_alone || stream.is_raft && stream.spans.is_empty() => {
+                    // Peers know this node by an address that cannot be related to the file.
+                    draft.voters = None;
+                    if !is_excerpt || self.streams().nth(1).is_some() {
+                        draft.forget_peers(source);
+                    }
+                    source.to_owned()
+                }
+                None => String::new(),
+            };
+            Some(record)
+        })
+    }
+}

@@ -1,0 +1,285 @@
+//! Finds where a cluster starts over, so that its terms repeat: after a restore, or with empty data directories.
+//!
+//! A node that restarts with less than it had has been *reset*. Resets start a new history only if the log shows that
+//! the old one ended. A node that is reset alone and rejoins the others has lost its data, which is a violation.
+
+use super::import::{Format, Restart};
+use super::line::{Event, Known, Note, What};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use std::collections::BTreeMap;
+
+/// The first election of a hashicorp/raft cluster is in this term.
+const FIRST_TERM: u32 = 2;
+/// Bounds the work for a log in which nodes are reset over and over. Later resets are reported as violations.
+const RESETS_MAX: usize = 1_000;
+
+/// The time of an event, and its line for a log without times.
+type Moment = (u64, u32);
+
+const fn moment(event: &Event) -> Moment {
+    (event.at_us, event.line)
+}
+
+const fn distance(one: Moment, other: Moment) -> Moment {
+    (one.0.abs_diff(other.0), one.1.abs_diff(other.1))
+}
+
+/// A line that shows who leads a term.
+#[derive(Clone, Copy)]
+struct Sighting {
+    at: Moment,
+    leader: ReplicaId,
+    term: u32,
+}
+
+fn sighting(event: &Event) -> Option<Sighting> {
+    let leader = if event.now.role == Some(RoleKind::Leader) { event.node } else { event.now.leader? };
+    Some(Sighting { at: moment(event), leader, term: event.now.term? })
+}
+
+#[derive(Clone, Copy)]
+struct Reset {
+    node: ReplicaId,
+    /// The place of the restart in the node's sequence.
+    place: usize,
+    at: Moment,
+    reason: Restart,
+    /// The highest term in which the node knew a leader before.
+    old_term: u32,
+    /// The first leader that it knows afterwards.
+    next: Option<Sighting>,
+    /// Whether a leader then expects entries that it no longer has.
+    misses_entries: bool,
+}
+
+/// The events of each node in one history.
+pub(super) struct History {
+    /// `None` for the first history.
+    pub restart: Option<Restart>,
+    pub sequences: Vec<Vec<usize>>,
+    /// Nodes that were formatted again while the cluster kept running.
+    pub reformatted: ReplicaSet,
+}
+
+struct Log<'a> {
+    events: &'a [Event],
+    sequences: &'a [Vec<usize>],
+    format: Format,
+    /// The ID of the data directory, for the events that state it.
+    directories: &'a BTreeMap<usize, String>,
+    /// The victories of hashicorp/raft servers, in order. Their followers do not log terms.
+    victories: Vec<Sighting>,
+}
+
+fn is_start(event: &Event) -> bool {
+    matches!(event.what, What::Start | What::Note(Note::NewServer))
+}
+
+impl Log<'_> {
+    /// The place of the first line that a starting process logs, before the one that marks the start.
+    fn with_preamble(&self, sequence: &[usize], mut place: usize) -> usize {
+        let start_us = self.events[sequence[place]].at_us;
+        while let Some(Event { what, now, at_us, .. }) = place.checked_sub(1).map(|it| &self.events[sequence[it]]) {
+            let is_configuration = *what == What::State && now.voters.is_some() && now.term.is_none();
+            if !(*what == What::Note(Note::Initializing) || is_configuration && start_us.abs_diff(*at_us) <= 1_000_000)
+            {
+                break;
+            }
+            place -= 1;
+        }
+        place
+    }
+
+    fn resets(&self, sequence: &[usize]) -> Vec<Reset> {
+        let (mut resets, mut restart, mut directory) = (Vec::<Reset>::new(), None, None);
+        // The highest terms since the last reset: of any line, and with a known leader.
+        let (mut stated, mut led) = (0, 0);
+        // The last start and the last reset since the directory was stated.
+        let (mut last_start, mut last_reset) = (None, None::<usize>);
+        let first_victory = self.victories.iter().find(|it| it.term == FIRST_TERM).map(|it| it.at);
+        for (place, &index) in sequence.iter().enumerate() {
+            let event = &self.events[index];
+            if is_start(event) || event.what == What::Note(Note::Gap) {
+                restart = Some(place).filter(|&place| place > 0);
+                last_start = restart.filter(|_| is_start(event)).or(last_start);
+            }
+            let mut reason = match (event.now.term, restart) {
+                (_, Some(_)) if event.what == What::Note(Note::NewServer) => Some(Restart::Empty),
+                (Some(term), Some(start)) => {
+                    let is_candidate = event.now.role == Some(RoleKind::Candidate);
+                    let fell = term < led || term == led && led > 0 && is_candidate || term <= 1 && stated > 1;
+                    let started = moment(&self.events[sequence[start]]);
+                    let repeats_first = term == FIRST_TERM && first_victory.is_some_and(|at| at < started);
+                    (fell || repeats_first && resets.last().is_none_or(|it| it.next.is_some()))
+                        .then(|| self.reason(event))
+                }
+                _ => None,
+            };
+            if let Some(id) = self.directories.get(&index) {
+                let is_new = directory.replace(id).is_some_and(|old| old != id);
+                match last_reset {
+                    Some(reset) if is_new => resets[reset].reason = Restart::Reformatted,
+                    None if is_new => (reason, restart) = (Some(Restart::Reformatted), last_start.or(Some(place))),
+                    _ => {}
+                }
+            }
+            if let Some((reason, start)) = reason.zip(restart) {
+                let (node, at, place) =
+                    (event.node, moment(&self.events[sequence[start]]), self.with_preamble(sequence, start));
+                resets.push(Reset { node, place, at, reason, old_term: led, next: None, misses_entries: false });
+                (stated, led, restart, last_reset) = (0, 0, None, Some(resets.len() - 1));
+            }
+            if self.directories.contains_key(&index) {
+                (last_start, last_reset) = (None, None);
+            }
+            if let Some(term) = event.now.term {
+                (stated, restart) = (stated.max(term), None);
+            }
+            led = led.max(sighting(event).map_or(0, |it| it.term));
+            if let Some(reset) = resets.last_mut() {
+                reset.next = reset.next.or_else(|| sighting(event));
+                reset.misses_entries |= matches!(event.what, What::Note(Note::LogLost { .. }));
+            }
+        }
+        resets
+    }
+
+    /// What the first line with a term says about the data that its node started with.
+    fn reason(&self, event: &Event) -> Restart {
+        match (self.format, event.now.term, event.now.last) {
+            (Format::Etcd, Some(1), Some(1..)) => Restart::Snapshot,
+            (_, Some(0), _) | (Format::Kafka, Some(1), _) | (Format::Hashicorp, Some(FIRST_TERM), _) => Restart::Empty,
+            _ => Restart::OlderData,
+        }
+    }
+
+    /// Whether a reset starts a new history. `group` has it and the resets that would belong to that history.
+    fn is_founding(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
+        let has_lines = |node: ReplicaId| !self.sequences[node.index()].is_empty();
+        let victories = &self.victories[self.victories.partition_point(|it| it.at < since)..];
+        let old_terms = victories.iter().take_while(|it| it.at < reset.at).map(|it| it.term);
+        let old_term = old_terms.fold(reset.old_term, u32::max);
+        // A term that has had its leader can be won again only with the votes of a majority that forgot it.
+        let repeats_term = reset.next.is_some_and(|next| {
+            if next.leader == reset.node {
+                next.term <= old_term
+            } else {
+                next.term < old_term && !has_lines(next.leader)
+            }
+        });
+        if repeats_term || self.format == Format::Hashicorp {
+            return repeats_term;
+        }
+        let nodes: ReplicaSet = group.iter().map(|it| it.node).collect();
+        let first_leader = group.iter().filter_map(|it| it.next).min_by_key(|it| it.at);
+        let rejoins = first_leader.is_some_and(|it| has_lines(it.leader) && !nodes.contains(it.leader));
+        let together = group.iter().filter(|it| first_leader.is_none_or(|leader| it.at <= leader.at)).count();
+        let authors = self.sequences.iter().filter(|sequence| !sequence.is_empty()).count();
+        let before = self.sequences[reset.node.index()][..reset.place].iter().rev().take(RESETS_MAX);
+        let voters = before.filter_map(|&it| self.events[it].now.voters).find(|voters| !voters.is_empty());
+        let voters = voters.map_or(self.sequences.len(), |voters| voters.len() as usize);
+        let is_deliberate = matches!(reset.reason, Restart::Snapshot | Restart::Reformatted);
+        let is_majority = together > 1 && together * 2 > voters || is_deliberate && together == authors;
+        is_majority && !rejoins && !group.iter().any(|it| it.misses_entries)
+    }
+
+    /// Where a node without a reset enters the history that starts at a moment: with its first line if that is
+    /// a later one, or with its next start if it would not log a reset.
+    fn entry(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
+        let events = || sequence.iter().map(|&index| &self.events[index]).enumerate().skip(from);
+        let first = events().next()?.1;
+        let first_leader = || events().find_map(|(_, event)| sighting(event)).map(|it| it.at);
+        let is_newcomer =
+            moment(first) >= reset.at || self.format != Format::Hashicorp && first_leader() > Some(reset.at);
+        if from == 0 && is_newcomer {
+            return Some(0);
+        }
+        let restarts = |(_, event): &(usize, &Event)| is_start(event) && moment(event) >= reset.at;
+        (self.format == Format::Hashicorp).then(|| events().find(restarts)).flatten().map(|(place, _)| place)
+    }
+}
+
+/// The reset of each node that is nearest to `first`, unless the node rejoins the old history after it, or it is nearer
+/// to a later reset of the same node as `first`.
+fn group(first: &Reset, pending: &[Reset]) -> Vec<Reset> {
+    let again = pending.iter().find(|it| it.node == first.node && it.place > first.place);
+    let mut nearest = BTreeMap::from([(first.node, *first)]);
+    for reset in pending {
+        let has_rejoined = reset.next.is_some_and(|next| {
+            next.at < first.at && first.next.is_none_or(|new| (new.leader, new.term) != (next.leader, next.term))
+        });
+        let away = distance(reset.at, first.at);
+        if !has_rejoined && again.is_none_or(|again| away <= distance(reset.at, again.at)) {
+            let best = nearest.entry(reset.node).or_insert(*reset);
+            *best = if away < distance(best.at, first.at) { *reset } else { *best };
+        }
+    }
+    nearest.into_values().collect()
+}
+
+/// Splits the nodes' sequences into histories. A node that was formatted again while the cluster kept running is marked
+/// as a new server, because Kafka identifies a voter by its ID and its directory.
+pub(super) fn split(
+    events: &mut Vec<Event>,
+    sequences: Vec<Vec<usize>>,
+    format: Format,
+    directories: &BTreeMap<usize, String>,
+) -> Vec<History> {
+    if !matches!(format, Format::Etcd | Format::Kafka | Format::Hashicorp) {
+        return vec![History { restart: None, sequences, reformatted: ReplicaSet::default() }];
+    }
+    let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&index| &events[index]);
+    let mut victories: Vec<_> = wins.filter(|it| it.now.role == Some(RoleKind::Leader)).filter_map(sighting).collect();
+    victories.sort_by_key(|it| it.at);
+    let log = Log { events, sequences: &sequences, format, directories, victories };
+    let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| log.resets(sequence)).collect();
+    pending.sort_by_key(|reset| reset.at);
+    pending.truncate(RESETS_MAX);
+
+    // The reason for each history, and where it starts in each node's sequence.
+    let mut starts = vec![(None, vec![Some(0); sequences.len()])];
+    let (mut places, mut since) = (vec![0; sequences.len()], (0, 0));
+    for reset in pending.clone() {
+        if reset.place <= places[reset.node.index()] {
+            continue;
+        }
+        let group = group(&reset, &pending);
+        if !log.is_founding(&reset, &group, since) {
+            continue;
+        }
+        let entry = |(node, sequence): (usize, &Vec<usize>)| {
+            let own = group.iter().find(|it| it.node.index() == node).map(|it| it.place);
+            own.or_else(|| log.entry(sequence, places[node], &reset)).filter(|&place| place >= places[node])
+        };
+        let entries: Vec<_> = sequences.iter().enumerate().map(entry).collect();
+        places.iter_mut().zip(&entries).for_each(|(place, entry)| *place = entry.unwrap_or(*place));
+        pending.retain(|it| entries[it.node.index()] != Some(it.place));
+        starts.push((group.iter().map(|it| it.reason).min(), entries));
+        since = reset.at;
+    }
+
+    let empty =
+        |restart| History { restart, sequences: vec![Vec::new(); sequences.len()], reformatted: ReplicaSet::default() };
+    let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty(restart)).collect();
+    for (node, sequence) in sequences.iter().enumerate() {
+        let cuts: Vec<_> = starts.iter().enumerate().filter_map(|(history, it)| Some((it.1[node]?, history))).collect();
+        let replaced = pending.iter().filter(|it| it.node.index() == node && it.reason == Restart::Reformatted);
+        let replaced: Vec<_> = replaced.map(|it| it.place).collect();
+        for (place, &index) in sequence.iter().enumerate() {
+            let history = &mut histories[cuts[cuts.partition_point(|it| it.0 <= place) - 1].1];
+            if replaced.contains(&place) {
+                let Event { line, at_us, node, .. } = events[index];
+                let now = Known { voters: Some(ReplicaSet::default()), ..Known::default() };
+                history.reformatted.insert(node);
+                history.sequences[node.index()].push(events.len());
+                events.push(Event { line, at_us, node, what: What::Note(Note::NewServer), now });
+            }
+            if history.sequences[node].is_empty() {
+                // The voters are unknown until a line states them.
+                events[index].now.voters.get_or_insert(ReplicaSet::default());
+            }
+            history.sequences[node].push(index);
+        }
+    }
+    histories
+}

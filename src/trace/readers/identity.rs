@@ -1,0 +1,29 @@
+//! The IDs in a line that tell servers, their data directories and their clusters apart.
+
+use crate::trace::draft::Identity;
+use crate::trace::expression::Expression;
+use crate::trace::import::Format;
+
+/// The identity that a line mentions beside its statement.
+pub(super) fn read(format: Format, line: &str) -> Option<Identity> {
+    match format {
+        Format::Hashicorp => addresses(line),
+        Format::Kafka => directory(line),
+        _ => None,
+    }
+}
+
+fn addresses(line: &str) -> Option<Identity> {
+    static ID_FIRST: Expression = Expression::new(r"(?:ID:|\{(?:Voter|Nonvoter) )(\S+) (?:Address:)?([^\s}]+)\}");
+    static ADDRESS_FIRST: Expression = Expression::new(r"leader-addr(?:ess)?=(\S+) (?:last-)?leader-id=(\S+)");
+    let pairs = ID_FIRST.captures_iter(line).map(|it| (it[1].to_owned(), it[2].to_owned()));
+    let pairs = pairs.chain(ADDRESS_FIRST.captures(line).map(|it| (it[2].to_owned(), it[1].to_owned())));
+    Some(pairs.collect::<Vec<_>>()).filter(|pairs| !pairs.is_empty()).map(Identity::Addresses)
+}
+
+fn directory(line: &str) -> Option<Identity> {
+    static DIRECTORY: Expression = Expression::new(
+        r"local(?:DirectoryId=|ReplicaKey=ReplicaKey\(id=\d+, directoryId=)(?:Optional\[)?([\w-]+)[,)\]]",
+    );
+    DIRECTORY.group(line).map(|id| Identity::Directory(id.to_owned()))
+}

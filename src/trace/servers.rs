@@ -1,0 +1,152 @@
+//! Finds the addresses that belong to one hashicorp/raft server.
+//!
+//! Such a server calls itself by its address. A pod gets a new one with each restart, possibly one that another pod had
+//! before, and Vault uses its node ID instead while it initializes.
+
+use super::draft::Identity;
+use super::import::Format;
+use super::line::What;
+use super::partition::Partition;
+use super::sources::Sources;
+use super::split::Part;
+use super::timestamp::{SECOND_US, Stamp};
+use crate::raft::RoleKind;
+use std::collections::{BTreeMap, BTreeSet};
+
+const UUID_LENGTH: usize = 36;
+
+/// A line in which a server names itself.
+struct Claim {
+    at_us: i64,
+    address: String,
+    is_follower: bool,
+    /// The voters of the start that precedes the line, if any.
+    voters: Option<Vec<String>>,
+}
+
+impl Claim {
+    /// Whether this is the server of the previous claim from the same source, at another address.
+    fn is_move(&self, previous: &Self, has_prefix: bool) -> bool {
+        let port = |claim: &Self| claim.address.rsplit_once(':').map(|(_, port)| port.to_owned());
+        let lists = |claim: &Self| self.voters.as_ref().is_some_and(|voters| voters.contains(&claim.address));
+        // A file without prefixes may be the concatenated logs of several servers, and a host may run several.
+        let is_restart = self.is_follower
+            && port(self) == port(previous)
+            && self.at_us - previous.at_us >= SECOND_US
+            && (has_prefix || lists(previous) && !lists(self));
+        let is_id_of =
+            |id: &Self, other: &Self| port(id).is_none() && port(other).is_some() && (has_prefix || lists(other));
+        is_restart || is_id_of(previous, self) || is_id_of(self, previous)
+    }
+}
+
+/// The name of each address's server.
+#[derive(Default)]
+pub(super) struct Servers {
+    /// For each address, its servers and the times from which they had it.
+    owners: BTreeMap<String, Vec<(i64, String)>>,
+}
+
+fn time_us(time: Option<Stamp>) -> i64 {
+    time.map_or(0, |time| time.local_us - i64::from(time.offset_s.unwrap_or(0)) * SECOND_US)
+}
+
+impl Servers {
+    pub(super) fn new(parts: &[Part], sources: &Sources) -> Self {
+        let (mut claims, mut ids) = (BTreeMap::<_, Vec<Claim>>::new(), BTreeMap::<String, BTreeSet<String>>::new());
+        for part in parts.iter().filter(|part| part.format == Format::Hashicorp) {
+            let mut voters = BTreeMap::new();
+            for record in part.records() {
+                let (draft, origin) = (record.draft, record.origin);
+                if let Some(Identity::Addresses(pairs)) = draft.identity {
+                    for (id, address) in pairs {
+                        ids.entry(address).or_default().insert(id);
+                    }
+                }
+                if draft.what == What::Start {
+                    voters.extend(draft.voters.map(|all| (origin, all)));
+                } else if !draft.node.is_empty() {
+                    claims.entry((sources.name(origin, &part.file), !origin.is_empty())).or_default().push(Claim {
+                        at_us: time_us(draft.time),
+                        address: draft.node,
+                        is_follower: draft.role == Some(RoleKind::Follower),
+                        voters: voters.remove(origin),
+                    });
+                }
+            }
+        }
+        for claims in claims.values_mut() {
+            claims.sort_by_key(|claim| claim.at_us);
+            claims.dedup_by(|next, first| next.address == first.address);
+        }
+        claims.retain(|&(_, has_prefix), claims| claims.windows(2).all(|two| two[1].is_move(&two[0], has_prefix)));
+        Self::from_claims(&claims, &ids)
+    }
+
+    /// `claims` has the successive addresses of each source that is one server, and `ids` the IDs of each address.
+    fn from_claims(claims: &BTreeMap<(&str, bool), Vec<Claim>>, ids: &BTreeMap<String, BTreeSet<String>>) -> Self {
+        let mut claimants = BTreeMap::<&str, Vec<(i64, &str, bool)>>::new();
+        for (&(source, _), claims) in claims {
+            let has_moved =
+                claims.iter().map(|it| &it.address).filter(|it| it.contains(':')).collect::<BTreeSet<_>>().len() > 1;
+            claims.iter().for_each(|it| claimants.entry(&it.address).or_default().push((it.at_us, source, has_moved)));
+        }
+        let is_reused = |address: &str| {
+            claimants.get(address).is_some_and(|all| all.iter().any(|it| it.1 != all[0].1) && all.iter().any(|it| it.2))
+        };
+        // Sources are marked with a space, which no address or ID contains.
+        let (mut sets, key) = (Partition::default(), |source: &str| format!(" {source}"));
+        for (address, all) in claimants.iter().filter(|(address, _)| !is_reused(address)) {
+            all.iter().for_each(|&(_, source, _)| sets.join(address, &key(source)));
+        }
+        // An address has several IDs if its server lost its data, or if it was reused.
+        let mut by_id = BTreeMap::<&str, Vec<&str>>::new();
+        for (address, ids) in ids.iter().filter(|(address, ids)| ids.len() == 1 && !is_reused(address)) {
+            ids.iter().for_each(|id| by_id.entry(id).or_default().push(address));
+        }
+        // IDs other than UUIDs are not unique across clusters, which shows if several sources have the same one.
+        let is_shared = |addresses: &Vec<&str>| {
+            addresses.iter().filter_map(|it| Some(claimants.get(it)?[0].1)).collect::<BTreeSet<_>>().len() > 1
+        };
+        let has_unique_ids = !by_id.values().any(is_shared);
+        for (id, addresses) in by_id.into_iter().filter(|(id, _)| has_unique_ids || id.len() == UUID_LENGTH) {
+            addresses.into_iter().for_each(|address| sets.join(address, id));
+        }
+
+        let all: BTreeSet<&str> = claimants.keys().copied().chain(ids.keys().map(String::as_str)).collect();
+        let mut addresses = BTreeMap::<usize, Vec<&str>>::new();
+        for &address in all.iter().filter(|address| address.contains(':')) {
+            addresses.entry(sets.add(address)).or_default().push(address);
+        }
+        // A server with one address is named by it. Any other is named by its source or, without a log, by its ID.
+        let mut names = BTreeMap::new();
+        for (&(source, _), claims) in claims {
+            let set = sets.add(&key(source));
+            if addresses.get(&set).is_none_or(|all| all.len() > 1) || claims.iter().any(|it| is_reused(&it.address)) {
+                let is_alone = |address: &str| claims.len() == 1 && !is_reused(address);
+                let name = claims.last().map(|it| &*it.address).filter(|it| is_alone(it) && !it.contains(':'));
+                names.entry(set).or_insert(name.unwrap_or(source));
+            }
+        }
+        for (set, all) in addresses {
+            let id = ids.get(all[0]).and_then(BTreeSet::first).filter(|_| all.len() > 1);
+            names.entry(set).or_insert(id.map_or(all[0], String::as_str));
+        }
+
+        let name = |key: &str| Some((*names.get(&sets.set(key)?)?).to_owned());
+        let owners = |address: &str| {
+            if !is_reused(address) {
+                return Some(vec![(0, name(address)?)]);
+            }
+            let owners = claimants[address].iter().map(|&(at_us, source, _)| Some((at_us, name(&key(source))?)));
+            Some(owners.collect::<Option<BTreeSet<_>>>()?.into_iter().collect())
+        };
+        Self { owners: all.into_iter().filter_map(|address| Some((address.to_owned(), owners(address)?))).collect() }
+    }
+
+    /// The server that had an address at a time. Any other name is returned as it is.
+    pub(super) fn name<'a>(&'a self, address: &'a str, time: Option<Stamp>) -> &'a str {
+        let Some(owners) = self.owners.get(address) else { return address };
+        &owners[owners.partition_point(|&(since_us, _)| since_us <= time_us(time)).saturating_sub(1)].1
+    }
+}

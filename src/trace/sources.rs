@@ -1,0 +1,44 @@
+//! Names the sources of a section's lines: the processes in their prefixes, or else their files.
+
+use super::split::Part;
+use std::collections::{BTreeMap, BTreeSet};
+
+pub(super) struct Sources {
+    /// By prefix, or by path without the extension and rotation suffix.
+    names: BTreeMap<String, String>,
+}
+
+fn key<'a>(origin: &'a str, file: &'a str) -> &'a str {
+    let origin_or_file = if origin.is_empty() { file } else { origin };
+    // A host's name may contain `.log`.
+    let extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);
+    origin_or_file.rsplit_once(".log").filter(extension).map_or(origin_or_file, |(stem, _)| stem)
+}
+
+fn words(key: &str, is_prefix: bool) -> impl DoubleEndedIterator<Item = &str> {
+    let separators: &[char] = if is_prefix { &[' ', '\t', '/', '[', ']'] } else { &['/', '\\'] };
+    key.split(separators).map(|word| word.trim_end_matches(':')).filter(|word| !word.is_empty())
+}
+
+impl Sources {
+    pub(super) fn new(parts: &[Part]) -> Self {
+        let mut keys = BTreeMap::new();
+        for part in parts.iter().filter(|part| part.format.is_known_system()) {
+            keys.extend(part.records().map(|record| (key(record.origin, &part.file), !record.origin.is_empty())));
+        }
+        // Words that all sources share, such as a folder or a container's name, do not tell them apart.
+        let sets = keys.iter().map(|(key, &is_prefix)| words(key, is_prefix).collect::<BTreeSet<_>>());
+        let shared = sets.reduce(|one, other| &one & &other).unwrap_or_default();
+        let name = |(&key, &is_prefix): (&&str, &bool)| {
+            let own: Vec<_> = words(key, is_prefix).filter(|word| !shared.contains(word)).collect();
+            // stern prints the pod before the container.
+            let main = words(key, is_prefix).nth_back(usize::from(is_prefix && key.contains(' '))).unwrap_or("?");
+            (key.to_owned(), if own.is_empty() { main.to_owned() } else { own.join("/") })
+        };
+        Self { names: keys.iter().map(name).collect() }
+    }
+
+    pub(super) fn name(&self, origin: &str, file: &str) -> &str {
+        self.names.get(key(origin, file)).map_or("?", String::as_str)
+    }
+}

@@ -1,0 +1,90 @@
+//! Reads the CSV exports of Kibana, Grafana and other search tools, also after a spreadsheet has saved them.
+
+use super::envelope::{HOST_FIELDS, MESSAGE_FIELDS, TIME_FIELDS, Unwrapped, open};
+use serde_json::{Map, Value};
+
+/// The header must be among this many first lines, and have at most this many bytes.
+const HEADER_LINES: usize = 10;
+const HEADER_BYTES: usize = 20_000;
+/// A quote that is still open after this many lines was cut off.
+const RECORD_LINES: usize = 200;
+
+#[derive(Default)]
+pub(super) struct Table {
+    lines_before_header: usize,
+    /// The delimiter and the names of the columns.
+    header: Option<(char, Vec<String>)>,
+    record: Record,
+}
+
+#[derive(Default)]
+struct Record {
+    cells: Vec<String>,
+    cell: String,
+    is_quoted: bool,
+    lines: usize,
+}
+
+impl Record {
+    /// Adds a line, and returns the cells unless a quoted one continues in the next line.
+    fn add(&mut self, line: &str, delimiter: char) -> Option<Vec<String>> {
+        let mut letters = line.chars().peekable();
+        while let Some(letter) = letters.next() {
+            match letter {
+                '"' if self.is_quoted && letters.next_if_eq(&'"').is_some() => self.cell.push('"'),
+                '"' if self.is_quoted || self.cell.trim_start().is_empty() => self.is_quoted = !self.is_quoted,
+                _ if letter == delimiter && !self.is_quoted => self.cells.push(std::mem::take(&mut self.cell)),
+                _ => self.cell.push(letter),
+            }
+        }
+        self.lines += 1;
+        if self.is_quoted && self.lines < RECORD_LINES && line.len() < HEADER_BYTES {
+            self.cell.push(' ');
+            return None;
+        }
+        let Self { mut cells, cell, .. } = std::mem::take(self);
+        cells.push(cell);
+        Some(cells)
+    }
+}
+
+/// The columns, if one holds a message and another its host or time.
+fn header(line: &str, delimiter: char) -> Option<(char, Vec<String>)> {
+    let name = |cell: &String| match cell.trim().to_ascii_lowercase().replace(' ', "_") {
+        // In a JSON record, `node` would mark a trace line.
+        name if name == "node" => "node_name".to_owned(),
+        name => name,
+    };
+    let names: Vec<_> = Record::default().add(line, delimiter)?.iter().map(name).collect();
+    let has = |fields: &[&str]| {
+        names.iter().any(|name| fields.iter().any(|field| name == field || name.ends_with(&format!(".{field}"))))
+    };
+    let has_message = has(&MESSAGE_FIELDS) || has(&["log", "msg", "@message"]);
+    let is_header = has_message && (has(&HOST_FIELDS) || has(&TIME_FIELDS)) && !line.starts_with(['{', '[']);
+    is_header.then_some((delimiter, names))
+}
+
+impl Table {
+    /// `None` unless the line is in a table.
+    pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
+        let Some((delimiter, names)) = &self.header else {
+            self.lines_before_header += 1;
+            if self.lines_before_header <= HEADER_LINES && line.len() <= HEADER_BYTES {
+                self.header = [',', ';', '\t', '|'].into_iter().find_map(|delimiter| header(line, delimiter));
+            }
+            return None;
+        };
+        let Some(cells) = self.record.add(line, *delimiter) else { return Some(Unwrapped::Incomplete) };
+        // An unquoted message may contain the delimiter. Readers can still search the row as it is.
+        if cells.iter().skip(names.len()).any(|cell| !cell.is_empty()) {
+            return None;
+        }
+        let cell = |(name, cell): (&String, String)| {
+            // Grafana exports all labels as one JSON object.
+            let labels = (name == "labels").then(|| serde_json::from_str(&cell).ok()).flatten();
+            (name.clone(), labels.unwrap_or_else(|| cell.trim().into()))
+        };
+        let record: Map<String, Value> = names.iter().zip(cells).map(cell).collect();
+        open(&record.into(), None).map(|line| Unwrapped::Line(line.into()))
+    }
+}

@@ -1,0 +1,171 @@
+//! Opens the JSON records of Docker, journald, stern, Loki and Elasticsearch.
+
+use crate::trace::decode::clean;
+use crate::trace::expression::Expression;
+use crate::trace::timestamp::{self, Stamp};
+use serde_json::Value;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+/// What a line of a file contains.
+pub(in crate::trace) enum Unwrapped<'a> {
+    Line(Cow<'a, str>),
+    /// The result of a search, with many log lines.
+    Batch(Vec<String>),
+    /// The start of a CSV record that continues in the next line.
+    Incomplete,
+}
+
+/// Fields that hold nothing but a program's line.
+const LINE_FIELDS: [&str; 2] = ["MESSAGE", "log"];
+/// Fields that hold either a program's line, or only the statement of a structured line.
+pub(super) const MESSAGE_FIELDS: [&str; 5] = ["message", "line", "_raw", "content", "body"];
+/// Fields that name the process, best first. A pod is more specific than its host, but the containers of different
+/// pods have the same name.
+pub(super) const HOST_FIELDS: [&str; 15] = [
+    "pod",
+    "pod_name",
+    "podname",
+    "pod.name",
+    "k8s_pod_name",
+    "_hostname",
+    "hostname",
+    "host.name",
+    "host",
+    "node_name",
+    "nodename",
+    "instance",
+    "container_name",
+    "container.name",
+    "container",
+];
+pub(super) const TIME_FIELDS: [&str; 7] =
+    ["__realtime_timestamp", "tsns", "@timestamp", "timestamp", "time", "_time", "date"];
+
+/// The values of a record, by their dotted paths in lower case.
+#[derive(Default)]
+struct Fields<'a>(BTreeMap<String, &'a Value>);
+
+impl<'a> Fields<'a> {
+    fn add(&mut self, path: &str, value: &'a Value) {
+        match value {
+            Value::Object(fields) => {
+                fields.iter().for_each(|(key, value)| self.add(&format!("{path}.{}", key.to_ascii_lowercase()), value));
+            }
+            // Elasticsearch wraps each of a hit's `fields` in an array.
+            Value::Array(values) if values.len() == 1 => self.add(path, &values[0]),
+            value => drop(self.0.insert(path.to_owned(), value)),
+        }
+    }
+
+    /// The values whose paths end with one of the names, in the order of the names.
+    fn named(&self, names: &[&str]) -> impl Iterator<Item = &'a Value> {
+        let with_name = |name: &&str| {
+            let has_name = |path: &str| path.strip_suffix(name).is_some_and(|parent| parent.ends_with('.'));
+            self.0.iter().filter(|(path, _)| has_name(path)).map(|(_, &value)| value).collect::<Vec<_>>()
+        };
+        names.iter().flat_map(with_name)
+    }
+
+    fn texts(&self, names: &[&str]) -> impl Iterator<Item = &'a str> {
+        self.named(names).filter_map(Value::as_str).filter(|text| !matches!(*text, "" | "-"))
+    }
+
+    /// `host | `, or nothing.
+    fn prefix(&self) -> String {
+        // Swarm gives each restart of a replica a new task ID.
+        static TASK: Expression = Expression::new(r"^(.+\.\d+)\.[a-z\d]{25}$");
+        let Some(host) = self.texts(&HOST_FIELDS).next() else { return String::new() };
+        let letters = TASK.group(host).unwrap_or(host).trim_start_matches('/').chars().take(253);
+        letters.map(|it| if it.is_ascii_alphanumeric() || "./:-".contains(it) { it } else { '_' }).collect::<String>()
+            + " | "
+    }
+
+    /// The collector's time. One without a zone is in that of the person who exported it, and is not used.
+    fn time(&self) -> Option<jiff::Timestamp> {
+        self.named(&TIME_FIELDS).find_map(|value| {
+            let Stamp { local_us, offset_s, .. } = match value {
+                Value::String(text) => timestamp::parse(text, 1e6)?,
+                number => Stamp::from_number(number.as_f64()?, 1e6)?,
+            };
+            jiff::Timestamp::from_microsecond(local_us - i64::from(offset_s?) * 1_000_000).ok()
+        })
+    }
+
+    fn line(&self, message: &str) -> String {
+        let message = clean(message.trim_end());
+        // A program's own time is more exact than the collector's.
+        let time = self.time().filter(|_| !(message.starts_with('{') && timestamp::of_line(&message, 0).is_some()));
+        format!("{}{} {message}", self.prefix(), time.map(|time| format!("{time:.6}")).unwrap_or_default())
+    }
+}
+
+fn is_whole_line(message: &str) -> bool {
+    message.starts_with('{') || message.contains("==>") || timestamp::find(message).is_some()
+}
+
+/// The line in a record. If a collector has parsed the line into fields, it is the record itself, whose text is `raw`.
+pub(super) fn open(record: &Value, raw: Option<&str>) -> Option<String> {
+    // A trace line may have any other field.
+    if record.get("node").is_some() && record.get("@message").is_none() {
+        return None;
+    }
+    let mut fields = Fields::default();
+    fields.add("", record);
+    // journald exports a message with control characters as bytes.
+    if let Some(Value::Array(bytes)) = record.get("MESSAGE") {
+        let bytes = bytes.iter().filter_map(|byte| u8::try_from(byte.as_u64()?).ok()).collect();
+        return Some(fields.line(&String::from_utf8(bytes).ok()?));
+    }
+    let message = LINE_FIELDS.iter().find_map(|name| record.get(name)?.as_str());
+    match message.or_else(|| fields.texts(&MESSAGE_FIELDS).find(|message| is_whole_line(message))) {
+        Some(message) => Some(fields.line(message)),
+        None => Some(fields.prefix() + &raw.map_or_else(|| record.to_string(), str::to_owned)),
+    }
+}
+
+/// The line in a record of Docker's `json-file` driver or of `journalctl -o json`.
+pub(super) fn of_runtime(line: &str) -> Option<Unwrapped<'static>> {
+    let is_envelope = line.starts_with("{\"log\":") || line.starts_with('{') && line.contains("\"MESSAGE\"");
+    is_envelope.then(|| of_export(line)).flatten()
+}
+
+/// The lines in any supported record, search result or array.
+pub(super) fn of_export(line: &str) -> Option<Unwrapped<'static>> {
+    static FIELD: Expression = Expression::new(
+        r#""(?:MESSAGE"|(?:log|message|[Ll]ine|_raw|host|hostname|pod|pod_name)": ?"|(?:_source|fields|host|kubernetes|labels|stream)": ?\{)"#,
+    );
+    if !line.starts_with(['{', '[']) {
+        return of_logcli(line).map(|line| Unwrapped::Line(line.into()));
+    }
+    // An array may have one record per line.
+    let text = line.trim_end().trim_end_matches(',');
+    let value: Value = FIELD.is_match(line).then(|| serde_json::from_str(text).ok()).flatten()?;
+    let hit = |hit: &Value, raw| open(hit.get("_source").unwrap_or(hit), raw);
+    if let Some(streams) = value["data"]["result"].as_array() {
+        return Some(Unwrapped::Batch(streams.iter().filter_map(of_stream).flatten().collect()));
+    }
+    match value.as_array().or_else(|| value["hits"]["hits"].as_array()) {
+        Some(hits) => hits.iter().map(|it| hit(it, None)).collect::<Option<_>>().map(Unwrapped::Batch),
+        None => hit(&value, value.get("_source").is_none().then_some(line)).map(|line| Unwrapped::Line(line.into())),
+    }
+}
+
+/// The lines of one stream in a response of Loki's API.
+fn of_stream(stream: &Value) -> Option<Vec<String>> {
+    let mut fields = Fields::default();
+    fields.add("", &stream["stream"]);
+    // Only the name is kept, so that the labels are not searched again for every line.
+    let host = fields.texts(&HOST_FIELDS).next().map(|host| &host[..host.floor_char_boundary(300)]);
+    let line = |entry: &Value| open(&serde_json::json!({ "host": host, "time": entry[0], "log": entry[1] }), None);
+    Some(stream["values"].as_array()?.iter().filter_map(line).collect())
+}
+
+/// `time {label="value", ...} line`
+fn of_logcli(line: &str) -> Option<String> {
+    static ENTRY: Expression = Expression::new(r#"^(\d\S+) \{((?:\w+="[^"]*",? ?)+)\} +"#);
+    static LABEL: Expression = Expression::new(r#"(\w+)="([^"]*)""#);
+    let entry = ENTRY.is_match(line).then(|| ENTRY.captures(line)).flatten()?;
+    let labels: Value = LABEL.captures_iter(&entry[2]).map(|it| (it[1].to_owned(), it[2].to_owned())).collect();
+    open(&serde_json::json!({ "labels": labels, "time": &entry[1], "log": &line[entry[0].len()..] }), None)
+}

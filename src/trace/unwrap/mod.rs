@@ -1,0 +1,33 @@
+//! Removes what log collectors add to a line.
+//!
+//! Readers search within a line, so a text prefix stays in place and only identifies the process. JSON and CSV escape
+//! the line, so their records are rewritten with such a prefix, as `host | time message`.
+
+mod csv;
+mod envelope;
+mod prefix;
+
+pub(super) use envelope::Unwrapped;
+pub(super) use prefix::origin;
+
+/// Unwraps the lines of one file.
+pub(super) struct Unwrapper {
+    /// False if there are patterns, which may describe the very fields of an export.
+    reads_exports: bool,
+    table: csv::Table,
+}
+
+impl Unwrapper {
+    pub(super) fn new(reads_exports: bool) -> Self {
+        Self { reads_exports, table: csv::Table::default() }
+    }
+
+    pub(super) fn unwrap<'a>(&mut self, line: &'a str) -> Unwrapped<'a> {
+        let unwrapped = if self.reads_exports {
+            self.table.read(line).or_else(|| envelope::of_export(line))
+        } else {
+            envelope::of_runtime(line)
+        };
+        unwrapped.unwrap_or(Unwrapped::Line(line.into()))
+    }
+}

@@ -1,0 +1,42 @@
+//! Finds the process that a line's prefix names.
+
+use crate::trace::expression::Expression;
+
+const LEVELS: [&str; 11] =
+    ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal", "utc", "stdout", "stderr"];
+
+/// Whether a word can name a host, unlike a log level or a time.
+fn is_name(word: &str) -> bool {
+    let is_number = || word.bytes().all(|byte| byte.is_ascii_digit() || b".:-/TZ".contains(&byte));
+    !LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level)) && (!is_number() || word.matches('.').count() == 3)
+}
+
+/// The pod, container, host or file that the line's prefix names; empty if there is none. It may have several words.
+pub(in crate::trace) fn origin(line: &str) -> &str {
+    static KNOWN: Expression = Expression::new(
+        r"(?x)^(?:
+            \[pod/([^/\]]+)                                              # kubectl logs --prefix
+          | (?:\S+Z\s)?[\w.-]+\.(?:0|\w{25})\.\w+@([\w.-]+)\s+\|         # docker service logs, global mode
+          | (?:\S+Z\s)?([\w.-]+\.\d+)\.\w+@[\w.-]+\s+\|                  # docker service logs, replicated mode
+          | ([\w./@:-]+)\s+\|\s                                          # docker compose logs
+          | ([\w./-]+\.log)[\w.-]*:                                      # grep
+          | <\d+>1\s\S+\s(\S+)                                           # RFC 5424
+          | (?:<\d+>)?[A-Z][a-z]{2}\s+\d+\s[\d:.]+\s(\w\S*)\s\S+:\s      # RFC 3164, journalctl
+          | [\d-]+T\S+\s(\w\S*)\s[\w./@-]+(?:\[\d+\])?:\s                # rsyslog, journalctl -o short-iso
+          | (?:[A-Z][a-z]{2}\s[\d-]+\s[\d:]+\s\S+|[\d.]+|\[\s*[\d.]+\])  # journalctl -o short-full, -unix, -monotonic
+            \s(\w\S*)\s[\w./@-]+\[\d+\]:\s
+        )",
+    );
+    // stern, pdsh and others print words before whatever the program's own line starts with.
+    static WORDS: Expression = Expression::new(
+        r#"(?x)^\[?(\w[\w./@-]*(?:[\s:\]\[]{1,3}\w[\w./@-]*){0,2}?)\]?:?\s+
+            (?: \{" | (?:\[|raft)?\d{4}[-/]\d\d[-/] | \d\d-\d\d\s\d\d: | ==> | Node\sname: )"#,
+    );
+    if line.starts_with('{') {
+        return "";
+    }
+    // Most lines have no prefix, and a match is much cheaper than its groups.
+    let find = |prefix: &Expression| prefix.is_match(line).then(|| prefix.group(line)).flatten();
+    let are_names = |words: &&str| !words.starts_with("raft2") && words.split([' ', '\t']).all(is_name);
+    find(&KNOWN).or_else(|| find(&WORDS)).filter(are_names).unwrap_or_default()
+}

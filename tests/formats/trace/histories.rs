@@ -1,0 +1,133 @@
+//! Logs in which terms repeat, because a cluster started over or there are several clusters.
+
+use crate::trace::files::{case, cluster, fault_lines, import, leaders, table, text, titles};
+use crate::trace::servers::log;
+use raftwerk::text::stable_section_title;
+use raftwerk::view::log_report::report;
+
+const NONE: [u32; 0] = [];
+
+/// Expands lines of the form `second member statement term [leader]`.
+fn etcd(lines: &[&str]) -> String {
+    let expand = |line: &&str| {
+        let words: Vec<_> = line.split(' ').collect();
+        let (id, term) = (words[1], words[3]);
+        let statement = match words[2] {
+            "wins" => format!("{id} became leader at term {term}"),
+            "follows" => format!("raft.node: {id} elected leader {} at term {term}", words[4]),
+            _ => format!("newRaft {id} [peers: [], term: {term}, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"),
+        };
+        format!("2025-06-02 08:00:{}.000 {statement}\n", words[0])
+    };
+    ["00 a wins 5", "00 b follows 5 a", "00 c follows 5 a"].iter().chain(lines).map(expand).collect()
+}
+
+/// One run of a Kafka node, which starts in an epoch and then campaigns.
+fn kafka(minute: u32, id: u32, directory: &str, epoch: u32) -> String {
+    let prefix = format!("[2025-06-02 08:{minute:02}:00,000] INFO [RaftManager id={id}] Completed transition to");
+    format!(
+        "{prefix} Unattached(epoch={epoch}, voters=[1, 2, 3]) from null\n\
+         {prefix} CandidateState(localId={id}, localDirectoryId={directory},epoch={}, retries=1) from Unattached()\n",
+        epoch + 1
+    )
+}
+
+#[test]
+fn a_real_restore_and_a_real_wipe_each_start_a_section() {
+    let import = import(&cluster("etcd-restore"));
+    let expected = ["Run 1", "Run 2, restored from a snapshot", "Run 3, restarted without data"];
+    assert_eq!(titles(&import), expected);
+    assert_eq!([0, 1, 2].map(|section| stable_section_title(&import, section)), expected);
+    assert_eq!((leaders(&import).join(", "), fault_lines(&import)), ("2 n3, 2 n3, 2 n2".into(), vec![]));
+    assert!(table(&import)[2].contains("05:19:30") && import.sections[2].trace.events[0].at_us < 1_000_000);
+    assert!(report(&import)[1].notes[0].starts_with("A new history starts here (restored from a snapshot)."));
+}
+
+#[test]
+fn the_log_of_any_one_member_shows_the_restore() {
+    for file in cluster("etcd-restore") {
+        let lines = file.1.lines().take_while(|line| !line.contains("05:19:29"));
+        let import = text(lines.collect::<Vec<_>>().join("\n"));
+        assert_eq!((import.sections.len(), fault_lines(&import)), (2, vec![]), "{}", file.0);
+    }
+}
+
+#[test]
+fn a_majority_that_is_reset_together_starts_a_section_even_before_an_election() {
+    for (term, title) in [(0, "Run 2, restarted without data"), (3, "Run 2, restarted with older data")] {
+        let import = text(etcd(&[&format!("10 a starts {term}"), &format!("11 b starts {term}")]));
+        assert_eq!((titles(&import), fault_lines(&import)), (vec!["Run 1".into(), title.into()], vec![]));
+    }
+}
+
+#[test]
+fn members_that_lose_their_disks_in_a_running_cluster_remain_violations() {
+    let faults = |lines: &[&str]| fault_lines(&text(etcd(lines)));
+    assert_eq!(faults(&["10 b starts 0", "10 c starts 0", "11 b follows 5 a"]), [4, 5]);
+    let one_by_one = ["10 c starts 0", "11 c follows 5 a", "20 a starts 0", "21 b wins 6", "22 a follows 6 b"];
+    assert_eq!(faults(&one_by_one), [4, 6]);
+    assert_eq!(faults(&["10 c starts 0", "11 b wins 5", "11 c follows 5 b"]), [4, 5]);
+    let before_a_restore =
+        ["10 c starts 0", "11 c follows 5 a", "20 a starts 0", "20 b starts 0", "20 c starts 0", "21 c wins 2"];
+    assert_eq!(faults(&before_a_restore), [4]);
+}
+
+#[test]
+fn a_violation_within_a_new_history_is_found() {
+    assert_eq!(fault_lines(&text(etcd(&["10 a starts 0", "10 b starts 0", "11 a wins 2", "12 b wins 2"]))), [7]);
+}
+
+#[test]
+fn a_reformatted_kafka_node_is_a_new_replica() {
+    let alone = text(kafka(0, 1, "old", 7) + &kafka(9, 1, "new", 0));
+    assert_eq!((titles(&alone).join("; "), fault_lines(&alone)), ("Run 1; Run 2, reformatted".into(), vec![]));
+    let one_of_two = text(kafka(0, 1, "old", 7) + &kafka(1, 2, "other", 8) + &kafka(9, 1, "new", 0));
+    assert_eq!((one_of_two.sections.len(), fault_lines(&one_of_two)), (1, vec![]));
+    assert!(report(&one_of_two)[0].notes[0].starts_with("Reformatted while the cluster kept running: node 1."));
+    assert_eq!(fault_lines(&text(kafka(0, 1, "same", 7) + &kafka(9, 1, "same", 0))), [3]);
+}
+
+#[test]
+fn a_hashicorp_cluster_that_is_created_again_keeps_both_rows_of_a_repeated_term() {
+    let run = |minute: u32, leader: u32| {
+        let start = |node| [format!("n{node} {minute} new"), format!("n{node} {minute} follows {node}")];
+        let lines: Vec<_> =
+            (1..=3).flat_map(start).chain([format!("n{leader} {} wins {leader} 2", minute + 1)]).collect();
+        log(&lines.iter().map(String::as_str).collect::<Vec<_>>())
+    };
+    for leader in [1, 2] {
+        let import = text(run(10, 1) + &run(20, leader));
+        assert_eq!(leaders(&import), ["2 10.0.0.1:8300".into(), format!("2 10.0.0.{leader}:8300")]);
+        assert_eq!(fault_lines(&import), NONE);
+    }
+    let replaced = text(run(10, 1) + &log(&["n2 20 new", "n2 20 follows 2", "n2 30 wins 2 3"]));
+    assert_eq!(replaced.sections.len(), 1);
+}
+
+#[test]
+fn real_hashicorp_logs_that_are_repeated_a_day_later_are_two_histories() {
+    for name in crate::trace::hashicorp::CLUSTERS {
+        let files = cluster(name);
+        let twice: Vec<_> =
+            files.iter().map(|(file, text)| (file, text.clone() + &text.replace("12-26", "12-27"))).collect();
+        let (once, twice) = (table(&import(&files)), import(&twice));
+        assert_eq!((table(&twice), fault_lines(&twice)), ([once.clone(), once].concat(), vec![]), "{name}");
+    }
+}
+
+#[test]
+fn clusters_are_told_apart_by_their_ids_or_configurations() {
+    assert_eq!(titles(&text(case("etcd-two-clusters.log"))), ["cluster c1c1c1c1c1c1c1c1", "cluster c2c2c2c2c2c2c2c2"]);
+    assert_eq!(fault_lines(&text(case("etcd-two-clusters.log").replace("c2", "c1"))), [10]);
+    let two = text(log(&["a 00 starts 1 2", "a 01 wins 1 5", "b 00 starts 3 4", "b 01 wins 3 5"]));
+    assert_eq!(
+        (titles(&two).join("; "), fault_lines(&two)),
+        ("cluster 10.0.0.1:8300; cluster 10.0.0.3:8300".into(), vec![])
+    );
+
+    let files = [cluster("etcd-3.3"), cluster("etcd-json")];
+    let (mut together, mut apart) = (table(&import(&files.concat())), files.map(|it| table(&import(&it))).concat());
+    together.sort();
+    apart.sort();
+    assert_eq!(together, apart);
+}

@@ -32,11 +32,11 @@ test("L17 logs open on the election table, and a row leads to the protocol view 
   assert.equal(await page.locator(".elections tbody tr").count(), 6);
   await page.getByRole("searchbox").fill("TRANSFER FINISHED");
   await page.locator(".log-lines").getByText(/^n1\.log:\d+$/).waitFor();
-  await page.getByRole("row", { name: /12\.5 s.*no quorum/ }).getByRole("button").press("Enter");
+  await page.getByRole("row", { name: /12\.4 s to 14\.6 s.*no quorum/ }).getByRole("button").press("Enter");
   await page.locator(".diagram .call").first().waitFor({ state: "attached" });
   assert.equal(await page.locator(".headline:focus").textContent(), "n1 is the leader in term 6.");
   assert.match(await page.locator(".clock").textContent(), /23:01:31\.187/);
-  assert.match(await page.locator(".time .outage").first().textContent(), /12\.5 s/);
+  assert.match(await page.locator(".time .outage").first().textContent(), /12\.4 s to 14\.6 s/);
   await page.keyboard.press("ArrowLeft");
   assert.equal(await headline(page), "There is no leader.");
   await button(page, "Play").click();

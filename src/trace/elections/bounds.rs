@@ -29,6 +29,8 @@ struct Absence {
     searching: Option<usize>,
     /// Whether its vote requests to the old leader failed.
     has_missed_leader: bool,
+    /// The term of its first campaign since it had a leader.
+    first_campaign: Option<u32>,
     last_event: usize,
 }
 
@@ -57,7 +59,10 @@ impl Absence {
             }
             _ if had_leader => {}
             What::Stop | What::Note(Note::LostLeader(_) | Note::QuorumLost) => self.search(place),
-            _ if is_campaigning => self.search(place),
+            _ if is_campaigning => {
+                self.first_campaign = self.first_campaign.or(now.term);
+                self.search(place);
+            }
             _ if history.names_leaders && (is_start(event) || now.role == Some(RoleKind::Unattached)) => {
                 self.search(place);
             }
@@ -128,9 +133,13 @@ impl<'a> Outage<'a> {
         let covered: ReplicaSet =
             electorate.voters.iter().filter(|&node| self.history.covers(node, from, to)).collect();
         // The log of a leader that stopped for good just ends. The winner looked for it all the time, and in vain.
+        let is_first_to_campaign =
+            |it: Absence| self.signs.term().is_some_and(|old| it.first_campaign == old.checked_add(1));
         let winner = self.victory.map(|it| self.absences[it.leader.index()]);
         let is_gone = winner.is_some_and(|it| {
-            it.has_missed_leader && it.searching.is_some_and(|since| self.history.is_near(sign, since))
+            it.has_missed_leader
+                && is_first_to_campaign(it)
+                && it.searching.is_some_and(|since| self.history.is_near(sign, since))
         });
         let is_known = |node: ReplicaId| covered.contains(node) || is_gone && self.signs.leader == Some(node);
         electorate.is_fully_named() && electorate.voters.iter().all(is_known)
@@ -249,6 +258,9 @@ impl<'a> Outage<'a> {
             let is_same_term = now.term.is_none() || now.term == elected.term;
             // A node may name a leader that it only remembers, except where it logs this on the leader's message.
             let is_contact = matches!(history.format, Format::Etcd | Format::Hashicorp) && *what == What::State;
+            // Only in a small cluster does one follower complete the leader's majority.
+            let is_majority = signs.electorate.voters.len() <= 3 && signs.electorate.blocking <= 2;
+            let is_contact = is_contact && (is_majority || place == elected.event);
             signs.pause == Some(place)
                 || is_same_term
                     && *node == elected.leader

@@ -148,7 +148,8 @@ impl ElectionRow {
                 (_, Some(date), Some(time)) if spans_days => format!("{date} {time}"),
                 (.., time) => time.clone().unwrap_or_else(|| label!("trace-unknown")),
             },
-            duration(trace, clock, election).unwrap_or_else(unknown),
+            duration(trace, clock, election)
+                .unwrap_or_else(|| if leader.is_none() { label!("trace-unknown") } else { unknown() }),
             if election.may_follow_unlisted {
                 label!("trace-after-unlisted", cause = cause_text.as_str())
             } else {

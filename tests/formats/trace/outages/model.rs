@@ -326,6 +326,8 @@ impl Cluster {
             let state = &mut self.nodes[node];
             (state.role, state.leader, state.contact_ms) = (Role::Leader, Some(node), self.now_ms);
             self.say(node, Statement::Won { votes: self.size() / 2 + 1 });
+            self.observe();
+            self.lead(node);
         }
     }
 

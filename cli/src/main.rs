@@ -6,6 +6,7 @@ mod hunt;
 mod input;
 mod output;
 mod page;
+mod recorder;
 mod scenario;
 mod trace;
 
@@ -18,6 +19,7 @@ Examples:
   raftwerk serve                        Open the simulator in a browser
   raftwerk run scenario.json            Replay a scenario
   raftwerk trace node1.log node2.log    Check a cluster's logs
+  raftwerk recorder src/labrpc          Record the RPCs of the MIT 6.5840 lab
   raftwerk hunt --seconds 60            Search for a safety violation
   raftwerk experiment --trials 1000     Measure 1,000 leader crashes
 
@@ -49,6 +51,8 @@ enum Command {
     Link(scenario::LinkArgs),
     /// Check the logs of a Raft implementation
     Trace(trace::Args),
+    /// Write the Go file that records the RPCs of the MIT 6.5840 Raft lab
+    Recorder(recorder::Args),
     /// Search for a run that violates a safety property
     Hunt(hunt::Args),
     /// Run a preset over many seeds and compare settings
@@ -64,6 +68,7 @@ fn main() -> ExitCode {
         Command::Run(args) => scenario::run(args, &mut out),
         Command::Link(args) => scenario::link(args, &mut out),
         Command::Trace(args) => trace::run(args, &mut out),
+        Command::Recorder(args) => recorder::run(args, &mut out),
         Command::Hunt(args) => hunt::run(args, &mut out),
         Command::Experiment(args) => experiment::run(args, &mut out),
     };

@@ -10,10 +10,10 @@ use which::which;
 
 /// A program that an environment variable names, or else the first candidate that exists.
 pub(crate) struct Program {
-    name: &'static str,
-    variable: &'static str,
-    candidates: &'static [&'static str],
-    packages: &'static [&'static str],
+    pub(crate) name: &'static str,
+    pub(crate) variable: &'static str,
+    pub(crate) candidates: &'static [&'static str],
+    pub(crate) packages: &'static [&'static str],
 }
 
 pub(crate) const CHROME: Program = Program {

@@ -1,10 +1,10 @@
 //! Static checks. All of them run, fastest first, and all failures are reported.
 
-use crate::api;
 use crate::process::{all, cargo, run, step, target_dir};
 use crate::test::cargo_test;
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
+use crate::{api, go};
 use anyhow::Result;
 use clap::ValueEnum;
 use raftwerk_site::TARGET;
@@ -15,6 +15,8 @@ const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 pub(crate) enum Part {
     /// ESLint and the TypeScript compiler
     Js,
+    /// gofmt
+    Go,
     /// rustfmt, Clippy, rustdoc and the architecture test
     Rust,
     /// Compatibility of the Rust libraries with the last release
@@ -24,9 +26,10 @@ pub(crate) enum Part {
 pub(crate) fn check(part: Option<Part>) -> Result<()> {
     match part {
         Some(Part::Js) => javascript(),
+        Some(Part::Go) => go::check_format(),
         Some(Part::Rust) => rust(),
         Some(Part::Api) => api::check(),
-        None => all([javascript(), rust(), api::check()]),
+        None => all([go::check_format(), javascript(), rust(), api::check()]),
     }
 }
 

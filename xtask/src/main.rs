@@ -1,7 +1,7 @@
 //! Development tasks: set-up, building, serving, testing and releasing. See `docs/development.md`.
 //!
-//! Tools go into a per-user cache. Browsers for the tests, and a wasm compiler where rustup cannot add the target, are
-//! installed system-wide with `apt-get`: without asking as root or in CI, otherwise after confirmation.
+//! Tools go into a per-user cache. Browsers and Go for the tests, and a wasm compiler where rustup cannot add the target,
+//! are installed system-wide with `apt-get`: without asking as root or in CI, otherwise after confirmation.
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "xtask runs in real time")]
 
@@ -10,6 +10,7 @@ mod bench;
 mod browsers;
 mod build;
 mod check;
+mod go;
 mod process;
 mod release;
 mod serve;

@@ -2,6 +2,7 @@
 
 use crate::browsers::{CHROME, CHROMEDRIVER, node, node_test, set_up_other_engines};
 use crate::build::{package, quick_site, release_site, site_dir};
+use crate::go::{self, GO};
 use crate::process::{all, cargo, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
@@ -37,6 +38,8 @@ pub(crate) struct Options {
 enum Part {
     /// The Rust tests
     Native,
+    /// The lab recorder, with Go
+    Recorder,
     /// The Rust tests that run in a browser
     Web,
     /// The built page and the npm package
@@ -56,6 +59,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
     ensure!(name.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
     match options.part {
         Some(Part::Native) => native(),
+        Some(Part::Recorder) => go::test_recorder(),
         Some(Part::Web) => web(),
         Some(Part::E2e) => {
             let mut node = e2e_command(options)?;
@@ -83,11 +87,12 @@ fn everything(options: &Options) -> Result<()> {
     // Anything that may ask a question comes before the long steps.
     let mut node = e2e_command(options)?;
     CHROMEDRIVER.require()?;
+    GO.require()?;
     Toolchain::new(&[])?;
     // The browser tests often wait, so they start as early as possible and the Rust tests run beside them.
     let built = build(options);
     thread::scope(|scope| {
-        let rust = scope.spawn(|| all([native(), web()]));
+        let rust = scope.spawn(|| all([native(), go::test_recorder(), web()]));
         let browser = built.and_then(|()| step("end-to-end tests", || run(&mut node)));
         all([browser, rust.join().expect("no step panics")])
     })
@@ -210,6 +215,7 @@ fn browser_tests(options: &Options, quick: bool) -> Result<Command> {
 /// Formats the code and rewrites the generated files.
 pub(crate) fn regenerate() -> Result<()> {
     run(cargo().args(["fmt", "--all"]))?;
+    go::format()?;
     let generators =
         ["figures::", "partial_connectivity::", "links::", "classic::", "scenarios::", "trace::", "generated::"];
     run(cargo_test().arg("--lib").env("RAFTWERK_WRITE", "1"))?;

@@ -3,6 +3,7 @@
 mod documents;
 mod golden;
 mod hunt;
+mod recorder;
 mod scenario;
 mod trace;
 mod usage;

@@ -3,7 +3,7 @@ use std::net::TcpListener;
 
 #[test]
 fn every_command_has_help_with_an_example() {
-    for command in ["serve", "site", "run", "link", "trace", "hunt"] {
+    for command in ["serve", "site", "run", "link", "trace", "recorder", "hunt"] {
         let help = raftwerk(&[command, "--help"], "");
         assert_eq!(help.status, 0);
         assert!(help.stdout.contains(&format!("\n  raftwerk {command}")), "{}", help.stdout);

@@ -1,0 +1,65 @@
+//! `recorder`: the Go file that records the RPCs of the MIT 6.5840 Raft lab.
+
+use crate::output::{Output, Verdict, note};
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+const SOURCE: &str = include_str!("../recorder/recorder.go");
+const NAME: &str = "recorder.go";
+/// The lab's file, which the user edits.
+const LAB_FILE: &str = "labrpc.go";
+/// The text to find in that file, and its replacement. The top of `SOURCE` has the same edits.
+const EDITS: [(&str, &str); 2] =
+    [("go rn.processReq(xreq)", "go rn.recordCall(xreq)"), ("server.dispatch(", "rn.record(server).dispatch(")];
+/// The lab's package, as seen from itself, from `src`, from the repository and from `src/raft`.
+const PLACES: [&str; 4] = [".", "labrpc", "src/labrpc", "../labrpc"];
+
+#[derive(clap::Args)]
+#[command(after_help = "Example:\n  raftwerk recorder src/labrpc")]
+pub(crate) struct Args {
+    /// The lab's labrpc directory [default: the one nearby, or else the current directory]
+    dir: Option<PathBuf>,
+    /// Overwrite a recorder.go that has other content
+    #[arg(long)]
+    force: bool,
+}
+
+pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+    let start = args.dir.as_deref().unwrap_or(Path::new("."));
+    ensure!(start.is_dir(), "{} is not a directory; name the lab's labrpc directory", start.display());
+    let has_lab_file = |directory: &Path| directory.join(LAB_FILE).is_file();
+    let nearby = || PLACES.into_iter().map(Path::new).find(|place| has_lab_file(place));
+    let directory = args.dir.as_deref().or_else(nearby).unwrap_or(start);
+    let path = directory.join(NAME);
+    let written = write(&path, args.force)?;
+    if !has_lab_file(directory) {
+        note(format_args!("note: {} has no {LAB_FILE}; move {NAME} to the directory that has it", directory.display()));
+    }
+
+    let path = path.display().to_string();
+    let outcome = if written { format!("Wrote {path}.") } else { format!("{path} is up to date.") };
+    let edits: String = EDITS.map(|(old, new)| format!("  replace  {old}\n  with     {new}\n\n")).concat();
+    let text = format!(
+        "{outcome} Make two edits in {LAB_FILE}:\n\n{edits}Then, in the directory of your Raft:\n\n  \
+         go test -v > run.log\n  raftwerk trace run.log"
+    );
+    let edits = EDITS.map(|(old, new)| json!({ "file": LAB_FILE, "old": old, "new": new }));
+    out.result(text, &json!({ "path": path, "written": written, "edits": edits }))?;
+    Ok(Verdict::Pass)
+}
+
+/// Writes the recorder, and returns false if it was already there.
+fn write(path: &Path, force: bool) -> Result<bool> {
+    match fs::read(path) {
+        // Git may have converted the line endings.
+        Ok(existing) if String::from_utf8_lossy(&existing).replace("\r\n", "\n") == SOURCE => return Ok(false),
+        Ok(_) => ensure!(force, "{} already exists with other content; pass --force to overwrite it", path.display()),
+        Err(error) if error.kind() == ErrorKind::NotFound => {}
+        Err(error) => return Err(error).with_context(|| format!("cannot read {}", path.display())),
+    }
+    fs::write(path, SOURCE).with_context(|| format!("cannot write {}", path.display()))?;
+    Ok(true)
+}

@@ -1,4 +1,5 @@
 //! Components.
 
+mod recorder;
 pub mod report;
 pub mod sidebar;

@@ -1,5 +1,6 @@
 //! The panel that imports logs, and the text beside the replay of a log.
 
+use super::recorder;
 use super::report::button;
 use crate::app::Msg;
 use crate::app::common::ui::bridge::Bridge;
@@ -26,6 +27,7 @@ pub fn panel(&PanelContext { on, send, .. }: &PanelContext<'_>) -> Html {
                 <button class="solid" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</button>
                 <button class="quiet" type="button" onclick={example}>{ label!("trace-example") }</button>
             </p>
+            { recorder::offer() }
         </section>
     }
 }

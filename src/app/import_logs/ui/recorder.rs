@@ -1,0 +1,48 @@
+//! Offers the RPC recorder for the MIT 6.5840 lab, as `raftwerk recorder` does.
+
+use crate::app::common::ui::bridge::{Bridge, download};
+use crate::app::common::ui::browser::load;
+use crate::label;
+use yew::prelude::*;
+
+/// The site's copy of `cli/recorder/recorder.go`.
+const FILE: &str = "recorder.go";
+/// The text to find in the lab's `labrpc.go`, and its replacement. The top of the file has the same edits.
+const EDITS: [(&str, &str); 2] =
+    [("go rn.processReq(xreq)", "go rn.recordCall(xreq)"), ("server.dispatch(", "rn.record(server).dispatch(")];
+
+/// Fetches the file, because a download link would bypass the offline cache in some browsers.
+async fn save() {
+    match load(FILE).await {
+        Some(text) => download(FILE, "text/x-go", &text),
+        None => Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE }).to_string()),
+    }
+}
+
+pub(super) fn offer() -> Html {
+    let edit = |(old, new): (&'static str, &'static str)| {
+        html! {
+            <dl>
+                <dt>{ label!("trace-recorder-replace") }</dt>
+                <dd><code translate="no">{ old }</code></dd>
+                <dt>{ label!("trace-recorder-with") }</dt>
+                <dd><code translate="no">{ new }</code></dd>
+            </dl>
+        }
+    };
+    html! {
+        <details class="lab-recorder">
+            <summary>{ label!("trace-recorder") }</summary>
+            <ol>
+                <li>
+                    { label!("trace-recorder-file") }{ " " }
+                    <button class="quiet" type="button" onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
+                        { label!("trace-recorder-download") }
+                    </button>
+                </li>
+                <li>{ label!("trace-recorder-edits") }{ for EDITS.map(edit) }</li>
+                <li>{ label!("trace-recorder-run") }<code translate="no">{ "go test -v > run.log" }</code></li>
+            </ol>
+        </details>
+    }
+}

@@ -590,7 +590,10 @@ func (p *recPositions) convert(m recMessage) recMessage {
 	}
 	if m.index == recKnown(0) {
 		m.logTerm = recKnown(0)
-	} else if m.logTerm.value <= 0 {
+	} else if m.logTerm.known && m.logTerm.value <= 0 {
+		if m.index.known {
+			recNote("a request of the kind %s gives an entry's index without its term, which is left out", m.kind)
+		}
 		m.logTerm = recNumber{}
 	}
 	return m
@@ -655,11 +658,15 @@ func (p *recPositions) convertAppend(m recMessage) recMessage {
 		m.index, m.commit = recSubtract(m.index, p.appendBase), recSubtract(m.commit, p.commitBase)
 	} else {
 		// No follower has an entry yet. Only "none" is certain, in any convention.
-		m.index = recNumber{0, m.index.known && raw <= 0 && atStart}
+		if m.index.known && (raw > 0 || !atStart) {
+			recNote("the index of appends is left out until one is sent from the start of the log")
+			m.index.known = false
+		}
+		m.index.value = 0
 		m.commit = recNumber{0, m.commit.known && m.commit.value <= 0}
 	}
 	if m.index.value > 0 && m.logTerm.known && m.logTerm.value <= 0 && m.count.value == 0 {
-		// A heartbeat whose fields are unset.
+		recNote("the indexes of heartbeats without the previous entry's term are left out, because they may be unset")
 		m.index, m.commit = recNumber{}, recNumber{}
 	}
 	if first := m.firstIndex.value; m.index.known && first > 0 && first != raw+1 && first != m.index.value+1 {

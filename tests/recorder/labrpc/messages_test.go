@@ -139,9 +139,19 @@ func TestUncertainIndexesAreLeftOut(t *testing.T) {
 	b.call(0, 1, "InstallSnapshot", snapshotArgs{3, 0, 9, 1, nil}, appendReply{})
 	b.expect(requests, "0,send,vote,id:1…",
 		"note: the commit index is left out…", "0,send,append,id:2,to:1,term:2,index:0,log_term:0,entries:[1]",
-		"0,send,append,id:3,to:1,term:2,entries:[]",
+		"note: the indexes of heartbeats…", "0,send,append,id:3,to:1,term:2,entries:[]",
 		"note: the index of vote requests is left out…", "0,send,vote,id:4,to:1,term:3,log_term:1",
 		"note: the index of snapshots is left out…", "0,send,snapshot,id:5,to:1,term:3,log_term:1")
+
+	// The leader has an entry before any follower, and later omits a term.
+	b = newBench(t, false, "")
+	b.append(1, 1, 0, 2)
+	b.append(0, 0, 0, 1, 2)
+	b.append(2, 0, 0, 2)
+	b.expect(requests, "note: the index of appends is left out…", "0,send,append,id:1,to:1,term:2,log_term:1,entries:[2],commit:0",
+		"0,send,append,id:2,to:1,term:2,index:0,log_term:0,entries:[1,2],commit:0",
+		"note: a request of the kind append gives an entry's index without its term…",
+		"0,send,append,id:3,to:1,term:2,index:2,entries:[2],commit:0")
 
 	// Index 0 means both the empty log and the first entry.
 	b = newBench(t, false, "")

@@ -111,12 +111,12 @@ fn the_recorder_works_with_go() {
         source.replace("server.dispatch(req)", "server.dispatch(servername, req)")
     });
     let raft = lab.join("raft");
-    only_the_planted_bugs_are_found(&go(&raft, &test, &[]));
-
     let story = |variable| go(&raft, &[&test[..], &["-run", "CorrectStory"]].concat(), &[variable]);
     assert!(!story(("RAFTWERK_RECORD", "0")).contains('{'));
     let renamed = story(("RAFTWERK_NAMES", "InstallSnapshot=ignore"));
     assert!(renamed.contains(r#""append""#) && !renamed.contains(r#""snapshot""#));
+
+    only_the_planted_bugs_are_found(&go(&raft, &test, &[]));
 }
 
 fn only_the_planted_bugs_are_found(output: &str) {

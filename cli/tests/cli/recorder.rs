@@ -136,8 +136,8 @@ fn only_the_planted_bugs_are_found(output: &str) {
         ("TestCommitsAlone", Some("commit_without_majority")),
     ];
     let [sections, faults] = ["sections", "faults"].map(|key| report[key].as_array().unwrap());
-    let first_faults = sections.iter().map(|section| {
-        let fault = faults.iter().find(|fault| fault["section"] == section["title"]);
+    let first_faults = sections.iter().enumerate().map(|(index, section)| {
+        let fault = faults.iter().find(|fault| fault["section"] == index);
         (section["title"].as_str().unwrap(), fault.map(|fault| fault["code"].as_str().unwrap()))
     });
     assert_eq!(first_faults.collect::<Vec<_>>(), expected, "{faults:#?}");

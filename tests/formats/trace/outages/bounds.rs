@@ -18,7 +18,7 @@ fn logs(cluster: &Cluster, system: System) -> Logs {
 
 /// Drops some nodes, cuts the others at both ends, rotates them, drops rotated files, and adds another program's lines.
 fn damage(logs: &Logs, cluster: &mut Cluster) -> Logs {
-    let mut below = |end: usize| cluster.below(end as u64) as usize;
+    let mut below = |end: usize| cluster.pick(end);
     let mut damaged = Logs::new();
     for (name, lines) in logs {
         let (start, end) = (below(2) * below(lines.len() / 2), lines.len() - below(2) * below(lines.len() / 2));

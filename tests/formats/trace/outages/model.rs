@@ -113,7 +113,11 @@ impl Cluster {
         self.nodes.len()
     }
 
-    pub fn below(&mut self, end: u64) -> u64 {
+    pub fn pick(&mut self, count: usize) -> usize {
+        usize::try_from(self.below(count as u64)).expect("small")
+    }
+
+    fn below(&mut self, end: u64) -> u64 {
         scale(self.random.draw(), u32::try_from(end).expect("small")).into()
     }
 
@@ -180,7 +184,7 @@ impl Cluster {
                 let quiet_ms = self.below(20_000) * 1_000;
                 self.now_ms += quiet_ms;
                 self.nodes.iter_mut().for_each(|node| {
-                    (node.contact_ms, node.deadline_ms) = (node.contact_ms + quiet_ms, node.deadline_ms + quiet_ms)
+                    (node.contact_ms, node.deadline_ms) = (node.contact_ms + quiet_ms, node.deadline_ms + quiet_ms);
                 });
                 self.wait(500);
             }
@@ -201,7 +205,7 @@ impl Cluster {
     fn inject_fault(&mut self, leader: usize) {
         let size = self.size();
         let followers: Vec<_> = (1..size).map(|offset| (leader + offset) % size).collect();
-        let follower = followers[self.below(size as u64 - 1) as usize];
+        let follower = followers[self.pick(size - 1)];
         let everyone = (0..size).collect::<Vec<_>>();
         match self.below(11) {
             0 => self.set_health(leader, Health::Down),
@@ -221,7 +225,7 @@ impl Cluster {
                 self.campaign(follower, false);
             }
         }
-        let longest_ms = [2_000, 20_000, 20_000, 200_000][self.below(4) as usize];
+        let longest_ms = [2_000, 20_000, 20_000, 200_000][self.pick(4)];
         let length_ms = 200 + self.below(longest_ms);
         self.wait(length_ms);
     }

@@ -71,26 +71,30 @@ impl Importer {
             && let Some(line) = lines.next()?
         {
             self.line += 1;
+            let start = record_start.take().unwrap_or(self.line);
             match unwrapper.unwrap(&line.text) {
-                Unwrapped::Line(text) => {
-                    let number = record_start.take().unwrap_or(self.line);
-                    self.add_line(number, &Line { text, ..line }, number == first)?;
-                }
-                // Each entry counts as a line, so that it can be cited.
-                Unwrapped::Batch(entries) => {
-                    for (entry, number) in entries.into_iter().zip(self.line..) {
-                        self.line = number;
-                        self.add_line(number, &Line { text: entry.into(), is_terminated: true }, false)?;
-                    }
-                }
-                Unwrapped::Incomplete => record_start = record_start.or(Some(self.line)),
+                Unwrapped::Line(text) => self.add_line(start, &Line { text, ..line }, start == first)?,
+                Unwrapped::Batch(entries) => self.add_batch(start, entries)?,
+                Unwrapped::Incomplete => record_start = Some(start),
             }
             Limit::Lines.check(self.line as usize)?;
             Limit::Bytes.check(self.bytes + lines.bytes)?;
         }
         self.bytes += lines.bytes;
+        if let (Some(start), Unwrapped::Batch(entries)) = (record_start, unwrapper.finish()) {
+            self.add_batch(start, entries)?;
+        }
         self.processes.finish(&mut self.ready);
         self.split_ready()
+    }
+
+    /// Each entry counts as a line, so that it can be cited.
+    fn add_batch(&mut self, start: u32, entries: Vec<String>) -> Result<(), FileProblem> {
+        for (entry, number) in entries.into_iter().zip(start..) {
+            self.line = self.line.max(number);
+            self.add_line(number, &Line { text: entry.into(), is_terminated: true }, false)?;
+        }
+        Ok(())
     }
 
     fn split_ready(&mut self) -> Result<(), FileProblem> {

@@ -12,7 +12,7 @@ pub(in crate::trace) enum Unwrapped<'a> {
     Line(Cow<'a, str>),
     /// The result of a search, with many log lines.
     Batch(Vec<String>),
-    /// The start of a CSV record that continues in the next line.
+    /// The start of a record that continues in the next line.
     Incomplete,
 }
 

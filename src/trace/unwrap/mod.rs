@@ -4,6 +4,7 @@
 //! the line, so their records are rewritten with such a prefix, as `host | time message`.
 
 mod csv;
+mod document;
 mod envelope;
 mod prefix;
 
@@ -14,20 +15,29 @@ pub(super) use prefix::origin;
 pub(super) struct Unwrapper {
     /// False if there are patterns, which may describe the very fields of an export.
     reads_exports: bool,
+    document: document::Document,
     table: csv::Table,
 }
 
 impl Unwrapper {
     pub(super) fn new(reads_exports: bool) -> Self {
-        Self { reads_exports, table: csv::Table::default() }
+        Self { reads_exports, document: document::Document::default(), table: csv::Table::default() }
     }
 
     pub(super) fn unwrap<'a>(&mut self, line: &'a str) -> Unwrapped<'a> {
         let unwrapped = if self.reads_exports {
-            self.table.read(line).or_else(|| envelope::of_export(line))
+            self.document
+                .read(line)
+                .or_else(|| self.table.read(line))
+                .or_else(|| envelope::of_export(line.trim_start()))
         } else {
             envelope::of_runtime(line)
         };
         unwrapped.unwrap_or(Unwrapped::Line(line.into()))
+    }
+
+    /// The lines of a document that the file ended in.
+    pub(super) fn finish(mut self) -> Unwrapped<'static> {
+        self.document.give_up()
     }
 }

@@ -76,6 +76,9 @@ fn exports(entries: &[Entry]) -> Vec<(&'static str, String)> {
         ("logcli -o jsonl", records(loki)),
         ("Grafana JSON", entries.iter().map(loki).collect::<Value>().to_string()),
         ("Loki API", json!({ "data": { "result": (["n1", "n2", "n3", "n4"].map(stream)) } }).to_string()),
+        ("indented array", format!("{:#}", entries.iter().map(loki).collect::<Value>())),
+        ("indented records", entries.iter().map(|it| format!("{:#}\n", hit(it))).collect()),
+        ("array with a record per line", format!("[\n  {}]", records(loki).replace('\n', ",\n  "))),
         ("Elasticsearch hits", records(hit)),
         (
             "Elasticsearch response",
@@ -166,6 +169,12 @@ fn lines_without_a_known_source_cause_a_warning() {
 fn a_record_of_several_lines_is_cited_by_its_first() {
     let csv = "host,message\na,\"10:00:00 a became leader at term 2\n\"\nb,\"10:00:01 b became leader at term 2\n\"\n";
     assert_eq!(fault_lines(&text(csv)), [4]);
+}
+
+#[test]
+fn a_bracket_that_starts_no_export_hides_no_line() {
+    let log = "[\na became leader at term 2\nb became leader at term 2\n";
+    assert_eq!([log.to_owned(), format!("{log}]\n")].map(|log| fault_lines(&text(log))), [[3], [3]]);
 }
 
 #[test]

@@ -1,0 +1,44 @@
+//! Collects JSON exports that are indented over many lines.
+
+use super::envelope::{Unwrapped, of_export};
+
+/// A larger document is read line by line.
+const BYTES_MAX: usize = 16_000_000;
+
+#[derive(Default)]
+pub(super) struct Document {
+    lines: Vec<String>,
+    bytes: usize,
+    /// Whether the file has had a line outside a document.
+    is_plain: bool,
+}
+
+impl Document {
+    /// `None` unless the line is in a document. Only a document's own brackets are not indented.
+    pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
+        if self.lines.is_empty() && (self.is_plain || !matches!(line.trim_end(), "[" | "{")) {
+            self.is_plain |= !line.trim().is_empty();
+            return None;
+        }
+        self.lines.push(line.to_owned());
+        self.bytes += line.len() + 1;
+        let is_last = matches!(line.trim_end(), "]" | "}");
+        if let Some(records) = is_last.then(|| of_export(&self.lines.concat())).flatten() {
+            *self = Self::default();
+            return Some(records);
+        }
+        // An array with one record per line needs no collecting.
+        let is_record = self.lines.len() == 2 && line.trim_start().starts_with("{\"");
+        Some(if is_last || is_record || self.bytes > BYTES_MAX { self.give_up() } else { Unwrapped::Incomplete })
+    }
+
+    /// The collected lines, each on its own.
+    pub(super) fn give_up(&mut self) -> Unwrapped<'static> {
+        self.is_plain = true;
+        let unwrap = |line: String| match of_export(line.trim_start()) {
+            Some(Unwrapped::Line(inner)) => inner.into_owned(),
+            _ => line,
+        };
+        Unwrapped::Batch(std::mem::take(&mut self.lines).into_iter().map(unwrap).collect())
+    }
+}

@@ -235,7 +235,12 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
 }
 
 fn reason(restart: Restart) -> String {
-    label!(&format!("trace-restart-{}", restart.code()))
+    match restart {
+        Restart::Snapshot => label!("trace-restart-snapshot"),
+        Restart::Reformatted => label!("trace-restart-reformatted"),
+        Restart::Empty => label!("trace-restart-empty"),
+        Restart::OlderData => label!("trace-restart-older"),
+    }
 }
 
 /// Caveats about the times and nodes of a section.

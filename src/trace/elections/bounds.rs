@@ -8,10 +8,10 @@
 //! over, or writes its last line before a restart.
 
 use super::cause::Explanation;
+use super::election::{Cause, Interval};
 use super::history::{History, TIMEOUT_MAX_US, is_start};
 use super::signs::{Signs, abdication};
 use super::victories::Victory;
-use super::{Cause, Interval};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
 use crate::trace::line::{Event, Note, What};

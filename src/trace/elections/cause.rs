@@ -2,7 +2,7 @@
 //!
 //! Signs that only an isolated minority saw long before do not count.
 
-use super::Cause;
+use super::election::Cause;
 use super::history::{History, INCIDENT_US, TIMEOUT_MAX_US};
 use super::signs::{Signs, Witness};
 use super::victories::Victory;

@@ -1,6 +1,6 @@
 //! Collects the signs that a leadership ended. Signs that a later line revokes are forgotten.
 
-use super::Cause;
+use super::election::Cause;
 use super::history::{Electorate, History, TIMEOUT_MAX_US, blocking, is_start};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};

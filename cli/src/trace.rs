@@ -1,11 +1,11 @@
-//! `trace`: prints the elections in the logs of a Raft cluster, then one line per fault, as a compiler does.
+//! `trace`: checks the logs of a Raft cluster, and prints the verdict, the violations, hints and the elections.
 
 use crate::input;
 use crate::output::{Output, Verdict, note, progress};
 use anyhow::{Context, Result, ensure};
 use raftwerk::text::stable_section_title;
 use raftwerk::trace::{Import, Importer};
-use raftwerk::view::log_report::{SectionReport, report, summary};
+use raftwerk::view::log_report::{Finding, SectionReport, report, summary};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -48,7 +48,7 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
     for unread in import.rejections() {
         note(format_args!("{}: not read: {}", import.locate(unread.line), unread.why));
     }
-    let faults: usize = sections.iter().map(|section| section.faults.len()).sum();
+    let faults: usize = sections.iter().map(|section| section.violations).sum();
     note(format_args!("{} Violations found: {faults}.", summary(&import)));
     Ok(if faults == 0 && import.rejected > 0 { Verdict::Incomplete } else { Verdict::violation_if(faults > 0) })
 }
@@ -72,6 +72,36 @@ fn import(args: &Args) -> Result<Import> {
     Ok(importer.finish()?)
 }
 
+fn print_proof(fault: &Finding, out: &mut Output) -> Result<()> {
+    for compared in &fault.values {
+        out.line(format_args!("  {}: {}", compared.name, compared.value))?;
+    }
+    out.line(format_args!("  Where to look: {}", fault.handler))?;
+    for (at, text) in fault.evidence.iter().zip(&fault.evidence_text) {
+        out.line(format_args!("  > {at}  {text}"))?;
+    }
+    Ok(())
+}
+
+/// Prints one line per violation, as a compiler does, and the proof of the first violation of each check.
+fn print_findings(section: &SectionReport, out: &mut Output) -> Result<()> {
+    if section.violations == 0 && section.hints.is_empty() && section.test != Some("failed") {
+        return Ok(());
+    }
+    out.line(&section.verdict)?;
+    let mut proven = BTreeSet::new();
+    for fault in &section.faults {
+        out.line(format_args!("{}: {} ({})", fault.at, fault.text, fault.rule))?;
+        if proven.insert(fault.code) {
+            print_proof(fault, out)?;
+        }
+    }
+    for hint in &section.hints {
+        out.line(format_args!("{}: hint: {} {}", hint.at, hint.text, hint.advice))?;
+    }
+    out.line("")
+}
+
 fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Result<()> {
     // A caveat that applies to every section is printed once, at the end.
     let caveats = |section: &SectionReport| -> BTreeSet<String> {
@@ -82,12 +112,8 @@ fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Resu
         if has_titles {
             out.line(format_args!("== {}", section.title))?;
         }
+        print_findings(section, out)?;
         out.line(section.table())?;
-        for fault in &section.faults {
-            out.line(format_args!("{}: {} ({})", fault.at, fault.text, fault.rule))?;
-            let evidence: Vec<_> = fault.evidence.iter().map(ToString::to_string).collect();
-            out.line(format_args!("  evidence: {}", evidence.join(", ")))?;
-        }
         caveats(section).difference(&common).for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
     }
     common.iter().for_each(note);
@@ -104,7 +130,15 @@ fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
         };
         elections.extend(it.elections.iter().map(|row| in_section(json!(row))));
         faults.extend(it.faults.iter().map(|row| in_section(json!(row))));
-        sections.push(json!({ "title": it.title, "nodes": it.nodes, "unchecked": it.unchecked, "notes": it.notes }));
+        sections.push(json!({
+            "title": it.title,
+            "nodes": it.nodes,
+            "test": it.test,
+            "violations": it.violations,
+            "hints": it.hints,
+            "unchecked": it.unchecked,
+            "notes": it.notes,
+        }));
     }
     let unread = import.rejections().map(|unread| {
         let at = import.locate(unread.line);

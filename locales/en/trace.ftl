@@ -128,9 +128,10 @@ trace-unchecked-one-leader = Cannot check for two leaders in one term: no line s
 trace-unchecked-one-vote = Cannot check for double voting: no line shows a granted vote and its term.
 trace-unchecked-up-to-date = Cannot check the election restriction: the files do not record granted votes or the last entries of voters or candidates.
 trace-unchecked-persistence = Cannot check persistence: the files do not record node restarts or term numbers.
-trace-unchecked-replication = Cannot check log replication: the files do not record replication messages or last log indexes.
-trace-unchecked-commit = Cannot check the commit rules: the files do not record replication messages or commit indexes.
-trace-unchecked-apply = Cannot check that entries are applied in order: the files do not record node restarts or applied entries.
+trace-unchecked-replication = Cannot check log replication: this needs replication messages, either with ids and the terms of their entries, or with the nodes’ last log indexes.
+trace-unchecked-commit = Cannot check the commit rules: this needs replication messages, either with the nodes’ commit indexes, or with ids from the start of the cluster.
+trace-unchecked-follower-commit = Cannot check the commit indexes of followers: messages show only those of leaders.
+trace-unchecked-apply = Cannot check that entries are applied in order: this needs a line for each start of a node and for each applied entry.
 trace-unchecked-majority = Cannot check the winner’s majority in { $count } of { $total ->
         [one] 1 election
        *[other] { $total } elections
@@ -177,16 +178,30 @@ trace-fault-no-match = { $node } accepts entries after index { $index }, althoug
 trace-fault-cut-log = { $node } truncates its log although no entry conflicts with the leader’s log: its last index drops from { $from } to { $to }.
 trace-fault-commit-too-far = { $node } commits index { $index }, but its log is known to match the leader’s only up to index { $agrees }.
 trace-fault-commit-old-term = { $node } commits the entry at index { $index }, which is from an earlier term, without committing an entry from its current term.
-trace-fault-commit-no-majority = { $node } commits index { $index }, which is stored on only { $have } of the { $need } nodes required.
+trace-fault-commit-no-majority = { $node } commits index { $index }, although it is acknowledged by only { $have } of the { $need } nodes required, including the leader.
 trace-fault-commit-other = { $node } commits an entry at index { $index }, where a different entry was already committed.
 trace-fault-forgot-term = { $node } was in term { $from } before its restart, but is now in term { $to }.
 trace-fault-forgot-vote = { $node } restarted and lost the vote it had cast in term { $term }.
 trace-fault-forgot-log = { $node } acknowledged entries up to index { $from }, but its log now ends at index { $to }.
 trace-fault-apply-order = { $node } applies index { $index } instead of index { $next }.
 trace-fault-apply-early = { $node } applies the entry at index { $index }, but its commit index is { $commit }.
+trace-fault-voted-then-campaigned = { $node } votes for itself in term { $term }, but has already voted for { $first }.
+trace-fault-campaigned-then-voted = { $node } votes for { $second } in term { $term }, but has already voted for itself.
+trace-fault-older-entry = { $node } votes for { $peer }, whose last entry ({ $candidate }) is less up-to-date than an entry in its own log ({ $voter }).
+trace-fault-second-sender = { $node } acts as the leader of term { $term }, but { $peer } has already done so.
+trace-fault-old-candidate = { $node } has reached term { $term }, but grants a vote for term { $old }.
+trace-fault-old-heartbeat = { $node } has reached term { $term }, but accepts a heartbeat from the leader of term { $old }.
+trace-fault-old-request = { $node } has reached term { $term }, but accepts { $rpc } from the leader of term { $old }.
+trace-fault-heartbeat-no-match = { $node } accepts a heartbeat with prevLogIndex { $index }, although its log does not match the leader’s at that index.
+trace-fault-rejected-stored = { $node } rejects AppendEntries with prevLogIndex { $index }, although it had acknowledged that entry and no conflict has replaced it.
+trace-fault-rejected-after-restart = After a restart, { $node } rejects AppendEntries with prevLogIndex { $index }, although it had acknowledged that entry.
+trace-fault-advertised = { $node } requests votes with a last entry ({ $sent }) that is older than one it had sent or acknowledged ({ $known }).
+trace-fault-advertised-after-restart = After a restart, { $node } requests votes with a last entry ({ $sent }) that is older than one it had acknowledged ({ $known }).
+trace-fault-repeated-term = { $node } had reached term { $from } before its restart, but now starts an election for term { $to }.
+trace-fault-replaced = { $node } leads term { $term } with an entry of term { $sent } at index { $index }, where an entry of term { $committed } was committed.
 trace-rule-one-vote = Raft §5.2: at most one vote per node per term
 trace-rule-up-to-date = Raft §5.4.1: election restriction
-trace-rule-new-vote = Raft Figure 2: votedFor is reset when the term changes
+trace-rule-new-vote = Raft Figure 2: a node that has not voted in a term grants its vote to an up-to-date candidate
 trace-rule-majority = Raft §5.2: a leader needs votes from a majority in its term
 trace-rule-one-leader = Raft §5.2: at most one leader per term
 trace-rule-monotonic = Raft §5.1: terms never decrease
@@ -201,6 +216,82 @@ trace-rule-durable = Raft §5.4: committed entries never change
 trace-rule-persist = Raft Figure 2: a node persists its term, vote and log before responding
 trace-rule-apply-order = Raft §5.3: entries are applied in log order
 trace-rule-apply-committed = Raft §5.3: only committed entries are applied
+
+## The verdict
+
+trace-verdict-none = No violations found
+trace-verdict-failed = The test failed, but no violation was found
+trace-verdict-passed = { $count ->
+        [one] 1 violation
+       *[other] { $count } violations
+    }, although the test passed
+trace-verdict-failed-with = { $count ->
+        [one] 1 violation
+       *[other] { $count } violations
+    }, and the test failed
+trace-test-failed = failed
+trace-counterexample = Simulate what this breaks (new tab)
+trace-replay-violation = Show in the replay
+trace-state-before = Nodes before { $line }
+trace-cited-lines = The cited lines
+trace-later-violations = Later violations
+trace-later-violations-note = They may follow from the first one.
+trace-violation-group = { $count } × { $rule }
+trace-name-rule = Rule
+trace-name-handler = Where to look
+trace-name-candidate-entry = Candidate’s last entry
+trace-name-voter-entry = Voter’s last known entry
+trace-name-previous = Request’s previous entry
+trace-name-own-entry = Own entry at index { $index }
+trace-name-stored-up-to = Its earlier log reached
+trace-name-requested-entry = Last entry in the request
+trace-name-committed = Committed entry
+trace-name-replacement = Its replacement
+trace-name-leader-term = Leader’s term
+trace-name-acknowledged = { $node } acknowledged
+trace-name-first-vote = First vote
+trace-name-second-vote = Second vote
+trace-name-request-term = Request’s term
+trace-name-own-term = Own term
+trace-name-votes = Votes, with its own
+trace-name-majority = Majority
+trace-value-entry = term { $term }, index { $index }
+trace-value-no-entry = none
+trace-value-term = term { $term }
+trace-value-index = index { $index }
+trace-value-up-to = up to index { $index }
+trace-value-nothing = nothing in this term
+trace-value-ends = none; the log has no entry after index { $index }
+trace-value-terms-up-to = none, or term { $term } at most
+trace-field-heartbeat = AppendEntries (heartbeat)
+trace-field-matched = (up to index { $index })
+trace-field-entries = ({ $count ->
+        [one] 1 entry
+       *[other] { $count } entries
+    })
+trace-field-disconnected = (not delivered)
+trace-handler-vote = The RequestVote handler, and wherever votedFor is set
+trace-handler-vote-response = The handling of RequestVote replies
+trace-handler-append = The AppendEntries handler
+trace-handler-append-response = The handling of AppendEntries replies: matchIndex and commitIndex
+trace-handler-election = The RequestVote handler and the counting of votes; also read the term under the lock that guards the role
+trace-handler-term = The comparison of terms in every request and reply
+trace-handler-persistence = The saving and loading of currentTerm, votedFor and the log
+trace-handler-durability = The comparison of logs in the RequestVote handler, the commit rule, and persistence
+trace-handler-apply = The loop that applies committed entries
+
+## Hints and notes
+
+trace-hints = Hints
+trace-hint-refusals = { $node } rejects { $count } consecutive AppendEntries from { $leader } in term { $term }, for { $seconds } s until the run ends.
+trace-hint-refusals-index = The last one has prevLogIndex { $index }.
+trace-hint-refusals-advice = Check how the leader lowers nextIndex after a rejection.
+trace-hint-never-campaigns = { $node } rejects vote requests in { $terms } terms over { $seconds } s, and never starts an election itself.
+trace-hint-never-campaigns-advice = Check that the election timer is not reset when a vote is rejected, or when only the term changes.
+trace-misprint-placeholder = The printed log includes the placeholder at index 0, so it was read as one entry shorter.
+trace-misprint-role = The candidate role may have been printed before the term was raised, so those roles were ignored. Print it after incrementing currentTerm.
+trace-misprint-maybe-role = The candidate role may have been printed before the term was raised. If so, print it after incrementing currentTerm.
+trace-misprint-killed = A killed instance that still prints after its successor has started would also explain this. Print only while killed() is false.
 
 ## Page
 
@@ -219,8 +310,6 @@ trace-recorder-run = Run your tests, and import run.log.
 trace-choose = Choose files
 trace-example = Show an example
 trace-title = Imported logs
-trace-violations = Violations
-trace-no-violation = No violations were found in the log files.
 trace-violation-count = { $count ->
         [one] 1 violation
        *[other] { $count } violations
@@ -247,6 +336,7 @@ trace-no-match = No line matches.
 trace-more-matches = Only the first { $count } matches are listed.
 trace-partial-search = From { $line } onward, only Raft-related lines are searched.
 trace-unknown-legend = ? means that the log files do not record the value.
+trace-recorded-legend = Each row shows what the node’s messages prove; it may be further ahead. ? means unknown.
 trace-position = Event { $number }
 
 ## Errors

@@ -1,6 +1,8 @@
 //! The result of `judgeTrace`.
 
-use crate::app::import_logs::view::report::{Citation, CitedInterval, ElectionRow, Finding, SectionReport};
+use crate::app::import_logs::view::citation::Citation;
+use crate::app::import_logs::view::findings::{Finding, HintRow};
+use crate::app::import_logs::view::report::{CitedInterval, ElectionRow, SectionReport};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -83,6 +85,7 @@ pub struct LoggedElection {
 
 /// What a node did wrong.
 #[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
 pub struct Verdict {
     /// An index into `sections`.
     pub section: u32,
@@ -95,13 +98,65 @@ pub struct Verdict {
     pub rule: String,
     /// All lines of the proof.
     pub evidence: Vec<LogLine>,
+    /// What each of those lines says.
+    pub evidence_text: Vec<String>,
+    /// A code from `traces.md`.
+    pub code: String,
+    pub term: Option<u32>,
+    /// Whether the node restarted between the lines of the proof.
+    pub after_restart: bool,
+    /// The part of an implementation that is responsible for the rule.
+    pub handler: String,
+    /// The values that the rule compares.
+    pub values: Vec<ComparedValue>,
+}
+
+#[derive(Serialize, Tsify)]
+pub struct ComparedValue {
+    pub name: String,
+    pub value: String,
+}
+
+/// A pattern that may explain why a test stalled. It is not a violation.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct LogHint {
+    /// `refusals` or `never_campaigns`.
+    pub code: String,
+    pub file: String,
+    /// The first rejection.
+    pub line: u32,
+    pub node: String,
+    pub text: String,
+    pub advice: String,
+    /// For `refusals`: their term, their number, and the last one's prevLogIndex.
+    pub term: Option<u32>,
+    pub count: Option<u32>,
+    pub prev_index: Option<u64>,
+    /// For `never_campaigns`: the number of terms.
+    pub terms: Option<u32>,
+    /// The first and the last rejection.
+    pub evidence: Vec<LogLine>,
+}
+
+impl From<HintRow> for LogHint {
+    fn from(HintRow { at, code, node, text, advice, term, count, prev_index, terms, evidence }: HintRow) -> Self {
+        let (code, evidence) = (code.into(), evidence.into_iter().map(LogLine::from).collect());
+        Self { code, file: at.file, line: at.line, node, text, advice, term, count, prev_index, terms, evidence }
+    }
 }
 
 /// One Raft group in one test run.
 #[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
 pub struct LogSection {
     pub title: String,
     pub nodes: Vec<String>,
+    /// `passed` or `failed`, if the log states the outcome of a test.
+    pub test: Option<String>,
+    /// The number of violations, including those that `faults` omits.
+    pub violations: u32,
+    pub hints: Vec<LogHint>,
     /// The checks for which the log lacks information.
     pub unchecked: Vec<SkippedCheck>,
     /// Caveats about times and omitted nodes.
@@ -124,7 +179,7 @@ pub struct Unread {
 
 impl Judgement {
     pub(super) fn add(&mut self, report: SectionReport) {
-        let SectionReport { title, nodes, elections, faults, unchecked, notes, .. } = report;
+        let SectionReport { title, nodes, elections, test, faults, violations, hints, unchecked, notes, .. } = report;
         let section = u32::try_from(self.sections.len()).unwrap_or(u32::MAX);
         self.elections.extend(elections.into_iter().map(|row| {
             let ElectionRow { term, leader, date, time, cause_text, leaderless_ms, since_detection_ms, .. } = row;
@@ -148,11 +203,27 @@ impl Judgement {
                 cause_at,
             }
         }));
-        self.faults.extend(faults.into_iter().map(|Finding { at, node, text, rule, evidence }| {
-            let evidence = evidence.into_iter().map(LogLine::from).collect();
-            Verdict { section, file: at.file, line: at.line, node, text, rule: rule.into(), evidence }
+        self.faults.extend(faults.into_iter().map(|finding| {
+            let Finding { at, node, term, after_restart, text, evidence_text, .. } = finding;
+            Verdict {
+                section,
+                file: at.file,
+                line: at.line,
+                node,
+                text,
+                rule: finding.rule.into(),
+                evidence: finding.evidence.into_iter().map(LogLine::from).collect(),
+                evidence_text,
+                code: finding.code.into(),
+                term,
+                after_restart,
+                handler: finding.handler.into(),
+                values: finding.values.into_iter().map(|it| ComparedValue { name: it.name, value: it.value }).collect(),
+            }
         }));
+        let (test, hints) = (test.map(str::to_owned), hints.into_iter().map(LogHint::from).collect());
+        let violations = u32::try_from(violations).unwrap_or(u32::MAX);
         let unchecked = unchecked.into_iter().map(|it| SkippedCheck { code: it.code.into(), text: it.text }).collect();
-        self.sections.push(LogSection { title, nodes, unchecked, notes });
+        self.sections.push(LogSection { title, nodes, test, violations, hints, unchecked, notes });
     }
 }

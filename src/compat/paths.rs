@@ -194,9 +194,10 @@ pub mod view {
     }
 
     pub mod log_report {
+        pub use crate::app::import_logs::view::citation::{Citation, place};
+        pub use crate::app::import_logs::view::findings::{Compared, Finding, HintRow};
         pub use crate::app::import_logs::view::report::{
-            Citation, CitedInterval, ElectionRow, Finding, SectionReport, Unchecked, columns, notes, place, report,
-            summary, title, unchecked,
+            CitedInterval, ElectionRow, SectionReport, Unchecked, columns, notes, report, summary, title, unchecked,
         };
     }
 

@@ -1,10 +1,12 @@
 //! Reports the checks for which a log lacks the information, so that "no findings" is not mistaken for "correct".
 
+use super::calls::Calls;
 use super::import::Trace;
 use super::judge::Judge;
 use super::line::{Event, Kind, What};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// A group of rules that need the same information.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -17,6 +19,8 @@ pub enum Check {
     Replication,
     Commit,
     Apply,
+    /// Listed only if messages show the commit indexes of leaders but not those of followers.
+    FollowerCommit,
 }
 
 impl Check {
@@ -41,6 +45,7 @@ impl Check {
             Self::Replication => "replication",
             Self::Commit => "commit",
             Self::Apply => "apply",
+            Self::FollowerCommit => "follower_commit",
         }
     }
 
@@ -65,7 +70,7 @@ impl Check {
             }
             Self::Persistence => any(|it| it.what == What::Start) && any(|it| it.now.term.is_some()),
             Self::Replication => appends() && any(|it| it.now.last.is_some() || it.now.log.is_some()),
-            Self::Commit => appends() && any(|it| it.now.commit.is_some()),
+            Self::Commit | Self::FollowerCommit => appends() && any(|it| it.now.commit.is_some()),
             Self::Apply => any(|it| matches!(it.what, What::Apply(_))) && any(|it| it.what == What::Start),
         }
     }
@@ -87,12 +92,48 @@ impl Coverage {
     #[must_use]
     pub fn of(trace: &Trace) -> Self {
         let mut judge = Judge::new(trace.names.len());
+        trace.events.iter().for_each(|event| _ = judge.go_on(event));
+        Self::after(trace, &judge)
+    }
+
+    /// The coverage of printed state, once `judge` has seen all of it.
+    pub(super) fn after(trace: &Trace, judge: &Judge) -> Self {
         let mut nodes_without_lines: ReplicaSet = (0..).map(ReplicaId).take(trace.names.len()).collect();
-        for event in &trace.events {
-            judge.go_on(event);
-            nodes_without_lines.remove(event.node);
-        }
+        trace.events.iter().for_each(|event| nodes_without_lines.remove(event.node));
         let impossible = Check::ALL.into_iter().filter(|check| !check.is_possible(&trace.events)).collect();
         Self { impossible, counted_elections: judge.counted_elections, nodes_without_lines }
+    }
+
+    /// Adds what the checks of messages have covered. In a complete trace, they can count majorities.
+    pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, is_complete: bool) {
+        let requests = |kind: Kind| {
+            events.iter().filter_map(move |event| match &event.what {
+                What::Send(request) if request.kind == kind && !request.is_answer => Some(request),
+                _ => None,
+            })
+        };
+        let has_handlers =
+            !calls.is_empty() && events.iter().any(|it| matches!(&it.what, What::Send(it) if it.is_answer));
+        let states_entries =
+            |kind| has_handlers && requests(kind).any(|it| it.term.and(it.index).and(it.log_term).is_some());
+        let has_logs = states_entries(Kind::Append)
+            && requests(Kind::Append).all(|it| it.entries == it.terms.len().try_into().ok());
+        let counts_commits = is_complete && requests(Kind::Append).any(|it| it.commit.and(it.index).is_some());
+        if counts_commits && self.impossible.contains(&Check::Commit) {
+            self.impossible.push(Check::FollowerCommit);
+        }
+        self.impossible.retain(|check| match check {
+            Check::OneLeader => !requests(Kind::Append).any(|it| it.term.is_some()),
+            Check::OneVote => !has_handlers,
+            Check::UpToDate => !(has_logs && states_entries(Kind::Vote)),
+            Check::Persistence => !(has_handlers && events.iter().any(|it| it.what == What::Start)),
+            Check::Replication => !has_logs,
+            Check::Commit => !counts_commits,
+            Check::Apply | Check::FollowerCommit => true,
+        });
+        if is_complete {
+            let leaders = requests(Kind::Append).chain(requests(Kind::Snapshot)).map(|it| (it.term, it.from));
+            self.counted_elections = self.counted_elections.max(leaders.collect::<BTreeSet<_>>().len());
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! A reader's result for one line: an event whose nodes still have names.
 
+use super::calls::Tag;
 use super::line::{Message, Note, What};
 use super::timestamp::Stamp;
 use crate::raft::RoleKind;
@@ -37,6 +38,7 @@ pub(super) struct Draft {
     pub identity: Option<Identity>,
     pub time: Option<Stamp>,
     pub what: What<String>,
+    pub call: Option<Tag>,
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
     pub vote: Option<Option<String>>,

@@ -3,8 +3,10 @@
 //! Lines are numbered consecutively across all files, from 1. [`Import::locate`] gives a line's file and its number
 //! in that file.
 
+use super::calls::Calls;
 use super::clock::Clock;
 use super::line::Event;
+use super::printing::Misprint;
 use crate::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -99,6 +101,11 @@ pub struct Section {
     /// Nodes that got a new data directory while the cluster kept running.
     #[serde(serialize_with = "super::line::members")]
     pub reformatted: ReplicaSet,
+    /// The outcome of the test run, if the log states it.
+    pub(crate) has_passed: Option<bool>,
+    pub(crate) calls: Calls,
+    /// The mistakes in print statements that were corrected.
+    pub(crate) misprints: Vec<Misprint>,
 }
 
 /// A line in a file.

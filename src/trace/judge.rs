@@ -4,14 +4,16 @@
 
 use super::line::{Event, Kind, Known, Message, Note, What};
 use super::mind::{Heard, Mind};
+use super::violation::{Detail, Entry};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The most faults that are listed.
 pub(super) const FAULTS_MAX: usize = 200;
 
 /// What a node did wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Wrong {
     /// It voted for two candidates in a term.
     VotedTwice {
@@ -107,7 +109,7 @@ pub enum Wrong {
 }
 
 /// A fault, and the line that proves it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
     pub line: u32,
     /// The place of its event in the trace.
@@ -130,7 +132,9 @@ pub struct Judge {
     prints_candidates: bool,
     /// The number of elections whose majority was checked.
     pub counted_elections: usize,
+    /// The violations in the last event, and the values behind some of them.
     found: Vec<Wrong>,
+    details: Vec<(Wrong, Detail)>,
 }
 
 /// Everything that is certainly wrong, in the order of the trace.
@@ -163,6 +167,7 @@ impl Judge {
     /// Takes note of an event; gives what is wrong with it.
     pub fn go_on(&mut self, event: &Event) -> &[Wrong] {
         self.found.clear();
+        self.details.clear();
         let id = event.node;
         let mind = &mut self.minds[id.index()];
         // A process still logs while it closes its connections.
@@ -181,6 +186,11 @@ impl Judge {
         }
         let is_arrival = matches!(event.what, What::Receive(_));
         self.look(id, &event.now, is_arrival);
+        if let What::Receive(message) = &event.what
+            && event.now.last.is_some() | event.now.log.is_some()
+        {
+            self.minds[id.index()].compare_again(message);
+        }
         // A bare change of role marks the start of a campaign; a dump of the whole state may come at any time.
         let Known { role, commit, last, log, .. } = &event.now;
         if event.what == What::State
@@ -197,6 +207,16 @@ impl Judge {
             What::Start | What::Stop | What::Receive(_) | What::State | What::Note(_) => {}
         }
         &self.found
+    }
+
+    /// The values behind a violation in the last event.
+    pub(super) fn detail(&self, wrong: Wrong) -> Detail {
+        self.details.iter().find(|(it, _)| *it == wrong).map(|(_, detail)| detail.clone()).unwrap_or_default()
+    }
+
+    fn report(&mut self, wrong: Wrong, detail: Detail) {
+        self.found.push(wrong);
+        self.details.push((wrong, detail));
     }
 
     fn note(&mut self, id: ReplicaId, note: Note) {
@@ -366,15 +386,22 @@ impl Judge {
         let Some(before) = since.filter(|&before| before < index && now.term.is_some()) else { return };
         if leads {
             let by_counting = mind.elected.is_some_and(|had| index <= had);
+            let detail = || Detail::Acknowledged {
+                indexes: mind.matched.iter().map(|(&follower, &index)| (ReplicaId(follower), index)).collect(),
+                entry_term: now.log.as_ref().and(mind.log.get(&index).copied()),
+            };
             if by_counting {
                 self.found.push(Wrong::CommittedOldTerm { index });
+                self.details.push((Wrong::CommittedOldTerm { index }, detail()));
             }
             if let Some(voters) = voters {
                 let has = |it: ReplicaId| it == id || mind.matched.get(&it.0).is_some_and(|&matched| matched >= index);
                 let (have, need) = (voters.iter().filter(|&it| has(it)).count(), voters.len() / 2 + 1);
                 let have = u32::try_from(have).unwrap_or(u32::MAX);
                 if have < need && self.prints_answers && mind.is_term_complete && !by_counting {
-                    self.found.push(Wrong::CommittedWithoutMajority { index, have, need });
+                    let wrong = Wrong::CommittedWithoutMajority { index, have, need };
+                    self.found.push(wrong);
+                    self.details.push((wrong, detail()));
                 }
             }
         } else if let Some(agrees) = mind.agrees.filter(|_| mind.has_heard && mind.role == Some(RoleKind::Follower))
@@ -385,8 +412,9 @@ impl Judge {
         let known = mind.log.range(before + 1..=index).filter(|_| now.log.is_some());
         let known: Vec<(u64, u32)> = known.map(|(&index, &term)| (index, term)).collect();
         for (index, term) in known {
-            if *self.committed.entry(index).or_insert(term) != term {
-                self.found.push(Wrong::CommittedOther { index });
+            let committed = *self.committed.entry(index).or_insert(term);
+            if committed != term {
+                self.report(Wrong::CommittedOther { index }, Detail::Replaced { committed, sent: term });
             }
         }
     }
@@ -453,18 +481,17 @@ impl Judge {
             (Kind::Vote, Some(ok)) if to != id => self.answer_vote(id, message, ok, message.term.or(term)),
             (Kind::Append, Some(true)) => {
                 let mind = &mut self.minds[id.index()];
-                let Some((append, fits, _)) = mind.appended.remove(&to.0) else { return };
+                let Some((append, lacked, _)) = mind.appended.remove(&to.0) else { return };
                 let old = append.term.zip(mind.term).filter(|(theirs, own)| theirs < own);
-                if let Some((old, term)) = old {
-                    self.found.push(Wrong::ObeyedOldLeader { old, term });
-                } else if let Some(index) = append.index.filter(|_| fits == Some(false)) {
-                    // Perhaps its log had grown since its last line.
-                    if mind.has(index, append.log_term) != Some(true) {
-                        self.found.push(Wrong::TookWithoutMatch { index });
-                    }
-                }
+                // Its log may have grown since it received the request.
+                let mismatch = append.index.filter(|&index| mind.has(index, append.log_term) != Some(true)).zip(lacked);
                 mind.take(&append);
                 mind.heard = Heard::default();
+                if let Some((old, term)) = old {
+                    self.report(Wrong::ObeyedOldLeader { old, term }, Detail::request(&append));
+                } else if let Some((index, instead)) = mismatch {
+                    self.report(Wrong::TookWithoutMatch { index }, Detail::mismatch(&append, instead));
+                }
             }
             // What it refused is behind it, and has cut nothing.
             (Kind::Append, Some(false)) => {
@@ -493,11 +520,14 @@ impl Judge {
         let theirs = asked.log_term.zip(asked.index);
         let is_behind = theirs.zip(mind.end()).map(|(theirs, own)| theirs < own);
         let before = mind.voted.filter(|&(in_term, _)| in_term == term).map(|(_, whom)| whom);
+        let entry = |(term, index)| Entry { term, index };
+        let compared = theirs.map(entry).zip(mind.end().map(entry));
+        let detail = compared.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
         if !ok {
             // That it stood itself would have been printed, if any candidate is.
             let is_free = mind.is_free_for == Some((term, to)) && mind.term == Some(term) && before.is_none();
             if is_free && self.prints_candidates && is_behind == Some(false) {
-                self.found.push(Wrong::KeptVote { term, to });
+                self.report(Wrong::KeptVote { term, to }, detail);
             }
             return;
         }
@@ -506,17 +536,17 @@ impl Judge {
         }
         // It may have decided before its log grew, and have printed its answer later.
         let was_behind = theirs.zip(end).is_none_or(|(theirs, own)| theirs < own);
-        if is_behind == Some(true) && was_behind {
-            self.found.push(Wrong::VotedForOlderLog { to });
-        }
         mind.voted = Some((term, to));
+        if is_behind == Some(true) && was_behind {
+            self.report(Wrong::VotedForOlderLog { to }, detail);
+        }
     }
 
     fn apply(&mut self, id: ReplicaId, index: u64, commit: Option<u64>) {
         let mind = &mut self.minds[id.index()];
         match mind.applied.map(|applied| applied + 1) {
-            // After a restart it begins anew.
-            Some(next) if next != index && mind.prints_starts => {
+            // Unless starts are printed, the node may have restarted.
+            Some(next) if next != index && mind.prints_starts && !mind.may_skip_to(index) => {
                 self.found.push(Wrong::AppliedOutOfOrder { index, next });
             }
             _ => {}
@@ -525,5 +555,6 @@ impl Judge {
             self.found.push(Wrong::AppliedTooEarly { index, commit });
         }
         mind.applied = Some(index);
+        mind.snapshots.retain(|&snapshot| snapshot.is_none_or(|snapshot| snapshot >= index));
     }
 }

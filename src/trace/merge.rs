@@ -1,6 +1,7 @@
 //! Merges the files of one test run and Raft group into a section for each cluster and history.
 
 use super::authors::Authors;
+use super::calls::{Calls, Tag};
 use super::clock::{Clock, align};
 use super::clusters::Clusters;
 use super::draft::Identity;
@@ -11,7 +12,7 @@ use super::line::Event;
 use super::nodes::Nodes;
 use super::split::Part;
 use super::timestamp::Stamp;
-use super::{infer, order, rotation};
+use super::{infer, order, printing, rotation};
 use crate::raft::REPLICAS_MAX;
 use std::collections::BTreeMap;
 
@@ -26,6 +27,9 @@ struct Cluster {
     /// The times of the events, by file.
     stamps: Vec<Vec<Option<Stamp>>>,
     by_node_and_file: Vec<Vec<Vec<usize>>>,
+    /// The events that belong to a call with an id.
+    tags: Vec<(u32, Tag)>,
+    has_passed: Option<bool>,
     /// The ID of the data directory, for the events that state it.
     directories: BTreeMap<usize, String>,
     used_lines: usize,
@@ -72,14 +76,16 @@ impl Cluster {
             events: Vec::with_capacity(capacity),
             stamps: vec![Vec::new(); files],
             by_node_and_file: vec![vec![Vec::new(); files]; nodes.names.len()],
+            tags: Vec::new(),
+            has_passed: parts.iter().filter_map(|part| part.has_passed).min(),
             directories: BTreeMap::new(),
             used_lines: 0,
             nodes,
         };
-        let Self { nodes, events, stamps, by_node_and_file, directories, used_lines, .. } = &mut cluster;
+        let Self { nodes, events, stamps, by_node_and_file, tags, directories, used_lines, .. } = &mut cluster;
         for file in 0..files {
             for record in records(file) {
-                let (stamp, may_lack_end) = (record.draft.time, record.may_lack_end);
+                let (stamp, tag, may_lack_end) = (record.draft.time, record.draft.call, record.may_lack_end);
                 let directory = match &record.draft.identity {
                     Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
                     _ => None,
@@ -93,6 +99,7 @@ impl Cluster {
                 directories.extend(directory);
                 by_node_and_file[event.node.index()][file].push(events.len());
                 stamps[file].push(stamp);
+                tags.extend(u32::try_from(events.len()).ok().zip(tag));
                 events.push(event);
             }
         }
@@ -100,11 +107,13 @@ impl Cluster {
     }
 
     fn sections(self, format: Format) -> Vec<Section> {
-        let Self { title, nodes, mut events, stamps, by_node_and_file, directories, .. } = self;
+        let Self { title, nodes, mut events, stamps, by_node_and_file, mut tags, has_passed, directories, .. } = self;
         let clock = align(&stamps).map(|(clock, times)| {
             events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
             clock
         });
+        let files = stamps.len();
+        drop(stamps);
         let mut sequences = Vec::new();
         for mut files in by_node_and_file {
             infer::drop_announcements(&events, &mut files);
@@ -117,14 +126,18 @@ impl Cluster {
         let section = |History { restart, mut sequences, reformatted }| {
             let (mut events, clock) =
                 if is_whole { (std::mem::take(&mut events), clock) } else { extract(&events, &mut sequences, clock) };
-            if clock.is_none() && stamps.len() > 1 {
+            if clock.is_none() && files > 1 {
                 sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
             }
-            let mut moved = order::interleave(&mut events, &sequences, format, clock.is_some_and(Clock::is_coarse));
+            // Only known systems have several histories, and they have no ids.
+            let mut calls = Calls::new(&events, if is_whole { std::mem::take(&mut tags) } else { Vec::new() });
+            let mut moved =
+                order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
             if clock.is_none() {
                 events.iter_mut().zip(0..).for_each(|(event, place)| event.at_us = place * STEP_US);
                 moved = 0;
             }
+            let misprints = if format.is_known_system() { Vec::new() } else { printing::correct(&mut events) };
             let trace = Trace { format, names: nodes.names.clone(), events, unread: (0, Vec::new()), moved };
             Section {
                 title: title.clone(),
@@ -133,6 +146,9 @@ impl Cluster {
                 omitted_observers: nodes.omitted_observers,
                 restart,
                 reformatted,
+                has_passed,
+                calls,
+                misprints,
             }
         };
         histories.into_iter().map(section).collect()

@@ -1,11 +1,12 @@
 //! What is known of a node, from what was printed so far.
 
 use super::line::{Kind, Known, Message};
+use super::violation::Instead;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// For so many of its last entries the terms are remembered.
-const ENTRIES: u64 = 200;
+/// The number of entries at the end of a log whose terms are kept.
+pub(super) const ENTRIES: u64 = 200;
 
 /// What a node has heard of its leader's log since its own log was printed last.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,8 +53,12 @@ pub struct Mind {
     pub(super) prints_votes: bool,
     /// The last request for a vote from each candidate, and the term and the index of the last entry when it came.
     pub(super) asked: BTreeMap<u8, (Message, Option<(u32, u64)>)>,
-    /// The last entries from each leader, whether they fitted, and what `agrees` was before.
-    pub(super) appended: BTreeMap<u8, (Message, Option<bool>, Option<u64>)>,
+    /// The last request from each leader, what the log had in place of its previous entry, and `agrees` before it.
+    pub(super) appended: BTreeMap<u8, (Message, Option<Instead>, Option<u64>)>,
+    /// The last indexes of the snapshots that it has received, unless it has applied a later entry.
+    pub(super) snapshots: BTreeSet<Option<u64>>,
+    /// Whether `last` is only a lower bound.
+    pub(crate) may_have_more: bool,
     pub(super) heard: Heard,
     /// Up to where its log agrees with that of this term's leader; `None` if nobody can tell.
     pub(super) agrees: Option<u64>,
@@ -179,8 +184,39 @@ impl Mind {
         Some(*self.log.get(&index).filter(|_| self.prints_log)? == term?)
     }
 
-    /// A leader's entries, or a heartbeat, have come.
+    /// What its printed log has in place of a request's previous entry, if it certainly lacks that entry.
+    fn lacks_previous(&self, request: &Message) -> Option<Instead> {
+        let index = request.index.filter(|&index| self.has(index, request.log_term) == Some(false))?;
+        let ends = self.last.filter(|&last| last < index).map(Instead::Ends);
+        ends.or_else(|| self.log.get(&index).copied().map(Instead::Term))
+    }
+
+    /// The line of a request also states the log, which may have changed since the node's previous line.
+    pub(super) fn compare_again(&mut self, request: &Message) {
+        let (lacked, end) = (self.lacks_previous(request), self.end());
+        let from = request.from.0;
+        match (request.kind, self.appended.get_mut(&from), self.asked.get_mut(&from)) {
+            _ if request.is_answer => {}
+            (Kind::Append, Some(appended), _) if request.entries.is_some() => appended.1 = lacked,
+            (Kind::Vote, _, Some(asked)) => asked.1 = end,
+            _ => {}
+        }
+    }
+
+    /// Whether a snapshot explains that it applies this index next. Some programs print the snapshot's own index.
+    pub(super) fn may_skip_to(&self, index: u64) -> bool {
+        let explains = |last: &Option<u64>| last.is_none_or(|last| (last..=last + 1).contains(&index));
+        self.snapshots.iter().any(|last| explains(last) && (self.applied < Some(index) || *last == Some(index)))
+    }
+
+    /// It has received a leader's entries, heartbeat or snapshot.
     pub(super) fn hear_append(&mut self, message: &Message) {
+        if message.kind == Kind::Snapshot {
+            self.snapshots.insert(message.index);
+            if self.snapshots.len() as u64 > ENTRIES {
+                self.snapshots = BTreeSet::from([None]);
+            }
+        }
         let fits = message.index.and_then(|index| self.has(index, message.log_term));
         let (Kind::Append, Some(prev), Some(count)) = (message.kind, message.index, message.entries) else {
             // Nobody can tell what this does to its log.
@@ -202,7 +238,7 @@ impl Mind {
             self.agrees = self.agrees.map(|agrees| agrees.max(end));
             self.has_heard = true;
         }
-        self.appended.insert(message.from.0, (message.clone(), fits, before));
+        self.appended.insert(message.from.0, (message.clone(), self.lacks_previous(message), before));
     }
 
     /// It has taken the entries of a message.

@@ -14,10 +14,12 @@
 //! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
 //! | merge files | `merge`, with `rotation`, `infer` and `order` |
 //! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
-//! | check | `judge` and `mind`; `evidence`, `coverage` |
+//! | link the lines of each RPC; correct misprints | `calls`, `printing` |
+//! | check | `verdict`, with `judge` and `mind` for printed state and `rpc` for messages; `evidence`, `coverage` |
 //! | explain | `elections`, `replay` |
 
 mod authors;
+mod calls;
 mod clock;
 mod clusters;
 mod coverage;
@@ -37,18 +39,23 @@ mod mind;
 mod nodes;
 mod order;
 mod partition;
+mod printing;
 mod process;
 mod read;
 mod readers;
 mod replay;
 mod rotation;
+mod rpc;
 #[cfg(test)]
 mod schema;
 mod servers;
 mod sources;
 mod split;
 mod timestamp;
+mod tracker;
 mod unwrap;
+mod verdict;
+mod violation;
 
 pub use clock::Clock;
 pub use coverage::{Check, Coverage};
@@ -61,3 +68,8 @@ pub use line::{Event, Kind, Known, Message, Note, What, wire};
 pub use mind::Mind;
 pub use read::{Importer, read};
 pub use replay::{Flying, Replay, Turn};
+
+pub(crate) use calls::Calls;
+pub(crate) use printing::Misprint;
+pub(crate) use verdict::{Verdict, main_section};
+pub(crate) use violation::{Detail, Entry, Hint, Instead, Stall, Violation};

@@ -3,6 +3,7 @@
 //! A node's own order is kept. Between nodes the earlier time goes first, but no event precedes its cause: a message
 //! is sent before it arrives, and a leader is elected before another node names it.
 
+use super::calls::Calls;
 use super::import::Format;
 use super::line::{Event, Kind, Message, Note, What};
 use crate::raft::{ReplicaId, RoleKind};
@@ -51,8 +52,9 @@ fn required_milestone(event: &Event) -> Option<Milestone> {
 }
 
 /// For each event, the event on another node that must precede it.
-fn causes(events: &[Event], sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
-    let all = || sequences.iter().flatten().map(|&place| (place, &events[place]));
+fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
+    let untagged = || sequences.iter().flatten().filter(|&&place| !calls.has_id(place));
+    let all = || untagged().map(|&place| (place, &events[place]));
     let mut sends: BTreeMap<Name, Vec<usize>> = BTreeMap::new();
     let mut reached: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
     for (_, event) in all() {
@@ -82,7 +84,7 @@ fn causes(events: &[Event], sequences: &[Vec<usize>], format: Format) -> Vec<Opt
             reached.entry(milestone).and_modify(|first| *first = Some(place));
         }
     }
-    let mut causes = vec![None; events.len()];
+    let mut causes: Vec<_> = (0..events.len()).map(|place| calls.previous(place)).collect();
     for (place, event) in all() {
         causes[place] = match &event.what {
             What::Receive(message) => sends.get_mut(&name(message)).and_then(Vec::pop),
@@ -93,8 +95,14 @@ fn causes(events: &[Event], sequences: &[Vec<usize>], format: Format) -> Vec<Opt
 }
 
 /// Sorts `events` and drops those in no sequence. Returns how many had an earlier time than their cause.
-pub(super) fn interleave(events: &mut Vec<Event>, sequences: &[Vec<usize>], format: Format, is_coarse: bool) -> usize {
-    let causes = causes(events, sequences, format);
+pub(super) fn interleave(
+    events: &mut Vec<Event>,
+    calls: &mut Calls,
+    sequences: &[Vec<usize>],
+    format: Format,
+    is_coarse: bool,
+) -> usize {
+    let causes = causes(events, calls, sequences, format);
     let mut queues: Vec<&[usize]> = sequences.iter().map(Vec::as_slice).collect();
     let mut targets: Vec<Option<usize>> = vec![None; events.len()];
     let (mut length, mut moved, mut now_us) = (0, 0, 0);
@@ -112,6 +120,8 @@ pub(super) fn interleave(events: &mut Vec<Event>, sequences: &[Vec<usize>], form
         targets[place] = Some(length);
         length += 1;
     }
+    drop(causes);
+    calls.reorder(&targets, length);
     // Permuted in place, because the events are most of an import's memory.
     for place in 0..events.len() {
         while let Some(target) = targets[place].filter(|&target| target != place) {

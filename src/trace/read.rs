@@ -3,12 +3,12 @@
 use super::decode::{Line, Lines};
 use super::error::{FileProblem, Limit, ReadError};
 use super::import::{Excerpts, Import, Trace, Unread};
-use super::judge::judge;
 use super::merge::merge;
 use super::process::{Entry, Processes};
 use super::readers::Readers;
 use super::split::{Record, Splitter};
 use super::unwrap::{Unwrapped, Unwrapper, origin};
+use super::verdict::{Verdict, main_section};
 use std::io::Read;
 
 /// The most rejected lines that are listed, and the most unrelated ones.
@@ -176,13 +176,13 @@ impl Importer {
 }
 
 impl Import {
-    /// The section to show first: the first with a finding, or else the longest.
+    /// The section to show first: the first with a finding or a failed test, or else the longest.
     #[must_use]
     pub fn main_section(&self) -> usize {
-        let traces = || self.sections.iter().map(|section| &section.trace);
-        let has_finding = |trace: &Trace| !judge(trace.names.len(), &trace.events).is_empty();
-        let longest = traces().enumerate().rev().max_by_key(|(_, trace)| trace.events.len()).map(|(place, _)| place);
-        traces().position(|trace| self.sections.len() == 1 || has_finding(trace)).or(longest).unwrap_or(0)
+        if self.sections.len() == 1 {
+            return 0;
+        }
+        main_section(&self.sections, &self.sections.iter().map(Verdict::of).collect::<Vec<_>>())
     }
 }
 

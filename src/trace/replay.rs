@@ -1,11 +1,13 @@
 //! A trace at a moment: what each node is then, and which messages are on their way.
 
+use super::calls::Calls;
 use super::elections::{Election, elections};
 use super::import::Trace;
-use super::judge::{FAULTS_MAX, Fault, Judge};
+use super::judge::{FAULTS_MAX, Fault, judge};
 use super::line::{Event, Kind, Message, Note, What};
 use super::mind::Mind;
 use super::order::name;
+use super::tracker::Tracker;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -60,8 +62,9 @@ pub struct Replay {
     changes: Vec<usize>,
     /// Whether an event is worth a stop: somebody becomes something else, votes, commits, or errs, or the voters change.
     moments: Vec<bool>,
-    kept: Vec<Vec<Mind>>,
-    judge: Judge,
+    calls: Calls,
+    kept: Vec<Tracker>,
+    tracker: Tracker,
     position: usize,
 }
 
@@ -69,22 +72,29 @@ impl Replay {
     /// A trace before its first event, judged to its end.
     #[must_use]
     pub fn new(trace: Trace) -> Self {
-        let mut judge = Judge::new(trace.names.len());
-        let (mut faults, mut turns, mut changes) = (Vec::new(), Vec::new(), Vec::new());
+        let mut faults = judge(trace.names.len(), &trace.events);
+        faults.truncate(FAULTS_MAX);
+        Self::checked(trace, Calls::default(), faults)
+    }
+
+    /// A trace that has already been checked, before its first event.
+    pub(crate) fn checked(trace: Trace, calls: Calls, faults: Vec<Fault>) -> Self {
+        let mut tracker = Tracker::new(&trace, &calls);
+        let (mut turns, mut changes) = (Vec::new(), Vec::new());
         let (mut moments, mut kept) = (Vec::new(), Vec::new());
         let mut own_events = vec![(Vec::new(), Vec::new()); trace.names.len()];
         for (place, event) in trace.events.iter().enumerate() {
             own_events[event.node.index()].0.push(place);
             own_events[event.node.index()].1.extend(event.now.last.map(|_| place));
             if place % KEPT_EVERY == 0 {
-                kept.push(judge.minds.clone());
+                kept.push(tracker.checkpoint());
             }
             let shown = |mind: &Mind| (mind.role.filter(|_| !mind.is_down), mind.term.unwrap_or(0), mind.commit);
             let voters = |mind: &Mind| mind.voters.filter(|_| mind.role == Some(RoleKind::Leader));
-            let mind = &judge.minds[event.node.index()];
+            let mind = &tracker.minds()[event.node.index()];
             let (before, voted) = (shown(mind), voters(mind));
-            let found = judge.go_on(event).to_vec();
-            let mind = &judge.minds[event.node.index()];
+            tracker.advance(&trace.events, &calls, place);
+            let mind = &tracker.minds()[event.node.index()];
             let after = shown(mind);
             let has_changed = voted.zip(voters(mind)).is_some_and(|(before, after)| before != after);
             if has_changed {
@@ -94,15 +104,14 @@ impl Replay {
                 turns.push(Turn { event: place, node: event.node, role: after.0, term: after.1 });
             }
             let votes = matches!(&event.what, What::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
-            moments.push(before != after || votes || has_changed || !found.is_empty());
-            faults.extend(found.iter().map(|&wrong| Fault { line: event.line, event: place, node: event.node, wrong }));
-            faults.truncate(FAULTS_MAX);
+            moments.push(before != after || votes || has_changed);
         }
+        faults.iter().for_each(|fault| moments[fault.event] = true);
         let elections = elections(&trace);
         elections.iter().flat_map(|it| it.cause_event.into_iter().chain([it.event])).for_each(|it| moments[it] = true);
         let shows_replication = !trace.format.is_known_system()
             || trace.events.iter().any(|it| matches!(&it.what, What::Send(message) if message.kind == Kind::Append));
-        let (flying, judge) = (flights(&trace.events, shows_replication), Judge::new(trace.names.len()));
+        let (flying, tracker) = (flights(&trace.events, &calls, shows_replication), Tracker::new(&trace, &calls));
         let joins = joins(&trace, &elections);
         Self {
             trace,
@@ -115,8 +124,9 @@ impl Replay {
             shows_replication,
             changes,
             moments,
+            calls,
             kept,
-            judge,
+            tracker,
             position: 0,
         }
     }
@@ -197,7 +207,11 @@ impl Replay {
     /// What is known of each node.
     #[must_use]
     pub fn minds(&self) -> &[Mind] {
-        &self.judge.minds
+        self.tracker.minds()
+    }
+
+    pub(crate) const fn calls(&self) -> &Calls {
+        &self.calls
     }
 
     /// What has happened last.
@@ -225,11 +239,10 @@ impl Replay {
         let position = position.min(self.trace.events.len());
         if position < self.position || position - self.position > KEPT_EVERY {
             let place = (position / KEPT_EVERY).min(self.kept.len().saturating_sub(1));
-            (self.judge, self.position) = (Judge::resume(self.kept[place].clone()), place * KEPT_EVERY);
+            (self.tracker, self.position) = (self.kept[place].clone(), place * KEPT_EVERY);
         }
-        for event in &self.trace.events[self.position..position] {
-            self.judge.go_on(event);
-        }
+        (self.position..position).for_each(|event| self.tracker.advance(&self.trace.events, &self.calls, event));
+        self.tracker.show_logs();
         self.position = position;
     }
 
@@ -284,7 +297,7 @@ fn joins(trace: &Trace, elections: &[Election]) -> Vec<usize> {
 }
 
 /// Each message that was sent, with its arrival. A message is lost only if its receiver logs all such arrivals.
-fn flights(events: &[Event], logs_all_arrivals: bool) -> Vec<Flying> {
+fn flights(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<Flying> {
     let (mut flying, mut waiting): (Vec<Flying>, BTreeMap<_, VecDeque<usize>>) = (Vec::new(), BTreeMap::new());
     let (mut logged, mut requests) = (BTreeSet::new(), BTreeMap::new());
     for (place, event) in events.iter().enumerate() {
@@ -299,7 +312,9 @@ fn flights(events: &[Event], logs_all_arrivals: bool) -> Vec<Flying> {
         }
         match &event.what {
             What::Send(message) => {
-                if logs_all_arrivals {
+                if calls.has_id(place) {
+                    // Its arrival refers to it.
+                } else if logs_all_arrivals {
                     waiting.entry(name(message)).or_default().push_back(flying.len());
                 } else if message.is_answer {
                     waiting.insert(name(message), [flying.len()].into());
@@ -310,7 +325,12 @@ fn flights(events: &[Event], logs_all_arrivals: bool) -> Vec<Flying> {
             }
             What::Receive(message) => {
                 logged.insert((message.to, message.kind, message.is_answer));
-                if let Some(sent) = waiting.get_mut(&name(message)).and_then(VecDeque::pop_front) {
+                let by_id = |sent: usize| flying.binary_search_by_key(&sent, |it| it.sent).ok();
+                let sent = match calls.previous(place) {
+                    Some(sent) => by_id(sent).filter(|&it| flying[it].message.is_answer == message.is_answer),
+                    None => waiting.get_mut(&name(message)).and_then(VecDeque::pop_front),
+                };
+                if let Some(sent) = sent {
                     flying[sent].arrives = Some(place);
                 }
             }
@@ -318,7 +338,8 @@ fn flights(events: &[Event], logs_all_arrivals: bool) -> Vec<Flying> {
         }
     }
     for Flying { sent, arrives, message } in &mut flying {
-        if !logs_all_arrivals || !logged.contains(&(message.to, message.kind, message.is_answer)) {
+        let may_be_lost = calls.is_recording() || logged.contains(&(message.to, message.kind, message.is_answer));
+        if !logs_all_arrivals || !may_be_lost {
             arrives.get_or_insert((*sent + 2).min(events.len() - 1));
         }
     }

@@ -29,6 +29,7 @@ pub(super) struct Part {
     /// The number of earlier runs with the same title in the file.
     repetition: usize,
     is_test_output: bool,
+    pub has_passed: Option<bool>,
     nodes: BTreeSet<String>,
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
     records: Vec<u8>,
@@ -91,6 +92,7 @@ impl Splitter {
         static HEADER: Expression = Expression::new(
             r"^(?:[\d:./TZ -]+ )?\s*(?:(?:=== RUN|\[ RUN +\])\s+(?<run>\S+)|(?<test>Test(?: \(\w+\))?: .*)|\.\.\. Passed)",
         );
+        self.read_outcome(line);
         let Some(found) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return };
         let file = &mut self.file;
         let (phase, title) = match (found.name("run"), found.name("test"), file.phase) {
@@ -110,6 +112,19 @@ impl Splitter {
         }
     }
 
+    fn read_outcome(&mut self, line: &str) {
+        static OUTCOME: Expression = Expression::new(
+            r"^(?:[\d:./TZ -]+ )?\s*(--- (?:PASS|FAIL):|\.\.\. Passed|\[ +(?:OK|FAILED) +\]|panic: test timed out)",
+        );
+        let Some(outcome) = OUTCOME.is_match(line).then(|| OUTCOME.group(line)).flatten() else { return };
+        let has_passed = ["PASS", "Passed", "OK"].iter().any(|word| outcome.contains(word));
+        for &part in self.file.open.values() {
+            let known = &mut self.parts[part].has_passed;
+            // Go's race detector can fail a test that has passed. GoogleTest repeats earlier failures at the end.
+            *known = known.filter(|_| outcome != "--- FAIL:").or(Some(has_passed));
+        }
+    }
+
     pub(super) fn is_between_tests(&self) -> bool {
         self.file.phase == Phase::Passed
     }
@@ -125,6 +140,7 @@ impl Splitter {
                 format,
                 repetition: file.repetitions.get(&file.title).copied().unwrap_or(0),
                 is_test_output: file.phase != Phase::NoHeader,
+                has_passed: None,
                 nodes: BTreeSet::new(),
                 records: Vec::new(),
                 length: 0,
@@ -148,7 +164,8 @@ impl Splitter {
     /// The parts of each section.
     pub(super) fn finish(self) -> Vec<Vec<Part>> {
         let (mut sections, mut places) = (Vec::<Vec<Part>>::new(), BTreeMap::new());
-        for part in self.parts {
+        for mut part in self.parts {
+            part.records.shrink_to_fit();
             let key = (part.title.clone(), part.repetition, self.separates_systems.then_some(part.format));
             // Two test outputs with lines of the same node are two executions, not one rotated log.
             let conflicts =

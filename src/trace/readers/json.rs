@@ -3,6 +3,7 @@
 //! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
 
 use super::statement::role;
+use crate::trace::calls::Tag;
 use crate::trace::draft::{Draft, node_or_none};
 use crate::trace::expression::Expression;
 use crate::trace::line::{Kind, Message, What};
@@ -42,6 +43,10 @@ pub(super) fn read(line: &str) -> Result<Vec<(String, Draft)>, String> {
         let mut values = Deserializer::from_str(rest).into_iter::<Value>();
         let value = values.next().transpose().map_err(|error| {
             let reason = error.to_string().replace(" at line 1 column", " at character");
+            // Go's %q prints a number as a character.
+            if rest.contains("\"role\":'") {
+                return "`role` is a number printed with %q; print its name, such as \"leader\"".to_owned();
+            }
             format!("invalid JSON ({reason}); print each object whole, with a single call")
         })?;
         let Some(Value::Object(fields)) = value else { break };
@@ -80,9 +85,10 @@ fn integer<T: TryFrom<u64>>(value: &Value) -> Option<T> {
     value.as_u64().or_else(|| name(value)?.trim_end_matches(".0").parse().ok())?.try_into().ok()
 }
 
-/// The terms of entries, given as numbers or as objects with a `term`.
+/// The terms of entries, given as numbers or as objects with a `term`. A placeholder may have term -1.
 fn terms(value: &Value) -> Option<Vec<u32>> {
-    value.as_array()?.iter().map(|entry| integer(entry.get("term").unwrap_or(entry))).collect()
+    let terms = value.as_array()?.iter().map(|entry| entry.get("term").unwrap_or(entry)).enumerate();
+    terms.map(|(place, term)| if place == 0 && term.as_i64() == Some(-1) { Some(0) } else { integer(term) }).collect()
 }
 
 fn keyword(value: &Value) -> Option<String> {
@@ -167,6 +173,7 @@ impl Object<'_> {
             alias: None,
             identity: None,
             time: self.optional("time", "seconds or an ISO 8601 time", time)?,
+            call: self.tag().filter(|_| matches!(what, What::Send(_) | What::Receive(_))),
             what,
             role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),
             term: self.number("term")?,
@@ -178,6 +185,12 @@ impl Object<'_> {
             log: self.optional("log", "the terms of the entries, such as [1, 1, 2]", terms)?,
             voters: self.optional("voters", "a list of nodes", |list| list.as_array()?.iter().map(name).collect())?,
         }))
+    }
+
+    /// An `id` that is not a number belongs to the program, like any other extra field.
+    fn tag(&self) -> Option<Tag> {
+        let id = integer(self.get("message")?.get("id")?)?;
+        Some(Tag { id, is_cut: self.get("cut").and_then(boolean).unwrap_or(false) })
     }
 
     /// Rejects a field that differs from a known one only in case or in the order of its letters.

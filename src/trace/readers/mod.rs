@@ -8,6 +8,7 @@ mod json;
 mod kafka;
 mod pattern;
 mod raft_rs;
+mod recorded;
 mod statement;
 
 use super::draft::Draft;
@@ -45,6 +46,9 @@ impl Readers {
         let reading = |format, group, draft: Draft| Ok(Reading { format, group, draft: draft.validate()? });
         if let Some(draft) = self.patterns.iter().find_map(|pattern| pattern.read(line)) {
             return Ok(vec![reading(Format::Pattern, String::new(), draft?)?]);
+        }
+        if let Some((group, draft)) = recorded::read(line) {
+            return Ok(vec![reading(Format::Lines, group, draft)?]);
         }
         if let Some(draft) = etcd_state::read(line)? {
             return Ok(vec![reading(Format::Etcd, String::new(), draft)?]);

@@ -2,16 +2,19 @@
 
 use super::simulate::simulate;
 use super::worker::{Imported, LogRequest, may_be_log};
+use crate::app::import_logs::view::citation::place;
+use crate::app::import_logs::view::findings::{Finding, HintRow};
 use crate::app::import_logs::view::panels::{Axis, axis, state_table};
 use crate::app::import_logs::view::replay::reigns;
-use crate::app::import_logs::view::report::{self, ElectionRow, Finding};
+use crate::app::import_logs::view::report::{self, ElectionRow};
+use crate::app::import_logs::view::verdict::{Proof, headline, misprints};
 use crate::app::node_table::view::variables::StateTable;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::timeline::view::Reigns;
 use crate::label;
 use crate::scenario::InputError;
 use crate::session::Session;
-use crate::trace::{Clock, Coverage, Excerpts, Import, ReadError, Replay, Trace};
+use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};
 use std::rc::Rc;
 
 /// How long an event is looked at, in milliseconds: one that changes something, and any other.
@@ -66,7 +69,7 @@ pub struct Traced {
     /// The events of the selected section are moved to `read`.
     import: Import,
     excerpts: Excerpts,
-    checks: Vec<(usize, Coverage)>,
+    verdicts: Vec<Verdict>,
     section: usize,
     /// What explains its lines, if they are prints.
     pub patterns: String,
@@ -77,6 +80,8 @@ pub struct Traced {
     /// The selected section.
     pub read: Result<Box<Replay>, ReadError>,
     pub findings: Vec<Finding>,
+    /// The proof of the first finding.
+    proof: Option<Proof>,
     /// The timeline, and its labels.
     pub reigns: Rc<Reigns>,
     pub axis: Rc<Axis>,
@@ -100,13 +105,14 @@ impl Traced {
             text,
             import: Import::default(),
             excerpts: Excerpts::default(),
-            checks: Vec::new(),
+            verdicts: Vec::new(),
             section: 0,
             patterns: String::new(),
             needs_patterns: imported.import.is_err(),
             wanted: String::new(),
             read: Err(ReadError::Nothing),
             findings: Vec::new(),
+            proof: None,
             reigns: Rc::default(),
             axis: Rc::default(),
             state: Rc::default(),
@@ -119,15 +125,15 @@ impl Traced {
         traced
     }
 
-    pub(crate) fn load(&mut self, Imported { import, excerpts, checks }: Imported) {
+    pub(crate) fn load(&mut self, Imported { import, excerpts, verdicts }: Imported) {
         self.show_report();
         // An invalid pattern ends an import before any line is read.
         if excerpts.iter().next().is_some() {
             self.excerpts = excerpts;
         }
         self.read = Err(import.as_ref().err().cloned().unwrap_or(ReadError::Nothing));
-        (self.import, self.checks) = (import.unwrap_or_default(), checks);
-        self.select(self.import.main_section());
+        (self.import, self.verdicts) = (import.unwrap_or_default(), verdicts);
+        self.select(main_section(&self.import.sections, &self.verdicts));
     }
 
     pub(crate) fn select(&mut self, section: usize) {
@@ -137,12 +143,15 @@ impl Traced {
         if let Ok(replay) = std::mem::replace(&mut self.read, Err(ReadError::Nothing)) {
             self.import.sections[self.section].trace = replay.trace;
         }
-        let trace = &mut self.import.sections[section].trace;
-        let replay = Replay::new(Trace { events: std::mem::take(&mut trace.events), ..trace.clone() });
+        let (selected, violations) = (&mut self.import.sections[section], &self.verdicts[section].violations);
+        let trace = Trace { events: std::mem::take(&mut selected.trace.events), ..selected.trace.clone() };
+        let mut replay = Replay::checked(trace, selected.calls.clone(), violations.iter().map(|it| it.fault).collect());
         (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(reigns(&replay)));
         self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
-        let faults = replay.faults.iter().take(FINDINGS_MAX);
-        self.findings = faults.map(|fault| Finding::new(&self.import, &replay.trace, fault)).collect();
+        let finding = |violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation);
+        self.findings = violations.iter().take(FINDINGS_MAX).map(finding).collect();
+        let first = violations.first().zip(self.findings.first());
+        self.proof = first.map(|(violation, finding)| Proof::new(&mut replay, violation, finding));
         self.read = Ok(Box::new(replay));
         self.go_to(0);
     }
@@ -179,15 +188,48 @@ impl Traced {
     /// The sections on offer with their labels, and whether these are all.
     #[must_use]
     pub fn sections(&self) -> (Vec<(usize, String)>, bool) {
-        let all = 0..self.checks.len();
+        let all = 0..self.verdicts.len();
         let is_complete = all.len() <= SECTIONS_MAX;
+        let has_failed = |section: usize| self.import.sections[section].has_passed == Some(false);
         let (first, rest): (Vec<_>, Vec<_>) =
-            all.partition(|&it| is_complete || it == self.section || self.checks[it].0 > 0);
-        let label = |section: usize| match (report::title(&self.import, section), self.checks[section].0) {
+            all.partition(|&it| is_complete || it == self.section || self.verdicts[it].total > 0 || has_failed(it));
+        let label = |section: usize| match (report::title(&self.import, section), self.verdicts[section].total) {
+            (title, 0) if has_failed(section) => (section, format!("{title} · {}", label!("trace-test-failed"))),
             (title, 0) => (section, title),
             (title, count) => (section, format!("{title} · {}", label!("trace-violation-count", count = count))),
         };
         (first.into_iter().chain(rest).take(SECTIONS_MAX).map(label).collect(), is_complete)
+    }
+
+    /// The verdict on the selected section, in a few words.
+    pub(crate) fn headline(&self) -> Option<String> {
+        Some(headline(self.import.sections.get(self.section)?, self.verdicts.get(self.section)?))
+    }
+
+    pub(crate) fn violation_count(&self) -> usize {
+        self.verdicts.get(self.section).map_or(0, |verdict| verdict.total)
+    }
+
+    pub(crate) const fn proof(&self) -> Option<&Proof> {
+        self.proof.as_ref()
+    }
+
+    /// The mistakes in print statements that may have caused a violation.
+    pub(crate) fn suspicions(&self) -> Vec<String> {
+        self.verdicts.get(self.section).map(|verdict| misprints(&verdict.suspicions)).unwrap_or_default()
+    }
+
+    /// The violations in the last event of the replay.
+    pub(crate) fn current_violations(&self) -> Vec<String> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let current =
+            self.verdicts[self.section].violations.iter().filter(|it| it.fault.event + 1 == replay.position());
+        current.map(|violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation).text).collect()
+    }
+
+    pub(crate) fn hints(&self) -> Vec<HintRow> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        self.verdicts[self.section].hints.iter().map(|hint| HintRow::new(&self.import, &replay.trace, hint)).collect()
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -219,7 +261,7 @@ impl Traced {
     #[must_use]
     pub fn unchecked(&self) -> Vec<String> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        let unchecked = report::unchecked(&replay.trace, &self.checks[self.section].1, &replay.elections);
+        let unchecked = report::unchecked(&replay.trace, &self.verdicts[self.section].coverage, &replay.elections);
         unchecked.into_iter().map(|check| check.text).collect()
     }
 
@@ -248,7 +290,7 @@ impl Traced {
     #[must_use]
     pub fn place(&self, number: u32) -> String {
         let location = self.import.locate(number);
-        report::place(location.file, location.line)
+        place(location.file, location.line)
     }
 
     /// From this line on, only lines that were understood can be searched.

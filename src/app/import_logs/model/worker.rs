@@ -1,6 +1,6 @@
 //! The messages between the page and the worker that imports logs.
 
-use crate::trace::{Coverage, Excerpts, Import, Importer, ReadError, judge};
+use crate::trace::{Excerpts, Import, Importer, ReadError, Verdict};
 use serde::{Deserialize, Serialize};
 use std::io::Read;
 
@@ -27,8 +27,8 @@ pub enum LogRequest<'a> {
 pub struct Imported {
     pub(crate) import: Result<Import, ReadError>,
     pub(crate) excerpts: Excerpts,
-    /// For each section, the number of violations and the checks that were possible.
-    pub(crate) checks: Vec<(usize, Coverage)>,
+    /// One for each section.
+    pub(crate) verdicts: Vec<Verdict>,
 }
 
 impl Imported {
@@ -40,9 +40,8 @@ impl Imported {
             excerpts = importer.excerpts.take().unwrap_or_default();
             importer.finish()
         });
-        let traces = import.iter().flat_map(|import| &import.sections).map(|section| &section.trace);
-        let checks = traces.map(|trace| (judge(trace.names.len(), &trace.events).len(), Coverage::of(trace))).collect();
-        Self { import, excerpts, checks }
+        let verdicts = import.iter().flat_map(|import| &import.sections).map(Verdict::of).collect();
+        Self { import, excerpts, verdicts }
     }
 
     #[must_use]

@@ -1,17 +1,13 @@
-//! The report on imported logs: elections, violations, checks that could not be made, search and patterns.
+//! The report on imported logs: the verdict, elections, checks that could not be made, search and patterns.
 
-use crate::app::import_logs::model::state::{FINDINGS_MAX, FOUND_MAX, ROWS, TraceMsg, Traced};
-use crate::app::import_logs::view::report::{Citation, ElectionRow, Finding, columns};
+use super::controls::{On, button, quote};
+use super::verdict::verdict;
+use crate::app::import_logs::model::state::{FOUND_MAX, ROWS, TraceMsg, Traced};
+use crate::app::import_logs::view::report::{ElectionRow, columns};
 use crate::label;
 use crate::trace::{ReadError, Replay};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
-
-type On = Callback<TraceMsg>;
-
-pub fn button(class: &'static str, text: String, msg: TraceMsg, on: &On) -> Html {
-    html! { <button {class} type="button" onclick={on.reform(move |_| msg.clone())}>{ text }</button> }
-}
 
 /// Shown above the page while the worker reads.
 pub fn progress(percent: u8, on: &On) -> Html {
@@ -78,45 +74,6 @@ fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
     }
 }
 
-/// A line of the log, with a button that goes to `event`.
-fn quote(traced: &Traced, line: u32, event: Option<usize>, on: &On) -> Html {
-    html! {
-        <li>
-            if let Some(event) = event {
-                { button("quiet", traced.place(line), TraceMsg::Go(event + 1), on) }
-            } else {
-                <span>{ traced.place(line) }</span>
-            }
-            <code>{ traced.line(line) }</code>
-        </li>
-    }
-}
-
-fn violations(traced: &Traced, replay: &Replay, on: &On) -> Html {
-    let evidence = |at: &Citation| quote(traced, replay.trace.events[at.event].line, Some(at.event), on);
-    let finding = |finding: &Finding| {
-        html! {
-            <li>
-                <p>{ finding.text.clone() }{ " " }<span class="source">{ finding.rule }</span></p>
-                <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for finding.evidence.iter().map(evidence) }</ul>
-            </li>
-        }
-    };
-    html! {
-        <>
-            <h2>{ label!("trace-violations") }</h2>
-            if traced.findings.is_empty() {
-                <p>{ label!("trace-no-violation") }</p>
-            } else {
-                <ol class="needs">{ for traced.findings.iter().map(finding) }</ol>
-            }
-            if replay.faults.len() > FINDINGS_MAX {
-                <p class="note">{ label!("trace-more-violations", count = FINDINGS_MAX) }</p>
-            }
-        </>
-    }
-}
-
 fn list(heading: String, items: Vec<String>) -> Html {
     html! {
         if !items.is_empty() {
@@ -162,20 +119,21 @@ fn patterns(traced: &Traced, on: &On) -> Html {
 
 pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
     let replay = traced.read.as_deref().ok();
+    let headline = traced.headline().unwrap_or_else(|| label!("trace-unknown-format"));
     html! {
         <section aria-label={label!("trace-title")}>
             <header>
-                <h1 class="headline" tabindex="-1">{ label!(if replay.is_some() { "trace-elections" } else { "trace-unknown-format" }) }</h1>
+                <h1 class={classes!("headline", traced.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
                 { button("quiet", label!("trace-close"), TraceMsg::Close, on) }
             </header>
             <div>if traced.needs_patterns { { patterns(traced, on) } }</div>
             <div>
                 if let Some(replay) = replay {
-                    <p class="note">{ traced.summary() }</p>
-                    { sections(traced, on) }
+                    <div class="log-source">{ sections(traced, on) }<p class="note">{ traced.summary() }</p></div>
+                    { verdict(traced, replay, on) }
+                    <h2>{ label!("trace-elections") }</h2>
                     { elections(traced, replay, on) }
-                    <p class="do">{ button("solid", label!("trace-replay"), TraceMsg::Go(0), on) }</p>
-                    { violations(traced, replay, on) }
+                    <p class="do">{ button(if traced.proof().is_some() { "quiet" } else { "solid" }, label!("trace-replay"), TraceMsg::Go(0), on) }</p>
                     { list(label!("trace-rejected-lines"), traced.rejections()) }
                     { list(label!("trace-unchecked"), traced.unchecked()) }
                     { search(traced, on) }

@@ -1,10 +1,9 @@
 //! The panel that imports logs, and the text beside the replay of a log.
 
+use super::controls::button;
 use super::recorder;
-use super::report::button;
 use crate::app::Msg;
 use crate::app::common::ui::bridge::Bridge;
-use crate::app::common::view::wording::language;
 use crate::app::import_logs::model::state::{EXAMPLE, TraceMsg, Traced};
 use crate::app::import_logs::view::replay::plain;
 use crate::app::narration::view::summary::Narration;
@@ -33,9 +32,7 @@ pub fn panel(&PanelContext { on, send, .. }: &PanelContext<'_>) -> Html {
 }
 
 pub fn traced(traced: &Traced, replay: &Replay, narration: &Narration, notice: Html, on: &Callback<TraceMsg>) -> Html {
-    let faults = replay.faults.iter().filter(|fault| fault.event + 1 == replay.position()).map(|fault| {
-        html! { <p class="says violation">{ plain(&replay.trace, &language().wrong(fault)) }</p> }
-    });
+    let faults = traced.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
     let [headline, brief] = [&narration.headline, &narration.brief].map(|it| plain(&replay.trace, it));
     let brief = if brief == headline { String::new() } else { brief };
     html! {

@@ -1,8 +1,12 @@
 //! Projections of the run.
 
+pub mod citation;
 pub mod duration;
+pub mod findings;
 mod names;
 pub mod panels;
+pub mod proof;
 pub mod replay;
 pub mod report;
 pub mod table;
+pub mod verdict;

@@ -45,7 +45,10 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     add(term, &|id, _| Some(role_and_term(replay, id).1?.to_string()));
     add(vote, &|id, mind| current(id, mind.voted));
     add(leader, &|id, mind| current(id, mind.leader.filter(|_| role_and_term(replay, id).0.is_some())));
-    add(last, &|id, mind| Some(mind.last.filter(|_| replay.knows_log(id))?.to_string()));
+    add(last, &|id, mind| {
+        let last = mind.last.filter(|_| replay.knows_log(id))?;
+        Some(if mind.may_have_more { format!("≥{last}") } else { last.to_string() })
+    });
     add(commit, &|_, mind| Some(mind.commit.filter(|_| replay.shows_replication())?.to_string()));
     StateTable { nodes, variables }
 }

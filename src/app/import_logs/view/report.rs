@@ -1,47 +1,15 @@
 //! The report on imported logs that the page, the command and the package share.
 
+use super::citation::Citation;
 use super::duration::{Side, bound_us, duration};
-use super::replay::{node_name, plain, trace_words};
-use crate::app::common::view::wording::language;
+use super::findings::{Finding, HintRow};
+use super::replay::{node_name, trace_words};
+use super::verdict::{headline, misprints};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
-use crate::trace::{
-    Cause, Clock, Coverage, Election, Fault, Import, Interval, Restart, Section, Trace, elections, evidence, judge,
-};
+use crate::trace::{Cause, Clock, Coverage, Election, Import, Interval, Restart, Section, Trace, Verdict, elections};
 use serde::Serialize;
-use std::fmt;
-
-/// A line in a file.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct Citation {
-    /// Empty for text that did not come from a file.
-    pub file: String,
-    pub line: u32,
-    /// The index of the line's event in its section.
-    #[serde(skip)]
-    pub event: usize,
-}
-
-impl Citation {
-    fn new(import: &Import, trace: &Trace, event: usize) -> Self {
-        let location = import.locate(trace.events[event].line);
-        Self { file: location.file.to_owned(), line: location.line, event }
-    }
-}
-
-impl fmt::Display for Citation {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&place(&self.file, self.line))
-    }
-}
-
-/// `n2.log:69`, or `Line 69` without a file.
-#[must_use]
-pub fn place(file: &str, line: u32) -> String {
-    if file.is_empty() { language().line(line) } else { format!("{file}:{line}") }
-}
 
 /// The two lines between which a bound is measured.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -184,32 +152,6 @@ impl ElectionRow {
     }
 }
 
-/// A proven violation of a rule.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct Finding {
-    #[serde(flatten)]
-    pub at: Citation,
-    pub node: String,
-    pub text: String,
-    pub rule: &'static str,
-    /// All lines that the proof needs. The last one is `at`.
-    pub evidence: Vec<Citation>,
-}
-
-impl Finding {
-    #[must_use]
-    pub fn new(import: &Import, trace: &Trace, fault: &Fault) -> Self {
-        Self {
-            at: Citation::new(import, trace, fault.event),
-            node: trace.names[fault.node.index()].clone(),
-            text: plain(trace, &language().wrong(fault)),
-            rule: language().rule_broken(fault.wrong),
-            evidence: evidence(&trace.events, fault).into_iter().map(|it| Citation::new(import, trace, it)).collect(),
-        }
-    }
-}
-
 /// A check that could not be made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -257,7 +199,7 @@ pub fn notes(section: &Section) -> Vec<String> {
         (moved > 0).then(|| label!("trace-moved", count = moved)),
         (omitted > 0).then(|| label!("trace-omitted-observers", count = omitted)),
     ];
-    notes.into_iter().flatten().collect()
+    notes.into_iter().flatten().chain(misprints(&section.misprints)).collect()
 }
 
 /// How many lines were understood, rejected and skipped.
@@ -296,7 +238,14 @@ pub struct SectionReport {
     pub title: String,
     pub nodes: Vec<String>,
     pub elections: Vec<ElectionRow>,
+    /// The result in a few words.
+    pub verdict: String,
+    /// `passed` or `failed`, if the log states the outcome of a test.
+    pub test: Option<&'static str>,
+    /// The first violations, and the number of all.
     pub faults: Vec<Finding>,
+    pub violations: usize,
+    pub hints: Vec<HintRow>,
     pub unchecked: Vec<Unchecked>,
     pub notes: Vec<String>,
     columns: [String; 5],
@@ -307,13 +256,18 @@ pub struct SectionReport {
 pub fn report(import: &Import) -> Vec<SectionReport> {
     let report = |(place, section): (usize, &Section)| {
         let (trace, elections) = (&section.trace, elections(&section.trace));
+        let (verdict, calls) = (Verdict::of(section), section.calls.matching(&trace.events));
         SectionReport {
             title: title(import, place),
             nodes: trace.names.clone(),
             elections: elections.iter().map(|it| ElectionRow::new(import, trace, section.clock, it)).collect(),
-            faults: judge(trace.names.len(), &trace.events).iter().map(|it| Finding::new(import, trace, it)).collect(),
-            unchecked: unchecked(trace, &Coverage::of(trace), &elections),
-            notes: notes(section),
+            verdict: headline(section, &verdict),
+            test: section.has_passed.map(|has_passed| if has_passed { "passed" } else { "failed" }),
+            faults: verdict.violations.iter().map(|it| Finding::of(import, trace, calls, it)).collect(),
+            violations: verdict.total,
+            hints: verdict.hints.iter().map(|it| HintRow::new(import, trace, it)).collect(),
+            unchecked: unchecked(trace, &verdict.coverage, &elections),
+            notes: [notes(section), misprints(&verdict.suspicions)].concat(),
             columns: columns(trace),
         }
     };

@@ -8,6 +8,9 @@ use crate::label;
 use crate::raft::RoleKind;
 use crate::trace::{Mind, Replay};
 
+/// The width of the table in the report. On a narrower screen it scrolls.
+const PROOF_WIDTH_REM: f64 = 34.0;
+
 struct PrintedLogs<'a> {
     /// `None` for a node whose log is unknown.
     nodes: Vec<Option<&'a Mind>>,
@@ -30,7 +33,7 @@ impl Logs for PrintedLogs<'_> {
         let term = mind.log.get(&index).copied().filter(|_| has(mind));
         let leader = self.leader.filter(|leader| has(leader));
         let state = match term.zip(leader.and_then(|leader| leader.log.get(&index))) {
-            _ if !has(mind) && leader.is_some() => State::Missing,
+            _ if !has(mind) && leader.is_some() && !mind.may_have_more => State::Missing,
             _ if !has(mind) => State::Empty,
             _ if mind.commit.is_some_and(|commit| index <= commit) => State::Committed,
             Some((own, &leaders)) if own != leaders => State::Conflicting,
@@ -53,6 +56,27 @@ pub fn log_table(
     browsed: Option<u64>,
     width_rem: f64,
 ) -> NodeTable {
+    let others = state.variables.iter().skip(1).filter(|_| has_variables);
+    let outline = Outline {
+        trailing: others.map(|variable| ("", variable.clone())).collect(),
+        focus: browsed.into_iter().collect(),
+        is_browsing: browsed.is_some(),
+        ..Outline::default()
+    };
+    table(replay, state, outline, width_rem)
+}
+
+/// The terms and the logs around the index that a violation concerns.
+pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> NodeTable {
+    let variables = |range: std::ops::Range<usize>| state.variables[range].iter().map(|it| ("", it.clone())).collect();
+    let focus: Vec<u64> = index.and_then(|index| index.checked_sub(1)).into_iter().collect();
+    let trailing = if focus.is_empty() { variables(2..3) } else { variables(4..5) };
+    let outline =
+        Outline { leading: variables(1..2), trailing, is_browsing: !focus.is_empty(), focus, ..Outline::default() };
+    NodeTable { active: None, ..table(replay, state, outline, PROOF_WIDTH_REM) }
+}
+
+fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) -> NodeTable {
     let known = |id| {
         Some(&replay.minds()[crate::raft::ReplicaId::index(id)])
             .filter(|mind| replay.knows_log(id) && mind.last.is_some())
@@ -62,20 +86,16 @@ pub fn log_table(
         .filter(|((role, _), _)| *role == Some(RoleKind::Leader));
     let leader = leaders.max_by_key(|&((_, term), _)| term).and_then(|(_, id)| known(id));
     let logs = PrintedLogs { nodes: state.nodes.iter().map(|&(id, _)| known(id)).collect(), leader };
-    let others = state.variables.iter().skip(1).filter(|_| has_variables);
-    let outline = Outline {
-        nodes: state.nodes.clone(),
-        roles: state.variables.first().cloned(),
-        trailing: others.map(|variable| ("", variable.clone())).collect(),
-        may_scroll: true,
-        focus: browsed.into_iter().collect(),
-        is_browsing: browsed.is_some(),
-        ..Outline::default()
-    };
+    let outline =
+        Outline { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
     NodeTable {
         active: replay.last().map(|event| event.node),
         has_unknown_logs: logs.nodes.iter().any(Option::is_none),
-        notes: vec![label!("trace-unknown-legend")],
+        notes: vec![label!(if replay.calls().is_recording() {
+            "trace-recorded-legend"
+        } else {
+            "trace-unknown-legend"
+        })],
         ..NodeTable::new(words(replay), outline, &logs, width_rem)
     }
 }

@@ -1,6 +1,7 @@
 //! State and update logic.
 
 pub mod choice;
+pub mod counterexample;
 pub mod form;
 pub mod state;
 pub mod task;

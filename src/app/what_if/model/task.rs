@@ -1,14 +1,13 @@
 //! The work that *What if?* gives to the worker, and the worker's reports. Both travel as JSON.
 
 use super::choice::Choice;
+use super::counterexample;
 use crate::app::find_violation::model::search::{self, shrink};
 use crate::experiment::{Design, Report, Study, Trial};
-use crate::hunt::{Found, Hunt};
+use crate::hunt::Hunt;
 use crate::raft::{ProtocolSettings, QUORUM, Quorum};
 use crate::scenario::link;
-use crate::session::Session;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 
 /// The number of events between two reports.
 const REPORT_EVENTS: u64 = 50_000;
@@ -36,16 +35,6 @@ pub enum News {
     Refused(String),
 }
 
-/// Some violations need a schedule that random faults almost never produce.
-fn stored_counterexample(variant: &str) -> Option<Found> {
-    let stored: BTreeMap<&str, &str> =
-        serde_json::from_str(include_str!("../../../../lessons/rules/variants.json")).ok()?;
-    let mut run = Session::open(link::decode(stored.get(variant)?).ok()??).ok()?;
-    while run.sim().violations().is_empty() && run.commands().iter().any(|it| it.step >= run.position()) && run.step() {
-    }
-    Found::here(&run)
-}
-
 fn predict(
     run: &str,
     name: &str,
@@ -62,7 +51,8 @@ fn predict(
         tell(News::Searched { events: hunt.events(), runs: hunt.runs(), is_over: false });
         found = hunt.go(REPORT_EVENTS.min(limit - hunt.events()));
     }
-    match found.or_else(|| stored_counterexample(name)) {
+    // Some violations need a schedule that random faults almost never produce.
+    match found.or_else(|| choice.variant().and_then(|_| counterexample::stored(name))) {
         Some(found) => shrink(found, &mut |news| tell(News::Found(news))),
         None => tell(News::Searched { events: hunt.events(), runs: hunt.runs(), is_over: true }),
     }

@@ -1,0 +1,37 @@
+//! References to lines of the imported files.
+
+use crate::app::common::view::wording::language;
+use crate::trace::{Import, Trace};
+use serde::Serialize;
+use std::fmt;
+
+/// A line in a file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Citation {
+    /// Empty for text that did not come from a file.
+    pub file: String,
+    pub line: u32,
+    /// The index of the line's event in its section.
+    #[serde(skip)]
+    pub event: usize,
+}
+
+impl Citation {
+    pub(super) fn new(import: &Import, trace: &Trace, event: usize) -> Self {
+        let location = import.locate(trace.events[event].line);
+        Self { file: location.file.to_owned(), line: location.line, event }
+    }
+}
+
+impl fmt::Display for Citation {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str(&place(&self.file, self.line))
+    }
+}
+
+/// `n2.log:69`, or `Line 69` without a file.
+#[must_use]
+pub fn place(file: &str, line: u32) -> String {
+    if file.is_empty() { language().line(line) } else { format!("{file}:{line}") }
+}

@@ -1,0 +1,286 @@
+//! The wording of violations and hints, which the page, the command and the package share.
+
+use super::citation::Citation;
+use super::proof::{Step, steps};
+use super::replay::{node_name, plain};
+use crate::app::common::view::wording::language;
+use crate::raft::ReplicaId;
+use crate::text::log_event::{node, rpc_name};
+use crate::text::{Sentence, capital, fluent};
+use crate::trace::{
+    Calls, Detail, Entry, Fault, Hint, Import, Instead, Kind, Stall, Trace, Violation, What, Wrong, evidence,
+};
+use crate::{label, tr};
+use serde::Serialize;
+
+/// One of the values that a rule compares.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Compared {
+    pub name: String,
+    pub value: String,
+}
+
+/// A proven violation of a rule.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Finding {
+    #[serde(flatten)]
+    pub at: Citation,
+    /// A stable name of the check.
+    pub code: &'static str,
+    pub node: String,
+    pub term: Option<u32>,
+    /// Whether the node restarted between the lines of the proof.
+    pub after_restart: bool,
+    pub text: String,
+    pub rule: &'static str,
+    /// The part of an implementation that is responsible for the rule.
+    pub handler: &'static str,
+    pub values: Vec<Compared>,
+    /// All lines that the proof needs. The last one is `at`.
+    pub evidence: Vec<Citation>,
+    /// What each of those lines says.
+    pub evidence_text: Vec<String>,
+}
+
+fn entry(Entry { term, index }: Entry) -> String {
+    if index == 0 { label!("trace-value-no-entry") } else { label!("trace-value-entry", term = term, index = index) }
+}
+
+fn instead(instead: Instead) -> String {
+    match instead {
+        Instead::Ends(index) => label!("trace-value-ends", index = index),
+        Instead::Term(term) => label!("trace-value-term", term = term),
+        Instead::TermsUpTo(term) => label!("trace-value-terms-up-to", term = term),
+    }
+}
+
+fn sentence(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Sentence {
+    macro_rules! fault {
+        ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(fault.node) $(, $name = $value)*) };
+    }
+    match (fault.wrong, detail) {
+        (Wrong::VotedTwice { term, first, second }, _) if second == fault.node => {
+            fault!("trace-fault-voted-then-campaigned", term = term, first = node(first))
+        }
+        (Wrong::VotedTwice { term, first, second }, _) if first == fault.node => {
+            fault!("trace-fault-campaigned-then-voted", term = term, second = node(second))
+        }
+        (Wrong::VotedForOlderLog { to }, &Detail::LastEntries { candidate, voter }) => {
+            fault!("trace-fault-older-entry", peer = node(to), candidate = entry(candidate), voter = entry(voter))
+        }
+        (Wrong::SecondLeader { term, first }, Detail::Request(_)) => {
+            fault!("trace-fault-second-sender", term = term, peer = node(first))
+        }
+        (Wrong::ObeyedOldLeader { old, term }, &Detail::Request(kind)) => match kind {
+            Kind::Vote => fault!("trace-fault-old-candidate", old = old, term = term),
+            Kind::Heartbeat => fault!("trace-fault-old-heartbeat", old = old, term = term),
+            _ => fault!("trace-fault-old-request", rpc = rpc_name(kind), old = old, term = term),
+        },
+        (Wrong::TookWithoutMatch { index }, Detail::Mismatch { is_heartbeat: true, .. }) => {
+            fault!("trace-fault-heartbeat-no-match", index = index)
+        }
+        (Wrong::CutLog { .. }, Detail::Rejected(lost)) => fault!("trace-fault-rejected-stored", index = lost.index),
+        (Wrong::ForgotLog { .. }, Detail::Rejected(lost)) => {
+            fault!("trace-fault-rejected-after-restart", index = lost.index)
+        }
+        (wrong, &Detail::Advertised { sent, known }) => {
+            let is_restart = matches!(wrong, Wrong::ForgotLog { .. });
+            let id = if is_restart { "trace-fault-advertised-after-restart" } else { "trace-fault-advertised" };
+            fault!(id, sent = entry(sent), known = entry(known))
+        }
+        (Wrong::ForgotTerm { from, to }, Detail::Request(_)) => {
+            fault!("trace-fault-repeated-term", from = from, to = to)
+        }
+        (Wrong::CommittedOther { index }, &Detail::Replaced { committed, sent })
+            if trace.events[fault.event].now.commit < Some(index) =>
+        {
+            fault!("trace-fault-replaced", index = index, committed = committed, sent = sent, term = term.unwrap_or(0))
+        }
+        _ => language().wrong(fault),
+    }
+}
+
+fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Vec<Compared> {
+    let name = |id: ReplicaId| node_name(trace, id);
+    let of_term = |term: u32| label!("trace-value-term", term = term);
+    let of_index = |index: u64| label!("trace-value-index", index = index);
+    let pairs: Vec<(String, String)> = match (fault.wrong, detail) {
+        (_, &Detail::LastEntries { candidate, voter }) => {
+            vec![
+                (label!("trace-name-candidate-entry"), entry(candidate)),
+                (label!("trace-name-voter-entry"), entry(voter)),
+            ]
+        }
+        (Wrong::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
+            (
+                label!("trace-name-previous"),
+                previous_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index })),
+            ),
+            (label!("trace-name-own-entry", index = index), instead(own)),
+        ],
+        (Wrong::CutLog { from, .. } | Wrong::ForgotLog { from, .. }, &Detail::Rejected(lost)) => {
+            vec![(label!("trace-name-previous"), entry(lost)), (label!("trace-name-stored-up-to"), of_index(from))]
+        }
+        (_, &Detail::Advertised { sent, known }) => {
+            vec![(label!("trace-name-requested-entry"), entry(sent)), (label!("trace-name-stored-up-to"), entry(known))]
+        }
+        (Wrong::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => {
+            vec![
+                (label!("trace-name-committed"), of_term(committed)),
+                (label!("trace-name-replacement"), of_term(sent)),
+            ]
+        }
+        (
+            Wrong::CommittedOldTerm { index } | Wrong::CommittedWithoutMajority { index, .. },
+            Detail::Acknowledged { indexes, entry_term },
+        ) => {
+            let committed = entry_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index }));
+            let followers = (0..).map(ReplicaId).take(trace.names.len()).filter(|&id| id != fault.node);
+            let acknowledged = followers.map(|id| {
+                let index = indexes.iter().find(|it| it.0 == id).map(|it| it.1).filter(|&index| index > 0);
+                let value = index
+                    .map_or_else(|| label!("trace-value-nothing"), |index| label!("trace-value-up-to", index = index));
+                (label!("trace-name-acknowledged", node = name(id)), value)
+            });
+            let own_term = term.map(|term| (label!("trace-name-leader-term"), term.to_string()));
+            [(label!("trace-name-committed"), committed)].into_iter().chain(own_term).chain(acknowledged).collect()
+        }
+        (Wrong::VotedTwice { first, second, .. }, _) => {
+            vec![(label!("trace-name-first-vote"), name(first)), (label!("trace-name-second-vote"), name(second))]
+        }
+        (Wrong::ObeyedOldLeader { old, term }, _) => {
+            vec![
+                (label!("trace-name-request-term"), old.to_string()),
+                (label!("trace-name-own-term"), term.to_string()),
+            ]
+        }
+        (Wrong::LedWithoutMajority { have, need, .. }, _) => {
+            vec![(label!("trace-name-votes"), have.to_string()), (label!("trace-name-majority"), need.to_string())]
+        }
+        _ => Vec::new(),
+    };
+    pairs.into_iter().map(|(name, value)| Compared { name: capital(&name), value }).collect()
+}
+
+const fn handler(violation: &Violation, after_restart: bool) -> &'static str {
+    match violation.fault.wrong {
+        Wrong::ForgotTerm { .. } | Wrong::ForgotVote { .. } | Wrong::ForgotLog { .. } => "trace-handler-persistence",
+        Wrong::VotedTwice { .. } | Wrong::ObeyedOldLeader { .. } if after_restart => "trace-handler-persistence",
+        Wrong::ObeyedOldLeader { .. } if matches!(violation.detail, Detail::Request(Kind::Vote)) => {
+            "trace-handler-vote"
+        }
+        Wrong::VotedTwice { .. } | Wrong::VotedForOlderLog { .. } | Wrong::KeptVote { .. } => "trace-handler-vote",
+        Wrong::LedWithoutMajority { .. } => "trace-handler-vote-response",
+        Wrong::SecondLeader { .. } => "trace-handler-election",
+        Wrong::TermFell { .. } | Wrong::IgnoredTerm { .. } => "trace-handler-term",
+        Wrong::ObeyedOldLeader { .. }
+        | Wrong::TookWithoutMatch { .. }
+        | Wrong::CutLog { .. }
+        | Wrong::CommittedTooFar { .. } => "trace-handler-append",
+        Wrong::CommittedOldTerm { .. } | Wrong::CommittedWithoutMajority { .. } => "trace-handler-append-response",
+        Wrong::CommittedOther { .. } => "trace-handler-durability",
+        Wrong::AppliedOutOfOrder { .. } | Wrong::AppliedTooEarly { .. } => "trace-handler-apply",
+    }
+}
+
+impl Finding {
+    /// A finding without the compared values, which only [`report`](super::report::report) knows.
+    #[must_use]
+    pub fn new(import: &Import, trace: &Trace, fault: &Fault) -> Self {
+        let (term, evidence) = (trace.events[fault.event].now.term, evidence(&trace.events, fault));
+        Self::of(import, trace, &Calls::default(), &Violation { fault: *fault, term, detail: Detail::None, evidence })
+    }
+
+    pub(crate) fn of(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
+        let Violation { fault, evidence, .. } = violation;
+        let is_restart =
+            |&event: &usize| trace.events[event].node == fault.node && trace.events[event].what == What::Start;
+        let after_restart = evidence.iter().skip(1).any(is_restart);
+        Self {
+            at: Citation::new(import, trace, fault.event),
+            code: violation.code(),
+            node: trace.names[fault.node.index()].clone(),
+            term: violation.term,
+            after_restart,
+            text: plain(trace, &sentence(trace, violation)),
+            rule: language().rule_broken(fault.wrong),
+            handler: fluent::constant(language().code(), handler(violation, after_restart)),
+            values: values(trace, violation),
+            evidence: evidence.iter().map(|&event| Citation::new(import, trace, event)).collect(),
+            evidence_text: steps(trace, calls, violation).iter().map(Step::line).collect(),
+        }
+    }
+
+    /// The changed rule whose stored counterexample shows why the violated rule is needed for safety.
+    pub(crate) fn counterexample(&self) -> Option<&'static str> {
+        Some(match (self.code, self.after_restart) {
+            ("two_votes", true) | ("lost_vote", _) => "volatile_vote",
+            ("stale_term_accepted", true) | ("lost_term", _) => "volatile_term",
+            ("lost_entries", true) => "entries_on_disk",
+            ("two_votes" | "two_leaders", _) => "one_vote",
+            ("no_majority", _) => "count_stale_votes",
+            ("stale_term_accepted", _) => "refuse_old_term",
+            ("vote_for_older_log" | "committed_entry_replaced", _) => "compare_logs",
+            ("accepted_without_match", _) => "check_prev",
+            ("lost_entries", _) => "cut_at_conflict",
+            ("commit_beyond_match", _) => "commit_to_log_end",
+            ("commit_old_term", _) => "count_own_term",
+            ("commit_without_majority", _) => "match_from_log_end",
+            _ => return None,
+        })
+    }
+}
+
+/// A pattern that may explain why a test stalled. It is not a violation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct HintRow {
+    /// The first rejection.
+    #[serde(flatten)]
+    pub at: Citation,
+    /// A stable name.
+    pub code: &'static str,
+    pub node: String,
+    pub text: String,
+    pub advice: String,
+    /// For `refusals`: their term, their number, and the last one's prevLogIndex.
+    pub term: Option<u32>,
+    pub count: Option<u32>,
+    pub prev_index: Option<u64>,
+    /// For `never_campaigns`: the number of terms.
+    pub terms: Option<u32>,
+    /// The first and the last rejection.
+    pub evidence: Vec<Citation>,
+}
+
+impl HintRow {
+    pub(crate) fn new(import: &Import, trace: &Trace, hint: &Hint) -> Self {
+        let [first, last] = hint.events.map(|event| trace.events[event].at_us);
+        let (who, seconds) = (node(hint.node), (last - first) / 1_000_000);
+        let (code, text, advice, [term, count, terms], prev_index) = match hint.stall {
+            Stall::Refusals { term, leader, count, previous_index } => {
+                let text = tr!(
+                    "trace-hint-refusals",
+                    node = who,
+                    leader = node(leader),
+                    term = term,
+                    count = count,
+                    seconds = seconds
+                );
+                let index = previous_index.map(|index| label!("trace-hint-refusals-index", index = index));
+                let advice =
+                    index.into_iter().chain([label!("trace-hint-refusals-advice")]).collect::<Vec<_>>().join(" ");
+                ("refusals", text, advice, [Some(term), Some(count), None], previous_index)
+            }
+            Stall::NeverCampaigns { terms } => {
+                let text = tr!("trace-hint-never-campaigns", node = who, terms = terms, seconds = seconds);
+                ("never_campaigns", text, label!("trace-hint-never-campaigns-advice"), [None, None, Some(terms)], None)
+            }
+        };
+        let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
+        let (node, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
+        Self { at: evidence[0].clone(), code, node, text, advice, term, count, prev_index, terms, evidence }
+    }
+}

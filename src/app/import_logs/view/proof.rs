@@ -1,0 +1,120 @@
+//! The lines that prove a violation, as the messages and events that they show.
+
+use super::replay::{plain, trace_words};
+use crate::app::common::view::wording::language;
+use crate::label;
+use crate::raft::ReplicaId;
+use crate::text::log_event::{self, rpc_name};
+use crate::trace::{Calls, Event, Format, Kind, Known, Message, Trace, Violation, What, Wrong};
+
+/// The most terms of entries that are listed, from the end.
+const TERMS_MAX: usize = 8;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub event: usize,
+    /// The sender and the receiver of a message, or else the event's node twice.
+    pub ends: [ReplicaId; 2],
+    pub is_response: bool,
+    /// The message's name and outcome, or else `sentence`.
+    pub title: String,
+    pub sentence: String,
+    /// The message's fields or the node's variables, under the names of Figure 2.
+    pub fields: String,
+}
+
+fn list(terms: &[u32]) -> String {
+    let (omitted, shown) = terms.split_at(terms.len().saturating_sub(TERMS_MAX));
+    let shown = shown.iter().map(u32::to_string);
+    format!("[{}]", omitted.first().map(|_| "…".to_owned()).into_iter().chain(shown).collect::<Vec<_>>().join(","))
+}
+
+fn field(name: &str, value: Option<impl ToString>) -> Option<String> {
+    Some(format!("{name}={}", value?.to_string()))
+}
+
+fn message_fields(term_name: &str, message: &Message, request: Option<&Message>) -> Vec<Option<String>> {
+    // The term in a response may be unset.
+    let term = field(term_name, message.term.filter(|&term| term > 0).or(request.and_then(|it| it.term)));
+    let [index, log_term] = match message.kind {
+        Kind::Vote | Kind::PreVote => ["lastLogIndex", "lastLogTerm"],
+        Kind::Append | Kind::Heartbeat => ["prevLogIndex", "prevLogTerm"],
+        Kind::Snapshot => ["lastIncludedIndex", "lastIncludedTerm"],
+    };
+    if message.is_answer && message.kind == Kind::Append {
+        let sent = request.and_then(|it| Some(it.index? + u64::from(it.entries?)));
+        let matched = message.index.or(sent).filter(|_| message.ok == Some(true));
+        return vec![term, matched.map(|index| label!("trace-field-matched", index = index))];
+    }
+    let entries = message.entries.map(|count| match message.terms.len() {
+        0 if count > 0 => label!("trace-field-entries", count = count),
+        _ => format!("entries={}", list(&message.terms)),
+    });
+    vec![
+        term,
+        field(index, message.index),
+        field(log_term, message.log_term),
+        entries,
+        field("leaderCommit", message.commit),
+    ]
+}
+
+fn state_fields(term_name: &str, now: &Known) -> Vec<Option<String>> {
+    let log = field("log", now.log.as_deref().map(list));
+    vec![field(term_name, now.term), field("lastLogIndex", now.last), log, field("commitIndex", now.commit)]
+}
+
+fn outcome(response: &Message) -> String {
+    match (response.ok, response.kind) {
+        (None, _) => label!("rpc-unknown"),
+        (Some(false), _) => label!("rpc-rejected"),
+        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
+        (Some(true), _) => label!("rpc-success"),
+    }
+}
+
+fn title(message: &Message) -> String {
+    match message.kind {
+        kind if message.is_answer => label!("rpc-reply", rpc = rpc_name(kind), outcome = outcome(message)),
+        Kind::Append if message.entries == Some(0) => label!("trace-field-heartbeat"),
+        kind => rpc_name(kind).to_owned(),
+    }
+}
+
+/// One step for each line of the evidence.
+pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<Step> {
+    let shows_votes = matches!(violation.fault.wrong, Wrong::VotedTwice { .. } | Wrong::ForgotVote { .. });
+    violation.evidence.iter().map(|&event| Step::new(trace, calls, event, shows_votes)).collect()
+}
+
+impl Step {
+    fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
+        let line @ Event { node, what, now, .. } = &trace.events[event];
+        let mut sentence = plain(trace, &log_event::describe(language(), trace_words(trace).epoch, line));
+        if let What::Receive(response @ Message { is_answer: true, .. }) = what {
+            sentence = format!("{sentence} {}", outcome(response));
+        }
+        let term_name = if trace.format == Format::Kafka { "epoch" } else { "term" };
+        let (ends, is_response, title, mut fields) = match what {
+            What::Send(message) | What::Receive(message) if message.from != message.to => {
+                let request = calls.request(&trace.events, event).map(|(_, request)| request);
+                (
+                    [message.from, message.to],
+                    message.is_answer,
+                    title(message),
+                    message_fields(term_name, message, request),
+                )
+            }
+            _ => ([*node; 2], false, sentence.clone(), state_fields(term_name, now)),
+        };
+        fields.push(field("votedFor", now.vote.flatten().filter(|_| shows_vote).map(|id| &trace.names[id.index()])));
+        fields.push(calls.is_cut(event).then(|| label!("trace-field-disconnected")));
+        let fields = fields.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        Self { event, ends, is_response, title, sentence, fields }
+    }
+
+    /// The step as text.
+    pub fn line(&self) -> String {
+        format!("{} {}", self.sentence, self.fields).trim_end().to_owned()
+    }
+}

@@ -1,0 +1,66 @@
+//! The top of the report: the verdict, and the first violation with its proof.
+
+use super::findings::Finding;
+use super::panels::state_table;
+use super::proof::{Step, steps};
+use super::replay::short_name;
+use super::table::proof_table;
+use crate::app::node_table::view::table::NodeTable;
+use crate::app::node_table::view::variables::StateTable;
+use crate::app::what_if::model::counterexample;
+use crate::label;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::scenario::link;
+use crate::trace::{Misprint, Replay, Section, Verdict, Violation};
+use std::rc::Rc;
+
+/// The result in a few words, such as "2 violations".
+pub fn headline(section: &Section, verdict: &Verdict) -> String {
+    match (verdict.total, section.has_passed) {
+        (0, Some(false)) => label!("trace-verdict-failed"),
+        (0, _) => label!("trace-verdict-none"),
+        (count, Some(true)) => label!("trace-verdict-passed", count = count),
+        (count, Some(false)) => label!("trace-verdict-failed-with", count = count),
+        (count, None) => label!("trace-violation-count", count = count),
+    }
+}
+
+/// What was, or may be, wrong with the print statements.
+pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<String> {
+    let text = |misprint: &Misprint| match misprint {
+        Misprint::Placeholder => label!("trace-misprint-placeholder"),
+        Misprint::RoleBeforeTerm => label!("trace-misprint-role"),
+        Misprint::MaybeRoleBeforeTerm => label!("trace-misprint-maybe-role"),
+        Misprint::KilledInstance => label!("trace-misprint-killed"),
+    };
+    misprints.into_iter().map(text).collect()
+}
+
+/// The drawing of a violation's proof.
+#[derive(Clone, Debug)]
+pub struct Proof {
+    /// The nodes that take part, with their short names.
+    pub lifelines: Vec<(ReplicaId, String)>,
+    pub steps: Vec<Step>,
+    /// The nodes just before the violation.
+    pub table: Rc<NodeTable>,
+    pub index: Option<u64>,
+    /// The changed rule and the link of a simulated run in which it breaks safety.
+    pub counterexample: Option<(&'static str, String)>,
+}
+
+impl Proof {
+    /// Moves the replay to the event before the violation.
+    pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
+        replay.go_to(violation.fault.event);
+        let (trace, index) = (&replay.trace, violation.index());
+        let steps = steps(trace, replay.calls(), violation);
+        let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
+        let lifelines = involved.iter().map(|id| (id, short_name(&trace.names, &trace.names[id.index()]))).collect();
+        let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
+        let counterexample = finding.counterexample();
+        let counterexample =
+            counterexample.and_then(|name| Some((name, link::encode(&counterexample::stored(name)?.record))));
+        Self { lifelines, steps, table: Rc::new(table), index, counterexample }
+    }
+}

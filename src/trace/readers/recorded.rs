@@ -1,0 +1,75 @@
+//! The lines that the recorder prints. A long test has a million of them, so they are decoded directly into their
+//! fields. Any other line, however similar, is left to the tolerant reader in `json`.
+
+use crate::trace::calls::Tag;
+use crate::trace::draft::Draft;
+use crate::trace::line::{self, Kind, What, wire};
+use crate::trace::timestamp::Stamp;
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Line {
+    time: f64,
+    node: u64,
+    group: Option<u64>,
+    event: wire::Event,
+    message: Message,
+    #[serde(default)]
+    cut: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Message {
+    id: u64,
+    #[serde(rename = "type")]
+    kind: wire::Kind,
+    from: Option<u64>,
+    to: Option<u64>,
+    term: Option<u32>,
+    index: Option<u64>,
+    log_term: Option<u32>,
+    entries: Option<Vec<u32>>,
+    commit: Option<u64>,
+    ok: Option<bool>,
+}
+
+/// The group and the draft of a line.
+pub(super) fn read(text: &str) -> Option<(String, Draft)> {
+    let is_candidate = text.starts_with("{\"time\":") && (text.ends_with("}}") || text.ends_with("true}"));
+    let Line { time, node, group, event, message, cut } =
+        serde_json::from_str(Some(text).filter(|_| is_candidate)?).ok()?;
+    let Message { id, kind, from, to, term, index, log_term, entries, commit, ok } = message;
+    let (kind, is_answer) = match kind {
+        wire::Kind::PreVote => (Kind::PreVote, false),
+        wire::Kind::PreVoteAnswer => (Kind::PreVote, true),
+        wire::Kind::Vote => (Kind::Vote, false),
+        wire::Kind::VoteAnswer => (Kind::Vote, true),
+        wire::Kind::Append => (Kind::Append, false),
+        wire::Kind::AppendAnswer => (Kind::Append, true),
+        wire::Kind::Snapshot => (Kind::Snapshot, false),
+        wire::Kind::SnapshotAnswer => (Kind::Snapshot, true),
+    };
+    let message = |from: u64, to: u64| line::Message {
+        kind,
+        is_answer,
+        from: from.to_string(),
+        to: to.to_string(),
+        term,
+        index,
+        log_term,
+        entries: entries.as_ref().and_then(|terms| terms.len().try_into().ok()),
+        terms: entries.unwrap_or_default(),
+        commit,
+        ok,
+    };
+    let what = match event {
+        wire::Event::Send => What::Send(message(node, to?)),
+        wire::Event::Receive => What::Receive(message(from?, node)),
+        _ => return None,
+    };
+    let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(Tag { id, is_cut: cut }));
+    let draft = Draft { node: node.to_string(), time, what, call, ..Draft::default() };
+    Some((group.map(|group| format!("group {group}")).unwrap_or_default(), draft))
+}

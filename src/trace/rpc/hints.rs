@@ -1,0 +1,110 @@
+//! Patterns that often explain a test that stalls. They are not violations: a correct node can show them too.
+
+use crate::raft::{ReplicaId, RoleKind};
+use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::line::{Event, Kind, Message, What};
+use crate::trace::violation::{Hint, Stall};
+
+const SECOND_US: u64 = 1_000_000;
+/// The shortest streaks that give a hint, as a count and a duration.
+const REFUSALS_MIN: (u32, u64) = (10, 2 * SECOND_US);
+const PASSIVE_TERMS_MIN: (u32, u64) = (5, 3 * SECOND_US);
+
+/// Consecutive rejections by one node.
+#[derive(Clone, Copy)]
+struct Streak {
+    first: usize,
+    last: usize,
+    count: u32,
+    /// The term of the last rejected request, its sender and its index.
+    term: u32,
+    peer: ReplicaId,
+    index: Option<u64>,
+}
+
+impl Streak {
+    fn extend(earlier: Option<Self>, position: usize, term: u32, request: &Message) -> Self {
+        let (first, count) = earlier.map_or((position, 0), |it| (it.first, it.count));
+        Self { first, last: position, count: count + 1, term, peer: request.from, index: request.index }
+    }
+
+    fn reaches(self, events: &[Event], (count, duration_us): (u32, u64)) -> bool {
+        self.count >= count && events[self.last].at_us.saturating_sub(events[self.first].at_us) >= duration_us
+    }
+}
+
+#[derive(Clone, Copy, Default)]
+struct Watch {
+    appends: Option<Streak>,
+    votes: Option<Streak>,
+    longest_votes: Option<Streak>,
+}
+
+fn campaigns(event: &Event) -> bool {
+    matches!(event.now.role, Some(RoleKind::Candidate | RoleKind::Prospective)) && event.what == What::State
+        || matches!(stage(event), Some((Stage::Request, request)) if matches!(request.kind, Kind::Vote | Kind::PreVote))
+}
+
+impl Watch {
+    fn respond(&mut self, events: &[Event], position: usize, request: &Message, response: &Message) {
+        // The rejection of a stale request says nothing about the log or the timer.
+        let Some(term) = request.term.filter(|&term| response.term.is_none_or(|own| own <= term)) else { return };
+        match (request.kind, response.ok) {
+            (Kind::Append, Some(false)) if self.appends.is_none_or(|streak| streak.term <= term) => {
+                let earlier = self.appends.filter(|streak| streak.term == term);
+                self.appends = Some(Streak::extend(earlier, position, term, request));
+            }
+            (Kind::Append, Some(true)) => self.appends = None,
+            (Kind::Vote, Some(false)) if self.votes.is_none_or(|streak| streak.term < term) => {
+                let streak = Streak::extend(self.votes, position, term, request);
+                self.votes = Some(streak);
+                let is_longest = self.longest_votes.is_none_or(|longest| longest.count < streak.count);
+                if is_longest && streak.reaches(events, PASSIVE_TERMS_MIN) {
+                    self.longest_votes = Some(streak);
+                }
+            }
+            (Kind::Vote, Some(true)) => self.votes = None,
+            _ => {}
+        }
+    }
+}
+
+/// At most one hint of each kind per node. The events must have real times.
+pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
+    let mut watches = vec![Watch::default(); nodes];
+    // Without ids, a response belongs to the last request that its node has received from that peer.
+    let mut received: Vec<Option<&Message>> = vec![None; nodes * nodes];
+    for (position, event) in events.iter().enumerate() {
+        let watch = &mut watches[event.node.index()];
+        if campaigns(event) || matches!(event.what, What::Start | What::Stop) {
+            watch.votes = None;
+        }
+        match stage(event) {
+            Some((Stage::HandlerStart, request)) => {
+                received[request.to.index() * nodes + request.from.index()] = Some(request);
+                if !matches!(request.kind, Kind::Vote | Kind::PreVote) {
+                    watch.votes = None;
+                }
+            }
+            Some((Stage::HandlerEnd, response)) => {
+                let latest = received[response.from.index() * nodes + response.to.index()];
+                let request = calls.request(events, position).map(|(_, request)| request).or(latest);
+                if let Some(request) = request.filter(|request| request.kind == response.kind) {
+                    watch.respond(events, position, request, response);
+                }
+            }
+            _ => {}
+        }
+    }
+    let end_us = events.last().map_or(0, |event| event.at_us);
+    let shows_campaigns = events.iter().any(campaigns);
+    let hint =
+        |streak: Streak, stall| Hint { node: events[streak.first].node, events: [streak.first, streak.last], stall };
+    let refusals = watches.iter().filter_map(|watch| watch.appends).filter_map(|streak| {
+        let Streak { term, peer: leader, count, index, .. } = streak;
+        let lasts = streak.reaches(events, REFUSALS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
+        lasts.then(|| hint(streak, Stall::Refusals { term, leader, count, previous_index: index }))
+    });
+    let passive = watches.iter().filter_map(|watch| watch.longest_votes).filter(|_| shows_campaigns);
+    refusals.chain(passive.map(|streak| hint(streak, Stall::NeverCampaigns { terms: streak.count }))).collect()
+}

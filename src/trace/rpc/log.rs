@@ -1,0 +1,167 @@
+//! What the messages prove about one node's log: a range of entries that it has, and bounds on the rest.
+
+use crate::trace::line::Message;
+use crate::trace::violation::{Entry, Instead};
+
+/// The entries that an append request names: the one before the new ones, and the new ones.
+#[derive(Clone, Copy)]
+pub(super) struct Slice<'a> {
+    pub previous: Entry,
+    terms: &'a [u32],
+}
+
+impl<'a> Slice<'a> {
+    /// `None` unless the message states all their terms.
+    pub(super) fn of(message: &'a Message) -> Option<Self> {
+        let is_whole = message.entries? as usize == message.terms.len();
+        is_whole.then_some(Self { previous: Entry::named_by(message)?, terms: &message.terms })
+    }
+
+    pub(super) fn last(self) -> Entry {
+        let term = self.terms.last().copied().unwrap_or(self.previous.term);
+        Entry { term, index: self.previous.index + self.terms.len() as u64 }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct KnownLog {
+    /// The first entry of each term in the known range. Compaction is invisible, so the node may have discarded some.
+    runs: Vec<Entry>,
+    /// The end of the known range.
+    end: u64,
+    /// The whole log has no higher index and no higher term.
+    max_index: u64,
+    max_term: u32,
+    /// The known entries up to here were acknowledged, so they survive a crash.
+    acknowledged: u64,
+    /// The highest index of a received snapshot. A node may install it at any time after the handler has returned.
+    snapshot: u64,
+    /// The event that revealed the last known entry, and the event that last set the bounds.
+    pub extended_by: Option<usize>,
+    pub bounded_by: Option<usize>,
+}
+
+impl KnownLog {
+    pub(super) const UNKNOWN: Self = Self {
+        runs: Vec::new(),
+        end: 0,
+        max_index: u64::MAX,
+        max_term: u32::MAX,
+        acknowledged: 0,
+        snapshot: 0,
+        extended_by: None,
+        bounded_by: None,
+    };
+
+    pub(super) fn empty() -> Self {
+        Self { max_index: 0, max_term: 0, ..Self::UNKNOWN }
+    }
+
+    pub(super) fn term_at(&self, index: u64) -> Option<u32> {
+        let runs = &self.runs[..self.runs.partition_point(|run| run.index <= index)];
+        if index == 0 { Some(0) } else { runs.last().filter(|_| index <= self.end).map(|run| run.term) }
+    }
+
+    pub(super) fn has(&self, entry: Entry) -> bool {
+        self.term_at(entry.index) == Some(entry.term)
+    }
+
+    /// The last known entry. The log is at least as up-to-date.
+    pub(super) fn last(&self) -> Entry {
+        self.runs.last().map_or_else(Entry::default, |run| Entry { term: run.term, index: self.end })
+    }
+
+    /// Whether the last known entry is the last one.
+    pub(super) fn is_whole(&self) -> bool {
+        self.max_index.max(self.snapshot) == self.last().index
+    }
+
+    /// What the log has in place of an entry, if it certainly lacks it.
+    pub(super) fn lacks(&self, entry: Entry) -> Option<Instead> {
+        match self.term_at(entry.index) {
+            _ if entry.index <= self.snapshot => None,
+            _ if entry.index > self.max_index => Some(Instead::Ends(self.max_index.max(self.snapshot))),
+            Some(term) => (term != entry.term).then_some(Instead::Term(term)),
+            None => (entry.term > self.max_term).then_some(Instead::TermsUpTo(self.max_term)),
+        }
+    }
+
+    /// Forgets the entries from an index on. The bounds still hold.
+    pub(super) fn forget_from(&mut self, index: u64) {
+        self.runs.truncate(self.runs.partition_point(|run| run.index < index));
+        self.end = if self.runs.is_empty() { 0 } else { self.end.min(index - 1) };
+        self.acknowledged = self.acknowledged.min(self.end);
+    }
+
+    /// The log may have gained entries up to this one.
+    pub(super) fn allow(&mut self, entry: Entry) {
+        (self.max_index, self.max_term) = (self.max_index.max(entry.index), self.max_term.max(entry.term));
+    }
+
+    /// The log may have gained any number of entries, up to this term.
+    pub(super) fn allow_term(&mut self, term: u32) {
+        self.allow(Entry { term, index: u64::MAX });
+    }
+
+    fn push(&mut self, entry: Entry) {
+        if self.runs.last().is_none_or(|run| run.term != entry.term) {
+            self.runs.push(entry);
+        }
+        self.end = entry.index;
+    }
+
+    /// The log contains these entries.
+    pub(super) fn learn(&mut self, slice: Slice<'_>, event: usize) {
+        if self.has(slice.last()) {
+            return;
+        }
+        if !self.has(slice.previous) {
+            self.forget_from(0);
+            self.push(slice.previous);
+        }
+        for (index, &term) in (slice.previous.index + 1..).zip(slice.terms) {
+            if !self.has(Entry { term, index }) {
+                self.forget_from(index);
+                self.push(Entry { term, index });
+            }
+        }
+        self.allow(slice.last());
+        self.extended_by = Some(event);
+    }
+
+    /// The node has accepted an append request. If the last entry was new to it, the log now ends there (Figure 2).
+    pub(super) fn accept(&mut self, slice: Slice<'_>, event: usize) {
+        let last = slice.last();
+        let is_new = !slice.terms.is_empty() && self.lacks(last).is_some();
+        self.learn(slice, event);
+        self.acknowledged = self.acknowledged.max(last.index);
+        if is_new {
+            (self.max_index, self.max_term, self.bounded_by) = (last.index, last.term, Some(event));
+        }
+    }
+
+    /// The node has stated its last entry in a vote request.
+    pub(super) fn end_at(&mut self, last: Entry, event: usize) {
+        // A snapshot that it has not yet installed could still replace that entry.
+        if self.acknowledged >= self.snapshot {
+            self.learn(Slice { previous: last, terms: &[] }, event);
+            self.forget_from(last.index + 1);
+            (self.max_index, self.max_term) = (last.index, last.term);
+            self.bounded_by = Some(event);
+        }
+    }
+
+    /// The node has received a snapshot, which replaces a log that lacks its last entry.
+    pub(super) fn receive_snapshot(&mut self, last: Entry) {
+        if !self.has(last) {
+            self.forget_from(0);
+            self.allow(last);
+            self.snapshot = self.snapshot.max(last.index);
+        }
+    }
+
+    /// A leader may send its entries before it has persisted them.
+    pub(super) fn crash(&mut self) {
+        self.forget_from(self.acknowledged + 1);
+    }
+}

@@ -1,0 +1,320 @@
+//! What the messages so far prove about one node.
+
+use super::log::{KnownLog, Slice};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::calls::stage;
+use crate::trace::line::{Event, Kind, Message};
+use crate::trace::mind::{ENTRIES, Mind};
+use crate::trace::violation::Entry;
+use std::collections::BTreeMap;
+
+/// The most unfinished handlers that are tracked on a node. A trace without responses would otherwise keep them all.
+const HANDLERS_MAX: usize = 1_000;
+
+/// A term that a node has reached, and the event that proves it.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Floor {
+    pub term: u32,
+    pub event: Option<usize>,
+}
+
+/// What was known when a handler started.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Handler {
+    pub floor: Floor,
+    pub allowed_commit: u64,
+    pub last_entry: Entry,
+    pub extended_by: Option<usize>,
+    /// The node's `log_writers` after the start, if no other handler could change the log then.
+    alone_at: Option<u64>,
+}
+
+/// A successful response to a leader's append request.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Acknowledgement {
+    pub index: u64,
+    /// The term of the entry at `index`, if the request states it.
+    pub term: Option<u32>,
+    pub event: usize,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Node {
+    /// Its term is at least this.
+    pub floor: Floor,
+    /// The highest term of a request that it has accepted, which it must have persisted.
+    durable_floor: Floor,
+    pub log: KnownLog,
+    /// The latest term whose leader has changed `log`.
+    log_term: u32,
+    /// The latest term in which it may have led, or has received a leader's request.
+    pub leader_term: u32,
+    /// No legitimate commit index on this node is higher.
+    pub allowed_commit: u64,
+    /// The unfinished handlers, by the event that started them.
+    pub handlers: BTreeMap<usize, Handler>,
+    /// How many append and snapshot handlers have ever started, and how many of them have not finished.
+    log_writers: u64,
+    open_writers: u64,
+    /// Its last successful response to an append request.
+    pub last_success: Option<usize>,
+    /// Its last restart, and its durable floor then.
+    pub restart: Option<(usize, Floor)>,
+    /// The voters whose votes it has received in its latest election.
+    election: (u32, ReplicaSet),
+    /// Its latest term as leader, and each follower's highest acknowledgement in it.
+    pub leadership: (u32, BTreeMap<ReplicaId, Acknowledgement>),
+    pub has_run: bool,
+    shown: Shown,
+}
+
+/// The state as of a node's last message. It is displayed, and proves nothing.
+#[derive(Clone, Copy, Debug, Default)]
+struct Shown {
+    is_down: bool,
+    role: Option<RoleKind>,
+    voted: Option<(u32, ReplicaId)>,
+    leader: Option<(u32, ReplicaId)>,
+    commit: Option<u64>,
+}
+
+const fn writes_log(message: &Message) -> bool {
+    matches!(message.kind, Kind::Append | Kind::Heartbeat | Kind::Snapshot)
+}
+
+impl Node {
+    pub(super) fn new(log: KnownLog) -> Self {
+        Self {
+            floor: Floor::default(),
+            durable_floor: Floor::default(),
+            log,
+            log_term: 0,
+            leader_term: 0,
+            allowed_commit: 0,
+            handlers: BTreeMap::new(),
+            log_writers: 0,
+            open_writers: 0,
+            last_success: None,
+            restart: None,
+            election: (0, ReplicaSet::default()),
+            leadership: (0, BTreeMap::new()),
+            has_run: false,
+            shown: Shown::default(),
+        }
+    }
+
+    /// Whether no other handler that can change the log has overlapped this one.
+    pub(super) fn is_quiet(&self, handler: &Handler) -> bool {
+        handler.alone_at == Some(self.log_writers)
+    }
+
+    /// Whether its log cannot have changed since it started its election for a term.
+    pub(super) const fn is_unchanged_since_campaign(&self, term: u32) -> bool {
+        self.open_writers == 0 && self.leader_term < term && !self.shown.is_down
+    }
+
+    fn raise_floor(&mut self, term: u32, event: usize) {
+        if term > self.floor.term {
+            (self.floor, self.shown.role) = (Floor { term, event: Some(event) }, None);
+        }
+    }
+
+    /// From now on it may append entries of its own.
+    fn may_lead(&mut self, term: u32) {
+        if term >= self.log_term {
+            self.log.allow_term(term);
+            (self.log_term, self.leader_term) = (term, self.leader_term.max(term));
+        }
+    }
+
+    /// Something has changed the log in an unknown way.
+    fn lose_track(&mut self, term: u32) {
+        self.log.forget_from(0);
+        self.log_term = self.log_term.max(term);
+        self.log.allow_term(self.log_term);
+    }
+
+    /// Treats the outcome of an unfinished append handler as unknown.
+    pub(super) fn distrust(&mut self, start: usize) {
+        self.open_writers -= u64::from(self.handlers.remove(&start).is_some());
+    }
+
+    /// A request was, or may have been, applied to the log, with an unknown outcome.
+    fn may_have_applied(&mut self, request: &Message) {
+        let term = request.term.unwrap_or(u32::MAX);
+        match (request.kind, Entry::named_by(request), Slice::of(request)) {
+            (Kind::Snapshot, Some(last), _) => self.log.receive_snapshot(last),
+            (Kind::Append, _, Some(slice)) if term >= self.log_term => {
+                if !self.log.has(slice.last()) {
+                    self.log.forget_from(slice.previous.index + u64::from(self.log.has(slice.previous)));
+                    self.log.allow(slice.last());
+                }
+            }
+            _ => self.lose_track(term),
+        }
+    }
+
+    pub(super) fn crash(&mut self, events: &[Event]) {
+        let requests = std::mem::take(&mut self.handlers).into_keys().filter_map(|start| stage(&events[start]));
+        let mut finished = 0;
+        for (_, request) in requests.filter(|(_, request)| writes_log(request)) {
+            self.may_have_applied(request);
+            finished += 1;
+        }
+        if std::mem::take(&mut self.open_writers) > finished {
+            self.lose_track(self.leader_term);
+        }
+        self.log.crash();
+        self.floor = self.durable_floor;
+        self.shown = Shown { is_down: true, voted: self.shown.voted, ..Shown::default() };
+    }
+
+    pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
+        self.raise_floor(term, event);
+        let is_current = term == self.floor.term && !self.shown.is_down;
+        if request.kind == Kind::Vote {
+            if let Some(last) = Entry::named_by(request).filter(|_| self.is_unchanged_since_campaign(term)) {
+                self.log.end_at(last, event);
+            }
+            if !is_complete {
+                // The responses may be missing, so it may win unnoticed.
+                self.may_lead(term);
+            }
+            if is_current && self.shown.role.is_none() {
+                (self.shown.role, self.shown.voted) = (Some(RoleKind::Candidate), Some((term, request.from)));
+            }
+            return;
+        }
+        self.may_lead(term);
+        if term > self.leadership.0 {
+            self.leadership = (term, BTreeMap::new());
+        }
+        let is_own_log = term == self.log_term && !self.shown.is_down && request.kind == Kind::Append;
+        if let Some(slice) = Slice::of(request).filter(|_| is_own_log) {
+            self.log.learn(slice, event);
+        }
+        if is_current {
+            (self.shown.role, self.shown.leader) = (Some(RoleKind::Leader), Some((term, request.from)));
+            self.shown.commit = self.shown.commit.max(request.commit);
+        }
+    }
+
+    pub(super) fn start_handler(&mut self, request: &Message, event: usize) {
+        let is_alone = self.open_writers == 0;
+        if writes_log(request) {
+            (self.log_writers, self.open_writers) = (self.log_writers + 1, self.open_writers + 1);
+            self.leader_term = self.leader_term.max(request.term.unwrap_or(u32::MAX));
+        }
+        let handler = Handler {
+            floor: self.floor,
+            allowed_commit: self.allowed_commit,
+            last_entry: self.log.last(),
+            extended_by: self.log.extended_by,
+            alone_at: is_alone.then_some(self.log_writers),
+        };
+        if self.handlers.len() < HANDLERS_MAX {
+            self.handlers.insert(event, handler);
+        }
+        let snapshot = request.index.filter(|_| request.kind == Kind::Snapshot);
+        self.allowed_commit = self.allowed_commit.max(request.commit.max(snapshot).unwrap_or(0));
+    }
+
+    pub(super) fn end_handler(&mut self, response: &Message, request: Option<(usize, &Message)>, event: usize) {
+        let handler = request.and_then(|(start, _)| self.handlers.remove(&start));
+        self.raise_floor(response.term.unwrap_or(0), event);
+        let (Some(handler), Some((_, request @ &Message { term: Some(term), .. }))) = (handler, request) else {
+            if writes_log(response) {
+                self.lose_track(self.leader_term.max(response.term.filter(|&term| term > 0).unwrap_or(u32::MAX)));
+            }
+            return;
+        };
+        let is_quiet = self.is_quiet(&handler);
+        self.open_writers -= u64::from(writes_log(request));
+        // The term in a response may be unset, or the one from before the handler adopted the request's.
+        if response.ok == Some(true) {
+            self.raise_floor(term, event);
+            if term > self.durable_floor.term {
+                self.durable_floor = Floor { term, event: Some(event) };
+            }
+        }
+        let is_obeyed = response.ok == Some(true) || writes_log(request) && response.term == Some(term);
+        if is_obeyed && term == self.floor.term {
+            self.shown.role = Some(RoleKind::Follower);
+            let peer = if writes_log(request) { &mut self.shown.leader } else { &mut self.shown.voted };
+            *peer = Some((term, request.from));
+        }
+        if !writes_log(request) || term < handler.floor.term && response.ok != Some(true) {
+            return;
+        }
+        match (request.kind, response.ok, Slice::of(request)) {
+            (Kind::Append, Some(true), Some(slice)) if term >= self.log_term => {
+                self.log.accept(slice, event);
+                (self.log_term, self.last_success) = (term, Some(event));
+            }
+            (Kind::Append, Some(false), _) => {
+                // Some implementations delete a conflicting entry when they reject the request.
+                if !(is_quiet && Entry::named_by(request).is_some_and(|previous| self.log.has(previous))) {
+                    self.log.forget_from(request.index.unwrap_or(0));
+                }
+            }
+            (Kind::Append, Some(true), _) => self.lose_track(term),
+            _ => self.may_have_applied(request),
+        }
+    }
+
+    pub(super) fn receive_response(&mut self, response: &Message, request: &Message, event: usize, nodes: usize) {
+        let Some(term) = request.term.filter(|_| response.ok != Some(false)) else { return };
+        if request.kind == Kind::Vote {
+            if term > self.election.0 {
+                self.election = (term, ReplicaSet::only(request.from));
+            }
+            if term == self.election.0 {
+                self.election.1.insert(response.from);
+                if self.election.1.len() as usize > nodes / 2 && term > self.log_term {
+                    self.may_lead(term);
+                    self.log.bounded_by = Some(event);
+                }
+            }
+            return;
+        }
+        let Some(sent) = request.index.filter(|_| term == self.leadership.0) else { return };
+        let sent = sent + u64::from(request.entries.unwrap_or(0));
+        let index = sent.max(response.index.unwrap_or(0));
+        let entry_term = Slice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
+        let acknowledged = &mut self.leadership.1;
+        if acknowledged.get(&response.from).is_none_or(|earlier| earlier.index < index) {
+            acknowledged.insert(response.from, Acknowledgement { index, term: entry_term, event });
+            let followers = |index: u64| acknowledged.values().filter(|it| it.index >= index).count();
+            // An entry that every node stores is committed whatever its term (§5.4.2).
+            let may_commit = |it: &&Acknowledgement| {
+                followers(it.index)
+                    >= if it.term.is_none_or(|of_entry| of_entry == term) { nodes / 2 } else { nodes - 1 }
+            };
+            let committed = acknowledged.values().filter(may_commit).map(|it| it.index).max();
+            self.allowed_commit = self.allowed_commit.max(committed.unwrap_or(0));
+        }
+    }
+
+    pub(super) fn start(&mut self, events: &[Event], event: usize) {
+        self.crash(events);
+        self.restart = self.has_run.then_some((event, self.floor));
+        (self.shown.is_down, self.shown.role) = (false, Some(RoleKind::Follower));
+    }
+
+    /// Copies its role, term, vote and commit index for display.
+    pub(super) fn show(&self, mind: &mut Mind, is_complete: bool) {
+        let Shown { is_down, role, voted, leader, commit } = self.shown;
+        (mind.is_down, mind.role, mind.voted, mind.leader, mind.commit) = (is_down, role, voted, leader, commit);
+        mind.term = (self.floor.term > 0 || is_complete).then_some(self.floor.term);
+        mind.granted = if self.election.0 == self.floor.term { self.election.1 } else { ReplicaSet::default() };
+    }
+
+    /// Copies the end of its known log for display.
+    pub(super) fn show_log(&self, mind: &mut Mind) {
+        let last = self.log.last().index;
+        mind.may_have_more = !self.log.is_whole() || self.open_writers > 0;
+        mind.last = (last > 0 || !mind.may_have_more).then_some(last);
+        let indexes = last.saturating_sub(ENTRIES) + 1..=last;
+        mind.log = indexes.filter_map(|index| Some((index, self.log.term_at(index)?))).collect();
+    }
+}

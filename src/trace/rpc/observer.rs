@@ -1,0 +1,86 @@
+//! Follows all nodes through a trace, and establishes how much of the traffic the trace shows.
+
+use super::log::KnownLog;
+use super::node::Node;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::line::{Event, Kind, Note, What};
+use crate::trace::mind::Mind;
+
+/// All nodes after some events.
+#[derive(Clone, Debug)]
+pub(in crate::trace) struct Observer {
+    pub(super) nodes: Vec<Node>,
+    /// Whether the trace shows the handlers. Otherwise a log can change unnoticed.
+    shows_handlers: bool,
+    /// Whether the trace has all messages of a cluster with fixed members, from its first start.
+    pub(super) is_complete: bool,
+}
+
+/// Whether the nodes start, and the first message is the vote request of a cluster's first election.
+fn starts_at_beginning(events: &[Event]) -> bool {
+    let first = events.iter().position(|event| stage(event).is_some());
+    let Some((before, message)) = first.and_then(|first| Some((&events[..first], stage(&events[first])?.1))) else {
+        return false;
+    };
+    let is_first_election = matches!(message.kind, Kind::Vote | Kind::PreVote)
+        && message.index == Some(0)
+        && message.term.is_some_and(|term| term <= 2);
+    is_first_election && before.iter().any(|event| event.what == What::Start)
+}
+
+impl Observer {
+    pub(in crate::trace) fn new(nodes: usize, events: &[Event], calls: &Calls) -> Self {
+        let (mut lines_by_stage, mut authors) = ([0_usize; 4], ReplicaSet::default());
+        let (mut has_all_lines, mut skips_handlers) = (starts_at_beginning(events), false);
+        for (position, event) in events.iter().enumerate() {
+            authors.insert(event.node);
+            has_all_lines &= event.what != What::Note(Note::Gap) && event.now.voters.is_none();
+            let Some((own, _)) = stage(event) else { continue };
+            let previous = calls.previous(position).and_then(|previous| stage(&events[previous])).map(|it| it.0);
+            lines_by_stage[own as usize] += 1;
+            // The request of a killed instance is handled although its line was dropped.
+            let is_linked = own <= Stage::HandlerStart || previous.is_some_and(|it| it as u8 + 1 == own as u8);
+            has_all_lines &= calls.has_id(position) && is_linked;
+            skips_handlers |= own == Stage::Response && previous == Some(Stage::Request);
+        }
+        let shows_handlers = lines_by_stage[Stage::HandlerStart as usize] > 0 && !skips_handlers;
+        let is_complete = has_all_lines && !lines_by_stage.contains(&0) && authors.len() as usize == nodes;
+        let log = if is_complete { KnownLog::empty() } else { KnownLog::UNKNOWN };
+        Self { nodes: vec![Node::new(log); nodes], shows_handlers, is_complete }
+    }
+
+    pub(in crate::trace) fn observe(&mut self, events: &[Event], calls: &Calls, position: usize) {
+        let (event, nodes) = (&events[position], self.nodes.len());
+        let node = &mut self.nodes[event.node.index()];
+        match &event.what {
+            What::Start => node.start(events, position),
+            What::Stop => node.crash(events),
+            What::Note(Note::Gap) => *node = Node::new(KnownLog::UNKNOWN),
+            _ => {}
+        }
+        node.has_run = true;
+        // A pre-vote changes no state, and its term is one that nobody has reached.
+        let Some((stage, message)) = stage(event).filter(|(_, it)| it.kind != Kind::PreVote && it.from != it.to) else {
+            return;
+        };
+        match (stage, message.term, calls.request(events, position)) {
+            (Stage::Request, Some(term), _) => node.send_request(message, term, position, self.is_complete),
+            (Stage::HandlerStart, ..) => node.start_handler(message, position),
+            (Stage::HandlerEnd, _, request) => node.end_handler(message, request, position),
+            (Stage::Response, _, Some((_, request))) => node.receive_response(message, request, position, nodes),
+            (Stage::Request | Stage::Response, ..) => {}
+        }
+        if !self.shows_handlers {
+            node.log = KnownLog::UNKNOWN;
+        }
+    }
+
+    pub(in crate::trace) fn show(&self, id: ReplicaId, mind: &mut Mind) {
+        self.nodes[id.index()].show(mind, self.is_complete);
+    }
+
+    pub(in crate::trace) fn show_log(&self, id: ReplicaId, mind: &mut Mind) {
+        self.nodes[id.index()].show_log(mind);
+    }
+}

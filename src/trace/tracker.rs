@@ -1,0 +1,59 @@
+//! The state of the nodes during a replay, from their own lines or, for a recording, from their messages.
+
+use super::calls::Calls;
+use super::import::Trace;
+use super::judge::Judge;
+use super::line::Event;
+use super::mind::Mind;
+use super::rpc::Observer;
+use crate::raft::ReplicaId;
+
+#[derive(Clone, Debug)]
+pub(super) enum Tracker {
+    Printed(Judge),
+    Recorded(Observer, Vec<Mind>),
+}
+
+impl Tracker {
+    pub(super) fn new(trace: &Trace, calls: &Calls) -> Self {
+        let nodes = trace.names.len();
+        if calls.is_recording() {
+            Self::Recorded(Observer::new(nodes, &trace.events, calls), vec![Mind::default(); nodes])
+        } else {
+            Self::Printed(Judge::new(nodes))
+        }
+    }
+
+    /// A copy without the history that only the checks need.
+    pub(super) fn checkpoint(&self) -> Self {
+        match self {
+            Self::Printed(judge) => Self::Printed(Judge::resume(judge.minds.clone())),
+            Self::Recorded(..) => self.clone(),
+        }
+    }
+
+    pub(super) fn minds(&self) -> &[Mind] {
+        match self {
+            Self::Printed(judge) => &judge.minds,
+            Self::Recorded(_, minds) => minds,
+        }
+    }
+
+    pub(super) fn advance(&mut self, events: &[Event], calls: &Calls, position: usize) {
+        let event = &events[position];
+        match self {
+            Self::Printed(judge) => _ = judge.go_on(event),
+            Self::Recorded(observer, minds) => {
+                observer.observe(events, calls, position);
+                observer.show(event.node, &mut minds[event.node.index()]);
+            }
+        }
+    }
+
+    /// Brings the logs up to date, which would take too long after every event.
+    pub(super) fn show_logs(&mut self) {
+        if let Self::Recorded(observer, minds) = self {
+            (0..).map(ReplicaId).zip(minds).for_each(|(id, mind)| observer.show_log(id, mind));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Runs all checks that a section allows, and merges their results.
+
+use super::calls::stage;
+use super::coverage::Coverage;
+use super::evidence::evidence;
+use super::import::{Format, Section};
+use super::judge::{FAULTS_MAX, Fault, Judge, Wrong};
+use super::line::{Event, What};
+use super::printing::Misprint;
+use super::rpc;
+use super::violation::{Hint, Violation};
+use crate::raft::RoleKind;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Verdict {
+    /// The first violations, in order, and the number of all.
+    pub violations: Vec<Violation>,
+    pub total: usize,
+    pub hints: Vec<Hint>,
+    /// Mistakes in the print statements that may have caused a listed violation.
+    pub suspicions: BTreeSet<Misprint>,
+    pub coverage: Coverage,
+}
+
+fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
+    let event = &events[fault.event];
+    let mut own = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
+    match fault.wrong {
+        // A killed instance receives no messages, so it cannot cause these.
+        Wrong::TookWithoutMatch { .. } | Wrong::VotedForOlderLog { .. } | Wrong::CommittedOther { .. } => None,
+        _ if own.any(|it| it.what == What::Start) => Some(Misprint::KilledInstance),
+        Wrong::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
+            Some(Misprint::MaybeRoleBeforeTerm)
+        }
+        _ => None,
+    }
+}
+
+impl Verdict {
+    pub(crate) fn of(section: &Section) -> Self {
+        let (trace, nodes) = (&section.trace, section.trace.names.len());
+        let (events, calls) = (trace.events.as_slice(), section.calls.matching(&trace.events));
+        let (mut violations, mut total, mut proven) = (Vec::new(), 0, BTreeSet::new());
+
+        // The checks of printed state assume that a node prints each message at the moment at which it acts on it.
+        let mut judge = Judge::new(nodes);
+        let printed = events.iter().enumerate().filter(|(_, it)| !calls.is_recording() || stage(it).is_none());
+        for (position, event) in printed {
+            for wrong in judge.go_on(event).to_vec() {
+                let fault = Fault { line: event.line, event: position, node: event.node, wrong };
+                let term = stage(event).and_then(|(_, message)| message.term).or(judge.minds[event.node.index()].term);
+                let violation = Violation { fault, term, detail: judge.detail(wrong), evidence: Vec::new() };
+                proven.insert((violation.code(), event.node, term));
+                total += 1;
+                if total <= FAULTS_MAX {
+                    violations.push(Violation { evidence: evidence(events, &fault), ..violation });
+                }
+            }
+        }
+        let is_own = trace.format == Format::Lines;
+        let suspects = violations.iter().filter(|_| !trace.format.is_known_system());
+        let suspicions = suspects.filter_map(|it| suspicion(events, &it.fault)).collect();
+
+        let mut coverage = Coverage::after(trace, &judge);
+        // Lines that state voters may come from separate clusters, whose leaders must not be compared.
+        if is_own && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
+            let is_complete = rpc::check(nodes, events, calls, &mut |violation| {
+                if !proven.contains(&(violation.code(), violation.fault.node, violation.term)) {
+                    total += 1;
+                    violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
+                }
+            });
+            coverage.add_messages(events, calls, is_complete);
+        }
+        violations.sort_by_key(|violation| violation.fault.event);
+        violations.truncate(FAULTS_MAX);
+        let hints = if is_own && section.clock.is_some() { rpc::hints(nodes, events, calls) } else { Vec::new() };
+        Self { violations, total, hints, suspicions, coverage }
+    }
+}
+
+/// The section to show first: the first with a violation, with a hint or with a failed test, or else the longest.
+pub(crate) fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
+    let longest = || sections.iter().enumerate().rev().max_by_key(|(_, it)| it.trace.events.len()).map(|it| it.0);
+    (verdicts.iter().position(|verdict| verdict.total > 0))
+        .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))
+        .or_else(|| sections.iter().position(|section| section.has_passed == Some(false)))
+        .or_else(longest)
+        .unwrap_or(0)
+}

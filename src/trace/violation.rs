@@ -1,0 +1,151 @@
+//! What the checks find: violations with the values that prove them, and hints.
+
+use super::judge::{Fault, Wrong};
+use super::line::{Kind, Message};
+use crate::raft::ReplicaId;
+use serde::{Deserialize, Serialize};
+
+/// A log entry. The greater of two last entries belongs to the more up-to-date log (§5.4.1).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct Entry {
+    pub term: u32,
+    pub index: u64,
+}
+
+impl Entry {
+    /// A candidate's or a snapshot's last entry, or the entry before the new ones.
+    pub(crate) fn named_by(request: &Message) -> Option<Self> {
+        // The placeholder at index 0 has any term, often -1.
+        let index = request.index?;
+        Some(Self { term: if index == 0 { 0 } else { request.log_term? }, index })
+    }
+}
+
+/// What a log has in place of an entry that it lacks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Instead {
+    /// It has no entry after this index.
+    Ends(u64),
+    Term(u32),
+    /// None of its entries has a higher term.
+    TermsUpTo(u32),
+}
+
+/// The values behind a violation that [`Wrong`] has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Detail {
+    #[default]
+    None,
+    /// The request that the node sent or accepted. An append request without entries is a heartbeat.
+    Request(Kind),
+    LastEntries {
+        candidate: Entry,
+        voter: Entry,
+    },
+    Mismatch {
+        is_heartbeat: bool,
+        previous_term: Option<u32>,
+        instead: Instead,
+    },
+    /// It rejected an append request although it had stored this previous entry.
+    Rejected(Entry),
+    /// Its vote request states a last entry that is older than one that it had stored.
+    Advertised {
+        sent: Entry,
+        known: Entry,
+    },
+    /// Each follower's highest acknowledgement in the leader's term, and the term of the committed entry.
+    Acknowledged {
+        indexes: Vec<(ReplicaId, u64)>,
+        entry_term: Option<u32>,
+    },
+    /// The terms of the committed entry and of its replacement.
+    Replaced {
+        committed: u32,
+        sent: u32,
+    },
+}
+
+impl Detail {
+    pub(super) fn request(request: &Message) -> Self {
+        let is_heartbeat = request.kind == Kind::Append && request.entries == Some(0);
+        Self::Request(if is_heartbeat { Kind::Heartbeat } else { request.kind })
+    }
+
+    pub(super) fn mismatch(request: &Message, instead: Instead) -> Self {
+        Self::Mismatch { is_heartbeat: request.entries == Some(0), previous_term: request.log_term, instead }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Violation {
+    pub fault: Fault,
+    /// The term of the request, or else of the node.
+    pub term: Option<u32>,
+    pub detail: Detail,
+    /// The events that prove it, in order. The last one is the fault's own.
+    pub evidence: Vec<usize>,
+}
+
+impl Violation {
+    /// A stable name for programs.
+    pub(crate) const fn code(&self) -> &'static str {
+        match self.fault.wrong {
+            Wrong::VotedTwice { .. } => "two_votes",
+            Wrong::VotedForOlderLog { .. } => "vote_for_older_log",
+            Wrong::KeptVote { .. } => "vote_withheld",
+            Wrong::LedWithoutMajority { .. } => "no_majority",
+            Wrong::SecondLeader { .. } => "two_leaders",
+            Wrong::TermFell { .. } => "term_decreased",
+            Wrong::IgnoredTerm { .. } => "higher_term_ignored",
+            Wrong::ObeyedOldLeader { .. } => "stale_term_accepted",
+            Wrong::TookWithoutMatch { .. } => "accepted_without_match",
+            Wrong::CutLog { .. } | Wrong::ForgotLog { .. } => "lost_entries",
+            Wrong::CommittedTooFar { .. } => "commit_beyond_match",
+            Wrong::CommittedOldTerm { .. } => "commit_old_term",
+            Wrong::CommittedWithoutMajority { .. } => "commit_without_majority",
+            Wrong::CommittedOther { .. } => "committed_entry_replaced",
+            Wrong::ForgotTerm { .. } => "lost_term",
+            Wrong::ForgotVote { .. } => "lost_vote",
+            Wrong::AppliedOutOfOrder { .. } => "applied_out_of_order",
+            Wrong::AppliedTooEarly { .. } => "applied_uncommitted",
+        }
+    }
+
+    /// The log index that it concerns.
+    pub(crate) const fn index(&self) -> Option<u64> {
+        match (&self.detail, self.fault.wrong) {
+            (Detail::LastEntries { voter: entry, .. } | Detail::Rejected(entry), _) => Some(entry.index),
+            (
+                _,
+                Wrong::TookWithoutMatch { index }
+                | Wrong::CutLog { from: index, .. }
+                | Wrong::ForgotLog { from: index, .. }
+                | Wrong::CommittedTooFar { index, .. }
+                | Wrong::CommittedOldTerm { index }
+                | Wrong::CommittedWithoutMajority { index, .. }
+                | Wrong::CommittedOther { index }
+                | Wrong::AppliedOutOfOrder { index, .. }
+                | Wrong::AppliedTooEarly { index, .. },
+            ) => Some(index),
+            _ => None,
+        }
+    }
+}
+
+/// A pattern that may explain why a test makes no progress.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) enum Stall {
+    /// The node rejects append requests until the end of the run. `previous_index` is that of the last one.
+    Refusals { term: u32, leader: ReplicaId, count: u32, previous_index: Option<u64> },
+    /// The node rejects vote requests in this many terms, and its election timer never expires.
+    NeverCampaigns { terms: u32 },
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct Hint {
+    pub node: ReplicaId,
+    /// The first and the last rejection.
+    pub events: [usize; 2],
+    pub stall: Stall,
+}

@@ -197,6 +197,7 @@ trace-test-failed = 失败
 trace-counterexample = 模拟其后果（新标签页）
 trace-replay-violation = 在回放中查看
 trace-state-before = { $line } 之前的节点状态
+trace-state-at = { $line } 处的节点状态
 trace-cited-lines = 引用的日志行
 trace-later-violations = 后续违规
 trace-later-violations-note = 它们可能由第一处违规引起。

@@ -8,12 +8,14 @@
 //! | What most likely happened? | `signs` collects what the nodes logged, and `cause` chooses among it |
 //! | How long was it for certain? | `bounds`, which uses only what the lines prove |
 //!
-//! Both look at the events between two `victories`, and ask `history` which nodes' logs cover them.
+//! Both look at the events between two `victories`, and ask `history` which nodes' logs cover them. A trace without
+//! roles is read by `messages` instead.
 
 mod bounds;
 mod cause;
 mod election;
 mod history;
+mod messages;
 mod signs;
 mod victories;
 
@@ -67,6 +69,9 @@ fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory:
 /// The elections of a trace, in order.
 #[must_use]
 pub fn elections(trace: &Trace) -> Vec<Election> {
+    if messages::applies(trace) {
+        return messages::elections(trace);
+    }
     let history = History::new(trace);
     let mut observer = Observer::new(&history);
     let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);

@@ -12,6 +12,7 @@ use crate::app::node_table::ui::table::{Highlights, Table};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::trace::Replay;
+use std::cmp::Ordering;
 use yew::prelude::*;
 
 fn lines(traced: &Traced, replay: &Replay, evidence: &[Citation], on: &On) -> Html {
@@ -19,38 +20,50 @@ fn lines(traced: &Traced, replay: &Replay, evidence: &[Citation], on: &On) -> Ht
     html! { <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(line) }</ul> }
 }
 
+/// The lifelines behind one step, and its arrow.
+fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
+    let x = |column: usize| format!("{}%", (200 * column + 100) / (2 * count));
+    html! {
+        <svg aria-hidden="true">
+            { for (0..count).map(|column| html! { <line class="lifeline" x1={x(column)} x2={x(column)} y1="0" y2="100%" /> }) }
+            <g class="shaft">
+                <line class={is_response.then_some("response")} x1={x(from)} x2={x(to)} y1="100%" y2="100%" />
+                <svg x={x(to)} y="100%">
+                    if from == to {
+                        <circle r="5" />
+                    } else {
+                        <path d={if from < to { "M1 0l-10-5v10z" } else { "M-1 0l10-5v10z" }} />
+                    }
+                </svg>
+            </g>
+        </svg>
+    }
+}
+
 fn arrows(proof: &Proof, finding: &Finding, on: &On) -> Html {
     let count = proof.lifelines.len();
-    let lifelines =
-        || html! { <span class="lifelines" aria-hidden="true">{ for (0..count).map(|_| html! { <i /> }) }</span> };
     let step = |(step, at): (&Step, &Citation)| {
         let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|it| it.0 == id).unwrap_or(0));
         let side = match (from + to + 1).cmp(&count) {
-            std::cmp::Ordering::Less => "left",
-            std::cmp::Ordering::Equal => "middle",
-            std::cmp::Ordering::Greater => "right",
-        };
-        let direction = if from == to {
-            "event"
-        } else if from < to {
-            "rightward"
-        } else {
-            "leftward"
+            Ordering::Less => "left",
+            Ordering::Equal => "middle",
+            Ordering::Greater => "right",
         };
         html! {
             <li class={classes!(side, (*at == finding.at).then_some("alarm"))}>
                 { button("quiet", at.to_string(), TraceMsg::Go(step.event + 1), on) }
                 <div>
-                    { lifelines() }
-                    <p><span class="spoken">{ step.sentence.clone() }</span><b aria-hidden="true">{ step.title.clone() }</b>{ " " }<span>{ step.fields.clone() }</span></p>
-                    <span class={classes!("shaft", direction, step.is_response.then_some("response"))}
-                        style={format!("--first: {}; --span: {}", from.min(to), from.abs_diff(to))} />
+                    { lane(count, [from, to], step.is_response) }
+                    <p>
+                        <span class="spoken">{ step.sentence.clone() }</span>
+                        <b aria-hidden="true">{ step.title.clone() }</b>{ " " }{ step.fields.clone() }
+                    </p>
                 </div>
             </li>
         }
     };
     html! {
-        <div class="proof-arrows" style={format!("--nodes: {count}")}>
+        <div class="proof-arrows">
             <div aria-hidden="true">{ for proof.lifelines.iter().map(|(_, name)| html! { <b>{ name.clone() }</b> }) }</div>
             <ol aria-label={label!("trace-evidence")}>{ for proof.steps.iter().zip(&finding.evidence).map(step) }</ol>
         </div>
@@ -64,6 +77,7 @@ fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on:
         <div class="first-violation">
             <div>
                 <p class="says">{ finding.text.clone() }</p>
+                { for traced.suspicions().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
                 <dl>
                     { for finding.values.iter().map(|it| html! { <><dt>{ it.name.clone() }</dt><dd><b>{ it.value.clone() }</b></dd></> }) }
                     <dt>{ label!("trace-name-rule") }</dt><dd>{ finding.rule }</dd>
@@ -75,11 +89,10 @@ fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on:
                     }
                     { button("quiet", label!("trace-replay-violation"), TraceMsg::Go(finding.at.event + 1), on) }
                 </p>
-                { for traced.suspicions().into_iter().map(|text| html! { <p class="note">{ text }</p> }) }
             </div>
             <div>
                 { arrows(proof, finding, on) }
-                <h2>{ label!("trace-state-before", line = finding.at.to_string()) }</h2>
+                <h2>{ label!(if proof.is_before { "trace-state-before" } else { "trace-state-at" }, line = finding.at.to_string()) }</h2>
                 <div class="proof-table"><Table table={proof.table.clone()} {highlights} /></div>
                 { legend(&proof.table) }
                 <details>

@@ -9,7 +9,7 @@ use crate::raft::RoleKind;
 use crate::trace::{Mind, Replay};
 
 /// The width of the table in the report. On a narrower screen it scrolls.
-const PROOF_WIDTH_REM: f64 = 34.0;
+const PROOF_WIDTH_REM: f64 = 36.0;
 
 struct PrintedLogs<'a> {
     /// `None` for a node whose log is unknown.

@@ -11,7 +11,7 @@ use crate::app::what_if::model::counterexample;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::link;
-use crate::trace::{Misprint, Replay, Section, Verdict, Violation};
+use crate::trace::{Misprint, Replay, Section, Verdict, Violation, Wrong};
 use std::rc::Rc;
 
 /// The result in a few words, such as "2 violations".
@@ -42,17 +42,27 @@ pub struct Proof {
     /// The nodes that take part, with their short names.
     pub lifelines: Vec<(ReplicaId, String)>,
     pub steps: Vec<Step>,
-    /// The nodes just before the violation.
+    /// The nodes at the violation, or just before it if it destroys the state that it contradicts.
     pub table: Rc<NodeTable>,
+    pub is_before: bool,
     pub index: Option<u64>,
     /// The changed rule and the link of a simulated run in which it breaks safety.
     pub counterexample: Option<(&'static str, String)>,
 }
 
 impl Proof {
-    /// Moves the replay to the event before the violation.
+    /// Moves the replay to the violation.
     pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
-        replay.go_to(violation.fault.event);
+        let is_before = !matches!(
+            violation.fault.wrong,
+            Wrong::VotedForOlderLog { .. }
+                | Wrong::KeptVote { .. }
+                | Wrong::SecondLeader { .. }
+                | Wrong::CommittedOldTerm { .. }
+                | Wrong::CommittedWithoutMajority { .. }
+                | Wrong::CommittedOther { .. }
+        );
+        replay.go_to(violation.fault.event + usize::from(!is_before));
         let (trace, index) = (&replay.trace, violation.index());
         let steps = steps(trace, replay.calls(), violation);
         let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
@@ -61,6 +71,6 @@ impl Proof {
         let counterexample = finding.counterexample();
         let counterexample =
             counterexample.and_then(|name| Some((name, link::encode(&counterexample::stored(name)?.record))));
-        Self { lifelines, steps, table: Rc::new(table), index, counterexample }
+        Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
     }
 }

@@ -44,6 +44,32 @@ mod native {
         format!(r#"{{"node":{node},"time":{number},"role":"follower","term":1,"commit":{number},"last":{number}}}"#)
     }
 
+    /// The recorder's output for three nodes. Each of the 20 calls in a term has four lines: two elect a leader, and the
+    /// others replicate nine entries.
+    fn recorded(number: u32) -> String {
+        let time = f64::from(number) / 1e4;
+        let Some(number) = number.checked_sub(3) else {
+            return format!(r#"{{"time":{time:.4},"node":{number},"event":"start"}}"#);
+        };
+        let (id, stage) = (number / 4, number % 4);
+        let (term, call) = (id / 20 + 1, id % 20);
+        let (leader, follower) = (term % 3, (term + 1 + call % 2) % 3);
+        let index = 9 * (term - 1) + (call / 2).saturating_sub(1);
+        let fields = format!(r#""index":{index},"log_term":{}"#, index.div_ceil(9));
+        let fields = match (call < 2, stage < 2) {
+            (true, true) => format!(r#""type":"vote",{fields}"#),
+            (true, false) => r#""type":"vote_answer","ok":true"#.to_owned(),
+            (false, true) => {
+                format!(r#""type":"append",{fields},"entries":[{term}],"commit":{}"#, index.saturating_sub(1))
+            }
+            (false, false) => format!(r#""type":"append_answer","ok":true,"index":{}"#, index + 1),
+        };
+        let (node, peer) = if matches!(stage, 0 | 3) { (leader, follower) } else { (follower, leader) };
+        let (event, end) = if stage % 2 == 0 { ("send", "to") } else { ("receive", "from") };
+        let message = format!(r#"{{"id":{id},"{end}":{peer},"term":{term},{fields}}}"#);
+        format!(r#"{{"time":{time:.4},"node":{node},"event":"{event}","message":{message}}}"#)
+    }
+
     fn measure(name: &str, line: Line, lines: u32) -> Result<(f64, f64), Box<dyn std::error::Error>> {
         let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/bench.log");
         let mut file = BufWriter::new(File::create(path)?);
@@ -65,7 +91,8 @@ mod native {
     }
 
     pub fn run() {
-        let inputs: [(&str, Line); 3] = [("etcd", sparse), ("etcd campaigns", campaigns), ("JSON lines", json)];
+        let inputs: [(&str, Line); 4] =
+            [("recorded RPCs", recorded), ("etcd", sparse), ("etcd campaigns", campaigns), ("JSON lines", json)];
         for (name, line) in inputs {
             let [small, large] = [100_000, 1_000_000].map(|lines| measure(name, line, lines).expect("an import"));
             let (time, heap) = (large.0 / small.0, large.1 / small.1);

@@ -1,21 +1,24 @@
 //! Runs arbitrary logs and patterns through the importer and everything that displays its result. Shared by the fuzz
 //! targets and `tests/formats/trace/mutations.rs`.
 
+use raftwerk::page::time::TimeMsg;
+use raftwerk::page::traced::Traced;
 use raftwerk::trace::{Importer, Replay};
 use raftwerk::view::{log_panels, log_report, traced};
 
-/// A form feed separates files. Returns whether anything was imported.
-pub fn import(logs: &[u8], patterns: &str) -> bool {
+/// A form feed separates files. Returns the codes of the violations, if anything was imported.
+pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
     let import = Importer::new(patterns).and_then(|mut importer| {
         for (number, mut file) in logs.splitn(4, |&byte| byte == 0x0c).enumerate() {
             importer.add(&format!("{number}.log"), &mut file)?;
         }
         importer.finish()
     });
-    let Ok(import) = import else { return false };
+    let (import, mut codes) = (import.ok()?, Vec::new());
     assert!(import.understood + import.rejected <= import.lines);
     for section in log_report::report(&import) {
         assert!(section.faults.iter().all(|finding| finding.evidence.last() == Some(&finding.at)));
+        codes.extend(section.faults.iter().map(|finding| finding.code));
     }
     for section in import.sections {
         assert!(section.trace.events.is_sorted_by_key(|event| event.at_us));
@@ -27,5 +30,10 @@ pub fn import(logs: &[u8], patterns: &str) -> bool {
             drop((traced::narration(&replay), log_panels::sequence(&replay, 12)));
         }
     }
-    true
+    // The page replays a recording from its messages, and draws the first violation.
+    let page = str::from_utf8(logs).ok().filter(|text| text.contains("\"id\"")).and_then(Traced::new);
+    if let Some(mut page) = page {
+        page.move_time(TimeMsg::GoToStep(u64::MAX));
+    }
+    Some(codes)
 }

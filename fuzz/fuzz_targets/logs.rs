@@ -1,4 +1,4 @@
-//! The log readers. `tests/trace/data/cases` makes a good seed corpus.
+//! The log readers. `tests/trace/data/cases` makes a good seed corpus; its recordings reach the checks of messages.
 
 #![no_main]
 

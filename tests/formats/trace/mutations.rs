@@ -4,6 +4,7 @@
 mod import;
 
 use crate::trace::files::{cluster, path};
+use crate::trace::recording::{Recording, join};
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};
 use std::fs;
@@ -69,8 +70,30 @@ fn s02_mutated_logs_and_patterns_do_not_panic() {
             let log = mutate(&log.split_inclusive('\n').skip(first).take(30).collect::<String>(), &mut below);
             let patterns = if patterns.is_empty() { String::new() } else { mutate(patterns, &mut below) };
             let result = std::panic::catch_unwind(|| import::import(log.as_bytes(), &patterns));
-            imported += u64::from(result.unwrap_or_else(|_| panic!("seed {seed}: {patterns:?}, {log:?}")));
+            imported += u64::from(result.unwrap_or_else(|_| panic!("seed {seed}: {patterns:?}, {log:?}")).is_some());
         }
     }
     assert!(imported * 3 > rounds * samples.len() as u64, "the mutations reach beyond the readers");
+}
+
+/// Whole recordings, so that the checks of messages have the start of the cluster and the ids pair up.
+#[test]
+fn mutated_recordings_reach_the_checks_of_messages_without_a_panic() {
+    let mut codes = std::collections::BTreeSet::new();
+    for seed in 0..std::env::var("RAFTWERK_SEEDS").map_or(150, |seeds| seeds.parse().expect("a number")) {
+        let mut random = Stream::of_link(seed, ReplicaId(0), ReplicaId(1));
+        let mut below = |end: usize| scale(random.draw(), u32::try_from(end).expect("small")) as usize;
+        let mut lines = Recording::new(seed % 8, "", 250).lines(true);
+        for _ in 0..below(12) {
+            let place = below(lines.len());
+            let (line, field) = (&mut lines[place].1, ["term\":", "index\":", "commit\":", "entries\":["][below(4)]);
+            let Some(start) = line.rfind(field).map(|at| at + field.len()) else { continue };
+            let end = line.len() - line[start..].trim_start_matches(|it: char| it.is_ascii_digit()).len();
+            line.replace_range(start..end, NUMBERS[below(NUMBERS.len())]);
+        }
+        let log = if seed % 2 == 0 { join(&lines) } else { mutate(&join(&lines), &mut below) };
+        let result = std::panic::catch_unwind(|| import::import(log.as_bytes(), ""));
+        codes.extend(result.unwrap_or_else(|_| panic!("seed {seed}")).into_iter().flatten());
+    }
+    assert!(codes.len() >= 6, "{codes:?}");
 }

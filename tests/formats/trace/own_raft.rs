@@ -1,0 +1,128 @@
+//! Traces of course solutions, recorded and printed, and the mistakes that people make in their print statements.
+
+use crate::trace::files::{import, path, text};
+use raftwerk::view::log_report::{SectionReport, report};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+fn reports(file: &str) -> Vec<SectionReport> {
+    report(&import(&[(file, std::fs::read(path(&format!("own-raft/{file}"))).expect("test data"))]))
+}
+
+fn codes(lines: &[&str]) -> Vec<&'static str> {
+    report(&text(lines.join("\n")))[0].faults.iter().map(|fault| fault.code).collect()
+}
+
+#[test]
+fn recorded_runs_give_the_expected_violations_hints_and_elections() {
+    let expected: Value = serde_json::from_slice(&std::fs::read(path("own-raft/expected.json")).unwrap()).unwrap();
+    for file in ["rpc-clean.log.gz", "rpc-bugs.log.gz", "rpc-stalls.log.gz"] {
+        let (reports, runs) = (reports(file), expected[file].as_array().expect("runs"));
+        assert_eq!(reports.len(), runs.len());
+        for (report, run) in reports.iter().zip(runs) {
+            let name = &report.title;
+            assert_eq!((json!(name), json!(report.test)), (run["run"].clone(), run["test"].clone()));
+            let first = report.faults.first().map(|fault| {
+                let wanted = &run["first_violation"];
+                let lines: Vec<_> = fault.evidence.iter().map(|at| json!(at.line)).collect();
+                let cited: Vec<_> = wanted["evidence"].as_array().into_iter().flatten().filter(|it| lines.contains(it)).collect();
+                let node: u8 = fault.node.parse().unwrap();
+                let mut found = json!({"check": fault.code, "node": node, "term": fault.term, "line": fault.at.line, "evidence": cited});
+                if fault.code == "lost_entries" {
+                    found["after_restart"] = json!(fault.after_restart);
+                }
+                found
+            });
+            assert_eq!(json!(first), run["first_violation"], "{name}: {:#?}", report.faults.first());
+            let hints = report.hints.iter().map(|it| {
+                let node: u8 = it.node.parse().unwrap();
+                let mut hint = json!({"hint": it.code, "node": node, "line": it.at.line, "term": it.term, "count": it.count, "prev_index": it.prev_index, "terms": it.terms});
+                hint.as_object_mut().unwrap().retain(|_, value| !value.is_null());
+                hint
+            });
+            assert_eq!(hints.collect::<Value>(), run["hints"], "{name}");
+            let terms: BTreeSet<_> =
+                report.elections.iter().filter(|row| row.leader.is_some()).map(|row| row.term).collect();
+            assert_eq!(json!(terms.len()), run["leader_terms"], "{name}");
+            let unchecked: Vec<_> = report.unchecked.iter().map(|it| it.code).collect();
+            assert_eq!(unchecked, ["apply", "follower_commit"], "{name}");
+        }
+    }
+}
+
+#[test]
+fn printed_runs_name_their_bugs_and_the_mistakes_in_their_print_statements() {
+    let [snapshots, killed, placeholder, role, length, heartbeat, matched] =
+        reports("printed.log.gz").try_into().unwrap();
+    let notes = |report: &SectionReport, words: &str| report.notes.iter().filter(|note| note.contains(words)).count();
+    for clean in [&snapshots, &placeholder, &role] {
+        assert_eq!(clean.faults, [], "{}", clean.title);
+    }
+    assert_eq!((notes(&placeholder, "placeholder"), notes(&snapshots, "placeholder")), (1, 0));
+    assert_eq!((notes(&killed, "killed instance"), notes(&role, "before the term was raised")), (1, 1));
+    assert_eq!([&length, &heartbeat, &matched].map(|report| report.violations), [3, 2, 9]);
+    assert!(length.faults[1].text.contains("(term 1, index 5)") && length.faults[1].text.contains("(term 2, index 2)"));
+    assert!(heartbeat.faults[0].text.contains("accepts a heartbeat with prevLogIndex 18"));
+    let first = &matched.faults[0];
+    assert!(first.text.contains("acknowledged") && !first.text.contains("stored"), "{}", first.text);
+    let acknowledged: Vec<_> = first.values[2..].iter().map(|it| it.value.as_str()).collect();
+    assert_eq!(acknowledged, ["nothing in this term", "nothing in this term", "nothing in this term", "up to index 1"]);
+}
+
+#[test]
+fn a_request_is_compared_with_the_state_on_its_own_line() {
+    let trace = |last: u32| {
+        let receive = format!(
+            r#"{{"node":1,"last":{last},"event":"receive","message":{{"type":"append","from":0,"term":1,"index":9,"log_term":1,"entries":0}}}}"#
+        );
+        let accept = r#"{"node":1,"event":"send","message":{"type":"append_answer","to":0,"term":1,"ok":true}}"#;
+        codes(&[r#"{"node":1,"term":1,"last":0}"#, &receive, accept])
+    };
+    assert_eq!((trace(9), trace(8)), (vec![], vec!["accepted_without_match"]));
+}
+
+#[test]
+fn a_snapshot_explains_only_the_jump_to_its_own_index() {
+    let trace = |next: u32| {
+        codes(&[
+            r#"{"node":1,"event":"start"}"#,
+            r#"{"node":1,"event":"apply","index":1}"#,
+            r#"{"node":1,"event":"receive","message":{"type":"snapshot","from":0,"term":1,"index":9}}"#,
+            &format!(r#"{{"node":1,"event":"apply","index":{next}}}"#),
+        ])
+        .len()
+    };
+    assert_eq!([1, 2, 5, 9, 10, 11].map(trace), [1, 0, 1, 0, 0, 1]);
+}
+
+#[test]
+fn two_senders_of_appends_in_one_term_are_two_leaders_even_without_ids() {
+    let append =
+        |node, term| format!(r#"{{"node":{node},"event":"send","message":{{"type":"append","to":0,"term":{term}}}}}"#);
+    assert_eq!(codes(&[&append(1, 4), &append(2, 4)]), ["two_leaders"]);
+    assert_eq!(codes(&[&append(1, 5), &append(2, 4)]), [""; 0]);
+}
+
+#[test]
+fn ids_that_do_not_pair_requests_with_responses_are_ignored() {
+    let grant = |id, to| {
+        format!(
+            r#"{{"node":0,"event":"send","message":{{"id":{id},"type":"vote_answer","to":{to},"term":4,"ok":true}}}}"#
+        )
+    };
+    assert_eq!(codes(&[&grant("1", 1), &grant("2", 2)]), ["two_votes"]);
+    assert_eq!(codes(&[&grant("\"a\"", 1), &grant("{}", 2)]), ["two_votes"]);
+}
+
+#[test]
+fn a_role_that_is_a_quoted_number_is_explained() {
+    let import = text("{\"node\":1,\"term\":1}\n{\"node\":1,\"role\":'\\x02',\"term\":1}");
+    assert!(import.rejections().next().unwrap().why.contains("%q"));
+}
+
+#[test]
+fn violations_beyond_the_listed_ones_are_counted() {
+    let leaders = |term| [1, 2].map(|node| format!("{{\"node\":{node},\"role\":\"leader\",\"term\":{term}}}\n"));
+    let report = report(&text((1..=500).flat_map(leaders).collect::<String>())).remove(0);
+    assert_eq!((report.violations, report.faults.len()), (500, 200));
+}

@@ -1,6 +1,6 @@
 //! The report on imported logs that the page, the command and the package share.
 
-use super::citation::Citation;
+use super::citation::{Citation, place};
 use super::duration::{Side, bound_us, duration};
 use super::findings::{Finding, HintRow};
 use super::replay::{node_name, trace_words};

@@ -1,9 +1,9 @@
 //! The top of the report: the verdict, and the first violation with its proof.
 
 use super::findings::Finding;
+use super::names::heading;
 use super::panels::state_table;
 use super::proof::{Step, steps};
-use super::replay::short_name;
 use super::table::proof_table;
 use crate::app::node_table::view::table::NodeTable;
 use crate::app::node_table::view::variables::StateTable;
@@ -66,7 +66,7 @@ impl Proof {
         let (trace, index) = (&replay.trace, violation.index());
         let steps = steps(trace, replay.calls(), violation);
         let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
-        let lifelines = involved.iter().map(|id| (id, short_name(&trace.names, &trace.names[id.index()]))).collect();
+        let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
         let counterexample = finding.counterexample();
         let counterexample =

@@ -28,7 +28,7 @@ test("L17 logs open on the election table, and a row leads to the protocol view 
   const { page, done } = await visit();
   const log = (node) => data(`etcd-json/n${node}.log`);
   await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });
-  await page.getByText("No violations were found in the log files.").waitFor();
+  await page.getByRole("heading", { name: "No violations found" }).waitFor();
   assert.equal(await page.locator(".elections tbody tr").count(), 6);
   await page.getByRole("searchbox").fill("TRANSFER FINISHED");
   await page.locator(".log-lines").getByText(/^n1\.log:\d+$/).waitFor();
@@ -52,14 +52,37 @@ test("L05 L18 a test run can be selected, and a violation quotes its evidence", 
   const { page, done } = await visit();
   await menu(page, /^Import logs/);
   await button(page, "Show an example").click();
-  await button(page, "Line 13").waitFor();
+  await page.getByRole("heading", { name: "1 violation" }).waitFor();
   await drop(page, { "out.log": data("cases/L05-several-tests.log") });
   await button(page, "out.log:10").waitFor();
   await button(page, "out.log:12").click();
   assert.match(await page.locator(".violation").textContent(), /^Node 3 becomes leader of term 2/);
   await page.keyboard.press("Escape");
   await page.getByRole("combobox").selectOption({ index: 0 });
-  await page.getByText("No violations were found in the log files.").waitFor();
+  await page.getByRole("heading", { name: "No violations found" }).waitFor();
+  await done();
+});
+
+test("a recording leads with its first violation, whose proof fits the first screen and links to a counterexample", async () => {
+  const { page, context, done } = await open(browser, server.address, { real: true, viewport: { width: 1366, height: 650 } });
+  await drop(page, { "run.log.gz": data("own-raft/rpc-bugs.log.gz") });
+  await page.getByRole("combobox").selectOption({ index: 1 });
+  await page.getByText(/^Node 1 votes for node 0, whose last entry \(term 1, index 5\)/).first().waitFor();
+  assert.equal(await headline(page), "2 violations, and the test failed");
+  assert.match(await page.locator(".first-violation dl").textContent(), /term 2, index 2.*§5\.4\.1.*RequestVote handler/);
+  assert.deepEqual(await page.locator(".proof-arrows li button").allTextContents(), [1114, 1140, 1185, 1186].map((line) => `run.log.gz:${line}`));
+  const [arrows, table] = await Promise.all([".proof-arrows", ".proof-table"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(arrows.y + arrows.height <= table.y && table.y + table.height <= 650);
+
+  const [simulation] = await Promise.all([context.waitForEvent("page"), page.getByRole("link", { name: /^Simulate/ }).click()]);
+  await simulation.locator(".headline.alarm").waitFor();
+  await simulation.close();
+  await button(page, "Show in the replay").click();
+  assert.match(await page.locator(".violation").textContent(), /^Node 1 votes for node 0/);
+
+  await drop(page, { "stall.log.gz": data("own-raft/rpc-stalls.log.gz") });
+  await page.getByText(/^Node 2 rejects 386 consecutive AppendEntries/).waitFor();
+  assert.equal(await headline(page), "The test failed, but no violation was found");
   await done();
 });
 
@@ -74,7 +97,7 @@ test("W15 L20 a refused file is named and loses nothing, patterns apply, and a f
   await page.getByRole("textbox").pressSequentially("S{nod");
   await page.getByText("pattern 1:").waitFor();
   await page.keyboard.type("e} votes for S{to} at T{term} => grants");
-  await page.locator(".needs").getByText("out.txt:2").waitFor();
+  await page.locator(".proof-arrows").getByText("out.txt:2").waitFor();
   assert.equal(await page.locator("textarea:focus").count(), 1);
   const scenario = readFileSync(new URL("../../scenarios/figure-7.json", import.meta.url), "utf8");
   await drop(page, { "notes.md": `Try this:\n\`\`\`json\n${scenario}\n\`\`\`\n` });

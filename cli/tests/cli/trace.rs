@@ -39,3 +39,20 @@ fn closed_pipes_do_not_change_the_verdict() {
     drop((child.stdout.take(), child.stderr.take()));
     assert_eq!(finish(child, format!("{FIRST_LEADER}\n{SECOND_LEADER}")).status, 1);
 }
+
+#[test]
+fn the_verdict_and_the_proof_come_before_the_elections() {
+    let result = raftwerk(&["trace", "tests/trace/data/cases/recorded-vote-for-older-log.log"], "");
+    assert!(result.stdout.starts_with("2 violations, and the test failed\n"), "{}", result.stdout);
+    let parts =
+        ["§5.4.1", "Candidate’s last entry: term 1, index 5", "RequestVote handler", "lastLogIndex=5", "Elected at"];
+    let places = parts.map(|part| result.stdout.find(part).expect(part));
+    assert!(places.is_sorted() && result.status == 1, "{}", result.stdout);
+}
+
+#[test]
+fn a_hint_is_not_a_violation() {
+    let result = raftwerk(&["trace", "tests/trace/data/own-raft/rpc-stalls.log.gz", "--json"], "");
+    let codes = [0, 1].map(|section| result.json()["sections"][section]["hints"][0]["code"].clone());
+    assert_eq!((result.status, codes), (0, ["refusals".into(), "never_campaigns".into()]));
+}

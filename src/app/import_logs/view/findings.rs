@@ -212,25 +212,6 @@ impl Finding {
             evidence_text: steps(trace, calls, violation).iter().map(Step::line).collect(),
         }
     }
-
-    /// The changed rule whose stored counterexample shows why the violated rule is needed for safety.
-    pub(crate) fn counterexample(&self) -> Option<&'static str> {
-        Some(match (self.code, self.after_restart) {
-            ("two_votes", true) | ("lost_vote", _) => "volatile_vote",
-            ("stale_term_accepted", true) | ("lost_term", _) => "volatile_term",
-            ("lost_entries", true) => "entries_on_disk",
-            ("two_votes" | "two_leaders", _) => "one_vote",
-            ("no_majority", _) => "count_stale_votes",
-            ("stale_term_accepted", _) => "refuse_old_term",
-            ("vote_for_older_log" | "committed_entry_replaced", _) => "compare_logs",
-            ("accepted_without_match", _) => "check_prev",
-            ("lost_entries", _) => "cut_at_conflict",
-            ("commit_beyond_match", _) => "commit_to_log_end",
-            ("commit_old_term", _) => "count_own_term",
-            ("commit_without_majority", _) => "match_from_log_end",
-            _ => return None,
-        })
-    }
 }
 
 /// A pattern that may explain why a test stalled. It is not a violation.

@@ -36,6 +36,25 @@ pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<S
     misprints.into_iter().map(text).collect()
 }
 
+/// The changed rule whose stored counterexample shows why the violated rule is needed for safety.
+fn changed_rule(code: &str, after_restart: bool) -> Option<&'static str> {
+    Some(match (code, after_restart) {
+        ("two_votes", true) | ("lost_vote", _) => "volatile_vote",
+        ("stale_term_accepted", true) | ("lost_term", _) => "volatile_term",
+        ("lost_entries", true) => "entries_on_disk",
+        ("two_votes" | "two_leaders", _) => "one_vote",
+        ("no_majority", _) => "count_stale_votes",
+        ("stale_term_accepted", _) => "refuse_old_term",
+        ("vote_for_older_log" | "committed_entry_replaced", _) => "compare_logs",
+        ("accepted_without_match", _) => "check_prev",
+        ("lost_entries", _) => "cut_at_conflict",
+        ("commit_beyond_match", _) => "commit_to_log_end",
+        ("commit_old_term", _) => "count_own_term",
+        ("commit_without_majority", _) => "match_from_log_end",
+        _ => return None,
+    })
+}
+
 /// The drawing of a violation's proof.
 #[derive(Clone, Debug)]
 pub struct Proof {
@@ -68,9 +87,32 @@ impl Proof {
         let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
         let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
-        let counterexample = finding.counterexample();
+        let counterexample = changed_rule(finding.code, finding.after_restart);
         let counterexample =
             counterexample.and_then(|name| Some((name, link::encode(&counterexample::stored(name)?.record))));
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Session;
+
+    #[test]
+    fn every_counterexample_opens_at_a_violation_under_its_changed_rule() {
+        let manual = include_str!("../../../../docs/traces.md");
+        let codes =
+            manual.split('`').flat_map(|code| [false, true].map(|after_restart| changed_rule(code, after_restart)));
+        let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
+        assert_eq!(changes.len(), 12);
+        for change in changes {
+            let link = link::encode(&counterexample::stored(change).expect(change).record);
+            let run = Session::open(link::decode(&link).unwrap().unwrap()).unwrap();
+            assert!(
+                run.settings().protocol.changes().contains(&change) && !run.sim().violations().is_empty(),
+                "{change}"
+            );
+        }
     }
 }

@@ -289,6 +289,7 @@ trace-hint-refusals-index = The last one has prevLogIndex { $index }.
 trace-hint-refusals-advice = Check how the leader lowers nextIndex after a rejection.
 trace-hint-never-campaigns = { $node } rejects vote requests in { $terms } terms over { $seconds } s, and never starts an election itself.
 trace-hint-never-campaigns-advice = Check that the election timer is not reset when a vote is rejected, or when only the term changes.
+trace-recorder-note = The recorder reports: { $note }.
 trace-misprint-placeholder = The printed log includes the placeholder at index 0, so it was read as one entry shorter.
 trace-misprint-role = The candidate role may have been printed before the term was raised, so those roles were ignored. Print it after incrementing currentTerm.
 trace-misprint-maybe-role = The candidate role may have been printed before the term was raised. If so, print it after incrementing currentTerm.

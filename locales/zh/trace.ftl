@@ -250,6 +250,7 @@ trace-hint-refusals-index = 最后一个请求的 prevLogIndex 是 { $index }。
 trace-hint-refusals-advice = 请检查领导者被拒绝后如何降低 nextIndex。
 trace-hint-never-campaigns = { $node } 在 { $seconds } 秒内拒绝了 { $terms } 个任期的投票请求，自己却从未发起选举。
 trace-hint-never-campaigns-advice = 请确认拒绝投票或仅更新任期时不会重置选举计时器。
+trace-recorder-note = 记录器报告：{ $note }。
 trace-misprint-placeholder = 打印的日志包含索引 0 处的占位条目，因此按少一个条目读取。
 trace-misprint-role = 候选人角色可能在任期递增之前就被打印，因此忽略了这些角色。请在递增 currentTerm 之后打印。
 trace-misprint-maybe-role = 候选人角色可能在任期递增之前就被打印。若是如此，请在递增 currentTerm 之后打印。

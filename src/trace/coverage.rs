@@ -118,7 +118,8 @@ impl Coverage {
             |kind| has_handlers && requests(kind).any(|it| it.term.and(it.index).and(it.log_term).is_some());
         let has_logs = states_entries(Kind::Append)
             && requests(Kind::Append).all(|it| it.entries == it.terms.len().try_into().ok());
-        let counts_commits = is_complete && requests(Kind::Append).any(|it| it.commit.and(it.index).is_some());
+        let counts_commits =
+            is_complete && requests(Kind::Append).all(|it| it.commit.and(it.index).and(it.entries).is_some());
         if counts_commits && self.impossible.contains(&Check::Commit) {
             self.impossible.push(Check::FollowerCommit);
         }

@@ -145,6 +145,8 @@ pub struct Import {
     pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<Unread>,
+    /// What the recorder says that it has left out, each once.
+    pub(crate) recorder_notes: Vec<String>,
 }
 
 impl Import {

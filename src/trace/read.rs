@@ -13,6 +13,9 @@ use std::io::Read;
 
 /// The most rejected lines that are listed, and the most unrelated ones.
 const UNREAD_MAX: usize = 100;
+/// The most notes of the recorder that are kept, and the most characters of each.
+const NOTES_MAX: usize = 20;
+const NOTE_LENGTH_MAX: usize = 500;
 
 /// Reads the log files of one cluster, in any order. Only lines about Raft are kept in memory.
 #[derive(Debug)]
@@ -107,6 +110,13 @@ impl Importer {
         Ok(())
     }
 
+    fn read_recorder_note(&mut self, text: &str) {
+        let notes = &mut self.import.recorder_notes;
+        let note = text.trim_start().strip_prefix("raftwerk recorder: ").filter(|_| notes.len() < NOTES_MAX);
+        let note = note.map(|note| note.chars().take(NOTE_LENGTH_MAX).collect()).filter(|note| !notes.contains(note));
+        notes.extend(note);
+    }
+
     fn add_line(&mut self, number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
         if line.text.trim_start().is_empty() {
             return Ok(());
@@ -121,6 +131,7 @@ impl Importer {
             Ok(readings) if !readings.is_empty() => readings,
             unread => {
                 self.splitter.read_header(text);
+                self.read_recorder_note(text);
                 let count = if unread.is_ok() { &mut self.unrelated } else { &mut self.import.rejected };
                 *count += 1;
                 if *count <= UNREAD_MAX {

@@ -201,8 +201,10 @@ impl Checker<'_> {
             }
             (Kind::Append, Some(false)) => {
                 let is_current = [handler.floor.term, node.floor.term] == [term; 2] && response.term == Some(term);
-                // An entry before the commit index may have been compacted.
-                if is_current && named.index >= handler.allowed_commit.max(1) && node.log.has(named) {
+                // A committed entry may have been compacted. An excerpt may lack the commits of earlier leaders.
+                let is_uncommitted =
+                    named.index >= handler.allowed_commit.max(1) && (self.observer.is_complete || named.term == term);
+                if is_current && is_uncommitted && node.log.has(named) {
                     self.lost_entries(term, named.index - 1, Detail::Rejected(named), Some(start));
                 }
             }

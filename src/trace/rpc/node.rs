@@ -215,8 +215,9 @@ impl Node {
         if self.handlers.len() < HANDLERS_MAX {
             self.handlers.insert(event, handler);
         }
-        let snapshot = request.index.filter(|_| request.kind == Kind::Snapshot);
-        self.allowed_commit = self.allowed_commit.max(request.commit.max(snapshot).unwrap_or(0));
+        let commit = if request.kind == Kind::Snapshot { request.index } else { request.commit };
+        let unknown = if writes_log(request) { u64::MAX } else { 0 };
+        self.allowed_commit = self.allowed_commit.max(commit.unwrap_or(unknown));
     }
 
     pub(super) fn end_handler(&mut self, response: &Message, request: Option<(usize, &Message)>, event: usize) {
@@ -277,8 +278,12 @@ impl Node {
             }
             return;
         }
-        let Some(sent) = request.index.filter(|_| term == self.leadership.0) else { return };
-        let sent = sent + u64::from(request.entries.unwrap_or(0));
+        if term != self.leadership.0 {
+            return;
+        }
+        // A request whose extent is not printed may have carried any entries.
+        let entries = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
+        let sent = request.index.zip(entries).map_or(u64::MAX, |(index, entries)| index + u64::from(entries));
         let index = sent.max(response.index.unwrap_or(0));
         let entry_term = Slice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
         let acknowledged = &mut self.leadership.1;

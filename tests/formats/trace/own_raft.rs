@@ -126,3 +126,10 @@ fn violations_beyond_the_listed_ones_are_counted() {
     let report = report(&text((1..=500).flat_map(leaders).collect::<String>())).remove(0);
     assert_eq!((report.violations, report.faults.len()), (500, 200));
 }
+
+#[test]
+fn the_notes_of_the_recorder_are_repeated_once() {
+    let note = "raftwerk recorder: Sync has no term\n";
+    let notes = report(&text(format!("{note}{{\"node\":1,\"time\":1,\"term\":1}}\n{note}"))).remove(0).notes;
+    assert_eq!(notes, ["The recorder reports: Sync has no term."]);
+}

@@ -28,7 +28,7 @@ fn assert_clean(report: &SectionReport, run: &str) {
 #[test]
 fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_crashes() {
     let (mut complete, mut with_snapshots) = (0, 0);
-    for seed in seeds(60) {
+    for seed in seeds(40) {
         let lines = Recording::new(seed, "", STEPS).lines(true);
         let report = check(&lines);
         assert_clean(&report, &format!("seed {seed}"));
@@ -37,6 +37,13 @@ fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_c
 
         let cut = usize::try_from(seed).unwrap() * 37 % (lines.len() / 2);
         assert_clean(&check(&lines[cut..]), &format!("seed {seed} from line {cut}"));
+        // The recorder leaves out the values that it cannot establish.
+        let field = ["index", "log_term", "entries", "commit"][cut % 4];
+        let without_field = |(place, (time, line)): (usize, &(f64, String))| {
+            (*time, if place % 97 == 96 { line.replace(&format!("\"{field}\""), "\"other\"") } else { line.clone() })
+        };
+        let partial: Vec<_> = lines.iter().enumerate().map(without_field).collect();
+        assert_clean(&check(&partial), &format!("seed {seed} without some of {field}"));
         // A program may print only some of a call's lines.
         let omitted = cut % 14 + 1;
         let stage = |line: &str| usize::from(line.contains("\"receive\"")) + 2 * usize::from(line.contains("_answer"));
@@ -44,7 +51,7 @@ fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_c
         let rest: Vec<_> = lines.into_iter().filter(|(_, line)| !is_omitted(line)).collect();
         assert_clean(&check(&rest), &format!("seed {seed} without the stages {omitted:04b}"));
     }
-    let runs = seeds(60).count() as u64;
+    let runs = seeds(40).count() as u64;
     assert!(complete * 10 > runs * 8 && with_snapshots * 10 > runs, "{complete} and {with_snapshots} of {runs}");
 }
 

@@ -116,12 +116,8 @@ impl Recording {
         number(self.sim.now_us()) / 1e6 + number(self.sim.steps()) / 1e8
     }
 
-    fn command(&mut self, command: Command) -> bool {
-        self.sim.apply(Placed::by_hand(self.sim.steps(), self.sim.now_us(), command)).is_ok()
-    }
-
     fn apply(&mut self, command: Command) -> bool {
-        let is_applied = self.command(command);
+        let is_applied = self.sim.apply(Placed::by_hand(self.sim.steps(), self.sim.now_us(), command)).is_ok();
         if is_applied {
             self.note_step();
         }
@@ -159,7 +155,7 @@ impl Recording {
 
     fn lose(&mut self, (from, to, number): (ReplicaId, ReplicaId, u32)) {
         self.flights.remove(&(from, to, number));
-        assert!(self.command(Command::Drop { from, to, number, is_copy: false }));
+        assert!(self.apply(Command::Drop { from, to, number, is_copy: false }));
     }
 
     fn note_step(&mut self) {
@@ -177,7 +173,7 @@ impl Recording {
                         Some(_) if is_wasted => {}
                         Some((call, true)) => self.calls[call].completed = Some(now),
                         Some((call, false)) => (self.calls[call].handled, handled) = (Some(now), Some(call)),
-                        None => panic!("an unknown message: {:?}", self.sim.last_step()),
+                        None => panic!("an unknown message"),
                     }
                 }
                 What::Sent { to, number, .. } => {

@@ -7,7 +7,7 @@ use crate::app::import_logs::view::findings::{Finding, HintRow};
 use crate::app::import_logs::view::panels::{Axis, axis, state_table};
 use crate::app::import_logs::view::replay::reigns;
 use crate::app::import_logs::view::report::{self, ElectionRow};
-use crate::app::import_logs::view::verdict::{Proof, headline, misprints};
+use crate::app::import_logs::view::verdict::{Proof, headline, misprints, recorder_notes};
 use crate::app::node_table::view::variables::StateTable;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::timeline::view::Reigns;
@@ -255,7 +255,7 @@ impl Traced {
     #[must_use]
     pub fn summary(&self) -> String {
         let notes = self.import.sections.get(self.section).map(report::notes).unwrap_or_default();
-        [vec![report::summary(&self.import)], notes].concat().join(" ")
+        [vec![report::summary(&self.import)], notes, recorder_notes(&self.import)].concat().join(" ")
     }
 
     #[must_use]

@@ -4,7 +4,7 @@ use super::citation::{Citation, place};
 use super::duration::{Side, bound_us, duration};
 use super::findings::{Finding, HintRow};
 use super::replay::{node_name, trace_words};
-use super::verdict::{headline, misprints};
+use super::verdict::{headline, misprints, recorder_notes};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
@@ -267,7 +267,7 @@ pub fn report(import: &Import) -> Vec<SectionReport> {
             violations: verdict.total,
             hints: verdict.hints.iter().map(|it| HintRow::new(import, trace, it)).collect(),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
-            notes: [notes(section), misprints(&verdict.suspicions)].concat(),
+            notes: [notes(section), misprints(&verdict.suspicions), recorder_notes(import)].concat(),
             columns: columns(trace),
         }
     };

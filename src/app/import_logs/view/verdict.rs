@@ -11,7 +11,7 @@ use crate::app::what_if::model::counterexample;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::link;
-use crate::trace::{Misprint, Replay, Section, Verdict, Violation, Wrong};
+use crate::trace::{Import, Misprint, Replay, Section, Verdict, Violation, Wrong};
 use std::rc::Rc;
 
 /// The result in a few words, such as "2 violations".
@@ -34,6 +34,10 @@ pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<S
         Misprint::KilledInstance => label!("trace-misprint-killed"),
     };
     misprints.into_iter().map(text).collect()
+}
+
+pub fn recorder_notes(import: &Import) -> Vec<String> {
+    import.recorder_notes.iter().map(|note| label!("trace-recorder-note", note = note.as_str())).collect()
 }
 
 /// The changed rule whose stored counterexample shows why the violated rule is needed for safety.

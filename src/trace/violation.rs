@@ -54,7 +54,7 @@ pub(crate) enum Detail {
         sent: Entry,
         known: Entry,
     },
-    /// Each follower's highest acknowledgement in the leader's term, and the term of the committed entry.
+    /// Each follower's highest acknowledgement in the leader's term (`u64::MAX` if unknown), and the entry's term.
     Acknowledged {
         indexes: Vec<(ReplicaId, u64)>,
         entry_term: Option<u32>,

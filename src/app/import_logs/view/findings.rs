@@ -140,8 +140,11 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
             let followers = (0..).map(ReplicaId).take(trace.names.len()).filter(|&id| id != fault.node);
             let acknowledged = followers.map(|id| {
                 let index = indexes.iter().find(|it| it.0 == id).map(|it| it.1).filter(|&index| index > 0);
-                let value = index
-                    .map_or_else(|| label!("trace-value-nothing"), |index| label!("trace-value-up-to", index = index));
+                let value = match index {
+                    None => label!("trace-value-nothing"),
+                    Some(u64::MAX) => label!("trace-unknown"),
+                    Some(index) => label!("trace-value-up-to", index = index),
+                };
                 (label!("trace-name-acknowledged", node = name(id)), value)
             });
             let own_term = term.map(|term| (label!("trace-name-leader-term"), term.to_string()));

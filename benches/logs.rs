@@ -55,12 +55,14 @@ mod native {
         let (term, call) = (id / 20 + 1, id % 20);
         let (leader, follower) = (term % 3, (term + 1 + call % 2) % 3);
         let index = 9 * (term - 1) + (call / 2).saturating_sub(1);
+        // A new leader knows only the commit index that its predecessor sent.
+        let commit = if call < 4 { index.saturating_sub(1) } else { index };
         let fields = format!(r#""index":{index},"log_term":{}"#, index.div_ceil(9));
         let fields = match (call < 2, stage < 2) {
             (true, true) => format!(r#""type":"vote",{fields}"#),
             (true, false) => r#""type":"vote_answer","ok":true"#.to_owned(),
             (false, true) => {
-                format!(r#""type":"append",{fields},"entries":[{term}],"commit":{}"#, index.saturating_sub(1))
+                format!(r#""type":"append",{fields},"entries":[{term}],"commit":{commit}"#)
             }
             (false, false) => format!(r#""type":"append_answer","ok":true,"index":{}"#, index + 1),
         };

@@ -9,9 +9,16 @@ use serde::{Deserialize, Serialize};
 /// What a line says about its call, beyond the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Tag {
-    pub id: u64,
+    id: u32,
     /// Whether the link was disabled when the request was sent.
-    pub is_cut: bool,
+    is_cut: bool,
+}
+
+impl Tag {
+    #[expect(clippy::cast_possible_truncation, reason = "32 bits tell the calls of one import apart")]
+    pub(super) const fn new(id: u64, is_cut: bool) -> Self {
+        Self { id: id as u32, is_cut }
+    }
 }
 
 /// The line of a call, in order.

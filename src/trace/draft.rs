@@ -59,6 +59,11 @@ impl Draft {
         self.alias.is_none() && !matches!(self.identity, Some(Identity::Cluster(_)))
     }
 
+    /// Whether its line counts as understood. A line that only gives a time or names the cluster does not.
+    pub(super) const fn is_counted(&self) -> bool {
+        !self.what.is_pause() && !matches!(self.identity, Some(Identity::Cluster(_)))
+    }
+
     /// Every node that the line names, except its own and those in `vote` and `leader`.
     pub(super) fn peers(&self) -> impl Iterator<Item = &String> {
         self.what.peer().into_iter().chain(self.voters.iter().flatten())

@@ -90,7 +90,7 @@ impl Cluster {
                     Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
                     _ => None,
                 };
-                *used_lines += usize::from(!record.draft.what.is_pause());
+                *used_lines += usize::from(record.draft.is_counted());
                 let Some(event) = nodes.event(record.line, record.draft, servers) else { continue };
                 if may_lack_end && has_cut_term(&event, &events[events.len() - stamps[file].len()..]) {
                     *used_lines -= 1;

@@ -76,11 +76,13 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
             term = now.term.or(term).filter(|_| *what != What::Note(Note::Gap));
         }
     }
+    let mut victories = BTreeMap::new();
     for (place, event) in all().rev() {
         if let What::Send(message) = &event.what {
             sends.entry(name(message)).and_modify(|sends| sends.push(place));
         }
         for milestone in milestones(event).filter(|_| !stays_in_term[place]) {
+            victories.extend((milestone.2 == Step::Won).then_some((milestone.1, place)));
             reached.entry(milestone).and_modify(|first| *first = Some(place));
         }
     }
@@ -88,7 +90,12 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     for (place, event) in all() {
         causes[place] = match &event.what {
             What::Receive(message) => sends.get_mut(&name(message)).and_then(Vec::pop),
-            _ => required_milestone(event).and_then(|milestone| *reached.get(&milestone)?),
+            _ => required_milestone(event).and_then(|milestone| {
+                // Without the leader's own line, its election still follows one of an earlier term at the same time.
+                let earlier = victories.range(..milestone.1).next_back().map(|(_, &place)| place);
+                let is_tied = |&earlier: &usize| milestone.2 == Step::Won && events[earlier].at_us == event.at_us;
+                reached.get(&milestone)?.or(earlier.filter(is_tied))
+            }),
         };
     }
     causes

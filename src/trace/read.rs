@@ -147,7 +147,7 @@ impl Importer {
             self.import.between_tests += 1;
             return Ok(());
         }
-        self.import.understood += 1;
+        self.import.understood += usize::from(readings.iter().any(|reading| reading.draft.is_counted()));
         for reading in readings {
             let is_known_system = reading.format.is_known_system();
             let entry = Entry {

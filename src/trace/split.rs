@@ -157,7 +157,7 @@ impl Splitter {
         }
         part.records = postcard::to_extend(record, std::mem::take(&mut part.records)).expect("records are plain data");
         part.length += 1;
-        part.statements += usize::from(!record.draft.what.is_pause());
+        part.statements += usize::from(record.draft.is_counted());
         Limit::Sections.check(self.parts.len())
     }
 

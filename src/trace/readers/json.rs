@@ -190,7 +190,7 @@ impl Object<'_> {
     /// An `id` that is not a number belongs to the program, like any other extra field.
     fn tag(&self) -> Option<Tag> {
         let id = integer(self.get("message")?.get("id")?)?;
-        Some(Tag { id, is_cut: self.get("cut").and_then(boolean).unwrap_or(false) })
+        Some(Tag::new(id, self.get("cut").and_then(boolean).unwrap_or(false)))
     }
 
     /// Rejects a field that differs from a known one only in case or in the order of its letters.

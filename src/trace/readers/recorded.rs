@@ -69,7 +69,7 @@ pub(super) fn read(text: &str) -> Option<(String, Draft)> {
         wire::Event::Receive => What::Receive(message(from?, node)),
         _ => return None,
     };
-    let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(Tag { id, is_cut: cut }));
+    let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(Tag::new(id, cut)));
     let draft = Draft { node: node.to_string(), time, what, call, ..Draft::default() };
     Some((group.map(|group| format!("group {group}")).unwrap_or_default(), draft))
 }

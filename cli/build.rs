@@ -61,7 +61,7 @@ fn build(out: &Path) -> Result<Site> {
     let compiler = Compiler {
         cargo: Box::new(cargo),
         target_dir: env::var_os("RAFTWERK_WASM_TARGET_DIR").map_or_else(|| out.join("target"), PathBuf::from),
-        profile: if env::var("PROFILE")? == "release" { "release" } else { "quick" },
+        profile: if env::var("PROFILE")? == "release" { "web" } else { "quick" },
     };
     let mut site = assemble(Path::new(".."), |binary| compiler.binary(binary))?;
     site.enable_offline()?;

@@ -30,7 +30,7 @@ pub struct Compiler {
     pub cargo: Box<dyn Fn() -> Command + Send + Sync>,
     /// Cargo's target directory, as an absolute path.
     pub target_dir: PathBuf,
-    /// `quick` or `release`.
+    /// `quick` or `web`.
     pub profile: &'static str,
 }
 
@@ -70,7 +70,7 @@ impl Compiler {
                 .typescript(typescript)
                 .omit_default_module_path(false)
                 .demangle(false)
-                .remove_name_section(self.profile == "release")
+                .remove_name_section(self.profile == "web")
                 .generate(&output)?;
             fs_err::write(stamp, modified)?;
         }

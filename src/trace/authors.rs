@@ -73,9 +73,11 @@ impl<'a> Authors<'a> {
         let sources = Sources::new(parts);
         let servers = Servers::new(parts, &sources);
         let (mut all, mut by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        let names_all_authors = parts.iter().all(|part| part.introductions.is_some());
         for part in parts {
             let mut streams = BTreeMap::<_, Stream>::new();
-            for Record { line, origin, draft, may_lack_start, .. } in part.records() {
+            for Record { line, origin, draft, may_lack_start, .. } in part.records().take_while(|_| !names_all_authors)
+            {
                 let stream = streams.entry(origin).or_default();
                 stream.is_raft |= draft.role.is_some();
                 stream.follow_role(&draft);
@@ -125,7 +127,7 @@ impl<'a> Authors<'a> {
     fn attempts(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
         let (part, is_excerpt) = (&self.parts[file], self.by_source.is_empty());
         part.records().filter_map(move |mut record| {
-            let (stream, draft) = (&self.streams[file][record.origin], &mut record.draft);
+            let draft = &mut record.draft;
             if !draft.node.is_empty() {
                 // etcd's IDs have about 16 digits; shorter names may really end in one another.
                 let completes = |id: &String| id.len() > draft.node.len().max(12) && id.ends_with(&draft.node);
@@ -135,6 +137,7 @@ impl<'a> Authors<'a> {
                 }
                 return (!is_cut).then_some(record);
             }
+            let stream = &self.streams[file][record.origin];
             let is_banner = draft.alias.as_ref().is_some_and(|alias| alias.is_banner)
                 || matches!(draft.what, What::Start | What::Note(Note::NewServer | Note::Timeout { .. }));
             let stands_alone = match draft.what {

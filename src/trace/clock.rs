@@ -1,6 +1,6 @@
 //! Puts the timestamps of several files on one axis, and formats times on that axis.
 
-use super::timestamp::{DAY_US, SECOND_US, Scale, Stamp};
+use super::timestamp::{DAY_US, MINUTE_US, SECOND_US, Scale, Stamp};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
@@ -56,7 +56,7 @@ impl Clock {
     /// `UTC` or `UTC+02:00`, if the log states a zone.
     #[must_use]
     pub fn zone(self) -> Option<String> {
-        let minutes = self.0.offset_s? / 60;
+        let minutes = self.0.offset_min?;
         let (sign, size) = (if minutes < 0 { '-' } else { '+' }, minutes.abs());
         Some(if size == 0 { "UTC".into() } else { format!("UTC{sign}{:02}:{:02}", size / 60, size % 60) })
     }
@@ -77,11 +77,11 @@ pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
     let all = || files.iter().flatten().flatten();
     let scale = all().map(|stamp| stamp.scale).max()?;
     let reference_us = all().find(|stamp| stamp.scale == scale)?.local_us;
-    let offset_s = all().filter_map(|stamp| stamp.offset_s).reduce(|one, other| if one == other { one } else { 0 });
+    let offset_min = all().filter_map(|stamp| stamp.offset_min).reduce(|one, other| if one == other { one } else { 0 });
     let is_coarse = all().filter(|stamp| stamp.is_coarse).count() * 4 > all().count();
     let convert = |stamp: Stamp, previous_us: i64| {
-        let shift_s = offset_s.zip(stamp.offset_s).map_or(0, |(common, own)| common - own);
-        let us = stamp.local_us + i64::from(shift_s) * SECOND_US;
+        let shift_min = offset_min.zip(stamp.offset_min).map_or(0, |(common, own)| common - own);
+        let us = stamp.local_us + i64::from(shift_min) * MINUTE_US;
         match stamp.scale {
             Scale::MonthAndDay => in_nearest_year(us, previous_us),
             Scale::TimeOfDay => Some(us + (previous_us - us + DAY_US / 2).div_euclid(DAY_US) * DAY_US),
@@ -101,6 +101,6 @@ pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
     }
     let earliest_us = *times.iter().min()?;
     let local_us = earliest_us - if is_coarse { earliest_us.rem_euclid(SECOND_US) } else { 0 };
-    let clock = Clock(Stamp { scale, local_us, offset_s, is_coarse });
+    let clock = Clock(Stamp { scale, local_us, offset_min, is_coarse });
     Some((clock, times.into_iter().map(|us| us.abs_diff(local_us)).collect()))
 }

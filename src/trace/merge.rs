@@ -26,7 +26,6 @@ struct Cluster {
     events: Vec<Event>,
     /// The times of the events, by file.
     stamps: Vec<Vec<Option<Stamp>>>,
-    by_node_and_file: Vec<Vec<Vec<usize>>>,
     /// The events that belong to a call with an id.
     tags: Vec<(u32, Tag)>,
     has_passed: Option<bool>,
@@ -66,7 +65,10 @@ impl Cluster {
     fn collect(parts: &[Part], authors: &Authors<'_>, clusters: &Clusters, number: usize) -> Result<Self, ReadError> {
         let records = |file| authors.records(file).filter(|record| clusters.of(&record.draft.node) == number);
         let (files, servers) = (parts.len(), &authors.servers);
-        let nodes = Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.draft), servers)?;
+        let nodes = match parts.iter().map(|part| part.introductions.clone()).collect::<Option<Vec<_>>>() {
+            Some(introductions) => Nodes::new(Format::Lines, introductions.into_iter().flatten(), servers)?,
+            None => Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.draft), servers)?,
+        };
         let capacity =
             parts.iter().map(|part| part.statements).sum::<usize>() / clusters.count() + files * nodes.names.len();
         let titles =
@@ -75,14 +77,13 @@ impl Cluster {
             title: titles.collect::<Vec<_>>().join(", "),
             events: Vec::with_capacity(capacity),
             stamps: vec![Vec::new(); files],
-            by_node_and_file: vec![vec![Vec::new(); files]; nodes.names.len()],
             tags: Vec::new(),
             has_passed: parts.iter().filter_map(|part| part.has_passed).min(),
             directories: BTreeMap::new(),
             used_lines: 0,
             nodes,
         };
-        let Self { nodes, events, stamps, by_node_and_file, tags, directories, used_lines, .. } = &mut cluster;
+        let Self { nodes, events, stamps, tags, directories, used_lines, .. } = &mut cluster;
         for file in 0..files {
             for record in records(file) {
                 let (stamp, tag, may_lack_end) = (record.draft.time, record.draft.call, record.may_lack_end);
@@ -97,7 +98,6 @@ impl Cluster {
                     continue;
                 }
                 directories.extend(directory);
-                by_node_and_file[event.node.index()][file].push(events.len());
                 stamps[file].push(stamp);
                 tags.extend(u32::try_from(events.len()).ok().zip(tag));
                 events.push(event);
@@ -107,13 +107,18 @@ impl Cluster {
     }
 
     fn sections(self, format: Format) -> Vec<Section> {
-        let Self { title, nodes, mut events, stamps, by_node_and_file, mut tags, has_passed, directories, .. } = self;
+        let Self { title, nodes, mut events, stamps, mut tags, has_passed, directories, .. } = self;
         let clock = align(&stamps).map(|(clock, times)| {
             events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
             clock
         });
         let files = stamps.len();
-        drop(stamps);
+        let lengths: Vec<usize> = stamps.into_iter().map(|file| file.len()).collect();
+        let mut by_node_and_file = vec![vec![Vec::new(); files]; nodes.names.len()];
+        let file_of_each = lengths.into_iter().enumerate().flat_map(|(file, length)| std::iter::repeat_n(file, length));
+        for (place, (event, file)) in events.iter().zip(file_of_each).enumerate() {
+            by_node_and_file[event.node.index()][file].push(place);
+        }
         let mut sequences = Vec::new();
         for mut files in by_node_and_file {
             infer::drop_announcements(&events, &mut files);

@@ -9,7 +9,7 @@ use super::line::What;
 use super::partition::Partition;
 use super::sources::Sources;
 use super::split::Part;
-use super::timestamp::{SECOND_US, Stamp};
+use super::timestamp::{MINUTE_US, SECOND_US, Stamp};
 use crate::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +48,7 @@ pub(super) struct Servers {
 }
 
 fn time_us(time: Option<Stamp>) -> i64 {
-    time.map_or(0, |time| time.local_us - i64::from(time.offset_s.unwrap_or(0)) * SECOND_US)
+    time.map_or(0, |time| time.local_us - i64::from(time.offset_min.unwrap_or(0)) * MINUTE_US)
 }
 
 impl Servers {

@@ -31,6 +31,9 @@ pub(super) struct Part {
     is_test_output: bool,
     pub has_passed: Option<bool>,
     nodes: BTreeSet<String>,
+    /// If all records are JSON lines, which name their own node: those that name any node for the first time.
+    pub introductions: Option<Vec<Draft>>,
+    named: BTreeSet<String>,
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
     records: Vec<u8>,
     length: usize,
@@ -39,6 +42,18 @@ pub(super) struct Part {
 }
 
 impl Part {
+    /// Saves two passes over the records, which take most of the time of a long recording.
+    fn note_names(&mut self, format: Format, draft: &Draft) {
+        self.introductions.take_if(|_| format != Format::Lines || self.named.len() > usize::from(REPLICAS_MAX));
+        let Some(introductions) = &mut self.introductions else { return };
+        // In these two fields, 0 may mean "none".
+        let chosen = draft.leader.iter().chain(draft.vote.iter().flatten()).filter(|name| *name != "0");
+        let names = draft.peers().chain([&draft.node]).chain(chosen);
+        let new: Vec<String> = names.filter(|&name| !self.named.contains(name)).cloned().collect();
+        introductions.extend((!new.is_empty()).then(|| draft.clone()));
+        self.named.extend(new);
+    }
+
     pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
         let mut rest = self.records.as_slice();
         (0..self.length).map(move |_| {
@@ -142,6 +157,8 @@ impl Splitter {
                 is_test_output: file.phase != Phase::NoHeader,
                 has_passed: None,
                 nodes: BTreeSet::new(),
+                introductions: Some(Vec::new()),
+                named: BTreeSet::new(),
                 records: Vec::new(),
                 length: 0,
                 statements: 0,
@@ -155,6 +172,7 @@ impl Splitter {
             self.has_too_many_nodes |=
                 !matches!(format, Format::Kafka | Format::Hashicorp) && part.nodes.len() > usize::from(REPLICAS_MAX);
         }
+        part.note_names(format, &record.draft);
         part.records = postcard::to_extend(record, std::mem::take(&mut part.records)).expect("records are plain data");
         part.length += 1;
         part.statements += usize::from(record.draft.is_counted());

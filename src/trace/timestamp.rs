@@ -7,6 +7,7 @@ use regex::Captures;
 use serde::{Deserialize, Serialize};
 
 pub(super) const SECOND_US: i64 = 1_000_000;
+pub(super) const MINUTE_US: i64 = 60 * SECOND_US;
 pub(super) const DAY_US: i64 = 86_400 * SECOND_US;
 /// The year of dates that have none. It is a leap year, so that every date exists.
 const PLACEHOLDER_YEAR: i16 = 2000;
@@ -26,7 +27,8 @@ pub(super) struct Stamp {
     pub scale: Scale,
     /// The clock's reading in its own zone, since 1970 or since an arbitrary start.
     pub local_us: i64,
-    pub offset_s: Option<i32>,
+    /// The zone's offset from UTC.
+    pub offset_min: Option<i16>,
     /// Whether the clock shows whole seconds only.
     pub is_coarse: bool,
 }
@@ -38,9 +40,9 @@ impl Stamp {
         let units = [unit_us, 1e3, 1.0, 1e-3];
         let unix_us = units.into_iter().map(|unit_us| number * unit_us).find(|us| (1e15..5e15).contains(us));
         let us = Some(unix_us.unwrap_or(number * unit_us).round()).filter(|us| us.abs() < 1e18)?;
-        let (scale, offset_s) = if unix_us.is_some() { (Scale::Date, Some(0)) } else { (Scale::Elapsed, None) };
+        let (scale, offset_min) = if unix_us.is_some() { (Scale::Date, Some(0)) } else { (Scale::Elapsed, None) };
         #[expect(clippy::cast_possible_truncation, reason = "the range was checked")]
-        Some(Self { scale, local_us: us as i64, offset_s, is_coarse: false })
+        Some(Self { scale, local_us: us as i64, offset_min, is_coarse: false })
     }
 }
 
@@ -71,13 +73,13 @@ fn stamp(found: &Captures<'_>) -> Option<Stamp> {
     let nanoseconds = fraction.fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
     let time = Time::new(number(9)?, number(10)?, number(11)?.min(59), nanoseconds).ok()?;
     let offset = || {
-        let seconds = i32::from(number(15).filter(|&hours| hours <= 14)?) * 3600 + i32::from(number(16)?) * 60;
-        Some(if text(14)? == "-" { -seconds } else { seconds })
+        let minutes = i16::from(number(15).filter(|&hours| hours <= 14)?) * 60 + i16::from(number(16)?);
+        Some(if text(14)? == "-" { -minutes } else { minutes })
     };
     Some(Stamp {
         scale,
         local_us: Offset::UTC.to_timestamp(date.to_datetime(time)).ok()?.as_microsecond(),
-        offset_s: text(13).map(|_| 0).or_else(offset),
+        offset_min: text(13).map(|_| 0).or_else(offset),
         is_coarse: text(12).is_none(),
     })
 }
@@ -85,7 +87,7 @@ fn stamp(found: &Captures<'_>) -> Option<Stamp> {
 /// The most informative timestamp in a text. Of equal ones the last wins: it is the program's, not the collector's.
 pub(super) fn find(text: &str) -> Option<Stamp> {
     let stamps = STAMP.captures_iter(text).take(3).filter_map(|found| stamp(&found));
-    stamps.max_by_key(|stamp| (stamp.scale, stamp.offset_s.is_some(), !stamp.is_coarse))
+    stamps.max_by_key(|stamp| (stamp.scale, stamp.offset_min.is_some(), !stamp.is_coarse))
 }
 
 /// A field that holds only a time: a timestamp, or a number of units.

@@ -59,7 +59,15 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
     step("building the page (release)", || {
         // `--offline` stops Trunk from downloading its own tools, but it applies to Cargo too.
         run(cargo().args(["fetch", "--locked", "--quiet"]))?;
-        run(toolchain.command("trunk", false).args(["build", "--release", "--offline", "--log", "warn"]))
+        run(toolchain.command("trunk", false).args([
+            "build",
+            "--release",
+            "--cargo-profile",
+            "web",
+            "--offline",
+            "--log",
+            "warn",
+        ]))
     })?;
     step("minifying and compressing the page", || {
         let names = Site::read(&dist)?.files.into_keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
@@ -81,7 +89,7 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
 
 /// Builds the npm package into `pkg/`.
 pub(crate) fn package(quick: bool) -> Result<()> {
-    let compiler = compiler(if quick { "quick" } else { "release" })?;
+    let compiler = compiler(if quick { "quick" } else { "web" })?;
     step(&format!("building the npm package ({})", compiler.profile), || {
         let mut package = compiler.library("api,page-dependencies")?;
         for (name, content) in Site::read(&root().join("package"))?.files {

@@ -84,11 +84,11 @@ impl<'a> Fields<'a> {
     /// The collector's time. One without a zone is in that of the person who exported it, and is not used.
     fn time(&self) -> Option<jiff::Timestamp> {
         self.named(&TIME_FIELDS).find_map(|value| {
-            let Stamp { local_us, offset_s, .. } = match value {
+            let Stamp { local_us, offset_min, .. } = match value {
                 Value::String(text) => timestamp::parse(text, 1e6)?,
                 number => Stamp::from_number(number.as_f64()?, 1e6)?,
             };
-            jiff::Timestamp::from_microsecond(local_us - i64::from(offset_s?) * 1_000_000).ok()
+            jiff::Timestamp::from_microsecond(local_us - i64::from(offset_min?) * timestamp::MINUTE_US).ok()
         })
     }
 

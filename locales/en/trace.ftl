@@ -237,7 +237,7 @@ trace-state-at = Nodes at the violation ({ $line })
 trace-cited-lines = The cited lines
 trace-later-violations = Later violations
 trace-later-violations-note = They may follow from the first one.
-trace-violation-group = { $count } × { $rule }
+trace-violation-group = { $rule } ({ $count })
 trace-name-rule = Rule
 trace-name-handler = Where to look
 trace-name-candidate-entry = Candidate’s last entry
@@ -284,10 +284,10 @@ trace-handler-apply = The loop that applies committed entries
 ## Hints and notes
 
 trace-hints = Hints
-trace-hint-refusals = { $node } rejects { $count } consecutive AppendEntries from { $leader } in term { $term }, for { $seconds } s until the run ends.
+trace-hint-refusals = { $node } rejects { $count } consecutive AppendEntries from { $leader } in term { $term }, for { $seconds } seconds until the run ends.
 trace-hint-refusals-index = The last one has prevLogIndex { $index }.
 trace-hint-refusals-advice = Check how the leader lowers nextIndex after a rejection.
-trace-hint-never-campaigns = { $node } rejects vote requests in { $terms } terms over { $seconds } s, and never starts an election itself.
+trace-hint-never-campaigns = { $node } rejects vote requests in { $terms } terms over { $seconds } seconds, and never starts an election itself.
 trace-hint-never-campaigns-advice = Check that the election timer is not reset when a vote is rejected, or when only the term changes.
 trace-recorder-note = The recorder reports: { $note }.
 trace-misprint-placeholder = The printed log includes the placeholder at index 0, so it was read as one entry shorter.

@@ -229,8 +229,9 @@ trace-verdict-failed-with = { $count ->
         [one] 1 violation
        *[other] { $count } violations
     }, and the test failed
+trace-verdict-partial = Some rules could not be checked; see the list below.
 trace-test-failed = failed
-trace-counterexample = Simulate what this breaks (new tab)
+trace-counterexample = Simulate a counterexample (new tab)
 trace-replay-violation = Show in the replay
 trace-state-before = Nodes before the violation ({ $line })
 trace-state-at = Nodes at the violation ({ $line })
@@ -338,7 +339,7 @@ trace-no-match = No line matches.
 trace-more-matches = Only the first { $count } matches are listed.
 trace-partial-search = From { $line } onward, only Raft-related lines are searched.
 trace-unknown-legend = ? means that the log files do not record the value.
-trace-recorded-legend = Each row shows what the node’s messages prove; it may be further ahead. ? means unknown.
+trace-recorded-legend = Each row shows what a correct node would have after its messages; it may be further ahead. ? means unknown.
 trace-position = Event { $number }
 
 ## Errors

@@ -193,8 +193,9 @@ trace-verdict-none = 未发现违规
 trace-verdict-failed = 测试失败，但未发现违规
 trace-verdict-passed = 测试通过，但有 { $count } 处违规
 trace-verdict-failed-with = 测试失败，有 { $count } 处违规
+trace-verdict-partial = 部分规则无法检查，见下方列表。
 trace-test-failed = 失败
-trace-counterexample = 模拟其后果（新标签页）
+trace-counterexample = 模拟一个反例（新标签页）
 trace-replay-violation = 在回放中查看
 trace-state-before = { $line } 之前的节点状态
 trace-state-at = { $line } 处的节点状态
@@ -296,7 +297,7 @@ trace-no-match = 没有匹配的行。
 trace-more-matches = 只列出前 { $count } 个匹配。
 trace-partial-search = 从 { $line } 起只搜索与 Raft 有关的行。
 trace-unknown-legend = 问号表示日志中没有该值。
-trace-recorded-legend = 每行是该节点的消息所能证明的状态，实际状态可能更新。? 表示未知。
+trace-recorded-legend = 每行是正确的节点在这些消息之后应有的状态，实际状态可能更新。? 表示未知。
 trace-position = 事件 { $number }
 
 ## Errors

@@ -476,9 +476,10 @@ impl Judge {
 
     /// A node answers.
     fn answer(&mut self, id: ReplicaId, message: &Message, term: Option<u32>) {
-        let to = message.to;
+        // No election has term 0, so a response with it has left its term unset.
+        let (to, term) = (message.to, message.term.filter(|&term| term > 0).or(term));
         match (message.kind, message.ok) {
-            (Kind::Vote, Some(ok)) if to != id => self.answer_vote(id, message, ok, message.term.or(term)),
+            (Kind::Vote, Some(ok)) if to != id => self.answer_vote(id, message, ok, term),
             (Kind::Append, Some(true)) => {
                 let mind = &mut self.minds[id.index()];
                 let Some((append, lacked, _)) = mind.appended.remove(&to.0) else { return };

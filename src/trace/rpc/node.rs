@@ -72,6 +72,8 @@ pub(super) struct Node {
 #[derive(Clone, Copy, Debug, Default)]
 struct Shown {
     is_down: bool,
+    /// The term before its last crash, which a correct node has persisted.
+    stored_term: u32,
     role: Option<RoleKind>,
     voted: Option<(u32, ReplicaId)>,
     leader: Option<(u32, ReplicaId)>,
@@ -131,6 +133,7 @@ impl Node {
     fn lose_track(&mut self, term: u32) {
         self.log.forget_from(0);
         self.log_term = self.log_term.max(term);
+        self.leader_term = self.leader_term.max(self.log_term);
         self.log.allow_term(self.log_term);
     }
 
@@ -165,8 +168,9 @@ impl Node {
             self.lose_track(self.leader_term);
         }
         self.log.crash();
+        let stored_term = self.shown.stored_term.max(self.floor.term);
         self.floor = self.durable_floor;
-        self.shown = Shown { is_down: true, voted: self.shown.voted, ..Shown::default() };
+        self.shown = Shown { is_down: true, stored_term, voted: self.shown.voted, ..Shown::default() };
     }
 
     pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
@@ -308,9 +312,9 @@ impl Node {
 
     /// Copies its role, term, vote and commit index for display.
     pub(super) fn show(&self, mind: &mut Mind, is_complete: bool) {
-        let Shown { is_down, role, voted, leader, commit } = self.shown;
+        let Shown { is_down, stored_term, role, voted, leader, commit } = self.shown;
         (mind.is_down, mind.role, mind.voted, mind.leader, mind.commit) = (is_down, role, voted, leader, commit);
-        mind.term = (self.floor.term > 0 || is_complete).then_some(self.floor.term);
+        mind.term = Some(self.floor.term.max(stored_term)).filter(|&term| term > 0 || is_complete);
         mind.granted = if self.election.0 == self.floor.term { self.election.1 } else { ReplicaSet::default() };
     }
 

@@ -11,8 +11,8 @@ use crate::trace::mind::Mind;
 #[derive(Clone, Debug)]
 pub(in crate::trace) struct Observer {
     pub(super) nodes: Vec<Node>,
-    /// Whether the trace shows the handlers. Otherwise a log can change unnoticed.
-    shows_handlers: bool,
+    /// For each node, the first event from which the trace shows its handlers. Before that, its log can change unnoticed.
+    visible_from: Vec<usize>,
     /// Whether the trace has all messages of a cluster with fixed members, from its first start.
     pub(super) is_complete: bool,
 }
@@ -33,6 +33,7 @@ impl Observer {
     pub(in crate::trace) fn new(nodes: usize, events: &[Event], calls: &Calls) -> Self {
         let (mut lines_by_stage, mut authors) = ([0_usize; 4], ReplicaSet::default());
         let (mut has_all_lines, mut skips_handlers) = (starts_at_beginning(events), false);
+        let mut visible_from = vec![0; nodes];
         for (position, event) in events.iter().enumerate() {
             authors.insert(event.node);
             has_all_lines &= event.what != What::Note(Note::Gap) && event.now.voters.is_none();
@@ -42,12 +43,17 @@ impl Observer {
             // The request of a killed instance is handled although its line was dropped.
             let is_linked = own <= Stage::HandlerStart || previous.is_some_and(|it| it as u8 + 1 == own as u8);
             has_all_lines &= calls.has_id(position) && is_linked;
+            if own == Stage::HandlerEnd && !is_linked {
+                visible_from[event.node.index()] = position + 1;
+            }
             skips_handlers |= own == Stage::Response && previous == Some(Stage::Request);
         }
-        let shows_handlers = lines_by_stage[Stage::HandlerStart as usize] > 0 && !skips_handlers;
+        if skips_handlers || lines_by_stage[Stage::HandlerStart as usize] == 0 {
+            visible_from.fill(usize::MAX);
+        }
         let is_complete = has_all_lines && !lines_by_stage.contains(&0) && authors.len() as usize == nodes;
         let log = if is_complete { KnownLog::empty() } else { KnownLog::UNKNOWN };
-        Self { nodes: vec![Node::new(log); nodes], shows_handlers, is_complete }
+        Self { nodes: vec![Node::new(log); nodes], visible_from, is_complete }
     }
 
     pub(in crate::trace) fn observe(&mut self, events: &[Event], calls: &Calls, position: usize) {
@@ -71,7 +77,7 @@ impl Observer {
             (Stage::Response, _, Some((_, request))) => node.receive_response(message, request, position, nodes),
             (Stage::Request | Stage::Response, ..) => {}
         }
-        if !self.shows_handlers {
+        if position < self.visible_from[event.node.index()] {
             node.log = KnownLog::UNKNOWN;
         }
     }

@@ -115,6 +115,13 @@ fn ids_that_do_not_pair_requests_with_responses_are_ignored() {
 }
 
 #[test]
+fn a_grant_with_term_0_has_an_unknown_term() {
+    let grant =
+        |to| format!(r#"{{"node":0,"event":"send","message":{{"type":"vote_answer","to":{to},"term":0,"ok":true}}}}"#);
+    assert_eq!(codes(&[&grant(1), &grant(2)]), [""; 0]);
+}
+
+#[test]
 fn a_role_that_is_a_quoted_number_is_explained() {
     let import = text("{\"node\":1,\"term\":1}\n{\"node\":1,\"role\":'\\x02',\"term\":1}");
     assert!(import.rejections().next().unwrap().why.contains("%q"));

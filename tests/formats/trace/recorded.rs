@@ -28,7 +28,8 @@ fn assert_clean(report: &SectionReport, run: &str) {
 #[test]
 fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_crashes() {
     let (mut complete, mut with_snapshots) = (0, 0);
-    for seed in seeds(40) {
+    // The excerpt of seed 100 starts within a handler whose response has no term.
+    for seed in seeds(40).chain([100]) {
         let lines = Recording::new(seed, "", STEPS).lines(true);
         let report = check(&lines);
         assert_clean(&report, &format!("seed {seed}"));

@@ -161,6 +161,9 @@ pub fn verdict(traced: &Traced, replay: &Replay, on: &On) -> Html {
             if let Some((finding, proof)) = traced.findings.first().zip(traced.proof()) {
                 { first(traced, replay, finding, proof, on) }
             }
+            if traced.findings.is_empty() && !traced.unchecked().is_empty() {
+                <p class="note">{ label!("trace-verdict-partial") }</p>
+            }
             { hints(traced, replay, on) }
             { others(traced, replay, on) }
         </>

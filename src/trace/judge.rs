@@ -2,9 +2,9 @@
 //!
 //! A fault is certain, or it is none: what was not printed is never held against a node, and what the paper leaves open is no fault.
 
+use super::detail::{Detail, Entry};
 use super::line::{Event, Kind, Known, Message, Note, What};
 use super::mind::{Heard, Mind};
-use super::violation::{Detail, Entry};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

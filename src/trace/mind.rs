@@ -1,7 +1,7 @@
 //! What is known of a node, from what was printed so far.
 
+use super::detail::Instead;
 use super::line::{Kind, Known, Message};
-use super::violation::Instead;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
 

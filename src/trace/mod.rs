@@ -24,6 +24,7 @@ mod clock;
 mod clusters;
 mod coverage;
 mod decode;
+mod detail;
 mod draft;
 mod elections;
 mod error;
@@ -70,6 +71,7 @@ pub use read::{Importer, read};
 pub use replay::{Flying, Replay, Turn};
 
 pub(crate) use calls::Calls;
+pub(crate) use detail::{Detail, Entry, Instead};
 pub(crate) use printing::Misprint;
 pub(crate) use verdict::{Verdict, main_section};
-pub(crate) use violation::{Detail, Entry, Hint, Instead, Stall, Violation};
+pub(crate) use violation::{Hint, Stall, Violation};

@@ -11,13 +11,14 @@ use std::path::PathBuf;
 pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Files that are copied into the npm package unchanged.
-const PACKAGE_TEXTS: [&str; 10] = [
+const PACKAGE_TEXTS: [&str; 11] = [
     "LICENSE-MIT",
     "LICENSE-APACHE",
     "CHANGELOG.md",
     "docs/api.md",
     "docs/embed.md",
     "docs/examples.md",
+    "docs/own-raft.md",
     "docs/raft.md",
     "docs/scenario.schema.json",
     "docs/trace.schema.json",

@@ -1,6 +1,6 @@
 //! The elections of a trace that has messages but no roles. A leader shows itself by its first request in a term.
 
-use super::{Cause, Election, Interval};
+use super::election::{Cause, Election, Interval};
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Stage, stage};
 use crate::trace::import::{Format, Trace};

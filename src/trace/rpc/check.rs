@@ -4,9 +4,10 @@ use super::node::Node;
 use super::observer::Observer;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::detail::{Detail, Entry};
 use crate::trace::judge::{Fault, Wrong};
 use crate::trace::line::{Event, Kind, Message};
-use crate::trace::violation::{Detail, Entry, Violation};
+use crate::trace::violation::Violation;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry that a leader has sent, and then declared committed.

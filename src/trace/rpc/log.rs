@@ -1,7 +1,7 @@
 //! What the messages prove about one node's log: a range of entries that it has, and bounds on the rest.
 
+use crate::trace::detail::{Entry, Instead};
 use crate::trace::line::Message;
-use crate::trace::violation::{Entry, Instead};
 
 /// The entries that an append request names: the one before the new ones, and the new ones.
 #[derive(Clone, Copy)]

@@ -3,9 +3,9 @@
 use super::log::{KnownLog, Slice};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::calls::stage;
+use crate::trace::detail::Entry;
 use crate::trace::line::{Event, Kind, Message};
 use crate::trace::mind::{ENTRIES, Mind};
-use crate::trace::violation::Entry;
 use std::collections::BTreeMap;
 
 /// The most unfinished handlers that are tracked on a node. A trace without responses would otherwise keep them all.

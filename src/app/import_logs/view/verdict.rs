@@ -7,7 +7,7 @@ use super::proof::{Step, steps};
 use super::table::proof_table;
 use crate::app::node_table::view::table::NodeTable;
 use crate::app::node_table::view::variables::StateTable;
-use crate::app::what_if::model::counterexample;
+use crate::app::what_if::view::counterexample;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::link;

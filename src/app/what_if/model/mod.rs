@@ -1,7 +1,6 @@
 //! State and update logic.
 
 pub mod choice;
-pub mod counterexample;
 pub mod form;
 pub mod state;
 pub mod task;

@@ -1,8 +1,8 @@
 //! The work that *What if?* gives to the worker, and the worker's reports. Both travel as JSON.
 
 use super::choice::Choice;
-use super::counterexample;
 use crate::app::find_violation::model::search::{self, shrink};
+use crate::app::what_if::view::counterexample;
 use crate::experiment::{Design, Report, Study, Trial};
 use crate::hunt::Hunt;
 use crate::raft::{ProtocolSettings, QUORUM, Quorum};

@@ -1,4 +1,5 @@
 //! Projections of the results.
 
 pub mod chart;
+pub mod counterexample;
 pub mod wording;

@@ -188,7 +188,7 @@ trace-fault-apply-early = { $node } applies the entry at index { $index }, but i
 trace-fault-voted-then-campaigned = { $node } votes for itself in term { $term }, but has already voted for { $first }.
 trace-fault-campaigned-then-voted = { $node } votes for { $second } in term { $term }, but has already voted for itself.
 trace-fault-older-entry = { $node } votes for { $peer }, whose last entry ({ $candidate }) is less up-to-date than an entry in its own log ({ $voter }).
-trace-fault-second-sender = { $node } acts as the leader of term { $term }, but { $peer } has already done so.
+trace-fault-second-sender = { $node } acts as the leader of term { $term }, but { $peer } has already acted as its leader.
 trace-fault-old-candidate = { $node } has reached term { $term }, but grants a vote for term { $old }.
 trace-fault-old-heartbeat = { $node } has reached term { $term }, but accepts a heartbeat from the leader of term { $old }.
 trace-fault-old-request = { $node } has reached term { $term }, but accepts { $rpc } from the leader of term { $old }.
@@ -313,6 +313,8 @@ trace-recorder-run = Run your tests, and import run.log.
 trace-choose = Choose files
 trace-example = Show an example
 trace-title = Imported logs
+trace-violations = Violations
+trace-no-violation = No violations were found in the log files.
 trace-violation-count = { $count ->
         [one] 1 violation
        *[other] { $count } violations

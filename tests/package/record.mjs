@@ -25,6 +25,7 @@ const COMMANDS = [
   ["hunt --seconds 0", "", typesOnly],
   ["hunt --off compare_logs --seed 1 --seconds 600", "", typesOnly],
   ["hunt --all --seconds 0", "", withoutProse],
+  ["recorder cli/recorder", "", withoutProse],
   ["serve --port 0 --no-open", "", typesOnly],
   ["site public", "", typesOnly],
 ];

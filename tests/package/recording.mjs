@@ -16,7 +16,10 @@ const mapValues = (object, change) => Object.fromEntries(Object.entries(object).
 const scalar = (value) => (typeof value === "bigint" ? `${value}n` : value);
 
 /** The fields that hold sentences; see "Stable keys and values" in docs/api.md. */
-const PROSE = new Set(["act", "cause_text", "message", "notes", "notice", "reference", "rule", "text", "why", "without"]);
+const PROSE = new Set([
+  "act", "advice", "cause_text", "evidence_text", "handler", "message", "notes", "notice", "reference", "rule", "text", "why",
+  "without",
+]);
 
 /** Whether an object is a message, a client request or a log entry, whose `text` is stable. */
 const hasStableText = (object) => "fields" in object || "offset" in object;
@@ -27,6 +30,7 @@ export function withoutProse(value, isProse = false) {
   if (!isObject(value)) return isProse && typeof value === "string" ? "<string>" : scalar(value);
   return mapValues(value, (item, key) => {
     if (key === "args" || key === "fields") return item;
+    if (key === "values" && "handler" in value) return item.map((compared) => mapValues(compared, () => "<string>"));
     return withoutProse(item, PROSE.has(key) && !hasStableText(value));
   });
 }

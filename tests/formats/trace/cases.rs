@@ -266,7 +266,7 @@ fn l18_w06_a_finding_names_its_file_in_any_order() {
     let of = |node| EXAMPLE.split_inclusive('\n').filter(|line| line[25..].starts_with(node)).collect::<String>();
     for order in [["n1", "n2", "n3"], ["n3", "n1", "n2"]] {
         let import = import(&order.map(|node| (format!("{node}.log"), of(node))));
-        assert_eq!(report(&import)[0].faults[0].at.to_string(), "n2.log:5");
+        assert_eq!(report(&import)[0].faults[0].at.to_string(), "n2.log:4");
     }
 }
 

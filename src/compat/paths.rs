@@ -195,7 +195,8 @@ pub mod view {
 
     pub mod log_report {
         pub use crate::app::import_logs::view::citation::{Citation, place};
-        pub use crate::app::import_logs::view::findings::{Compared, Finding, HintRow};
+        pub use crate::app::import_logs::view::findings::{Compared, Finding};
+        pub use crate::app::import_logs::view::hints::HintRow;
         pub use crate::app::import_logs::view::report::{
             CitedInterval, ElectionRow, SectionReport, Unchecked, columns, notes, report, summary, title, unchecked,
         };

@@ -3,7 +3,8 @@
 use super::simulate::simulate;
 use super::worker::{Imported, LogRequest, may_be_log};
 use crate::app::import_logs::view::citation::place;
-use crate::app::import_logs::view::findings::{Finding, HintRow};
+use crate::app::import_logs::view::findings::Finding;
+use crate::app::import_logs::view::hints::HintRow;
 use crate::app::import_logs::view::panels::{Axis, axis, state_table};
 use crate::app::import_logs::view::replay::reigns;
 use crate::app::import_logs::view::report::{self, ElectionRow};

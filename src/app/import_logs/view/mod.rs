@@ -3,6 +3,7 @@
 pub mod citation;
 pub mod duration;
 pub mod findings;
+pub mod hints;
 mod names;
 pub mod panels;
 pub mod proof;

@@ -2,7 +2,8 @@
 
 use super::citation::{Citation, place};
 use super::duration::{Side, bound_us, duration};
-use super::findings::{Finding, HintRow};
+use super::findings::Finding;
+use super::hints::HintRow;
 use super::replay::{node_name, trace_words};
 use super::verdict::{headline, misprints, recorder_notes};
 use crate::label;

@@ -73,6 +73,7 @@ trace-cause-startup = cluster start
 trace-cause-timeout = timeout waiting for { $leader }
 trace-cause-unreachable = connection to { $leader } lost
 trace-cause-transfer = { $leader } transferred leadership
+trace-cause-stopped = { $leader } stopped
 trace-cause-shutdown = { $leader } shut down
 trace-cause-shutdown-transfer = { $leader } shut down and transferred leadership
 trace-cause-quorum-lost = { $leader } lost contact with a majority
@@ -160,7 +161,8 @@ trace-event-receives-reply = { $node } receives the reply to { $rpc } from { $pe
 trace-event-new-voters = { $node } has a new configuration: { $voters }.
 trace-note-timeout = timeout
 trace-note-start = start
-trace-note-stop = shutdown
+trace-note-stop = stop
+trace-note-shutdown = shutdown
 trace-note-transfer = transfer
 trace-note-unreachable = lost { $peer }
 

@@ -64,6 +64,7 @@ trace-cause-startup = 集群启动
 trace-cause-timeout = 等待 { $leader } 超时
 trace-cause-unreachable = 与 { $leader } 的连接中断
 trace-cause-transfer = { $leader } 转移了领导权
+trace-cause-stopped = { $leader } 已停止
 trace-cause-shutdown = { $leader } 已关闭
 trace-cause-shutdown-transfer = { $leader } 关闭并转移了领导权
 trace-cause-quorum-lost = { $leader } 与多数节点失去联系
@@ -130,7 +131,8 @@ trace-event-receives-reply = { $node } 收到 { $peer } 对 { $rpc } 的响应�
 trace-event-new-voters = { $node } 的配置变为：{ $voters }。
 trace-note-timeout = 超时
 trace-note-start = 启动
-trace-note-stop = 关闭
+trace-note-stop = 停止
+trace-note-shutdown = 关闭
 trace-note-transfer = 转移
 trace-note-unreachable = 连不上 { $peer }
 

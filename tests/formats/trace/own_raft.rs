@@ -1,7 +1,10 @@
 //! Traces of course solutions, recorded and printed, and the mistakes that people make in their print statements.
 
 use crate::trace::files::{import, path, text};
+use raftwerk::trace::Replay;
+use raftwerk::view::log_panels::state_table;
 use raftwerk::view::log_report::{SectionReport, report};
+use raftwerk::view::traced::scene;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -139,4 +142,18 @@ fn the_notes_of_the_recorder_are_repeated_once() {
     let note = "raftwerk recorder: Sync has no term\n";
     let notes = report(&text(format!("{note}{{\"node\":1,\"time\":1,\"term\":1}}\n{note}"))).remove(0).notes;
     assert_eq!(notes, ["The recorder reports: Sync has no term."]);
+}
+
+#[test]
+fn a_stopped_node_has_the_same_name_in_every_panel() {
+    let import = text(concat!(
+        "{\"time\":1,\"node\":0,\"role\":\"leader\",\"term\":1}\n",
+        "{\"time\":2,\"node\":0,\"event\":\"stop\"}\n",
+        "{\"time\":3,\"node\":1,\"role\":\"leader\",\"term\":2}\n",
+    ));
+    assert_eq!(report(&import)[0].elections[1].cause_text, "node 0 stopped");
+    let mut replay = Replay::new(import.sections[0].trace.clone());
+    replay.go_to(3);
+    assert_eq!(scene(&replay).nodes[0].word, "stopped");
+    assert_eq!(state_table(&replay, &Default::default()).variables[0].cells[0].value, "stopped");
 }

@@ -2,7 +2,7 @@
 
 use super::duration::duration;
 use super::names::heading;
-use super::replay::{describe, ids, role_and_term, rpc, silent, words};
+use super::replay::{describe, ids, role_and_term, rpc, silent, stopped, words};
 use crate::app::common::view::wording::language;
 use crate::app::node_table::view::variables::{StateCell, StateTable, Variable};
 use crate::app::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
@@ -39,7 +39,7 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     };
     add(&label!("state-role"), &|id, mind| match role_and_term(replay, id).0 {
         None if replay.is_silent(id) => Some(silent().to_owned()),
-        None if mind.is_down => Some(label!("trace-stopped")),
+        None if mind.is_down => Some(stopped().to_owned()),
         role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
     });
     add(term, &|id, _| Some(role_and_term(replay, id).1?.to_string()));
@@ -56,7 +56,8 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
 fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
     Some(match event.what {
         What::Start | What::Note(Note::NewServer) => label!("trace-note-start"),
-        What::Stop | What::Note(Note::ShuttingDown) => label!("trace-note-stop"),
+        What::Stop => label!("trace-note-stop"),
+        What::Note(Note::ShuttingDown) => label!("trace-note-shutdown"),
         What::Note(Note::Timeout { .. }) => label!("trace-note-timeout"),
         What::Note(Note::Transfer) => label!("trace-note-transfer"),
         What::Note(Note::TimeoutNow(_)) => "TimeoutNow".to_owned(),

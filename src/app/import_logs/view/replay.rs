@@ -43,6 +43,11 @@ pub(crate) fn silent() -> &'static str {
     fluent::constant(language().code(), "trace-silent")
 }
 
+/// The word for a node that is down. A log does not always show whether it crashed or shut down.
+pub(crate) fn stopped() -> &'static str {
+    fluent::constant(language().code(), "trace-stopped")
+}
+
 /// A sentence about a trace as plain text.
 #[must_use]
 pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
@@ -97,6 +102,8 @@ pub fn scene(replay: &Replay) -> Scene {
         let is_observer = !voters.contains(id);
         let word = if replay.is_silent(id) {
             silent()
+        } else if mind.is_down {
+            stopped()
         } else if is_unknown {
             ""
         } else {

@@ -74,6 +74,10 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
         Cause::Timeout => ("timeout", label!("trace-cause-timeout", leader = leader)),
         Cause::Unreachable => ("unreachable", label!("trace-cause-unreachable", leader = leader)),
         Cause::Transfer => ("transfer", label!("trace-cause-transfer", leader = leader)),
+        // A program's own `stop` line may stand for a crash.
+        Cause::Shutdown if !trace.format.is_known_system() => {
+            ("shutdown", label!("trace-cause-stopped", leader = leader))
+        }
         Cause::Shutdown => ("shutdown", label!("trace-cause-shutdown", leader = leader)),
         Cause::ShutdownWithTransfer => ("shutdown_transfer", label!("trace-cause-shutdown-transfer", leader = leader)),
         Cause::QuorumLost => ("quorum_lost", label!("trace-cause-quorum-lost", leader = leader)),

@@ -9,10 +9,10 @@ use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Line {
+struct Line<'a> {
     time: f64,
     node: u64,
-    group: Option<u64>,
+    group: Option<&'a str>,
     event: wire::Event,
     message: Message,
     #[serde(default)]
@@ -37,7 +37,7 @@ struct Message {
 
 /// The group and the draft of a line.
 pub(super) fn read(text: &str) -> Option<(String, Draft)> {
-    let is_candidate = text.starts_with("{\"time\":") && (text.ends_with("}}") || text.ends_with("true}"));
+    let is_candidate = text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|end| text.ends_with(end));
     let Line { time, node, group, event, message, cut } =
         serde_json::from_str(Some(text).filter(|_| is_candidate)?).ok()?;
     let Message { id, kind, from, to, term, index, log_term, entries, commit, ok } = message;
@@ -71,5 +71,5 @@ pub(super) fn read(text: &str) -> Option<(String, Draft)> {
     };
     let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(Tag::new(id, cut)));
     let draft = Draft { node: node.to_string(), time, what, call, ..Draft::default() };
-    Some((group.map(|group| format!("group {group}")).unwrap_or_default(), draft))
+    Some((group.map(|group| format!("group {}", group.trim())).unwrap_or_default(), draft))
 }

@@ -133,9 +133,13 @@ fn the_replay_shows_only_terms_and_entries_that_the_nodes_have() {
 #[test]
 fn the_tolerant_reader_gives_the_same_events_as_the_fast_one() {
     let log = join(&Recording::new(2, "one_vote", STEPS).lines(true));
-    let (fast, tolerant) = (text(&log), text(log.replace("{\"time\"", "x { \"time\"")));
-    assert_eq!(fast.sections[0].trace.events, tolerant.sections[0].trace.events);
-    assert_eq!(report(&fast)[0].faults, report(&tolerant)[0].faults);
+    let in_group = |name| log.replace("}\n", &format!(",\"group\":\"{name}\"}}\n"));
+    for (log, sections) in [(log.clone(), 1), (in_group("100") + &in_group("n2-101"), 2)] {
+        let (fast, tolerant) = (text(&log), text(log.replace("{\"time\"", "x { \"time\"")));
+        assert_eq!((fast.sections.len(), tolerant.sections.len()), (sections, sections));
+        assert_eq!(fast.sections[0].trace.events, tolerant.sections[0].trace.events);
+        assert_eq!(report(&fast)[0].faults, report(&tolerant)[0].faults);
+    }
 }
 
 #[test]

@@ -51,6 +51,7 @@ enum Format {
 #[command(after_help = "Example:\n  raftwerk link scenario.json --base-url https://example.org/raft/")]
 pub(crate) struct LinkArgs {
     /// A scenario, saved run or walkthrough file, a link, or - for standard input
+    #[arg(value_name = "FILE|LINK")]
     file: PathBuf,
     /// The URL of the page
     #[arg(long, value_name = "URL", default_value_t = default_url())]

@@ -105,7 +105,7 @@ fn print_findings(section: &SectionReport, out: &mut Output) -> Result<()> {
 fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Result<()> {
     // A caveat that applies to every section is printed once, at the end.
     let caveats = |section: &SectionReport| -> BTreeSet<String> {
-        section.unchecked.iter().map(|it| format!("not checked: {}", it.text)).chain(section.notes.clone()).collect()
+        section.unchecked.iter().map(|it| it.text.clone()).chain(section.notes.clone()).collect()
     };
     let common = sections.iter().map(caveats).reduce(|one, other| &one & &other).unwrap_or_default();
     for section in sections {

@@ -4,7 +4,7 @@
 use crate::app::cluster::view::scene::{self as current, LOG_PLACES, List, Place, Scene, Strip};
 use crate::app::common::view::wording::language;
 use crate::app::import_logs::view::replay;
-use crate::app::narration::view::summary::is_lost;
+use crate::app::narration::view::brief::is_lost;
 use crate::explain::stored_log;
 use crate::raft::{Log, Payload, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;

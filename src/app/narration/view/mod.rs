@@ -1,5 +1,6 @@
 //! Projections of the run.
 
+pub(crate) mod brief;
 mod headline;
 pub mod last_event;
 mod stall;

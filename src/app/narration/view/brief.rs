@@ -1,0 +1,131 @@
+//! The sentence below the headline, which describes the last change.
+
+use crate::app::common::view::wording;
+use crate::explain::{Change, Write};
+use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::session::Session;
+use crate::sim::{Command, Placed, Sim, TraceEvent, What};
+use crate::text::{Around, Phrases, Sentence};
+use crate::tr;
+
+/// Whether a running node knows that another entry is committed at this entry's offset.
+pub(crate) fn is_lost(sim: &Sim, offset: u64, entry: Entry) -> bool {
+    let knows = |id: &ReplicaId| sim.replica(*id).and_then(|it| it.status().committed).is_some_and(|end| end > offset);
+    let committed = sim.ids().find(knows).and_then(|id| sim.log(id)?.get(offset));
+    committed.is_some_and(|it| (it.epoch, it.payload) != (entry.epoch, entry.payload))
+}
+
+/// The node that a change is about.
+fn place(change: Change) -> Option<ReplicaId> {
+    match change {
+        Change::Elected { leader: id, .. }
+        | Change::Committed { leader: id, .. }
+        | Change::Campaigns(id)
+        | Change::Counted { candidate: id, .. }
+        | Change::Stopped(id)
+        | Change::Started(id)
+        | Change::Deposed(id)
+        | Change::Role(id)
+        | Change::Vote { by: id, .. }
+        | Change::Log(id)
+        | Change::Cut(id)
+        | Change::Noted { by: id, .. }
+        | Change::Refused { by: id, .. } => Some(id),
+        Change::Network => None,
+    }
+}
+
+fn around(session: &Session, step: u64, change: Change) -> Around {
+    let at_step = |placed: &&Placed| placed.step == step || placed.step + 1 == step;
+    let is_by_hand = |placed: &Placed| matches!(placed.command, Command::RunNow { .. });
+    let sim = session.sim();
+    let voters = if matches!(change, Change::Elected { .. }) || sim.leader().is_none() {
+        sim.voters()
+    } else {
+        sim.committers()
+    };
+    let status = place(change).and_then(|id| sim.status(id));
+    let log = place(change).and_then(|id| sim.log(id));
+    let last = log.and_then(|log| Some((log.end_offset().checked_sub(1)?, log)));
+    let newest = last.and_then(|(offset, log)| Some((offset, log.get(offset)?)));
+    let write = match newest {
+        Some((offset, Entry { payload: Payload::Set { key, value }, .. })) => Some(Write { key, value, offset }),
+        _ => None,
+    };
+    let knows = status.and_then(|status| status.leader);
+    let runs = |leader: &ReplicaId| sim.replica(*leader).is_some();
+    let left: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some() && sim.is_voter(id)).collect();
+    Around {
+        need: voters.needed_with(left),
+        of: voters.all().len(),
+        left: left.len(),
+        role: place(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
+        epoch: status.map_or(0, |status| status.epoch),
+        leader: knows.filter(runs),
+        late: knows.filter(|leader| !runs(leader)),
+        write,
+        is_in_vain: newest.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
+        has_new_voters: matches!(
+            newest,
+            Some((_, Entry { payload: Payload::Voters { .. } | Payload::Members { .. }, .. }))
+        ),
+        is_whole: sim.is_whole(),
+        // A run from a link or a lesson brings commands that are not the visitor's. Then there is nothing to undo.
+        is_by_hand: session.to_undo().is_some()
+            && session.commands().iter().rev().find(at_step).is_some_and(is_by_hand),
+    }
+}
+
+/// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout started.
+fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Option<Sentence> {
+    let language = wording::language();
+    let phrases = Phrases(language, wording::words(session));
+    let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
+    let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
+    let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
+    let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
+    let has_two_sets = session.sim().voters().both().is_some();
+    let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
+    let about = |message, id| phrases.about(message, ReplicaSet::only(id));
+    let brief = match change {
+        Change::Vote { by, to, is_yes } if is_pre_vote => {
+            between(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
+        }
+        Change::Counted { candidate, from, is_yes } if is_pre_vote => {
+            between(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
+        }
+        Change::Campaigns(id) => {
+            let (note, role) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
+            let message = match role.to {
+                RoleKind::Candidate if is_pre_vote => "brief-pre-vote-won",
+                _ if has(|what| matches!(what, What::Delivered { .. })) => return Some(language.note(id, &note)),
+                RoleKind::Prospective => "brief-pre-vote-starts",
+                _ => return None,
+            };
+            tr!(message, node = language.who(id), term = phrases.term(role.epoch))
+        }
+        Change::Elected { leader, .. } if is_joint(leader) => about("brief-elected-jointly", leader),
+        // No single count describes the two majorities of a joint configuration.
+        Change::Elected { leader, .. } if has_two_sets => {
+            language.note(leader, &notes.rfind(|note| note.role_change().is_some())?)
+        }
+        Change::Committed { leader, .. } if is_joint(leader) || has_two_sets => {
+            language.note(leader, &notes.find(|note| note.commit().is_some())?)
+        }
+        Change::Stopped(id) if has(|what| matches!(what, What::Command(Command::Pause { .. }))) => {
+            about("brief-paused", id)
+        }
+        Change::Stopped(id) if has_two_sets => about("brief-down", id),
+        Change::Started(id) if has(|what| matches!(what, What::Command(Command::Restart { is_wiped: true, .. }))) => {
+            about("brief-wiped", id)
+        }
+        _ => return None,
+    };
+    Some(brief.capital())
+}
+
+/// Describes the change that the step with this trace made.
+pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
+    specific_brief(session, change, trace)
+        .unwrap_or_else(|| wording::language().brief(wording::words(session), change, &around(session, step, change)))
+}

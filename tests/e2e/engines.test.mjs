@@ -121,6 +121,24 @@ for (const [name, launch] of Object.entries(engines)) {
     });
   }
 
+  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip, timeout: 120_000 }, async (context) => {
+    const page = await launch();
+    context.after(() => page.close());
+    await page.go(`${server.address}?lang=en`);
+    await ready(page);
+    await page.run(`(base64) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))], "run.log.gz"));
+      document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    }`, readFileSync(new URL("../trace/data/own-raft/rpc-bugs.log.gz", import.meta.url), "base64"));
+    const finding = await wait("the first violation", () => text(page, ".first-violation .says"), 60);
+    assert.match(finding, /^Node \d+ /);
+    assert.match(await text(page, ".proof-arrows .alarm"), /run\.log\.gz:\d+/);
+    await press(page, "button", "Show in the replay");
+    assert.ok((await wait("the replay", () => text(page, ".violation"))).startsWith(finding));
+    assert.deepEqual(await page.faults(), []);
+  });
+
   test(`${name}: an uncaught error is reported, even after navigation`, { skip, timeout: 120_000 }, async (context) => {
     const faulty = await serve(site, { prelude: `${recordErrors}; if (location.search === "?fail") throw new Error("planted")` });
     const page = await launch();

@@ -141,6 +141,19 @@ impl AnyNote {
         })
     }
 
+    /// Whether the note records that entries were appended to the log.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_append(&self) -> bool {
+        use classic::note::Note as Raft;
+        use kraft::note::Note as Kafka;
+        matches!(
+            self,
+            Self::Classic(Raft::Took { .. } | Raft::NoOp { .. } | Raft::Appended { .. })
+                | Self::KRaft(Kafka::Drained { .. } | Kafka::LeaderChangeAppended { .. } | Kafka::Appended { .. })
+        )
+    }
+
     /// Whether the note records that a pre-vote was granted, rejected or counted.
     #[must_use]
     pub const fn is_pre_vote(&self) -> bool {

@@ -3,6 +3,7 @@
 //! The checks read the English text and the nodes' raw state. They use none of the product's explanations, so a fault
 //! in those cannot hide itself. `RAFTWERK_SEEDS=0..10000` runs more seeds.
 
+mod briefs;
 mod cases;
 mod changes;
 mod facts;
@@ -39,7 +40,10 @@ fn audit_events(record: Record, report: &mut Report) {
             changes::audit(&session, &before, &rows, report);
         }
         match session.sim().violations().first() {
-            None => headlines::audit(&session, report),
+            None => {
+                headlines::audit(&session, report);
+                briefs::audit(&session, &before, report);
+            }
             Some(violation) if violation.step == session.position() => past.audit(&session, &before, report),
             Some(_) => {}
         }
@@ -54,7 +58,8 @@ fn rules_and_headlines_are_true_after_every_event() {
     for record in random.chain(runs::demonstrations()).chain(cases::records()) {
         audit_events(record, &mut report);
     }
-    report.finish(verdicts::expected().chain(headlines::expected()).chain(violations::expected()));
+    let sentences = headlines::expected().chain(briefs::expected());
+    report.finish(verdicts::expected().chain(sentences).chain(violations::expected()));
 }
 
 #[test]

@@ -2,9 +2,9 @@
 
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write};
-use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
 use crate::session::Session;
-use crate::sim::{Command, Placed, Sim, TraceEvent, What};
+use crate::sim::{Command, Placed, Sim, TraceEvent, What, client_id};
 use crate::text::{Around, Phrases, Sentence};
 use crate::tr;
 
@@ -39,10 +39,11 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
     let at_step = |placed: &&Placed| placed.step == step || placed.step + 1 == step;
     let is_by_hand = |placed: &Placed| matches!(placed.command, Command::RunNow { .. });
     let sim = session.sim();
-    let voters = if matches!(change, Change::Elected { .. }) || sim.leader().is_none() {
-        sim.voters()
-    } else {
-        sim.committers()
+    let voters = match change {
+        // A leader of a later term may have another configuration.
+        Change::Elected { leader, .. } => sim.votes(leader).map_or_else(|| sim.voters(), |votes| votes.voters),
+        _ if sim.leader().is_none() => sim.voters(),
+        _ => sim.committers(),
     };
     let status = place(change).and_then(|id| sim.status(id));
     let log = place(change).and_then(|id| sim.log(id));
@@ -76,10 +77,36 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
     }
 }
 
+/// The brief for a change of the network, unless it is whole or the general wording of a partition fits.
+fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
+    let link = trace.iter().find_map(|event| match event.what {
+        What::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
+        _ => None,
+    });
+    let between = |message, (from, to)| {
+        let language = wording::language();
+        Some(tr!(message, from = language.who(from), to = language.who(to)))
+    };
+    let ends: Vec<_> = sim.ids().chain((0..).take(sim.clients().len()).map(client_id)).collect();
+    let any_link = |test: &dyn Fn(ReplicaId, ReplicaId) -> bool| {
+        sim.ids().any(|node| ends.iter().any(|&end| node != end && (test(node, end) || test(end, node))))
+    };
+    match link {
+        _ if sim.is_whole() => None,
+        Some((from, to)) if sim.is_cut(from, to) && sim.is_cut(to, from) => between("brief-link-blocked", (from, to)),
+        Some((from, to)) if sim.is_cut(from, to) => between("command-block-link", (from, to)),
+        Some((from, to)) if !sim.is_blocked(from, to) => between("command-restore-link", (from, to)),
+        _ if any_link(&|from, to| sim.groups().are_apart(from, to)) => None,
+        _ if any_link(&|from, to| sim.is_cut(from, to)) => Some(tr!("brief-links-blocked")),
+        _ => Some(tr!("brief-healed")),
+    }
+}
+
 /// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout started.
-fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Option<Sentence> {
+fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
     let language = wording::language();
-    let phrases = Phrases(language, wording::words(session));
+    let words = wording::words(session);
+    let phrases = Phrases(language, words);
     let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
@@ -100,6 +127,8 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Op
                 RoleKind::Candidate if is_pre_vote => "brief-pre-vote-won",
                 _ if has(|what| matches!(what, What::Delivered { .. })) => return Some(language.note(id, &note)),
                 RoleKind::Prospective => "brief-pre-vote-starts",
+                // A follower that fetches has a fetch timeout instead of an election timeout.
+                _ if words.pulls && !around.is_by_hand => "brief-timed-out",
                 _ => return None,
             };
             tr!(message, node = language.who(id), term = phrases.term(role.epoch))
@@ -112,6 +141,22 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Op
         Change::Committed { leader, .. } if is_joint(leader) || has_two_sets => {
             language.note(leader, &notes.find(|note| note.commit().is_some())?)
         }
+        Change::Committed { leader, end } => {
+            let offset = end.checked_sub(1)?;
+            let entry = session.sim().log(leader).and_then(|log| log.get(offset));
+            if matches!(entry, Some(Entry { payload: Payload::Set { .. }, .. })) {
+                return None;
+            }
+            tr!("brief-committed-entry", need = around.need, voters = around.of, entry = phrases.entry(offset))
+        }
+        // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
+        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => {
+            language.note(id, &notes.find(|note| matches!(note.summary().theme, Theme::Log | Theme::Taken))?)
+        }
+        Change::Deposed(id) if around.role == Some(RoleKind::Resigned) => {
+            language.note(id, &notes.rfind(|note| note.role_change().is_some())?)
+        }
+        Change::Network => network_brief(session.sim(), trace)?,
         Change::Stopped(id) if has(|what| matches!(what, What::Command(Command::Pause { .. }))) => {
             about("brief-paused", id)
         }
@@ -126,6 +171,7 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent]) -> Op
 
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
-    specific_brief(session, change, trace)
-        .unwrap_or_else(|| wording::language().brief(wording::words(session), change, &around(session, step, change)))
+    let around = around(session, step, change);
+    specific_brief(session, change, trace, &around)
+        .unwrap_or_else(|| wording::language().brief(wording::words(session), change, &around))
 }

@@ -1,0 +1,205 @@
+//! The sentence below the headline describes what the last event changed.
+
+use super::facts::{Template, has_role, id, in_standard_terms, log, named_nodes, status, term, those, voter_sets};
+use super::report::Report;
+use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
+use raftwerk::session::Session;
+use raftwerk::sim::{Command, EventName, Sim, TraceEvent, What, client_id};
+use raftwerk::text::{Part, Thing};
+use raftwerk::view::narration::{last_moment, narration};
+use std::sync::LazyLock;
+
+/// A sentence that fits a template.
+struct Claim<'a> {
+    before: &'a Sim,
+    sim: &'a Sim,
+    trace: &'a [TraceEvent],
+    parts: Vec<String>,
+    /// The offset that the sentence links to.
+    offset: Option<u64>,
+}
+
+impl Claim<'_> {
+    fn node(&self, index: usize) -> u8 {
+        *named_nodes(&self.parts[index]).first().expect("a node")
+    }
+
+    fn number(&self, index: usize) -> u32 {
+        self.parts[index].parse().expect("a number")
+    }
+
+    fn is_in_term(&self, index: usize) -> bool {
+        term(self.sim, self.node(0)) == self.number(index)
+    }
+
+    fn follows(&self) -> bool {
+        let leader = status(self.sim, self.node(0)).and_then(|it| it.leader);
+        leader == Some(id(self.node(1))) && has_role(self.sim, self.node(0), RoleKind::Follower) && self.is_in_term(2)
+    }
+
+    fn steps_down(&self) -> bool {
+        has_role(self.before, self.node(0), RoleKind::Leader) && !has_role(self.sim, self.node(0), RoleKind::Leader)
+    }
+
+    fn campaigns(&self) -> bool {
+        has_role(self.sim, self.node(0), RoleKind::Candidate)
+            && term(self.sim, self.node(0)) > term(self.before, self.node(0))
+    }
+
+    /// Whether the node's election timer was due, or was fired by hand.
+    fn has_timed_out(&self) -> bool {
+        let is_fired = self.trace.iter().any(|it| match it.what {
+            What::Fired { event: EventName::Timer { timer, .. } }
+            | What::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
+            | What::Task { kind: TaskKind::Timer(timer), .. } => timer.kind == TimerKind::Election,
+            _ => false,
+        });
+        let node = id(self.node(0));
+        let now_us = self.sim.clock(node).local_us(self.sim.now_us());
+        let mut armed = self.before.replica(node).into_iter().flat_map(|it| it.timers().armed());
+        is_fired || armed.any(|(timer, it)| timer.kind == TimerKind::Election && it.at_us <= now_us)
+    }
+
+    fn grants(&self) -> bool {
+        self.trace.iter().any(|event| match event.what {
+            What::Sent { to, summary, .. } => {
+                (event.replica, to, summary.verdict) == (id(self.node(0)), id(self.node(1)), Verdict::Granted)
+            }
+            _ => false,
+        })
+    }
+
+    fn receives(&self, verdict: Verdict) -> bool {
+        let is_delivered = self.trace.iter().any(|event| match event.what {
+            What::Delivered { from, summary, .. } => (from, summary.verdict) == (id(self.node(1)), verdict),
+            _ => false,
+        });
+        is_delivered && self.trace.iter().any(|event| event.replica == id(self.node(0)))
+    }
+
+    fn is_down_with(&self, left: u32) -> bool {
+        let up = those(self.sim, |node| status(self.sim, node).is_some() && self.sim.is_voter(id(node)));
+        status(self.sim, self.node(0)).is_none() && up.len() == left as usize
+    }
+
+    /// The offset and the payload of the last entry that a node has just committed.
+    fn committed(&self) -> Option<(u64, Payload)> {
+        (1..=self.sim.replicas()).find_map(|node| {
+            let end = |sim| status(sim, node).and_then(|it| it.committed);
+            let offset = end(self.sim).filter(|_| end(self.sim) > end(self.before))?.checked_sub(1)?;
+            Some((offset, log(self.sim, node).get(offset)?.payload))
+        })
+    }
+
+    /// The payload at an offset of the node's log, if the entry is new.
+    fn appended(&self, offset: u64) -> Option<Payload> {
+        let [old, new] = [self.before, self.sim].map(|sim| log(sim, self.node(0)).get(offset));
+        new.filter(|_| old != new).map(|entry| entry.payload)
+    }
+
+    fn appends_write(&self) -> bool {
+        let payload = self.offset.and_then(|offset| self.appended(offset));
+        matches!(payload, Some(Payload::Set { value, .. }) if self.parts[1].ends_with(&format!(" = {value}")))
+    }
+
+    fn has_changed_log(&self) -> bool {
+        let ends = [self.before, self.sim].map(|sim| log(sim, self.node(0)).end_offset());
+        ends[0] != ends[1] || ends[1].checked_sub(1).is_some_and(|last| self.appended(last).is_some())
+    }
+
+    fn truncates(&self) -> bool {
+        let [old, new] = [self.before, self.sim].map(|sim| log(sim, self.node(0)));
+        old.end_offset().checked_sub(1).is_some_and(|last| old.get(last) != new.get(last))
+    }
+
+    /// The links between a node and another node or a client.
+    fn links(&self) -> Vec<(ReplicaId, ReplicaId)> {
+        let ends: Vec<_> = self.sim.ids().chain((0..).take(self.sim.clients().len()).map(client_id)).collect();
+        let pairs = self.sim.ids().flat_map(|node| ends.iter().flat_map(move |&end| [(node, end), (end, node)]));
+        pairs.filter(|(from, to)| from != to).collect()
+    }
+
+    fn is_partitioned(&self) -> bool {
+        self.links().into_iter().any(|(from, to)| self.sim.groups().are_apart(from, to))
+    }
+
+    fn is_cut(&self, from: usize, to: usize) -> bool {
+        self.sim.is_cut(id(self.node(from)), id(self.node(to)))
+    }
+
+    fn has_blocked_link(&self) -> bool {
+        self.links().into_iter().any(|(from, to)| self.sim.is_blocked(from, to))
+    }
+}
+
+type Check = fn(&Claim<'_>) -> bool;
+
+/// `headlines` checks the majorities in these sentences.
+const BRIEFS: &[(&str, Check)] = &[
+    ("{nodes} won with at least {n} of {n} votes.", |it| {
+        status(it.sim, it.node(0)).and_then(|status| status.leader) == Some(id(it.node(0)))
+            && voter_sets(it.sim, it.node(0))[0].len() == it.number(2) as usize
+    }),
+    ("{nodes}’s election timeout expires, so the node starts an election.", |it| {
+        it.campaigns() && it.has_timed_out()
+    }),
+    ("{nodes} timed out. It requests pre-votes and stays in term {n}.", |it| {
+        // A node that is shutting down can stop in the same event.
+        status(it.sim, it.node(0)).is_none_or(|status| status.role == RoleKind::Prospective) && it.is_in_term(1)
+    }),
+    ("{nodes} timed out, so it starts an election for term {n}.", |it| it.campaigns() && it.is_in_term(1)),
+    ("{nodes} won the pre-vote. It now requests votes in term {n}.", |it| it.campaigns() && it.is_in_term(1)),
+    ("{nodes} receives a vote from {nodes}.", |it| it.receives(Verdict::Granted)),
+    ("{nodes} receives a rejection from {nodes}.", |it| it.receives(Verdict::Refused)),
+    ("{nodes} votes for {nodes}. The protocol allows it only one vote in term {n}.", |it| {
+        it.grants() && it.is_in_term(2)
+    }),
+    ("{nodes} is down. A majority requires {n} votes, but {n} {*} running.", |it| it.is_down_with(it.number(2))),
+    ("{nodes} is down. That leaves {n} voter{*}.", |it| it.is_down_with(it.number(1))),
+    ("{nodes} is paused.", |it| it.sim.is_paused(id(it.node(0)))),
+    ("{nodes} is running again in term {n}.", |it| status(it.sim, it.node(0)).is_some() && it.is_in_term(1)),
+    ("All nodes can reach each other again.", |it| !it.has_blocked_link()),
+    ("The network is partitioned.", |it| it.is_partitioned()),
+    ("There is no partition, but some links are blocked.", |it| !it.is_partitioned() && it.has_blocked_link()),
+    ("The link between {nodes} and {nodes} is blocked in both directions.", |it| it.is_cut(0, 1) && it.is_cut(1, 0)),
+    ("The link from {nodes} to {nodes} is blocked. New messages on this link are dropped.", |it| it.is_cut(0, 1)),
+    ("The link from {nodes} to {nodes} is restored.", |it| !it.sim.is_blocked(id(it.node(0)), id(it.node(1)))),
+    ("{nodes} steps down and follows {nodes} in term {n}.", |it| it.steps_down() && it.follows()),
+    ("{nodes} steps down and is now in term {n}.", |it| it.steps_down() && it.is_in_term(1)),
+    ("{nodes} follows {nodes} in term {n}.", |it| it.follows()),
+    ("{nodes} is now in term {n}.", |it| it.is_in_term(1)),
+    ("A majority {*} has replicated the write. It is committed.", |it| {
+        matches!(it.committed(), Some((_, Payload::Set { .. })))
+    }),
+    ("A majority {*} has replicated {*} {n}. It is committed.", |it| it.committed().map(|it| it.0) == it.offset),
+    ("{nodes} appends {*} to its log.", |it| it.appends_write()),
+    ("{nodes} has the new configuration.", |it| it.has_changed_log()),
+    ("{nodes}’s log has changed.", |it| it.has_changed_log()),
+    ("{nodes} deletes {*} that conflict with the log of its leader, {nodes}.", |it| {
+        it.truncates() && status(it.sim, it.node(0)).and_then(|status| status.leader) == Some(id(it.node(2)))
+    }),
+];
+
+/// Sentences without a template are those of the event list, and quote the replica's own reason.
+pub fn audit(session: &Session, before: &Sim, report: &mut Report) {
+    static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| BRIEFS.iter().map(|it| Template::new(it.0)).collect());
+    if last_moment(session).is_none_or(|(step, ..)| step != session.position()) {
+        return;
+    }
+    let (sim, brief) = (session.sim(), narration(session, false).brief);
+    let text = in_standard_terms(&brief.plain(&[]), sim).replace("epoch", "term");
+    let offset = brief.parts.iter().find_map(|part| match part {
+        Part::Thing(Thing::Entry(offset), _) => Some(*offset),
+        _ => None,
+    });
+    let found = TEMPLATES.iter().zip(BRIEFS).find_map(|(template, row)| Some((template.read(&text)?, row)));
+    let Some((parts, (name, check))) = found else { return };
+    report.reach(name, || text.clone());
+    if !check(&Claim { before, sim, trace: session.last_step(), parts, offset }) {
+        report.fault(session, format!("false: {name}"), || format!("{text} {:?}", session.last_step()));
+    }
+}
+
+pub fn expected() -> impl Iterator<Item = String> {
+    BRIEFS.iter().map(|(name, _)| (*name).to_owned())
+}

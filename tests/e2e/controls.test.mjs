@@ -170,7 +170,11 @@ test("a crash planned for a time comes at that time, is in the link, and can be 
   const it = await open(browser, server.address);
   const { page } = it;
   await menu(page, /^Network and clients/);
+  await set(region(page, "Network and clients"), "Schedule next action at", "9");
+  await button(page, "Cancel").click();
+  await page.getByText("Your next action").waitFor({ state: "detached" });
   await set(region(page, "Network and clients"), "Schedule next action at", "4");
+  await page.getByText("Your next action will be scheduled for 4.000 s.").waitFor();
   await page.keyboard.press("Escape");
   await act(page, 3, /^Crash/);
   await page.getByText("The action is scheduled for 4.000 s.").waitFor();
@@ -341,7 +345,7 @@ test("settings: a bad field says what is wrong and keeps what was typed; the rul
 test("the other protocol runs beside at the same time, and what is done to one is done to both", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await menu(page, /^Replay in KRaft/);
+  await menu(page, /^Compare with KRaft/);
   const beside = region(page, "KRaft");
   await beside.locator(".node").first().waitFor();
   assert.match(await beside.locator(".node").first().getAttribute("aria-label"), /epoch 0$/);

@@ -34,7 +34,7 @@ const states = {
   "the protocol view": async (page) => { await page.keyboard.press("Escape"); await button(page, "Protocol").click(); },
   "a cut, with two runs": async (page) => {
     await act(page, 2, /^Isolate/);
-    await menu(page, /^Replay in KRaft/);
+    await menu(page, /^Compare with KRaft/);
     await page.keyboard.press("Escape");
   },
   "which logs can be opened": (page) => menu(page, /^Import logs/),

@@ -26,7 +26,7 @@ fn panel_rows(id: &'static str, text: String, &PanelContext { session, on, .. }:
             let compare = Action::Page(Msg::Futures(FuturesMsg::Compare(Some(Which::Protocol))));
             Html::from_iter([
                 row(text, if count > 0 { count.to_string() } else { String::new() }, Action::ShowPanel(id), on),
-                row(label!("menu-replay-in", protocol = other), String::new(), compare, on),
+                row(label!("menu-compare-with", protocol = other), String::new(), compare, on),
             ])
         }
         _ => row(text, String::new(), Action::ShowPanel(id), on),

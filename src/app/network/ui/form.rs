@@ -78,6 +78,13 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             }
             <h2>{ label!("panel-scheduled") }</h2>
             <Number label={label!("panel-schedule-next-action-at")} unit="s" first={10_000_000} scale={1_000_000} on_set={schedule} />
+            <p class="note" role="status">
+                if let Some(at_us) = page.later_us {
+                    { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
+                    { " " }
+                    <button class="quiet" type="button" onclick={send.reform(|_| Msg::Later(None))}>{ label!("page-cancel") }</button>
+                }
+            </p>
             <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>
         </section>
     }

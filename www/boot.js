@@ -99,9 +99,8 @@ const pause = () => new Promise((done) => {
 });
 
 /** Streaming compilation needs the exact media type, which not every server sends. */
-async function compile(url) {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+async function compile(response) {
+  if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
   const canStream = WebAssembly.compileStreaming && response.headers.get("content-type") === "application/wasm";
   return canStream ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 }
@@ -115,9 +114,9 @@ function isForbidden() {
 
 async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
-  // Loading the page competes with painting for a small machine: the first picture came 40 to 250 ms later because of it.
-  await painted;
-  const [program, glue, bridge] = await Promise.all([compile(here("wasm")), import(here("js")), import("./bridge/index.js")]);
+  // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
+  const [response] = await Promise.all([fetch(here("wasm")), painted]);
+  const [program, glue, bridge] = await Promise.all([compile(response), import(here("js")), import("./bridge/index.js")]);
   await pause();
   await glue.default({ module_or_path: program });
   await pause();

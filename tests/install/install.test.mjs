@@ -47,6 +47,13 @@ function withClone(install) {
   }
 }
 
+/** Cargo takes the files of a Git checkout to be unchanged, so it would reuse the build of an earlier commit. */
+function removeEarlierBuilds() {
+  const packages = ["raftwerk", "raftwerk-cli", "raftwerk-engine", "raftwerk-site"].flatMap((name) => ["--package", name]);
+  const wasm = ["--profile", "web", "--target", "wasm32-unknown-unknown", "--target-dir", wasmTargetDir];
+  for (const build of [["--release"], wasm]) execute("cargo", ["clean", "--quiet", ...packages, ...build], { cwd: root });
+}
+
 function cargoInstall(args, env = {}) {
   const prefix = newDirectory();
   execute("cargo", ["install", "--locked", "--root", prefix, ...args], { cwd: scratch, env: { ...process.env, ...env } });
@@ -136,6 +143,7 @@ test("cargo install from the crates", () => {
 
 test("cargo install from Git, which names a missing wasm target", () => assertCommandWorks(withClone((url) => {
   const args = ["--git", url, "raftwerk-cli"];
+  removeEarlierBuilds();
   if (process.platform !== "win32") {
     // A compiler that finds no standard library for wasm.
     const rustc = join(newDirectory(), "rustc");

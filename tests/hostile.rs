@@ -4,6 +4,8 @@
 
 #[path = "../fuzz/once.rs"]
 mod once;
+#[path = "common/seeds.rs"]
+mod seeds;
 
 use cpu_time::ThreadTime;
 use miniz_oxide::deflate::compress_to_vec;
@@ -207,11 +209,12 @@ fn open_payloads(mut lot: Lot, count: u64) -> Reached {
 #[test]
 fn a_million_payloads_do_no_harm() {
     let _alone = alone();
+    let payloads = u64::from(seeds::cases(PAYLOADS));
     let lots = [8, 9].map(Lot::new);
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
     let halves = std::thread::scope(|scope| {
-        let threads = lots.map(|lot| scope.spawn(|| open_payloads(lot, PAYLOADS / 2)));
+        let threads = lots.map(|lot| scope.spawn(|| open_payloads(lot, payloads / 2)));
         threads.map(|thread| thread.join().expect("no payload makes a panic"))
     });
     // This is what both threads took together, so no single payload took more.
@@ -222,9 +225,9 @@ fn a_million_payloads_do_no_harm() {
     println!(
         "{validated} came to the validator, {replayed} to a replay, {finished} to its end; at most {longest:?} and {most} MB"
     );
-    assert!(validated >= PAYLOADS / 10, "{validated} came to the validator");
-    assert!(replayed >= PAYLOADS / 100, "{replayed} came to a replay");
-    assert!(finished >= PAYLOADS / 1_000, "{finished} came to their end");
+    assert!(validated >= payloads / 10, "{validated} came to the validator");
+    assert!(replayed >= payloads / 100, "{replayed} came to a replay");
+    assert!(finished >= payloads / 1_000, "{finished} came to their end");
     assert!(longest < Duration::from_secs(1), "one took {longest:?}");
     assert!(most < 64.0, "two took {most} MB");
 }

@@ -1,6 +1,7 @@
 //! Both futures are kept: acting in the past, undo and redo, plans, going on until something is so.
 
 use crate::common;
+use crate::seeds::cases;
 
 use raftwerk::executor::NEVER;
 use raftwerk::raft::{ReplicaId, RoleKind};
@@ -21,7 +22,7 @@ fn fork_equals_replay_for_10_000_commands_at_random_places() {
     let mut done = 0;
     let mut kinds = std::collections::BTreeSet::new();
     let mut seed = 0;
-    while done < 10_000 {
+    while done < cases(10_000) {
         let mut session = common::faulty_run(seed, 250);
         let end = session.position();
         let mut random = Stream::of_link(seed ^ 0x33, ReplicaId(1), ReplicaId(2));

@@ -1,6 +1,7 @@
 //! Same record, same run; back and forward, the same state; an intervention changes only what it causes.
 
 use crate::common;
+use crate::seeds::{cases, seeds};
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -13,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[test]
 fn the_link_and_the_json_of_a_run_with_faults_give_the_same_run() {
-    for seed in 0..200 {
+    for seed in seeds(200) {
         let session = common::faulty_run(seed, 300);
         let record = session.record();
         assert_eq!(validate(&record), Ok(()), "seed {seed}");
@@ -29,7 +30,7 @@ fn the_link_and_the_json_of_a_run_with_faults_give_the_same_run() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 24, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(24), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn stepping_back_to_the_start_and_forward_gives_the_same_states(seed in any::<u64>()) {
@@ -118,7 +119,7 @@ fn messages(sim: &mut Sim, until_us: u64) -> BTreeMap<(ReplicaId, ReplicaId, u32
 
 #[test]
 fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
-    for seed in 0..100 {
+    for seed in seeds(100) {
         let mut record = common::record(seed);
         record.replicas = 5;
         let mut session = Session::open(record).expect("it opens");
@@ -174,7 +175,7 @@ fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
 
 #[test]
 fn every_message_takes_the_same_number_of_draws_whatever_is_set() {
-    for seed in 0..20 {
+    for seed in seeds(20) {
         let mut record = common::record(seed);
         record.links.loss_ppm = 500_000;
         record.links.duplicate_ppm = 300_000;

@@ -1,5 +1,6 @@
 //! Elections over many seeds: a leader comes, and never two in one epoch.
 
+use crate::seeds::seeds;
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, RoleKind};
 use raftwerk::sim::{LinkConditions, Sim, SimSettings};
@@ -32,7 +33,7 @@ fn steps_to_leader(sim: &mut Sim, limit_us: u64) -> u64 {
 #[test]
 fn a_thousand_seeds_of_each_size_elect_one_leader_within_30_s() {
     for replicas in 1..=9 {
-        for seed in 0..1_000 {
+        for seed in seeds(1_000) {
             let mut sim = Sim::new(settings(replicas, seed));
             steps_to_leader(&mut sim, 30_000_000);
             let calm_from_us = sim.now_us();
@@ -61,7 +62,7 @@ fn the_newcomers_run_needs_few_steps_to_a_leader() {
 
 #[test]
 fn a_healthy_cluster_stays_quiet() {
-    for seed in 0..50 {
+    for seed in seeds(50) {
         let mut sim = Sim::new(settings(5, seed));
         steps_to_leader(&mut sim, 30_000_000);
         let first = leader(&sim);

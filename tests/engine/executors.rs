@@ -4,6 +4,7 @@
 #[path = "../common/contract.rs"]
 mod contract;
 use crate::patience;
+use crate::seeds::cases;
 
 use contract::{DefaultRig, HOUR_US, Job, Rig, Seen};
 use patience::{Blocks, ready};
@@ -631,7 +632,7 @@ fn calls() -> impl Strategy<Value = Vec<Call>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 10_000, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(10_000), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn the_mock_agrees_with_a_simple_model(capacity in 1_usize..12, calls in calls(), keeps_turns in any::<bool>()) {

@@ -1,5 +1,6 @@
 //! Experiments, and the rule variants in files and links.
 
+use crate::seeds::seeds;
 use raftwerk::experiment::{Distribution, Measure, Report, Study, Summary};
 use raftwerk::hunt::{Hunt, Wanted};
 use raftwerk::raft::{Family, Impact, Variant};
@@ -10,7 +11,6 @@ use raftwerk::view::say;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-use crate::properties::random::seeds;
 use crate::properties::script::{Script, id, raft};
 
 fn study(base: &Record, design: Value) -> Result<Study, InputError> {

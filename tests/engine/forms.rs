@@ -5,6 +5,7 @@
 //! the same times. The *protocol* digest rolls over exactly that, in the order of events.
 
 use crate::common;
+use crate::seeds::seeds;
 use raftwerk::raft::kraft::KRaftReplica;
 use raftwerk::raft::{ClientSettings, Form, ProtocolSettings, ReplicaId, TaskKind};
 use raftwerk::scenario::Record;
@@ -71,7 +72,7 @@ fn replay(record: Record) -> (Session, Story) {
 
 #[test]
 fn both_forms_do_the_same_over_2000_seeds_with_faults() {
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let separate = common::faulty_run(seed, 300).record();
         let one_poll = Record { client: ONE_POLL, ..separate.clone() };
         let (a, b) = (Session::open(separate.clone()).expect("it opens"), Session::open(one_poll.clone()));
@@ -92,7 +93,7 @@ fn both_forms_do_the_same_over_2000_seeds_with_faults() {
 #[test]
 fn the_protocol_digest_sees_what_the_stories_tell() {
     // The stories agree where the digests do, and a lost message makes both differ.
-    for seed in 0..20 {
+    for seed in seeds(20) {
         let separate = common::faulty_run(seed, 300).record();
         let one_poll = Record { client: ONE_POLL, ..separate.clone() };
         let ((a, told_a), (b, told_b)) = (replay(separate.clone()), replay(one_poll));

@@ -2,6 +2,7 @@
 //!
 //! Ten million events; `RAFTWERK_EVENTS` sets another number. A failure prints a link that shows it.
 
+use crate::seeds::cases;
 use raftwerk::hunt::{All, Bounds, Found, Run, Shown, any_record, any_record_without, shrink, small};
 use raftwerk::raft::classic::{self, ChangeEnd};
 use raftwerk::raft::kraft::{Cause, Note};
@@ -17,7 +18,8 @@ const RUN: u64 = 20_000;
 
 #[test]
 fn ten_million_events_with_every_fault_break_no_promise() {
-    let wanted = std::env::var("RAFTWERK_EVENTS").map_or(10_000_000, |events| events.parse().expect("a number"));
+    let wanted = std::env::var("RAFTWERK_EVENTS")
+        .map_or(10_000 * u64::from(cases(1_000)), |events| events.parse().expect("a number"));
     let (seeds, checked) = (AtomicU64::new(0), AtomicU64::new(0));
     let threads = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     std::thread::scope(|scope| {
@@ -57,6 +59,7 @@ fn a_run_that_breaks_a_promise_becomes_small() {
 #[test]
 fn the_runs_do_what_they_are_for() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
+    // This test only counts what the runs reach, so it uses the same seeds in both tiers.
     for seed in 0..100 {
         let mut run = Run::new(any_record(seed));
         while run.events() < RUN && run.step() {

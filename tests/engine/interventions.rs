@@ -1,5 +1,6 @@
 //! What people do to a run by hand: each command, one claim at a time.
 
+use crate::seeds::seeds;
 use raftwerk::executor::NEVER;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::KRaftSettings;
@@ -309,7 +310,7 @@ fn a_steady_rate_that_is_too_much_is_said_and_not_suffered() {
 
 #[test]
 fn with_hardly_any_latency_time_goes_on_and_none_and_timers_of_zero_are_refused() {
-    for seed in 0..30 {
+    for seed in seeds(30) {
         let links = LinkConditions { latency_min_us: 0, latency_max_us: 100, ..LINKS };
         let mut session = Session::open(Record { seed, links, ..Record::default() }).expect("it opens");
         let mut at_once = (0, 0_u32);

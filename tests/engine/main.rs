@@ -5,6 +5,8 @@
 mod common;
 #[path = "../common/patience.rs"]
 mod patience;
+#[path = "../common/seeds.rs"]
+mod seeds;
 
 mod asking;
 mod audit;

@@ -1,6 +1,7 @@
 //! The same scenario under both protocols: the same faults at the same times, and each protocol as if it were alone.
 
 use crate::common;
+use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::{Family, ProtocolSettings};
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
@@ -26,7 +27,7 @@ fn done(record: Record, until_us: u64) -> Vec<(u64, Command)> {
 #[test]
 fn both_protocols_have_the_same_faults_at_the_same_times() {
     let mut compared = 0;
-    for seed in 0..60 {
+    for seed in seeds(60) {
         let record = common::faulty_run(seed, 400).record();
         let until_us = record.commands.last().map_or(0, |placed| placed.at_us);
         let other = record.under(record.protocol.family().other());
@@ -38,7 +39,7 @@ fn both_protocols_have_the_same_faults_at_the_same_times() {
         assert_eq!(ours, theirs, "seed {seed}");
         compared += ours.len();
     }
-    assert!(compared > 500, "{compared} faults");
+    assert!(compared > if is_quick() { 0 } else { 500 }, "{compared} faults");
 }
 
 #[test]

@@ -2,9 +2,9 @@
 //! fail in one direction, which Kafka's do not.
 //!
 //! Each scenario has two phases: faults, with all safety properties checked after every event; then none, and progress
-//! within a stated time. A failure prints the seed, the position and a link that shows it. Every scenario runs over 200
-//! seeds; `RAFTWERK_SEEDS` sets another number.
+//! within a stated time. A failure prints the seed, the position and a link that shows it.
 
+use crate::seeds::seeds;
 use raftwerk::raft::kraft::{KRaftSettings, Note};
 use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::{Record, link};
@@ -522,9 +522,8 @@ const SCENARIOS: [Scenario; 10] = [
 
 #[test]
 fn all_scenarios_over_200_seeds() {
-    let seeds: u64 = std::env::var("RAFTWERK_SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(200);
     let work: Vec<(Scenario, u64)> =
-        (0..seeds).flat_map(|seed| SCENARIOS.into_iter().map(move |scenario| (scenario, seed))).collect();
+        seeds(200).flat_map(|seed| SCENARIOS.into_iter().map(move |scenario| (scenario, seed))).collect();
     let next = Mutex::new(0);
     let total = Mutex::new([Coverage::default(); SCENARIOS.len()]);
     std::thread::scope(|scope| {

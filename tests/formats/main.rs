@@ -3,6 +3,8 @@
 
 #[path = "../common/mod.rs"]
 mod common;
+#[path = "../common/seeds.rs"]
+mod seeds;
 
 mod generated;
 mod links;

@@ -1,4 +1,4 @@
-//! Practice problems. `PRACTICE_SEEDS=1000` tests that many seeds of each kind.
+//! Practice problems. `RAFTWERK_SEEDS=1000` tests that many seeds of each kind.
 
 mod figure_2;
 mod golden;

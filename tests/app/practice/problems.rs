@@ -1,6 +1,7 @@
 //! Properties of the generated problems.
 
 use crate::practice::figure_2::solve;
+use crate::seeds::{is_quick, seeds};
 use raftwerk::page::practice::{Playback, exhibits, explanation};
 use raftwerk::practice::{Case, Delivery, Kind, Message, NodeState, Problem, Question};
 use raftwerk::raft::{ReplicaId, RoleKind, Verdict};
@@ -11,8 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 static PROBLEMS: LazyLock<Vec<Problem>> = LazyLock::new(|| {
-    let seeds = std::env::var("PRACTICE_SEEDS").map_or(100, |count| count.parse().unwrap());
-    Kind::ALL.into_iter().flat_map(|kind| (0..seeds).map(move |seed| Problem::generate(kind, seed).unwrap())).collect()
+    Kind::ALL.into_iter().flat_map(|kind| seeds(100).map(move |seed| Problem::generate(kind, seed).unwrap())).collect()
 });
 
 fn url(problem: &Problem) -> String {
@@ -124,6 +124,11 @@ fn every_rule_decides_some_problems_and_guessing_fails() {
     for (kind, rules) in Kind::ALL.into_iter().zip(rules) {
         let all: Vec<_> = PROBLEMS.iter().filter(|it| it.kind == kind).collect();
         let deciding: BTreeSet<_> = all.iter().map(|it| it.case.rule().id.trim_start_matches("raft-")).collect();
+        if is_quick() {
+            // Ten problems neither reach every rule nor give meaningful shares.
+            assert!(deciding.is_subset(&rules.split(' ').collect()), "{deciding:?}");
+            continue;
+        }
         assert_eq!(deciding, rules.split(' ').collect());
         let mut wins = BTreeMap::<String, usize>::new();
         all.iter().flat_map(|it| winning_guesses(it)).for_each(|guess| *wins.entry(guess).or_default() += 1);

@@ -1,5 +1,6 @@
 //! Random sequences of edits, undos, reloads and switches in two tabs, compared with a model that keeps whole copies.
 
+use crate::seeds::cases;
 use crate::storage::tab::{Origin, Tab};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -325,7 +326,7 @@ fn check(kind: Kind, gestures: &[(bool, Gesture)]) -> Result<(), TestCaseError> 
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 128, rng_seed: RngSeed::Fixed(46), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(128), rng_seed: RngSeed::Fixed(46), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn walkthroughs_follow_the_model(gestures in prop::collection::vec((prop::bool::weighted(0.3), gesture()), 0..80)) {

@@ -1,5 +1,6 @@
 //! Saved runs.
 
+use crate::seeds::cases;
 use crate::storage::migration::release_storage;
 use crate::storage::tab::{Branches, Origin, Tab};
 use proptest::prelude::*;
@@ -141,7 +142,7 @@ fn reopen(origin: &Origin, id: &str) -> Branches {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 40, max_shrink_iters: 50, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(40), max_shrink_iters: 50, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     /// The model maps each id to the state that a tab last reported as saved. Nothing here undoes a command.
     #[test]

@@ -18,7 +18,8 @@ mod traffic;
 mod verdicts;
 mod violations;
 
-use crate::properties::random::{Random, seeds};
+use crate::properties::random::Random;
+use crate::seeds::seeds;
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::view::protocol::Transition;

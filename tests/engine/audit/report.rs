@@ -1,5 +1,6 @@
 //! Collects the faults that an audit finds, and the statements that it has reached.
 
+use crate::seeds::is_quick;
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use std::collections::BTreeMap;
@@ -30,15 +31,17 @@ impl Report {
         }
     }
 
-    /// Fails if there is a fault, or if an expected statement was never reached. `--nocapture` shows an example of each.
+    /// Fails if there is a fault, or if a full sweep never reached an expected statement.
+    /// `--nocapture` shows an example of each.
     pub fn finish(self, expected: impl Iterator<Item = String>) {
         for (kind, example) in &self.reached {
             println!("{kind}: {example}");
         }
         let faults =
             self.faults.iter().map(|(kind, (count, _, example))| format!("FAULT {count} × {kind}\n    {example}"));
-        let unreached =
-            expected.filter(|kind| !self.reached.contains_key(kind)).map(|kind| format!("UNREACHED {kind}"));
+        let unreached = expected
+            .filter(|kind| !is_quick() && !self.reached.contains_key(kind))
+            .map(|kind| format!("UNREACHED {kind}"));
         let lines: Vec<String> = faults.chain(unreached).collect();
         assert!(lines.is_empty(), "\n{}", lines.join("\n"));
     }

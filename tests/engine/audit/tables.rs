@@ -1,8 +1,9 @@
 //! The state editor flags impossible elections, and accepts every state of a correct run.
 
 use super::runs;
-use crate::properties::random::{Random, seeds};
+use crate::properties::random::Random;
 use crate::properties::tables::table;
+use crate::seeds::seeds;
 use raftwerk::session::Session;
 use raftwerk::setup::{Problem, Table, evaluate};
 

@@ -2,8 +2,9 @@
 
 use super::facts::log;
 use super::runs;
-use crate::properties::random::{Random, seeds};
+use crate::properties::random::Random;
 use crate::properties::script::{Script, id, open, open_link};
+use crate::seeds::seeds;
 use raftwerk::hunt::Run;
 use raftwerk::raft::classic::Revision;
 use raftwerk::raft::{Family, ProtocolSettings, Replica};

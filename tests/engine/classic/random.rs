@@ -2,8 +2,9 @@
 //! committed is never lost, and once the faults stop the cluster goes on.
 //!
 //! Each seed has settings of its own: rules, backtracking, batches, the form of the clients' work. A failure prints the seed,
-//! the position and a link that shows it. 500 seeds; `RAFTWERK_SEEDS` sets another number.
+//! the position and a link that shows it.
 
+use crate::seeds::seeds;
 use raftwerk::raft::classic::{Backtracking, Cause, ClassicSettings, MessageKind, Note, Rules, WhenRefused};
 use raftwerk::raft::{
     ClientSettings, Either, Entry, Family, Form, Log, Payload, ProtocolSettings, ReplicaId, RoleKind,
@@ -345,8 +346,7 @@ fn run(seed: u64) -> Coverage {
 
 #[test]
 fn the_five_properties_hold_over_500_seeds_and_all_goes_on_after() {
-    let seeds: u64 = std::env::var("RAFTWERK_SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(500);
-    let next = Mutex::new(0..seeds);
+    let next = Mutex::new(seeds(500));
     let total = Mutex::new(Coverage::new());
     std::thread::scope(|scope| {
         for _ in 0..2 {

@@ -15,6 +15,7 @@
 //! | commitIndex is forgotten by a crash | it is on disk |
 
 use super::lab::{Lab, settings};
+use crate::seeds::seeds;
 use raft::eraftpb::{Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
@@ -232,7 +233,7 @@ impl Both {
 #[test]
 fn another_implementation_comes_to_the_same() {
     let (mut leaders, mut commits) = (0, 0);
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let random = Stream::of_link(seed, ReplicaId(5), ReplicaId(6));
         let count = if seed % 3 == 0 { 5 } else { 3 };
         let ours = Lab::empty(settings(), count.into());
@@ -245,5 +246,6 @@ fn another_implementation_comes_to_the_same() {
         leaders += up.clone().map(|id| both.ours.at(id).term()).max().unwrap_or(0);
         commits += up.map(|id| both.ours.commit(id)).max().unwrap_or(0);
     }
-    assert!(leaders > 5_000 && commits > 5_000, "{leaders} terms and {commits} committed entries");
+    let least = 5 * seeds(1_000).count() as u64;
+    assert!(u64::from(leaders) > least && commits > least, "{leaders} terms and {commits} committed entries");
 }

@@ -2,6 +2,7 @@
 //! shows both. Those that need snapshots, voter changes or unreachable listeners come with them.
 
 use super::lone::{ET, FORMS, Given, Lone, answer, fetch, fetched, fine, granted, records, vote};
+use crate::seeds::seeds;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::{Body, Bootstrap, ErrorCode, FetchOutcome, KRaftSettings, Rules};
 use raftwerk::raft::{EpochEnd, Fault, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
@@ -222,7 +223,7 @@ fn kafka_17751_and_19605_nothing_that_is_over_keeps_a_node_awake() {
 #[test]
 fn kafka_18345_elections_on_slow_links_end() {
     // Five voters with equal logs and links as slow as half an election timeout.
-    for seed in 0..50 {
+    for seed in seeds(50) {
         let links = LinkConditions { latency_min_us: 200_000, latency_max_us: 500_000, ..LinkConditions::default() };
         let record = Record { seed, links, ..Record::default() };
         let mut session = Session::open(record).expect("a good record");

@@ -2,6 +2,7 @@
 //! refuses as invalid, old or foreign changes nothing.
 
 use super::lone::{FORMS, Given, Lone, answer};
+use crate::seeds::cases;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::raft::kraft::{Address, Answer, Body, ClusterId, ErrorCode, FetchOutcome, Successors};
@@ -103,7 +104,7 @@ fn start(state: u8, form: Form) -> Lone {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(2_000), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn whatever_arrives(state in 0..6_u8, events in prop::collection::vec(event(), 1..40)) {

@@ -1,6 +1,7 @@
 //! Checks what the explanations claim about random states against what the engine then does.
 
-use crate::properties::random::{Random, seeds, try_apply};
+use crate::properties::random::{Random, try_apply};
+use crate::seeds::{is_quick, seeds};
 use raftwerk::explain::{Because, Headline, commit_status, headline, holders, prospect, reach, reason};
 use raftwerk::hunt::Run;
 use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
@@ -21,7 +22,10 @@ impl Coverage {
     }
 
     fn require(&self, names: &str) {
-        assert!(names.split_whitespace().all(|name| self.0.get(name).is_some_and(|&count| count > 0)), "{self:?}");
+        assert!(
+            is_quick() || names.split_whitespace().all(|name| self.0.get(name).is_some_and(|&count| count > 0)),
+            "{self:?}"
+        );
     }
 }
 

@@ -1,7 +1,8 @@
 //! The forecasts for entries and elections agree with what the engine then does.
 
-use crate::properties::random::{Random, seeds};
+use crate::properties::random::Random;
 use crate::properties::tables::{cluster, disturb, start, table};
+use crate::seeds::{is_quick, seeds};
 use raftwerk::explain::entry_on;
 use raftwerk::raft::{Family, RoleKind};
 use raftwerk::session::{Demonstration, Session};
@@ -80,7 +81,7 @@ fn safe_entries_survive_and_overwritable_ones_are_overwritten() {
         safe_count += safe.len();
     }
     println!("safe {safe_count}, overwritten {overwritten}, undetermined {undetermined}");
-    assert!(safe_count > 100 && overwritten > 100 && undetermined * 10 < safe_count + overwritten);
+    assert!(is_quick() || (safe_count > 100 && overwritten > 100 && undetermined * 10 < safe_count + overwritten));
 }
 
 #[test]

@@ -5,14 +5,6 @@ use raftwerk::raft::kraft::Bootstrap;
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet};
 use raftwerk::scenario::Record;
 use raftwerk::sim::{Command, Placed, Sim, Stream, scale};
-use std::ops::Range;
-
-/// The seeds of a property test: `0..quick`, or the range in `RAFTWERK_SEEDS`, such as `0..100000`.
-pub fn seeds(quick: u64) -> Range<u64> {
-    let Ok(range) = std::env::var("RAFTWERK_SEEDS") else { return 0..quick };
-    let (first, end) = range.split_once("..").expect("a range such as 0..1000");
-    first.parse().expect("a number")..end.parse().expect("a number")
-}
 
 pub struct Random(Stream);
 

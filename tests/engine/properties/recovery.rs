@@ -3,7 +3,8 @@
 //! Some states need an operator. [`Outcome`], `docs/kraft.md` and `docs/raft.md` name them. Each is recognised by its
 //! cause, and any other failure to recover fails the test.
 
-use crate::properties::random::{Random, seeds, try_apply};
+use crate::properties::random::{Random, try_apply};
+use crate::seeds::seeds;
 use raftwerk::explain::{Because, prospect};
 use raftwerk::hunt::Run;
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};

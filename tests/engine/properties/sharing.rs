@@ -1,7 +1,8 @@
 //! Any run reopens from its link and from its file with the same digests and the same future.
 
-use crate::properties::random::{Random, seeds};
+use crate::properties::random::Random;
 use crate::properties::script::{Script, command, id, open, open_link};
+use crate::seeds::{is_quick, seeds};
 use raftwerk::scenario::{from_json, link, to_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Plan};
@@ -73,7 +74,7 @@ fn any_run_survives_sharing_and_a_refused_action_changes_nothing() {
         skipped += session.missed().count();
         branches += session.branches().len() - 1;
     }
-    assert!(refused > 100 && skipped > 100 && branches > 100, "{refused}, {skipped}, {branches}");
+    assert!(is_quick() || (refused > 100 && skipped > 100 && branches > 100), "{refused}, {skipped}, {branches}");
 }
 
 #[test]

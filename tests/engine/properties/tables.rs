@@ -1,6 +1,7 @@
 //! The state table: pasted logs, unreachable states, and states from real runs.
 
-use crate::properties::random::{Random, seeds};
+use crate::properties::random::Random;
+use crate::seeds::seeds;
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, Verdict};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;

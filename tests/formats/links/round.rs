@@ -2,6 +2,7 @@
 
 use crate::common;
 use crate::links::schema;
+use crate::seeds::{cases, is_quick, seeds};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::raft::ReplicaId;
@@ -10,7 +11,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(2_000), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     /// B14: what comes back is what was shared, in a link as in a file, and sharing twice gives the same text.
     #[test]
@@ -41,11 +42,11 @@ proptest! {
 #[test]
 fn any_scenario_is_any() {
     let mut said = std::collections::BTreeSet::new();
-    for seed in 0..600 {
+    for seed in seeds(600) {
         said.extend(schema::said(&schema::anything(seed)));
     }
     let missing: Vec<String> = schema::all().difference(&said).cloned().collect();
-    assert!(missing.is_empty(), "never said: {missing:?}");
+    assert!(is_quick() || missing.is_empty(), "never said: {missing:?}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Random states, printed in random layouts, come back unchanged or as one of the readings to choose from.
 
 use super::examples::{describe_rows, examples};
+use crate::seeds::seeds;
 use raftwerk::raft::ReplicaId;
 use raftwerk::setup::paste::read;
 use raftwerk::setup::{Column, Role, Row};
@@ -191,7 +192,7 @@ fn print(random: &mut Random) -> (Vec<Node>, String) {
 fn f01_a_printed_state_comes_back_or_is_one_of_the_readings() {
     const SEEDS: u64 = 4_000;
     let (mut asked, mut wrong) = (0, Vec::new());
-    for seed in 0..SEEDS {
+    for seed in seeds(SEEDS) {
         let (nodes, text) = print(&mut Random::new(seed));
         let rows: Vec<Row> = nodes.iter().map(Node::row).collect();
         let readings =
@@ -206,13 +207,14 @@ fn f01_a_printed_state_comes_back_or_is_one_of_the_readings() {
     wrong.sort_by_key(String::len);
     assert!(wrong.is_empty(), "{} are wrong:\n{}", wrong.len(), join(wrong.iter().take(12), "\n\n"));
     // An eighth of the layouts has lost its spaces. Hardly any other should need a question.
-    assert!((SEEDS / 12..SEEDS / 6).contains(&asked), "{asked} pastes led to a question");
+    let count = seeds(SEEDS).count() as u64;
+    assert!((count / 12..count / 6).contains(&asked), "{asked} pastes led to a question");
 }
 
 #[test]
 fn damaged_pastes_cause_no_panic() {
     let all: Vec<Vec<char>> = examples().iter().map(|it| it.paste.chars().collect()).collect();
-    for seed in 0..4_000 {
+    for seed in seeds(4_000) {
         let mut random = Random::new(seed);
         let mut text = all[random.below(all.len())].clone();
         for _ in 0..=random.below(4) {

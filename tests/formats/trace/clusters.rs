@@ -1,5 +1,6 @@
 //! Logs of real, correct clusters. `truth.txt` beside each says what was done to it.
 
+use crate::seeds::seeds;
 use crate::trace::files::{Files, cluster, fault_lines, import, path, table, text, try_import};
 use crate::trace::student::Cluster;
 use raftwerk::page::time::TimeMsg;
@@ -211,9 +212,8 @@ fn course(seed: u64) -> Files {
 #[test]
 fn l03_w06_damaged_logs_of_correct_clusters_have_no_findings() {
     let clock = Regex::new("([T ])([0-9]{2}):([0-9]{2}):([0-9]{2})").expect("valid");
-    let seeds = std::env::var("RAFTWERK_SEEDS").map_or(40, |seeds| seeds.parse().expect("a number"));
     let mut checked = 0;
-    for seed in 0..seeds {
+    for seed in seeds(40) {
         for (name, files) in CLUSTERS.map(|name| (name, cluster(name))).into_iter().chain([("course", course(seed))]) {
             let Ok(import) = try_import(&damage(&files, &clock, seed), "") else { continue };
             let is_clean = import.sections.iter().all(|it| judge(it.trace.names.len(), &it.trace.events).is_empty());
@@ -221,5 +221,5 @@ fn l03_w06_damaged_logs_of_correct_clusters_have_no_findings() {
             checked += 1;
         }
     }
-    assert!(checked > seeds * CLUSTERS.len() as u64, "most damaged logs are still readable");
+    assert!(checked > seeds(40).count() as u64 * CLUSTERS.len() as u64, "most damaged logs are still readable");
 }

@@ -16,6 +16,7 @@ mod servers;
 mod student;
 mod tikv;
 
+use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::{Fault, Replay, Wrong, judge, read};
@@ -72,7 +73,7 @@ fn a_leader_says_who_votes_and_the_page_says_when_that_changes() {
 
 #[test]
 fn a_raft_without_mistakes_is_accused_of_nothing() {
-    for seed in 0..200 {
+    for seed in seeds(200) {
         let mut cluster = Cluster::new(seed, None);
         (0..1_500).for_each(|_| cluster.step());
         let found = faults(&cluster.lines);
@@ -105,7 +106,7 @@ fn is_printed(line: &str, without: u32) -> Option<String> {
 #[test]
 fn what_is_never_printed_or_was_cut_off_is_held_against_nobody() {
     let mut wrong = Vec::new();
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let mut cluster = Cluster::new(seed, None);
         (0..700).for_each(|_| cluster.step());
         let mut random = Stream::of_link(seed, ReplicaId(5), ReplicaId(6));
@@ -123,7 +124,7 @@ fn what_is_never_printed_or_was_cut_off_is_held_against_nobody() {
             ));
         }
     }
-    assert!(wrong.is_empty(), "{} of 1000: {}", wrong.len(), wrong.join("\n"));
+    assert!(wrong.is_empty(), "{} seeds: {}", wrong.len(), wrong.join("\n"));
 }
 
 #[test]
@@ -148,7 +149,7 @@ fn each_classic_mistake_is_found_in_the_line_in_which_it_shows() {
     let mut report = Vec::new();
     for mistake in all {
         let (mut shown, mut found, mut first) = (0, 0, String::new());
-        for seed in 0..100 {
+        for seed in seeds(100) {
             let mut cluster = Cluster::new(seed, Some(mistake));
             for _ in 0..3_000 {
                 cluster.step();
@@ -167,7 +168,7 @@ fn each_classic_mistake_is_found_in_the_line_in_which_it_shows() {
                     format!("seed {seed}, line {guilty}: {:?}\n{}", faults.first(), cluster.lines[guilty as usize - 1]);
             }
         }
-        if shown < 5 || found < shown {
+        if (shown < 5 && !is_quick()) || found < shown {
             report.push(format!("{mistake:?}: {found} of {shown}; {first}"));
         }
     }

@@ -1,8 +1,9 @@
-//! Seeded mutations of logs and patterns must not panic. `RAFTWERK_SEEDS` sets the number of rounds.
+//! Seeded mutations of logs and patterns must not panic.
 
 #[path = "../../../fuzz/import.rs"]
 mod import;
 
+use crate::seeds::{is_quick, seeds};
 use crate::trace::files::{cluster, path};
 use crate::trace::recording::{Recording, join};
 use raftwerk::raft::ReplicaId;
@@ -60,9 +61,8 @@ fn s02_mutated_logs_and_patterns_do_not_panic() {
         [include_str!("../../trace/tikv.ndjson"), include_str!("../../trace/openraft.ndjson")].map(String::from);
     let mut samples: Vec<_> = cases.chain(real.chain(traces).map(|text| (text, String::new()))).collect();
     samples.sort();
-    let rounds = std::env::var("RAFTWERK_SEEDS").map_or(60, |seeds| seeds.parse().expect("a number"));
     let mut imported = 0;
-    for seed in 0..rounds {
+    for seed in seeds(60) {
         let mut random = Stream::of_link(seed, ReplicaId(0), ReplicaId(1));
         let mut below = |end: usize| scale(random.draw(), u32::try_from(end).expect("small")) as usize;
         for (log, patterns) in &samples {
@@ -73,14 +73,14 @@ fn s02_mutated_logs_and_patterns_do_not_panic() {
             imported += u64::from(result.unwrap_or_else(|_| panic!("seed {seed}: {patterns:?}, {log:?}")).is_some());
         }
     }
-    assert!(imported * 3 > rounds * samples.len() as u64, "the mutations reach beyond the readers");
+    assert!(imported * 3 > seeds(60).count() as u64 * samples.len() as u64, "the mutations reach beyond the readers");
 }
 
 /// Whole recordings, so that the checks of messages have the start of the cluster and the ids pair up.
 #[test]
 fn mutated_recordings_reach_the_checks_of_messages_without_a_panic() {
     let mut codes = std::collections::BTreeSet::new();
-    for seed in 0..std::env::var("RAFTWERK_SEEDS").map_or(150, |seeds| seeds.parse().expect("a number")) {
+    for seed in seeds(150) {
         let mut random = Stream::of_link(seed, ReplicaId(0), ReplicaId(1));
         let mut below = |end: usize| scale(random.draw(), u32::try_from(end).expect("small")) as usize;
         let mut lines = Recording::new(seed % 8, "", 250).lines(true);
@@ -95,5 +95,5 @@ fn mutated_recordings_reach_the_checks_of_messages_without_a_panic() {
         let result = std::panic::catch_unwind(|| import::import(log.as_bytes(), ""));
         codes.extend(result.unwrap_or_else(|_| panic!("seed {seed}")).into_iter().flatten());
     }
-    assert!(codes.len() >= 6, "{codes:?}");
+    assert!(is_quick() || codes.len() >= 6, "{codes:?}");
 }

@@ -1,5 +1,6 @@
 //! The checks of messages, on recordings of the simulated Raft. `RAFTWERK_SEEDS=0..1000` selects more runs.
 
+use crate::seeds::{is_quick, seeds};
 use crate::trace::files::text;
 use crate::trace::recording::{Recording, join};
 use raftwerk::page::traced::Traced;
@@ -8,12 +9,6 @@ use raftwerk::view::log_report::{ElectionRow, SectionReport, report};
 use std::collections::{BTreeMap, BTreeSet};
 
 const STEPS: u32 = 1_500;
-
-fn seeds(usual: u64) -> std::ops::Range<u64> {
-    let Ok(range) = std::env::var("RAFTWERK_SEEDS") else { return 0..usual };
-    let (first, end) = range.split_once("..").expect("a range such as 0..1000");
-    first.parse().expect("a number")..end.parse().expect("a number")
-}
 
 fn check(lines: &[(f64, String)]) -> SectionReport {
     let import = text(join(lines));
@@ -53,7 +48,10 @@ fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_c
         assert_clean(&check(&rest), &format!("seed {seed} without the stages {omitted:04b}"));
     }
     let runs = seeds(40).count() as u64;
-    assert!(complete * 10 > runs * 8 && with_snapshots * 10 > runs, "{complete} and {with_snapshots} of {runs}");
+    assert!(
+        is_quick() || (complete * 10 > runs * 8 && with_snapshots * 10 > runs),
+        "{complete} and {with_snapshots} of {runs}"
+    );
 }
 
 #[test]
@@ -127,7 +125,7 @@ fn the_replay_shows_only_terms_and_entries_that_the_nodes_have() {
             }
         }
     }
-    assert!(entries > 5_000, "{entries}");
+    assert!(is_quick() || entries > 5_000, "{entries}");
 }
 
 #[test]
@@ -161,5 +159,5 @@ fn the_time_from_a_leaders_crash_to_the_next_election_lies_within_the_bounds() {
             bounded += u32::from(row.leaderless_min_ms.and(row.leaderless_max_ms).is_some());
         }
     }
-    assert!(bounded >= 10, "{bounded}");
+    assert!(is_quick() || bounded >= 10, "{bounded}");
 }

@@ -1,5 +1,6 @@
 //! Real servers that nobody here wrote: the crate `raft`, TiKV's. They lose messages, restart and write, and print what they do.
 
+use crate::seeds::seeds;
 use raft::eraftpb::{Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
@@ -151,7 +152,7 @@ impl Cluster {
 
 #[test]
 fn the_servers_of_tikv_are_accused_of_nothing() {
-    for seed in 0..60 {
+    for seed in seeds(60) {
         let mut cluster = Cluster::new(seed);
         (0..1_000).for_each(|_| cluster.step());
         let trace = read(&cluster.lines.join("\n"), "").expect("a trace");

@@ -2,6 +2,7 @@
 
 use super::model::Cluster;
 use super::wording::{System, foreign};
+use crate::seeds::seeds;
 use crate::trace::files::try_import;
 use raftwerk::view::log_report::{ElectionRow, report};
 
@@ -75,11 +76,10 @@ fn errors(cluster: &Cluster, logs: &Logs, rows: &[ElectionRow]) -> Vec<String> {
 }
 
 fn check(system: System) {
-    let seeds = std::env::var("RAFTWERK_SEEDS").map_or(40, |seeds| seeds.parse().expect("a number"));
     let (mut wrong, mut outages, mut bounded, mut bounded_in_damaged) = (Vec::new(), 0, 0, 0);
     let has_both = |row: &&ElectionRow| row.leaderless_min_ms.and(row.leaderless_max_ms).is_some();
     // Seed 237 has two elections in one millisecond.
-    for seed in (0..seeds).chain([237]) {
+    for seed in seeds(40).chain([237]) {
         let mut cluster = Cluster::run(seed);
         let complete = logs(&cluster, system);
         for variant in 0..5 {

@@ -1,0 +1,48 @@
+//! The seeds of every randomised native test.
+//!
+//! | `RAFTWERK_SEEDS` | Seeds |
+//! |---|---|
+//! | Not set | The first tenth of each test's seeds |
+//! | `full` | All of them, as in `cargo xtask test full` |
+//! | `5000` or `1000..5000` | `0..5000` or that range, in every test |
+
+#![allow(dead_code, reason = "each test crate uses some of these functions")]
+
+use std::ops::Range;
+
+const VARIABLE: &str = "RAFTWERK_SEEDS";
+
+/// The seeds of a test whose full sweep is `0..full`.
+pub fn seeds(full: u64) -> Range<u64> {
+    select(std::env::var(VARIABLE).ok().as_deref(), full)
+}
+
+/// The number of [`seeds`], for tests that draw their own cases.
+pub fn cases(full: u64) -> u32 {
+    seeds(full).count().try_into().expect("fewer than 2^32 cases")
+}
+
+/// Whether only a tenth of the seeds run. An assertion about what a whole sweep reaches does not apply then.
+pub fn is_quick() -> bool {
+    std::env::var_os(VARIABLE).is_none()
+}
+
+fn select(setting: Option<&str>, full: u64) -> Range<u64> {
+    let number = |text: &str| {
+        text.parse().unwrap_or_else(|_| panic!("{VARIABLE} must be `full`, a count or a range such as 0..1000"))
+    };
+    match setting {
+        None => 0..full.div_ceil(10),
+        Some("full") => 0..full,
+        Some(text) => {
+            let (first, end) = text.split_once("..").unwrap_or(("0", text));
+            number(first)..number(end)
+        }
+    }
+}
+
+#[test]
+fn the_setting_is_a_tier_a_count_or_a_range() {
+    let selected = [None, Some("full"), Some("7"), Some("3..9")].map(|setting| select(setting, 41));
+    assert_eq!(selected, [0..5, 0..41, 0..7, 3..9]);
+}

@@ -1,6 +1,7 @@
 // The package calls whose results are recorded in tests/golden. Add cases under new names; never change an existing one.
 
 import { links, read } from "./recording.mjs";
+import { VARIANTS } from "./scenarios.mjs";
 
 export const DOUBLE_VOTE = `{"node":1,"event":"send","message":{"type":"vote_answer","to":2,"term":4,"ok":true}}
 {"node":1,"event":"send","message":{"type":"vote_answer","to":3,"term":4,"ok":true}}
@@ -90,6 +91,24 @@ async function experiments({ experiment }) {
   return { experiment: { results: report.results, lines: report.csv().split("\n"), opened: report.open(0, 1).digest() } };
 }
 
+/** Every preset, every field of a setting and every variant, with the link to one trial. */
+async function comparisons({ experiment, Simulation }) {
+  const both = [{}, { protocol: "kraft" }];
+  const designs = {
+    ...Object.fromEntries(["cold_start", "steady_writes", "lossy_network"].map((preset) => [preset, { preset, settings: both }])),
+    figure_16: { preset: "figure_16" },
+    current_moment: { preset: "current_moment", scenario: Simulation.fromLink(links["changed-quorum"]).scenario() },
+    "other fields": { settings: [{ nodes: 4, quorum: { election: 3, commit: 2 } }, { loss_percent: 10, pre_vote: true }, { change: "one_vote" }] },
+    ...Object.fromEntries(VARIANTS.map((change) => [change, { settings: [{ change, loss_percent: 20 }] }])),
+  };
+  const all = {};
+  for (const [name, design] of Object.entries(designs)) {
+    const report = await experiment({ trials: 2, seed: 7, ...design });
+    all[`experiment ${name}`] = { report: JSON.parse(JSON.stringify(report)), lines: report.csv().split("\n"), trial: report.open(0, 1).link() };
+  }
+  return all;
+}
+
 /** Two candidates win the same term, because a node votes twice. */
 function violatingRun(Simulation) {
   const run = new Simulation({ format: 1, protocol: { classic: { off: ["one_vote"] } }, replicas: 3, seed: "1" });
@@ -108,12 +127,16 @@ export async function results(raftwerk) {
     "judgeTrace with a fault": judgeTrace(DOUBLE_VOTE),
     "judgeTrace with patterns": judgeTrace("S1 leads T2\nS2 leads T2\n", "S{node} leads T{term} => leader"),
     "judgeTrace of etcd": judgeTrace([1, 2, 3].map((node) => read(`tests/trace/data/etcd-text/n${node}.log`)).join("")),
+    "judgeTrace of a recording": judgeTrace(read("tests/trace/data/cases/recorded-vote-for-older-log.log")),
+    "scenario with quorum sizes": Simulation.fromLink(links["changed-quorum"]).scenario(),
+    "scenario with a variant": Simulation.fromLink(links["changed-volatile_vote"]).scenario(),
     errors: [
       ...[{ replicas: 30 }, { nodes: 3 }, { format: 9 }, { names: ["a"] }].map((fields) => () => new Simulation({ format: 1, protocol: { classic: {} }, ...fields })),
       () => Simulation.fromLink("#1.AAEB"), () => Simulation.fromLink("https://example.org/"), () => judgeTrace("nothing"),
     ].map(thrown),
     ...await searches(raftwerk),
     ...await experiments(raftwerk),
+    ...await comparisons(raftwerk),
     ...samples(Simulation),
   };
   for (const protocol of ["classic", "kraft"]) {

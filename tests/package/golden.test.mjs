@@ -43,19 +43,25 @@ const { actual, unused } = await observe();
 const files = readdirSync(inRepository("tests/golden")).filter((name) => name.startsWith("package-"));
 
 for (const file of files) {
-  test(`results match ${file}`, () => {
+  test(`results match ${file} [quick]`, () => {
     const found = readRecording(file).flatMap(([name, recorded]) => differences(recorded, actual[name], name));
     assert.deepEqual(found, KNOWN_DIFFERENCES[file] ?? []);
   });
 }
 
-test("every export and method has a recorded call", () => {
+test("the scenario files and links of 1.2 give the recorded runs [quick]", () => {
+  for (const { name, file, link, digest } of readRecording("scenarios-1.2.jsonl")) {
+    for (const run of [new Simulation(file), Simulation.fromLink(link)]) assert.deepEqual([run.digest(), run.difference()], [digest, null], name);
+  }
+});
+
+test("every export and method has a recorded call [quick]", () => {
   assert.deepEqual(unused, [], "add a case to calls.mjs");
   const recorded = new Set(files.flatMap(readRecording).map(([name]) => name));
   assert.deepEqual(Object.keys(actual).filter((name) => !recorded.has(name)), [], "record the next version with record.mjs");
 });
 
-test("only added fields and new wording are tolerated", () => {
+test("only added fields and new wording are tolerated [quick]", () => {
   const old = { code: "leads", text: "Old wording", leader: null, log: [1], position: 1n, sent: { text: "granted", fields: {} } };
   const count = (change) => differences(withoutProse(old), { ...old, ...change }).length;
   assert.equal(count({ text: "New wording", added: 1 }), 0);
@@ -63,7 +69,7 @@ test("only added fields and new wording are tolerated", () => {
   assert.deepEqual(changes.map(count), changes.map(() => 1));
 });
 
-test("the message count of 1.0 is readable under both keys and is counted once", () => {
+test("the message count of 1.0 is readable under both keys and is counted once [quick]", () => {
   const [{ sent }] = actual["classic costs"];
   assert.ok(sent["entries and answers"] > 0);
   assert.equal(sent["entries and answers"], sent["entries and responses"]);
@@ -71,7 +77,7 @@ test("the message count of 1.0 is readable under both keys and is counted once",
   assert.ok(!("entries and answers" in actual["kraft costs"][0].sent));
 });
 
-test("a KRaft scenario of 1.0 opens without its behaviour", () => {
+test("a KRaft scenario of 1.0 opens without its behaviour [quick]", () => {
   const run = new Simulation(JSON.parse(read("tests/golden/kraft-1.0-without-behaviour.json")));
   assert.deepEqual([run.difference(), run.scenario().behaviour], [null, 1]);
 });

@@ -7,10 +7,12 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { DOUBLE_VOTE, results } from "./calls.mjs";
-import { links, typesOnly, withoutProse } from "./recording.mjs";
+import { links, read, typesOnly, withoutProse } from "./recording.mjs";
+import { scenarios } from "./scenarios.mjs";
 
 const SCENARIO = '{"format":1,"protocol":{"classic":{}},"replicas":3}';
 const TWO_LEADERS = "1.AR2LsQ2AQAwDc7aIqJiAIZgSJKZhB9ahoKMl-StOlmUDLEQYTRk0GYN01VglUVlqWS0Yi_XZjuuc68D37rd_92Cikw";
+const PAGE = JSON.parse(read("tests/golden/page-links-1.2.json"));
 
 /** The arguments, the standard input, and the function that removes what may change. */
 const COMMANDS = [
@@ -25,6 +27,17 @@ const COMMANDS = [
   ["hunt --seconds 0", "", typesOnly],
   ["hunt --off compare_logs --seed 1 --seconds 600", "", typesOnly],
   ["hunt --all --seconds 0", "", withoutProse],
+  ["hunt --change volatile_vote --seed 1 --seconds 600", "", typesOnly],
+  ["hunt --quorum 2,2 --nodes 4 --seed 1 --seconds 600", "", typesOnly],
+  ["trace tests/trace/data/cases/recorded-vote-for-older-log.log", "", withoutProse],
+  ["run - --events 8", links["changed-quorum"], withoutProse],
+  ...["run", "walkthrough", "table", "experiment"].flatMap((name) => [["link -", PAGE[name], withoutProse], ["run - --events 3", PAGE[name], withoutProse]]),
+  ["run - --events 3", read("tests/golden/documents.txt").split("\n")[0], withoutProse],
+  ["run -", PAGE.assignment, withoutProse],
+  ["experiment -", PAGE.experiment, withoutProse],
+  ["experiment - --open 1,3", PAGE.experiment, withoutProse],
+  ["experiment --preset figure_16 --trials 3 --seed 7", "", withoutProse],
+  ['experiment --preset lossy_network --trials 3 --setting {"change":"commit_if_on_all"} --setting {"quorum":{"election":4,"commit":2}}', "", withoutProse],
   ["recorder cli/recorder", "", withoutProse],
   ["serve --port 0 --no-open", "", typesOnly],
   ["site public", "", typesOnly],
@@ -49,9 +62,11 @@ const [kind, path] = process.argv.slice(2);
 if (kind === "package" && path) {
   const all = await results(await import(pathToFileURL(resolve(path, "node.js"))));
   for (const [name, result] of Object.entries(all)) console.log(JSON.stringify([name, withoutProse(result)]));
+} else if (kind === "scenarios" && path) {
+  for (const line of scenarios(await import(pathToFileURL(resolve(path, "node.js"))))) console.log(JSON.stringify(line));
 } else if (kind === "cli" && path) {
   for (const command of COMMANDS) console.log(JSON.stringify(await recordCommand(resolve(path), command)));
 } else {
-  console.error("usage: node tests/package/record.mjs package DIRECTORY | cli PROGRAM");
+  console.error("usage: node tests/package/record.mjs package DIRECTORY | scenarios DIRECTORY | cli PROGRAM");
   process.exitCode = 2;
 }

@@ -78,7 +78,7 @@ test("an executor is run task by task, and the moment between two tasks is a lin
   await it.done();
 });
 
-test("exactly one message is lost, delayed, doubled, swapped and delivered at once, and all of it is in the link", async () => {
+test("exactly one message is lost, delayed, doubled, swapped and delivered at once, and all of it is in the link [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await button(page, "Protocol").click();
@@ -132,7 +132,7 @@ test("D17 a link is cut one way, looks so, and is mended; all links are made slo
   await it.done();
 });
 
-test("clients are added with their options, write once and steadily, and say what they know", async () => {
+test("clients are added with their options, write once and steadily, and say what they know [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -458,7 +458,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   await it.done();
 });
 
-test("a hunt finds a run that breaks a promise, makes it small, opens it, and stops when it is told to", async () => {
+test("a hunt finds a run that breaks a promise, makes it small, opens it, and stops when it is told to [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await whatIf(page, "Find a violation");

@@ -51,7 +51,7 @@ test("F02 the correct choice stays correct while it is reworded and moved", asyn
   assert.ok(await field(page, "Choice 1 is correct").isChecked());
 });
 
-test("F03 keys and buttons undo deletions in a walkthrough, also after a reload", async (t) => {
+test("F03 keys and buttons undo deletions in a walkthrough, also after a reload [quick]", async (t) => {
   const page = await visit(t);
   await write(page, "one", "two");
   await button(page, "Delete step").click();
@@ -153,7 +153,7 @@ test("F05 Share offers the lesson on screen, not the draft", async (t) => {
   assert.equal(await reader.locator(".walkthrough").count(), 0);
 });
 
-test("the draft and the table that version 1.1 stored open in the same tab", async (t) => {
+test("the draft and the table that version 1.1 stored open in the same tab [quick]", async (t) => {
   const page = await visit(t);
   await page.evaluate((stored) => {
     addEventListener("pagehide", () => {

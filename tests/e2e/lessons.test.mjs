@@ -17,7 +17,7 @@ const solid = (page) => page.locator(".lesson .solid");
 /** Lets time pass until the lesson waits for its reader. */
 const waits = (page) => until(page, "the lesson waits", async () => await solid(page).count() + await button(page, "Just show me").count() > 0 && await button(page, "Play").count() > 0);
 
-test("a newcomer guesses wrong, crashes the leader, and finds out who leads next", async () => {
+test("a newcomer guesses wrong, crashes the leader, and finds out who leads next [quick]", async () => {
   const it = await open(browser, server.address, { lessons: true });
   const { page } = it;
   assert.equal(await headline(page), "Which node will time out first?");

@@ -108,7 +108,7 @@ test("B05 what a mail or a chat adds behind a link does no harm; anything else d
   await it.done();
 });
 
-test("B06 D02 every link opens without a warning, to the same run; with a slash, a file's name or neither before the #", async () => {
+test("B06 D02 every link opens without a warning, to the same run; with a slash, a file's name or neither before the # [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const scenarios = ["newcomer", "kraft", "figure-7", "figure-8d"].map((name) => ({ name, link: readFileSync(new URL(`../../scenarios/${name}.link`, import.meta.url), "utf8") }));
@@ -222,7 +222,7 @@ test("B12 addresses that do not decode are an error, not a crash; a bare # is th
   }
 });
 
-test("B14 D15 sharing twice gives the same link; what is shown is what is copied; it opens there", async () => {
+test("B14 D15 sharing twice gives the same link; what is shown is what is copied; it opens there [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -427,7 +427,7 @@ test("a replay that differs from what was shared says between which commands, an
   await it.done();
 });
 
-test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong and changes nothing", async () => {
+test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong and changes nothing [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -465,7 +465,7 @@ test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong
   await it.done();
 });
 
-test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG", async () => {
+test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG [quick]", async () => {
   const it = await open(browser, server.address, { real: true });
   const { page } = it;
   for (let i = 0; i < 60; i += 1) await stepEvent(page);
@@ -550,7 +550,7 @@ test("D13 chapters lead through a run, by button and by key; without chapters th
   await plain.done();
 });
 
-test("embedded it takes no storage, no focus and no time, and opens in full", async () => {
+test("embedded it takes no storage, no focus and no time, and opens in full [quick]", async () => {
   const link = fragment(classic({ title: "Figure", seed: "12" }), 20);
   for (const [width, height] of [[320, 360], [480, 360], [640, 460], [1280, 720]]) {
     const it = await open(browser, `${server.address}?embed#${link}`, { viewport: { width, height }, reducedMotion: "no-preference" });
@@ -610,7 +610,7 @@ test("D45 a frame in whose sandbox no module loads says what is missing", async 
   await page.close();
 });
 
-test("a host page of another origin drives an embedded run, and is refused what the validator refuses", async () => {
+test("a host page of another origin drives an embedded run, and is refused what the validator refuses [quick]", async () => {
   const link = fragment(classic({ seed: "12" }), 20);
   const html = `<!doctype html><title>Host</title><link rel="icon" href="data:,"><iframe src="${server.address}?embed#${link}" width="640" height="460" title="A figure"></iframe>`;
   const host = createServer((_, response) => { response.writeHead(200, { "content-type": "text/html" }).end(html); });

@@ -24,7 +24,7 @@ function drop(page, files, repeat = 1) {
   }, [contents, repeat]);
 }
 
-test("L17 logs open on the election table, and a row leads to the protocol view and a simulation", async () => {
+test("L17 logs open on the election table, and a row leads to the protocol view and a simulation [quick]", async () => {
   const { page, done } = await visit();
   const log = (node) => data(`etcd-json/n${node}.log`);
   await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });
@@ -63,7 +63,7 @@ test("L05 L18 a test run can be selected, and a violation quotes its evidence", 
   await done();
 });
 
-test("a recording leads with its first violation, whose proof fits the first screen and links to a counterexample", async () => {
+test("a recording leads with its first violation, whose proof fits the first screen and links to a counterexample [quick]", async () => {
   const { page, context, done } = await open(browser, server.address, { real: true, viewport: { width: 1366, height: 650 } });
   await drop(page, { "run.log.gz": data("own-raft/rpc-bugs.log.gz") });
   await page.getByRole("combobox").selectOption({ index: 1 });

@@ -25,7 +25,7 @@ async function stroke(page, ids) {
   await page.mouse.up();
 }
 
-test("D01 a newcomer sees an election and what causes it, and reads who leads and why", async () => {
+test("D01 a newcomer sees an election and what causes it, and reads who leads and why [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   assert.equal(await headline(page), "There is no leader.");
@@ -43,7 +43,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   await it.done();
 });
 
-test("the leader crashes, and the next one is elected; undo brings it back", async () => {
+test("the leader crashes, and the next one is elected; undo brings it back [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
@@ -116,7 +116,7 @@ test("why a write is not done, at the write itself", async () => {
   await it.done();
 });
 
-test("go back and try another way: both futures stay, and lie side by side", async () => {
+test("go back and try another way: both futures stay, and lie side by side [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
@@ -142,7 +142,7 @@ test("go back and try another way: both futures stay, and lie side by side", asy
   await it.done();
 });
 
-test("stepping back and forward gives the same moment", async () => {
+test("stepping back and forward gives the same moment [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);

@@ -38,7 +38,7 @@ for (const kind of KINDS) {
   });
 }
 
-test("a problem can be solved by keyboard, and the back button returns to it", async () => {
+test("a problem can be solved by keyboard, and the back button returns to it [quick]", async () => {
   const { page, done } = await start("?practice=vote&seed=1");
   const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
   await button(page, "Check answer").press("Enter");
@@ -100,7 +100,7 @@ test("invalid links are explained, and trailing punctuation is ignored", async (
   await done();
 });
 
-test("a worksheet prints without answers, and its key has the native answers", async () => {
+test("a worksheet prints without answers, and its key has the native answers [quick]", async () => {
   const { page, done } = await start("?practice=append");
   await link(page, "Create a worksheet").click();
   await page.getByLabel("First problem number").fill("0");

@@ -44,7 +44,7 @@ async function assertInView(page, selector) {
   assert.ok(Math.min(...ratios) > 0.95, `${selector}: ${ratios}`);
 }
 
-test("a split vote is stepped by hand, seen, and shared", async () => {
+test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   const { page, done } = await start("");
   await menu(page, /^New cluster/);
   await page.locator(".words .number input").first().fill("4");
@@ -144,7 +144,7 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   await done();
 });
 
-test("a KRaft election is stepped task by task, in both executor modes", async () => {
+test("a KRaft election is stepped task by task, in both executor modes [quick]", async () => {
   const { page, done } = await start();
   await button(page, "KRaft").click();
   await button(page, "Drop all").click();

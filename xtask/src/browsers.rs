@@ -125,6 +125,7 @@ pub(crate) fn node_test(name: Option<&str>) -> Result<Command> {
     {
         node.env(HEADLESS_SHELL.variable, shell);
     }
-    node.args(["--test", "--test-reporter=spec"]).args(name.map(|name| format!("--test-name-pattern={name}")));
+    node.args(["--test", "--test-reporter=./tests/reporter.mjs"])
+        .args(name.map(|name| format!("--test-name-pattern={name}")));
     Ok(node)
 }

@@ -15,6 +15,7 @@ mod process;
 mod release;
 mod serve;
 mod test;
+mod timing;
 mod toolchain;
 mod tools;
 
@@ -22,6 +23,7 @@ use anyhow::Result;
 use clap::{Args, Parser, ValueEnum};
 use std::ffi::OsString;
 use std::process::{Command, ExitCode};
+use std::time::Instant;
 
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask", about = "Development tasks for Raftwerk")]
@@ -38,7 +40,7 @@ enum Task {
         #[arg(long, value_name = "DIR")]
         dir: Option<std::path::PathBuf>,
     },
-    /// Run the tests, or one part of them
+    /// Run the quick tests, the remaining ones (`full`), or one part
     Test(test::Options),
     /// Check formatting, lints, types, docs, architecture and the Rust API; changes nothing
     Check {
@@ -130,7 +132,10 @@ fn execute(task: Task) -> Result<ExitCode> {
 }
 
 fn main() -> ExitCode {
-    execute(Task::parse()).unwrap_or_else(|error| {
+    let start = Instant::now();
+    let result = execute(Task::parse());
+    timing::print_summary(start.elapsed(), result.is_ok());
+    result.unwrap_or_else(|error| {
         eprintln!("xtask: {error:#}");
         ExitCode::FAILURE
     })

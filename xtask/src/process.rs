@@ -1,5 +1,6 @@
 //! Runs programs in the repository and reports progress.
 
+use crate::timing;
 use anyhow::{Context, Result, ensure};
 use std::env;
 use std::ffi::OsStr;
@@ -44,15 +45,12 @@ pub(crate) fn cargo() -> Command {
     command("cargo")
 }
 
-/// Announces a step, and its duration if that is noticeable.
+/// Announces a step, and reports its duration.
 pub(crate) fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("» {what}");
     let start = Instant::now();
     let result = work();
-    let seconds = start.elapsed().as_secs();
-    if seconds >= 5 {
-        eprintln!("  {seconds} s: {what}");
-    }
+    timing::record(what, start.elapsed(), result.is_ok());
     result.with_context(|| what.to_owned())
 }
 

@@ -12,11 +12,18 @@ use clap::{Args, ValueEnum};
 use raftwerk_site::TARGET;
 use std::collections::BTreeMap;
 use std::process::Command;
-use std::thread;
+use std::{env, thread};
+
+/// Matches the names of the Node.js tests in the quick tier. The full tier runs the same files with its negation, so
+/// every test is in one of them.
+const QUICK_TESTS: &str = r"\[quick\]";
+
+/// See `tests/common/seeds.rs`.
+const SEEDS: &str = "RAFTWERK_SEEDS";
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Run one part only
+    /// Run this instead of the quick tier
     part: Option<Part>,
     /// e2e: the test files to run, by name: `page` is page.test.mjs
     files: Vec<String>,
@@ -36,13 +43,15 @@ pub(crate) struct Options {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Part {
-    /// The Rust tests
+    /// The second tier: all seeds, the other browser tests and engines, `recorder` and `web`
+    Full,
+    /// The Rust tests; RAFTWERK_SEEDS=full selects all seeds
     Native,
     /// The lab recorder, with Go
     Recorder,
     /// The Rust tests that run in a browser
     Web,
-    /// The built page and the npm package
+    /// The built page and the npm package: the tests of both tiers
     E2e,
     /// The checks that need the release builds; runs only by name
     Release,
@@ -58,6 +67,8 @@ pub(crate) fn test(options: &Options) -> Result<()> {
     let uses_node = matches!(options.part, Some(Part::E2e | Part::Release | Part::Install | Part::Hosting));
     ensure!(name.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
     match options.part {
+        None => quick_tier(options),
+        Some(Part::Full) => full_tier(options),
         Some(Part::Native) => native(),
         Some(Part::Recorder) => go::test_recorder(),
         Some(Part::Web) => web(),
@@ -79,28 +90,47 @@ pub(crate) fn test(options: &Options) -> Result<()> {
             }
             step("hosting tests", || run(node_test(name)?.arg("tests/install/hosting.test.mjs")))
         }
-        None => everything(options),
     }
 }
 
-fn everything(options: &Options) -> Result<()> {
+/// Every native test with a tenth of its seeds, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
+fn quick_tier(options: &Options) -> Result<()> {
     // Anything that may ask a question comes before the long steps.
-    let mut node = e2e_command(options)?;
+    let mut node = browser_tests(Some(QUICK_TESTS), !options.release)?;
+    node.args(options.paths()?);
+    Toolchain::new(&[])?;
+    in_parallel(|| build(options).and_then(|()| step("quick browser and package tests", || run(&mut node))), native)
+}
+
+/// Everything that the quick tier leaves out.
+fn full_tier(options: &Options) -> Result<()> {
+    set_up_other_engines()?;
+    let mut node = browser_tests(Some(&format!("^(?![^]*{QUICK_TESTS})")), !options.release)?;
+    node.args(options.paths()?);
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    // The browser tests often wait, so they start as early as possible and the Rust tests run beside them.
+    let mut sweeps = cargo_test();
+    sweeps.env(SEEDS, env::var_os(SEEDS).unwrap_or_else(|| "full".into()));
+    // `web` shares the page's build directory, so the page is built first.
     let built = build(options);
+    in_parallel(
+        || built.and_then(|()| step("other browser and package tests", || run(&mut node))),
+        || all([step("native tests, all seeds", || run(&mut sweeps)), go::test_recorder(), web()]),
+    )
+}
+
+/// Builds and browser tests often leave a core idle, so the Rust tests run beside them.
+fn in_parallel(browser: impl FnOnce() -> Result<()>, rust: impl FnOnce() -> Result<()> + Send) -> Result<()> {
     thread::scope(|scope| {
-        let rust = scope.spawn(|| all([native(), go::test_recorder(), web()]));
-        let browser = built.and_then(|()| step("end-to-end tests", || run(&mut node)));
-        all([browser, rust.join().expect("no step panics")])
+        let rust = scope.spawn(rust);
+        all([browser(), rust.join().expect("no step panics")])
     })
 }
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.
 fn release_checks(options: &Options) -> Result<()> {
-    let mut node = browser_tests(options, false)?;
+    let mut node = browser_tests(options.name.as_deref(), false)?;
     node.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
     if !options.no_build {
         quick_site()?;
@@ -125,8 +155,9 @@ pub(crate) fn cargo_test() -> Command {
 }
 
 fn native() -> Result<()> {
+    let built = step("building the native tests", || run(cargo_test().arg("--no-run")));
     all([
-        step("native tests", || run(&mut cargo_test())),
+        built.and_then(|()| step("native tests", || run(&mut cargo_test()))),
         // Selected together, these two reuse the dependencies of the running xtask.
         step("site builder tests", || {
             run(cargo().args(["test", "--quiet", "--lib", "-p", "xtask", "-p", "raftwerk-site"]))
@@ -196,19 +227,19 @@ fn e2e_command(options: &Options) -> Result<Command> {
     if options.includes("engines") {
         set_up_other_engines()?;
     }
-    let mut node = browser_tests(options, !options.release)?;
+    let mut node = browser_tests(options.name.as_deref(), !options.release)?;
     node.args(paths);
     Ok(node)
 }
 
-fn browser_tests(options: &Options, quick: bool) -> Result<Command> {
-    let mut node = node_test(options.name.as_deref())?;
+fn browser_tests(name: Option<&str>, quick: bool) -> Result<Command> {
+    let mut node = node_test(name)?;
     // The tests often wait for the browser, so more files than cores run at a time.
     let cores = thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={}", (cores + 1).min(6)));
     node.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(true));
     // For `serve --dir`, which has the command's server without its embedded page.
-    node.env("RAFTWERK_XTASK", std::env::current_exe()?);
+    node.env("RAFTWERK_XTASK", env::current_exe()?);
     Ok(node)
 }
 

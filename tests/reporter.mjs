@@ -1,0 +1,17 @@
+// The `spec` reporter, without the tests that a name pattern excludes.
+
+import { Readable } from "node:stream";
+import { spec } from "node:test/reporters";
+
+async function* selected(events) {
+  // An excluded test reports its start directly before its result.
+  let start;
+  for await (const event of events) {
+    const isExcluded = event.type === "test:pass" && event.data.skip === "test name does not match pattern";
+    if (start && !isExcluded) yield start;
+    start = event.type === "test:start" ? event : undefined;
+    if (!start && !isExcluded) yield event;
+  }
+}
+
+export default (events) => Readable.from(selected(events)).compose(spec());

@@ -25,6 +25,6 @@ pub mod trace;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod entry {
-    pub use crate::app::find_violation::ui::worker::hunt;
     pub use crate::app::shell::ui::startup::{begin, show};
+    pub use crate::app::worker::ui::hunt;
 }

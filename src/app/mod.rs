@@ -1,7 +1,7 @@
 //! The page, with one folder per feature.
 //!
 //! A feature has up to three layers: `ui` (Yew components) may import `model` (state and update logic), which may
-//! import `view` (projections of a run). This file holds the state and the messages that tie the features together.
+//! import `view` (projections of a run). This file holds the state that ties the features together.
 //! Real time arrives as a message, so everything except `ui` runs in native tests.
 
 pub mod assignments;
@@ -39,104 +39,30 @@ pub mod statistics;
 pub mod timeline;
 pub mod walkthrough;
 pub mod what_if;
+pub mod worker;
 
-use crate::app::branches::model::comparison::{Beside, Which};
-use crate::app::cluster::model::actions::Act;
+use crate::app::branches::model::comparison::Beside;
 use crate::app::cluster::view::scene::Scene;
 use crate::app::common::model::environment::Outside;
-use crate::app::documents::model::draft::Draft;
 use crate::app::documents::model::state::Documents;
-use crate::app::find_violation::model::search::{HuntMsg, Hunting};
-use crate::app::import_logs::model::state::{TraceMsg, Traced};
+use crate::app::find_violation::model::search::Hunting;
+use crate::app::import_logs::model::state::Traced;
 use crate::app::lessons::model::progress::Bookmark;
-use crate::app::lessons::model::state::{School, SchoolMsg};
-use crate::app::menu::model::{Choices, ChoicesMsg};
-use crate::app::next_events::model::Bulk;
-use crate::app::playback::model::player::{Time, TimeMsg};
-use crate::app::protocol_view::model::options::{ProtocolMsg, ProtocolView};
+use crate::app::lessons::model::state::School;
+use crate::app::menu::model::Choices;
+use crate::app::new_cluster::model::NewCluster;
+use crate::app::playback::model::player::Time;
+use crate::app::protocol_view::model::options::ProtocolView;
 use crate::app::saved_runs::model::current::{Runs, RunsMsg};
 use crate::app::share::model::export::Recording;
-use crate::app::shell::model::view_state::{Look, LookMsg};
-use crate::app::state_editor::model::draft::{Editor, EditorMsg};
-use crate::app::state_editor::model::pasted::{LastRead, Pasted};
-use crate::app::state_editor::model::sheet::Sheet;
-use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
+use crate::app::shell::model::view_state::{Look, Visibility};
+use crate::app::state_editor::model::draft::Editor;
+use crate::app::state_editor::model::state::StateEditor;
+use crate::app::walkthrough::model::editor::Author;
 use crate::app::what_if::model::state::WhatIf;
-use crate::lesson::{Lesson, LessonStart, Words};
 use crate::scenario::Record;
 use crate::session::{Edit, Session};
-use crate::sim::{Command, Plan};
 use crate::text::Notice;
-
-/// A message to [`Page::update`].
-#[derive(Clone, Debug)]
-pub enum Msg {
-    /// Real time has elapsed, in milliseconds.
-    Tick(f64),
-    /// Plays, steps or seeks.
-    Time(TimeMsg),
-    /// Opens or deletes a run.
-    Runs(RunsMsg),
-    /// Changes the panel, the selection or the view.
-    Look(LookMsg),
-    /// An action on a node, message, client or partition.
-    Act(Act),
-    /// Applies commands as one undoable action.
-    Do(Vec<Command>),
-    /// Cancels a scheduled command.
-    Unplan(Plan),
-    /// Schedules the next action for this virtual time, in microseconds.
-    Later(Option<u64>),
-    /// Undo, redo, or an action on a branch.
-    Futures(FuturesMsg),
-    /// Renames the run.
-    Title(String),
-    /// Changes a display preference.
-    Choices(ChoicesMsg),
-    /// Shows the cluster that the *New cluster* form describes.
-    Preview(Option<Box<Record>>),
-    /// Navigates or answers in a lesson.
-    School(SchoolMsg),
-    /// Controls *Find a violation*.
-    Hunt(HuntMsg),
-    /// Controls the import and replay of logs.
-    Trace(TraceMsg),
-    /// Changes an option of the protocol view.
-    Protocol(ProtocolMsg),
-    /// Edits the state table.
-    Editor(EditorMsg),
-    /// Edits a walkthrough.
-    Author(AuthorMsg),
-    /// Plays a forecast in a new branch.
-    Demonstrate(crate::session::Demonstration),
-    /// Delivers or drops many messages as one action.
-    Bulk(Bulk),
-    /// Restarts the cluster under this protocol.
-    SwitchProtocol(crate::raft::Family),
-    /// Starts recording a video from the first to the last of these events.
-    Record(u64, u64),
-    /// The video is complete.
-    Recorded,
-    /// The browser tab became hidden or visible.
-    Hidden(bool),
-    /// The page is about to be unloaded.
-    Leave,
-    /// Shows a notice.
-    Tell(Notice),
-}
-
-/// Undo, redo, and the actions on branches. Each number is a branch id.
-#[derive(Clone, Debug)]
-pub enum FuturesMsg {
-    Undo,
-    Redo,
-    Switch(u32),
-    /// Renames a branch.
-    Name(u32, String),
-    Remove(u32),
-    /// Shows a second run side by side, or closes it.
-    Compare(Option<Which>),
-}
 
 /// The part of the page that must be redrawn after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -181,20 +107,14 @@ pub struct Page {
     pub beside: Option<Beside>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
-    /// The cluster that the *New cluster* form describes.
-    preview: Option<Box<Session>>,
-    is_hidden: bool,
-    bookmark: Bookmark,
-    recording: Recording,
-    what_if: WhatIf,
+    // All other state has one field per feature, with the name of its folder.
     documents: Documents,
-    /// The state table of this tab, from the first time that its editor opens.
-    sheet: Option<Draft<Sheet>>,
-    /// Whether the state editor opened with an earlier table instead of the current moment.
-    is_table_resumed: bool,
-    /// What the state editor has read from pasted logs.
-    pasted: Option<Pasted>,
-    last_read: LastRead,
+    lessons: Bookmark,
+    new_cluster: NewCluster,
+    share: Recording,
+    shell: Visibility,
+    state_editor: StateEditor,
+    what_if: WhatIf,
 }
 
 impl Page {
@@ -207,15 +127,6 @@ impl Page {
         page.remember_screen(outside);
         page.report_closed_log(outside);
         page.project();
-        page
-    }
-
-    /// Opens a lesson, as on a first visit.
-    #[must_use]
-    pub fn with_lesson(files: (Lesson, Words), outside: &mut dyn Outside) -> Self {
-        let mut page = Self::empty(outside);
-        page.update(Msg::School(SchoolMsg::Begin(Box::new(files), LessonStart::default())), 0, outside);
-        page.report_closed_log(outside);
         page
     }
 
@@ -236,16 +147,13 @@ impl Page {
             import_percent: None,
             beside: None,
             later_us: None,
-            preview: None,
-            is_hidden: false,
-            bookmark: Bookmark::default(),
-            recording: Recording::default(),
-            what_if: WhatIf::default(),
             documents: Documents::default(),
-            sheet: Sheet::restore(outside),
-            is_table_resumed: false,
-            pasted: None,
-            last_read: LastRead::default(),
+            lessons: Bookmark::default(),
+            new_cluster: NewCluster::default(),
+            share: Recording::default(),
+            shell: Visibility::default(),
+            state_editor: StateEditor::restore(outside),
+            what_if: WhatIf::default(),
         };
         page.look.is_close = page.choices.is_close;
         page.look.hidden = menu::model::preview(outside).unwrap_or_default().1;
@@ -272,9 +180,9 @@ impl Page {
     #[must_use]
     pub fn is_moving(&self) -> bool {
         if let Some(traced) = &self.traced {
-            return traced.is_going() && !self.is_hidden;
+            return traced.is_going() && !self.shell.is_hidden;
         }
-        let is_held = self.is_hidden || self.look.holds_time();
+        let is_held = self.shell.is_hidden || self.look.holds_time();
         let is_catching_up = self.beside.as_ref().is_some_and(Beside::is_behind);
         self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_held
     }

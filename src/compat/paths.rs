@@ -2,7 +2,9 @@
 
 /// The state and update logic of the page, without a browser.
 pub mod page {
-    pub use crate::app::{Draws, FuturesMsg, Msg, Page};
+    pub use crate::app::branches::model::message::FuturesMsg;
+    pub use crate::app::shell::model::released::Msg;
+    pub use crate::app::{Draws, Page};
 
     pub mod acts {
         pub use crate::app::cluster::model::actions::{Act, Chosen, Menu, Row, commands, menu};
@@ -58,9 +60,9 @@ pub mod page {
     pub mod host {}
 
     pub mod hunting {
-        pub use crate::app::find_violation::model::search::{
-            AIMS, Catch, HuntMsg, Hunting, News, Progress, Task, Wish, work,
-        };
+        pub use crate::app::find_violation::model::search::{AIMS, HuntMsg, Hunting, Progress, Wish};
+        pub use crate::app::worker::model::protocol::{Catch, Task};
+        pub use crate::app::worker::model::released::{News, work};
     }
 
     #[doc(hidden)]

@@ -30,13 +30,13 @@ const hunt = (task) => page.evaluate((text) => new Promise((done) => {
   worker.addEventListener("message", ({ data }) => {
     const [[kind, news]] = Object.entries(JSON.parse(data));
     const now = (performance.now() - start) / 1_000;
-    if (kind === "Has" && result.found === Infinity) {
+    if (kind === "shrinking" && result.found === Infinity) {
       result.found = now;
       clearTimeout(late);
       late = setTimeout(end, 20_000);
     }
     if (news.acts !== undefined) result.acts = news.acts;
-    if (kind === "Done") { result.small = now - result.found; clearTimeout(late); end(); }
+    if (kind === "shrunk") { result.small = now - result.found; clearTimeout(late); end(); }
   });
   worker.postMessage({ js: here(js), wasm: here(wasm), task: text });
 }), JSON.stringify(task));
@@ -47,7 +47,7 @@ const seconds = (time) => (time === Infinity ? "too late" : `${time.toFixed(1)} 
 for (const protocol of ["classic", "kraft"]) {
   const run = new Simulation({ format: 1, protocol: { [protocol]: {} } }).link().split("#")[1];
   for (const off of rules[protocol].filter((rule) => !forProgress.includes(rule))) {
-    const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, hunt: { condition: null, off, is_here: false, seed: seed * 1_000_000 } }));
+    const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, job: { search: { condition: null, off, is_here: false, seed: seed * 1_000_000 } } }));
     const results = [];
     await Promise.all([0, 1].map(async () => { while (tasks.length > 0) results.push(await hunt(tasks.pop())); }));
     const of = (key) => median(results.map((result) => result[key]));

@@ -1,12 +1,12 @@
 //! The *All details* panel.
 
 use super::model::details;
-use crate::app::Msg;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::sentence::says;
 use crate::app::details::model::{Button, Deed, Purpose, Table};
 use crate::app::narration::ui::summary;
 use crate::app::network::ui::link_conditions::conditions;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
@@ -25,17 +25,17 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
 }
 
 /// A number that does something.
-pub fn number(purpose: Purpose, send: &Callback<Msg>) -> Html {
+pub fn number(purpose: Purpose, send: &Callback<PageMsg>) -> Html {
     let ((label, unit), (first, scale)) = (caption(purpose), purpose.first());
-    let on_set = send.reform(move |number: u32| Msg::Do(vec![purpose.command(number)]));
+    let on_set = send.reform(move |number: u32| PageMsg::Do(vec![purpose.command(number)]));
     html! { <Number {label} {unit} {first} {scale} {on_set} /> }
 }
 
-fn button(button: &Button, send: &Callback<Msg>) -> Html {
+fn button(button: &Button, send: &Callback<PageMsg>) -> Html {
     let msg = match button.does.clone() {
-        Deed::Do(commands) => Msg::Do(commands),
-        Deed::Time(msg) => Msg::Time(msg),
-        Deed::Look(subject) => Msg::Look(LookMsg::Show(Panel::Details(subject))),
+        Deed::Do(commands) => PageMsg::Do(commands),
+        Deed::Time(msg) => PageMsg::Time(msg),
+        Deed::Look(subject) => PageMsg::Look(LookMsg::Show(Panel::Details(subject))),
     };
     let press = send.reform(move |_| msg.clone());
     html! { <button type="button" onclick={press}>{ button.text.clone() }</button> }
@@ -91,7 +91,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
                 { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
             }
             if let Some((from, to, now)) = details.conditions {
-                { conditions(Some((from, to)), &now, &send.reform(Msg::Do)) }
+                { conditions(Some((from, to)), &now, &send.reform(PageMsg::Do)) }
             }
             if !details.links.is_empty() {
                 <h2>{ label!("details-links") }</h2>

@@ -4,6 +4,7 @@ use crate::app::Page;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::view::wording;
 use crate::app::playback::model::player::TimeMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::{Code, InputError, Record, command_from_json, read_scenario};
 use crate::session::{ActError, Opening};
@@ -56,6 +57,12 @@ impl Page {
         Some(json!([number, answer]).to_string())
     }
 
+    pub(crate) fn answer_host(&mut self, request: &str, outside: &mut dyn Outside) {
+        if let Some(answer) = self.serve(request, outside) {
+            outside.answer_host(&answer);
+        }
+    }
+
     /// Where the run stands.
     fn state(&self) -> Value {
         let Some(session) = self.session() else {
@@ -95,7 +102,7 @@ impl Page {
             ("state", Value::Null) => Ok(()),
             ("play" | "pause", Value::Null) => {
                 if self.time.is_playing() != (word == "play") {
-                    self.update(crate::app::Msg::Time(TimeMsg::PlayPause), 0, outside);
+                    self.handle(PageMsg::Time(TimeMsg::PlayPause), 0, outside);
                 }
                 Ok(())
             }

@@ -1,11 +1,11 @@
 //! The event executors: each node's tasks, from finished to scheduled.
 
-use crate::app::Msg;
 use crate::app::common::ui::controls::{reveal, send, tab};
 use crate::app::common::view::wording::language;
 use crate::app::executor::view::queues::{Mode, NodeExecutor, Task};
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::options::Pane;
+use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use crate::raft::{Form, ReplicaId, ReplicaSet};
 use crate::sim::Command;
@@ -19,15 +19,15 @@ pub struct ExecutorProps {
     pub has_controls: bool,
     /// The nodes that the text of a lesson is about.
     pub referenced: ReplicaSet,
-    pub on: Callback<Msg>,
+    pub on: Callback<PageMsg>,
 }
 
 /// The tasks of one queue. With `cancel`, each has a button that cancels it.
-fn queue(name: String, class: &'static str, tasks: &[Task], cancel: Option<(ReplicaId, &Callback<Msg>)>) -> Html {
+fn queue(name: String, class: &'static str, tasks: &[Task], cancel: Option<(ReplicaId, &Callback<PageMsg>)>) -> Html {
     let task = |task: &Task| {
         let button = cancel.zip(u32::try_from(task.number).ok()).map(|((replica, on), number)| {
             let name = label!("executor-cancel", task = task.name.clone());
-            let onclick = send(Msg::Do(vec![Command::Cancel { replica, number }]), on);
+            let onclick = send(PageMsg::Do(vec![Command::Cancel { replica, number }]), on);
             html! { <button type="button" title={name.clone()} aria-label={name} {onclick}></button> }
         });
         html! {
@@ -62,7 +62,7 @@ fn message_queue(node: &NodeExecutor) -> Html {
     html! { <><dt>{ label!("executor-queue") }</dt><dd>{ contents }</dd></> }
 }
 
-fn executor(node: &NodeExecutor, form: Form, on: Option<&Callback<Msg>>) -> Html {
+fn executor(node: &NodeExecutor, form: Form, on: Option<&Callback<PageMsg>>) -> Html {
     let queues = &node.queues;
     let (finished, current) = queues.ran.split_at(queues.ran.len().saturating_sub(1));
     let counts = [label!("executor-count", count = queues.count), label!("executor-idle", count = queues.idle)];
@@ -134,7 +134,7 @@ pub fn ExecutorPanel(ExecutorProps { modes, compares, has_controls, referenced, 
         <>
             if *has_controls {
                 <p class="buttons">
-                    <button type="button" onclick={send(Msg::Time(TimeMsg::Task), on)}>{ label!("executor-step") }</button>
+                    <button type="button" onclick={send(PageMsg::Time(TimeMsg::Task), on)}>{ label!("executor-step") }</button>
                     { tab(label!("executor-compare"), *compares, if *compares { Pane::Executor } else { Pane::Modes }, on) }
                 </p>
             }

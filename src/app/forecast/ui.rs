@@ -1,20 +1,21 @@
 //! Who can win an election, and what can become of each entry.
 
+use crate::app::Page;
 use crate::app::common::ui::controls::send;
 use crate::app::forecast::view::Forecast;
 use crate::app::protocol_view::model::options::Pane;
-use crate::app::{Msg, Page};
+use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use yew::prelude::*;
 
-pub fn forecasts(page: &Page, rows: Option<&[Forecast]>, on: &Callback<Msg>) -> Html {
+pub fn forecasts(page: &Page, rows: Option<&[Forecast]>, on: &Callback<PageMsg>) -> Html {
     let row = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
                 <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
                 if let Some(demonstration) = *demonstration {
                     <button type="button" aria-label={format!("{}: {subject}", label!("forecast-show"))}
-                        onclick={send(Msg::Demonstrate(demonstration), on)}>{ label!("forecast-show") }</button>
+                        onclick={send(PageMsg::Demonstrate(demonstration), on)}>{ label!("forecast-show") }</button>
                 }
             </li>
         }

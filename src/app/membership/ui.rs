@@ -1,11 +1,11 @@
 //! Controls for single-node membership changes, joint consensus and learners.
 
-use crate::app::Msg;
 use crate::app::cluster::model::actions::Act;
 use crate::app::common::view::wording;
 use crate::app::membership::model::Membership;
 use crate::app::playback::model::player::TimeMsg;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
 use crate::raft::{Family, MemberChange, ReplicaId, ReplicaSet};
@@ -41,14 +41,14 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
     }
 }
 
-fn controls(session: &Session, members: &Membership, on: &Callback<Msg>, on_action: &Callback<Action>) -> Html {
+fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_action: &Callback<RootMsg>) -> Html {
     let is_paper = session.settings().protocol.family() == Family::PAPER;
     let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
     let (current, send, close) = (members.clone(), on.clone(), on_action.clone());
     let change = Callback::from(move |(how, who)| {
-        close.emit(Action::ClosePanel);
-        send.emit(Msg::Do(vec![current.change(how, who)]));
+        close.emit(RootMsg::ClosePanel);
+        send.emit(PageMsg::Do(vec![current.change(how, who)]));
     });
     let row = |&(id, ref name): &(ReplicaId, String)| {
         let (is_voter, is_learner) = (members.voters.contains(id), members.learners.contains(id));
@@ -71,8 +71,8 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Msg>, on_acti
     let commit = |offset| {
         let (on, leader) = (on.clone(), members.leader);
         move |_| {
-            on.emit(Msg::Act(Act::WriteHere(leader)));
-            on.emit(Msg::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
+            on.emit(PageMsg::Act(Act::WriteHere(leader)));
+            on.emit(PageMsg::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
         }
     };
     html! {
@@ -92,7 +92,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Msg>, on_acti
 }
 
 pub fn panel(&PanelContext { session, on: on_action, send: on, .. }: &PanelContext<'_>) -> Html {
-    let elect = on.reform(|_| Msg::Time(TimeMsg::Until(Condition::Leaders(1))));
+    let elect = on.reform(|_| PageMsg::Time(TimeMsg::Until(Condition::Leaders(1))));
     html! {
         <section class="membership" aria-label={label!("members")}>
             { back(on_action) }

@@ -2,16 +2,17 @@
 
 use super::model::{Choices, ChoicesMsg, Wish};
 use crate::app::branches::model::comparison::Which;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::ui::address;
 use crate::app::common::view::wording::language;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, PanelEntry, back};
 use crate::app::walkthrough::model::editor::AuthorMsg;
-use crate::app::{FuturesMsg, Msg};
 use crate::label;
 use crate::text::{TONGUES, Tongue};
 use yew::prelude::*;
-fn row(text: String, value: String, action: Action, on: &Callback<Action>) -> Html {
+fn row(text: String, value: String, action: RootMsg, on: &Callback<RootMsg>) -> Html {
     let onclick = on.reform(move |_| action.clone());
     html! { <li><button type="button" {onclick}>{ text }<span>{ value }</span></button></li> }
 }
@@ -19,27 +20,32 @@ fn row(text: String, value: String, action: Action, on: &Callback<Action>) -> Ht
 /// The row of a registered panel. *Walkthrough* also activates the editor, and *Branches* is followed by *Replay in*.
 fn panel_rows(id: &'static str, text: String, &PanelContext { session, on, .. }: &PanelContext<'_>) -> Html {
     match id {
-        "walkthrough" => row(text, String::new(), Action::Page(Msg::Author(AuthorMsg::Open)), on),
+        "walkthrough" => row(text, String::new(), RootMsg::Page(PageMsg::Author(AuthorMsg::Open)), on),
         "branches" => {
             let count = session.branches().len() - 1;
             let other = language().words(session.settings().protocol.family().other()).protocol;
-            let compare = Action::Page(Msg::Futures(FuturesMsg::Compare(Some(Which::Protocol))));
+            let compare = RootMsg::Page(PageMsg::Futures(FuturesMsg::Compare(Some(Which::Protocol))));
             Html::from_iter([
-                row(text, if count > 0 { count.to_string() } else { String::new() }, Action::ShowPanel(id), on),
+                row(
+                    text,
+                    if count > 0 { count.to_string() } else { String::new() },
+                    RootMsg::Page(PageMsg::ShowPanel(id)),
+                    on,
+                ),
                 row(label!("menu-compare-with", protocol = other), String::new(), compare, on),
             ])
         }
-        _ => row(text, String::new(), Action::ShowPanel(id), on),
+        _ => row(text, String::new(), RootMsg::Page(PageMsg::ShowPanel(id)), on),
     }
 }
 
-fn display_rows(choices: Choices, on: &Callback<Action>) -> Html {
+fn display_rows(choices: Choices, on: &Callback<RootMsg>) -> Html {
     let value = |preference, yes, no| match preference {
         Wish::System => label!("page-system"),
         Wish::Yes => yes,
         Wish::No => no,
     };
-    let choose = |text, value, msg| row(text, value, Action::Page(Msg::Choices(msg)), on);
+    let choose = |text, value, msg| row(text, value, RootMsg::Page(PageMsg::Choices(msg)), on);
     let presentation = if choices.is_projector { label!("page-on") } else { label!("page-off") };
     Html::from_iter([
         choose(
@@ -53,7 +59,7 @@ fn display_rows(choices: Choices, on: &Callback<Action>) -> Html {
             ChoicesMsg::NextMotion,
         ),
         choose(label!("navigation-presentation"), presentation, ChoicesMsg::Projector(!choices.is_projector)),
-        row(label!("navigation-help"), "?".to_owned(), Action::ShowPanel("help"), on),
+        row(label!("navigation-help"), "?".to_owned(), RootMsg::Page(PageMsg::ShowPanel("help")), on),
     ])
 }
 
@@ -62,7 +68,7 @@ fn language_link(&Tongue { code, name, .. }: &Tongue, context: &PanelContext<'_>
     let on = context.on.clone();
     let onclick = move |event: MouseEvent| {
         if address::intercept(&event) {
-            on.emit(Action::Language(code));
+            on.emit(RootMsg::Language(code));
         }
     };
     html! { <a class="quiet" {href} lang={code} hreflang={code} {onclick}>{ name }</a> }

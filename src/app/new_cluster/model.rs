@@ -8,7 +8,14 @@ use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{Family, Form, ProtocolSettings, ReplicaSet};
 use crate::scenario::{Code, InputError, Record, validate};
+use crate::session::Session;
 use crate::sim::{LinkConditions, Property};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NewCluster {
+    /// The cluster that the form describes.
+    pub preview: Option<Box<Session>>,
+}
 
 /// A field of the form.
 pub struct Field {

@@ -1,13 +1,13 @@
 //! The next events and the actions on them.
 
-use crate::app::Msg;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::send;
 use crate::app::next_events::model::{Bulk, Scope};
 use crate::app::next_events::view::rows::NextEvent;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::sim::{Command, EventName};
@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct BulkProps {
     pub nodes: Vec<(ReplicaId, String)>,
-    pub on: Callback<Msg>,
+    pub on: Callback<PageMsg>,
 }
 
 #[component]
@@ -29,18 +29,18 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
     });
     let row = |text: String, bulk: fn(ReplicaId) -> Bulk| {
         let button = |(id, name): &(ReplicaId, String)| {
-            html! { <button type="button" aria-label={format!("{text} {name}")} onclick={send(Msg::Bulk(bulk(*id)), on)}>{ name.clone() }</button> }
+            html! { <button type="button" aria-label={format!("{text} {name}")} onclick={send(PageMsg::Bulk(bulk(*id)), on)}>{ name.clone() }</button> }
         };
         html! { <p class="buttons"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
     };
     html! {
         <>
             <p class="buttons">
-                <button type="button" onclick={send(Msg::Bulk(Bulk::Deliver(Scope::All)), on)}>{ label!("bulk-deliver") }</button>
-                <button type="button" title={label!("bulk-idle-hint")} onclick={send(Msg::Bulk(Bulk::DeliverUntilIdle), on)}>
+                <button type="button" onclick={send(PageMsg::Bulk(Bulk::Deliver(Scope::All)), on)}>{ label!("bulk-deliver") }</button>
+                <button type="button" title={label!("bulk-idle-hint")} onclick={send(PageMsg::Bulk(Bulk::DeliverUntilIdle), on)}>
                     { label!("bulk-idle") }
                 </button>
-                <button type="button" onclick={send(Msg::Bulk(Bulk::Drop(Scope::All)), on)}>{ label!("bulk-drop") }</button>
+                <button type="button" onclick={send(PageMsg::Bulk(Bulk::Drop(Scope::All)), on)}>{ label!("bulk-drop") }</button>
                 <button type="button" aria-expanded={is_open.to_string()} onclick={toggle}>{ label!("bulk-by-node") }</button>
             </p>
             if *is_open {
@@ -60,7 +60,7 @@ pub struct NextProps {
     pub events: Rc<(Vec<NextEvent>, usize)>,
     pub selected: Option<Chosen>,
     pub expanded: Option<EventName>,
-    pub on: Callback<Action>,
+    pub on: Callback<RootMsg>,
 }
 
 const fn subject(event: EventName) -> Chosen {
@@ -76,21 +76,21 @@ struct RowProps {
     event: NextEvent,
     is_selected: bool,
     is_expanded: bool,
-    on: Callback<Action>,
+    on: Callback<RootMsg>,
 }
 
 /// One line with the event's main action. Expanding it shows the arguments and the other actions.
 #[component]
 fn Row(RowProps { event, is_selected, is_expanded, on }: &RowProps) -> Html {
-    let emit = |action: Action| on.reform(move |_: MouseEvent| action.clone());
+    let emit = |action: RootMsg| on.reform(move |_: MouseEvent| action.clone());
     let action = |&(id, command): &(&str, Option<Command>)| {
         let text = label!(id);
         html! {
             <button type="button" aria-label={format!("{text}: {}", event.description)} disabled={command.is_none()}
-                onclick={command.map(|command| emit(Action::Page(Msg::Do(vec![command]))))}>{ text.clone() }</button>
+                onclick={command.map(|command| emit(RootMsg::Page(PageMsg::Do(vec![command]))))}>{ text.clone() }</button>
         }
     };
-    let details = Action::Page(Msg::Look(LookMsg::Show(Panel::Details(subject(event.name)))));
+    let details = RootMsg::Page(PageMsg::Look(LookMsg::Show(Panel::Details(subject(event.name)))));
     let is_message = matches!(event.name, EventName::Delivery { .. });
     // The outcome of a response says more than the name of its RPC, which the expanded row adds.
     let summary = match (&event.outcome, event.title.split_once(' ')) {
@@ -101,7 +101,7 @@ fn Row(RowProps { event, is_selected, is_expanded, on }: &RowProps) -> Html {
         <li class={classes!((*is_selected || *is_expanded).then_some("chosen"))}>
             { for event.actions.iter().take(1).map(action) }
             <button class="what" type="button" aria-expanded={is_expanded.to_string()}
-                onclick={emit(Action::Expand(Some(event.name).filter(|_| !is_expanded)))}>
+                onclick={emit(RootMsg::Page(PageMsg::Expand(Some(event.name).filter(|_| !is_expanded))))}>
                 <span>{ summary }</span>{ " " }
                 if is_message { <small>{ event.status.clone() }</small> } else { <time>{ event.status.clone() }</time> }
             </button>

@@ -1,6 +1,5 @@
 //! The rules applied in the last event, and all rules of the protocol.
 
-use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::common::view::wording::{change, language};
@@ -8,6 +7,7 @@ use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::panels::Rules;
 use crate::app::rules::view::{AppliedRule, wording};
 use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, Variant};
@@ -23,7 +23,7 @@ pub struct RuleListProps {
     pub protocol: Option<ProtocolSettings>,
     /// The rule that a search has led to. *All rules* then lists its protocol, which may not be the run's.
     pub found: Option<(Family, &'static ProtocolRule)>,
-    pub on: Callback<Msg>,
+    pub on: Callback<PageMsg>,
     pub on_variant: Callback<Variant>,
 }
 
@@ -61,7 +61,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
     }
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_without = rule.switch.map(|switch| {
-        let (family, open) = (rules.family, on.reform(|run| Msg::Runs(RunsMsg::Given(run))));
+        let (family, open) = (rules.family, on.reform(|run| PageMsg::Runs(RunsMsg::Given(run))));
         Callback::from(move |_: MouseEvent| {
             let open = open.clone();
             wasm_bindgen_futures::spawn_local(async move { open.emit(browser::broken(family, switch).await) });
@@ -79,7 +79,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
             <details open={is_deciding || is_found}>
                 <summary>{ statement(rule, applied, is_disabled) }</summary>
                 <p class="actions">
-                    <button type="button" onclick={send(Msg::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
+                    <button type="button" onclick={send(PageMsg::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
                     if let Some(onclick) = open_without {
                         <button type="button" {onclick}>{ label!("rules-without") }</button>
                     }

@@ -1,9 +1,9 @@
 //! The *Safety* panel: each property and its first violation.
 
-use crate::app::Msg;
 use crate::app::common::view::wording::{self, language};
 use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::playback::model::player::TimeMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
 use crate::sim::Property;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn panel(&PanelContext { session, on, send, .. }: &PanelContext<'_>) -> Html {
     let (words, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {
-        let onclick = send.reform(move |_| Msg::Time(TimeMsg::GoToStep(step)));
+        let onclick = send.reform(move |_| PageMsg::Time(TimeMsg::GoToStep(step)));
         html! { <button class="quiet" type="button" {onclick}>{ text }</button> }
     };
     let item = |property: Property| {
@@ -34,7 +34,7 @@ pub fn panel(&PanelContext { session, on, send, .. }: &PanelContext<'_>) -> Html
             </>
         }
     };
-    let shrink = send.reform(|_| Msg::Hunt(HuntMsg::Small));
+    let shrink = send.reform(|_| PageMsg::Hunt(HuntMsg::Small));
     html! {
         <section aria-label={label!("panel-safety")}>
             { back(on) }

@@ -1,5 +1,6 @@
 //! The sequence diagram and its controls.
 
+use crate::app::Page;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::cluster::view::arrows::Route;
 use crate::app::cluster::view::placement::Point;
@@ -11,8 +12,8 @@ use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::options::ProtocolMsg;
 use crate::app::sequence::view::content::{End, Lifeline, Message, Sequence};
 use crate::app::sequence::view::geometry::{Diagram, Spacing, Text};
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
-use crate::app::{Msg, Page};
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
@@ -24,7 +25,7 @@ pub struct SequenceProps {
     pub spacing: Spacing,
     pub size: Point,
     pub rem: f64,
-    pub on: Callback<Msg>,
+    pub on: Callback<PageMsg>,
 }
 
 fn text(text: &Text) -> Html {
@@ -54,8 +55,8 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
         End::Lost(step) => (Some(step), label!("sequence-lost", event = step, message = description)),
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
-    let select = Msg::Look(LookMsg::Choose(Some(Chosen::Message((from, to, number, false)))));
-    let msg = step.map_or(select, |step| Msg::Time(TimeMsg::GoToStep(step)));
+    let select = PageMsg::Look(LookMsg::Choose(Some(Chosen::Message((from, to, number, false)))));
+    let msg = step.map_or(select, |step| PageMsg::Time(TimeMsg::GoToStep(step)));
     let class = classes!(
         "call",
         hue(message.term),
@@ -107,18 +108,18 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
 }
 
 /// `length` is the last position that the slider reaches.
-pub fn tools(page: &Page, sequence: &Sequence, length: u64, on: &Callback<Msg>) -> Html {
+pub fn tools(page: &Page, sequence: &Sequence, length: u64, on: &Callback<PageMsg>) -> Html {
     let spacing = |text: String, it: Spacing| {
-        toggle(text, page.protocol.spacing == it, Msg::Protocol(ProtocolMsg::Spacing(it)), on)
+        toggle(text, page.protocol.spacing == it, PageMsg::Protocol(ProtocolMsg::Spacing(it)), on)
     };
-    let zoom = |is_more: bool| send(Msg::Protocol(ProtocolMsg::Zoom(is_more)), on);
+    let zoom = |is_more: bool| send(PageMsg::Protocol(ProtocolMsg::Zoom(is_more)), on);
     let seek = on.reform(|event: InputEvent| {
         let step = event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().unwrap_or(0);
-        Msg::Time(TimeMsg::GoToStep(step))
+        PageMsg::Time(TimeMsg::GoToStep(step))
     });
     let kind = |(kind, name): (usize, &str)| {
         (!name.is_empty())
-            .then(|| toggle(name.to_owned(), !page.look.hidden.has(kind), Msg::Look(LookMsg::Kind(kind)), on))
+            .then(|| toggle(name.to_owned(), !page.look.hidden.has(kind), PageMsg::Look(LookMsg::Kind(kind)), on))
     };
     html! {
         <div class="diagram-tools">

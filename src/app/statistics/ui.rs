@@ -1,9 +1,9 @@
 //! The *Statistics* panel, with a second column while two runs are compared.
 
 use super::view::costs;
-use crate::app::Msg;
 use crate::app::branches::ui::comparison::headings;
 use crate::app::common::view::wording::{self, language};
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::statistics::view::Costs;
@@ -61,7 +61,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
         })
     };
     let sum = |run: &Column| run.costs.sent.iter().map(|(_, count)| u64::from(*count)).sum::<u64>().to_string();
-    let count_from = |us: u64| send.reform(move |_| Msg::Look(LookMsg::CountFrom(us)));
+    let count_from = |us: u64| send.reform(move |_| PageMsg::Look(LookMsg::CountFrom(us)));
     html! {
         <section aria-label={label!("statistics-title")}>
             { back(on) }

@@ -1,4 +1,5 @@
 //! State and update logic.
 
 pub mod comparison;
+pub mod message;
 pub mod update;

@@ -1,10 +1,11 @@
 //! Handles undo, redo and the actions on branches.
 
+use crate::app::Page;
 use crate::app::branches::model::comparison::Beside;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::model::environment::Outside;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::view_state::Panel;
-use crate::app::{FuturesMsg, Page};
 
 impl Page {
     pub(crate) fn update_branches(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {

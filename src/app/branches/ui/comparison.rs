@@ -1,6 +1,8 @@
 //! The cluster view of the run that is being compared.
 
+use crate::app::Page;
 use crate::app::branches::model::comparison::Which;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::cluster::ui::drawing::Stage;
 use crate::app::cluster::ui::viewport::Viewport;
@@ -9,7 +11,7 @@ use crate::app::node_table::ui::legend::legend;
 use crate::app::node_table::ui::table::Table;
 use crate::app::node_table::view::run::{Request, node_table};
 use crate::app::playback::model::player::TimeMsg;
-use crate::app::{FuturesMsg, Msg as PageMsg, Page};
+use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::session::Session;

@@ -2,24 +2,25 @@
 
 use super::comparison::name_of;
 use crate::app::branches::model::comparison::Which;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording::{self, language};
 use crate::app::saved_runs::ui::list::saved_runs;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
-use crate::app::{FuturesMsg, Msg};
 use crate::label;
 use crate::session::BranchView;
 use yew::prelude::*;
-fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<Msg>) -> Html {
-    let onclick = send.reform(move |_| Msg::Futures(msg.clone()));
+fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<PageMsg>) -> Html {
+    let onclick = send.reform(move |_| PageMsg::Futures(msg.clone()));
     html! { <button class="quiet" type="button" aria-label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</button> }
 }
 
 fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, name_of(session, branch.id));
     let origin = branch.fork.map(|fork| language().future_left(&name_of(session, fork.from), &fork, branch.length));
-    let rename = send.reform(move |name| Msg::Futures(FuturesMsg::Name(id, name)));
+    let rename = send.reform(move |name| PageMsg::Futures(FuturesMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>
             <Text label={format!("{}: {name}", label!("panel-name"))} most=80 text={name.clone()} on_change={rename} />
@@ -57,7 +58,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             </p>
             if !saved.is_empty() {
                 <h2>{ label!("panel-your-earlier-runs") }</h2>
-                { saved_runs(&saved, &send.reform(Msg::Runs)) }
+                { saved_runs(&saved, &send.reform(PageMsg::Runs)) }
             }
         </section>
     }

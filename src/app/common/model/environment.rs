@@ -90,6 +90,10 @@ pub trait Outside {
         false
     }
 
+    /// Sends an answer, as JSON, to the page that embeds this one.
+    #[doc(hidden)]
+    fn answer_host(&mut self, _answer: &str) {}
+
     /// Puts a lesson and its chapter into the URL, or removes them.
     fn set_lesson_address(&mut self, _lesson: Option<(&str, LessonStart)>) {}
 }

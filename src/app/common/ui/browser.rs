@@ -34,6 +34,10 @@ fn storage(area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Stor
 }
 
 impl Outside for Browser {
+    fn answer_host(&mut self, answer: &str) {
+        Bridge::Answer.send(answer);
+    }
+
     fn read(&self, slot: Slot) -> Option<String> {
         self.item(key(slot))
     }

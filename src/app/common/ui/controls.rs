@@ -1,19 +1,19 @@
 //! Buttons and scrolling that the panels share.
 
-use crate::app::Msg;
 use crate::app::protocol_view::model::options::{Pane, ProtocolMsg};
+use crate::app::shell::model::message::PageMsg;
 use yew::prelude::*;
 
-pub fn send(msg: Msg, on: &Callback<Msg>) -> Callback<MouseEvent> {
+pub fn send(msg: PageMsg, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
     on.reform(move |_| msg.clone())
 }
 
-pub fn toggle(text: String, is_on: bool, msg: Msg, on: &Callback<Msg>) -> Html {
+pub fn toggle(text: String, is_on: bool, msg: PageMsg, on: &Callback<PageMsg>) -> Html {
     html! { <button type="button" aria-pressed={is_on.to_string()} onclick={send(msg, on)}>{ text }</button> }
 }
 
-pub fn tab(text: String, is_on: bool, pane: Pane, on: &Callback<Msg>) -> Html {
-    toggle(text, is_on, Msg::Protocol(ProtocolMsg::Show(pane)), on)
+pub fn tab(text: String, is_on: bool, pane: Pane, on: &Callback<PageMsg>) -> Html {
+    toggle(text, is_on, PageMsg::Protocol(ProtocolMsg::Show(pane)), on)
 }
 
 /// Scrolls a list, and nothing around it, just far enough to show the first element that matches a selector.

@@ -1,8 +1,8 @@
 //! Renders a sentence in which node names highlight their nodes and terms open their definitions.
 
-use crate::app::Msg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::raft::ReplicaSet;
 use crate::text::{Part, Sentence, Thing};
 use yew::prelude::*;
@@ -14,7 +14,7 @@ fn punctuation(text: &str) -> usize {
 
 /// Shows a sentence. A thing and its number never part at the end of a line, and no line begins with punctuation; nodes light up on the
 /// stage while the pointer is on their names; words of the field can be pressed to have them explained.
-pub fn says(sentence: &Sentence, names: &[String], on: &Callback<Action>) -> Html {
+pub fn says(sentence: &Sentence, names: &[String], on: &Callback<RootMsg>) -> Html {
     let is_art = |part: &Part| matches!(part, Part::Thing(Thing::Art(_), _));
     let part = |(place, part): (usize, &Part)| {
         let says = part.shown(names).into_owned();
@@ -25,7 +25,7 @@ pub fn says(sentence: &Sentence, names: &[String], on: &Callback<Action>) -> Htm
             }
             Part::Words(_) => html! { { says } },
             Part::Thing(Thing::Art(art), _) => {
-                let explain = on.reform(move |_: MouseEvent| Action::Page(Msg::Look(LookMsg::Explain(art))));
+                let explain = on.reform(move |_: MouseEvent| RootMsg::Page(PageMsg::Look(LookMsg::Explain(art))));
                 let next = sentence.parts.get(place + 1).filter(|next| matches!(next, Part::Words(_)));
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
                 html! {
@@ -36,8 +36,8 @@ pub fn says(sentence: &Sentence, names: &[String], on: &Callback<Action>) -> Htm
                 }
             }
             Part::Thing(Thing::Nodes(nodes), _) => {
-                let enter = on.reform(move |_: PointerEvent| Action::Highlight(nodes));
-                let leave = on.reform(|_: PointerEvent| Action::Highlight(ReplicaSet::default()));
+                let enter = on.reform(move |_: PointerEvent| RootMsg::Highlight(nodes));
+                let leave = on.reform(|_: PointerEvent| RootMsg::Highlight(ReplicaSet::default()));
                 html! { <span class="thing" onpointerenter={enter} onpointerleave={leave}>{ says }</span> }
             }
             Part::Thing(_, _) => html! { <span class="thing">{ says }</span> },

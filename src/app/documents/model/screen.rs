@@ -88,7 +88,7 @@ impl Page {
             }
             (Kind::Table, Ok(Some(Document::Table(linked)))) => {
                 let is_changed = |it: &Draft<Sheet>| it.can(Direction::Undo) || it.content().table != linked;
-                self.sheet.as_ref().is_some_and(|it| it.survives_reload() && is_changed(it))
+                self.state_editor.sheet.as_ref().is_some_and(|it| it.survives_reload() && is_changed(it))
             }
             _ => false,
         };

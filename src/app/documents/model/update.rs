@@ -3,9 +3,10 @@
 use super::draft::Draft;
 use super::history::Direction;
 use super::state::{DocumentMsg, Kind};
+use crate::app::Page;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::model::environment::Outside;
 use crate::app::shell::model::view_state::Panel;
-use crate::app::{FuturesMsg, Msg, Page};
 use crate::text::{Failure, Notice};
 
 impl Page {
@@ -19,37 +20,34 @@ impl Page {
     }
 
     /// Handles a message for the editor that is open.
-    #[doc(hidden)]
-    pub fn edit_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
+    pub(crate) fn update_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
         self.notice = None;
         match self.open_editor() {
             Some(Kind::Walkthrough) => self.edit_walkthrough(&msg, outside),
             Some(Kind::Table) => self.edit_table(msg, outside),
             None => {}
         }
-        self.finish_update(outside);
     }
 
     /// Handles Ctrl+Z and its opposite. The run stays visible beside the walkthrough editor; unless the focus is in the
     /// editor, the keys apply to whichever was edited last.
-    #[doc(hidden)]
-    pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
+    pub(crate) fn undo_or_redo(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
         let is_for_document = match self.open_editor() {
             Some(Kind::Walkthrough) => is_in_editor || !self.documents.run_has_keys,
             editor => editor.is_some(),
         };
         if is_for_document {
-            return self.edit_document(DocumentMsg::Travel(direction), outside);
+            return self.update_document(DocumentMsg::Travel(direction), outside);
         }
         let msg = if direction == Direction::Undo { FuturesMsg::Undo } else { FuturesMsg::Redo };
-        self.update(Msg::Futures(msg), 0, outside);
+        self.update_branches(msg, outside);
     }
 
     /// Whether closing the tab would lose edits, because the storage rejected them.
     #[doc(hidden)]
     #[must_use]
     pub fn has_unsaved_draft(&self) -> bool {
-        self.author.is_unsaved || self.sheet.as_ref().is_some_and(Draft::is_unsaved)
+        self.author.is_unsaved || self.state_editor.sheet.as_ref().is_some_and(Draft::is_unsaved)
     }
 
     /// Tries again to store what the storage rejected.
@@ -57,7 +55,7 @@ impl Page {
         if self.author.is_unsaved {
             self.author.save(outside);
         }
-        if let Some(draft) = self.sheet.as_mut().filter(|draft| draft.is_unsaved()) {
+        if let Some(draft) = self.state_editor.sheet.as_mut().filter(|draft| draft.is_unsaved()) {
             draft.save(outside);
         }
     }

@@ -1,12 +1,13 @@
 //! The *Find a violation* tab: search options, progress and result.
 
-use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::view::wording::{change, language};
-use crate::app::find_violation::model::search::{Catch, HuntMsg, Progress, Wish};
+use crate::app::find_violation::model::search::{HuntMsg, Progress, Wish};
 use crate::app::find_violation::view::Need;
 use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::PanelContext;
+use crate::app::worker::model::protocol::Catch;
 use crate::label;
 use crate::raft::ProtocolSettings;
 use yew::prelude::*;
@@ -49,7 +50,7 @@ pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
 
 pub fn panel(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
     let (state, family) = (&page.hunting, session.settings().protocol.family());
-    let (on_hunt, on_open) = (send.reform(Msg::Hunt), &send.reform(|link| Msg::Runs(RunsMsg::Given(link))));
+    let (on_hunt, on_open) = (send.reform(PageMsg::Hunt), &send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
     let aims = [
         "search-safety-is-violated",
         "search-there-are-two-leaders",

@@ -1,4 +1,3 @@
 //! Components.
 
 pub mod form;
-pub mod worker;

@@ -2,19 +2,19 @@
 
 use super::controls::button;
 use super::recorder;
-use crate::app::Msg;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::import_logs::model::state::{EXAMPLE, TraceMsg, Traced};
 use crate::app::import_logs::view::replay::plain;
 use crate::app::narration::view::summary::Narration;
 use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
 use crate::trace::Replay;
 use yew::prelude::*;
 
 pub fn panel(&PanelContext { on, send, .. }: &PanelContext<'_>) -> Html {
-    let example = send.reform(|_| Msg::Runs(RunsMsg::Given(EXAMPLE.into())));
+    let example = send.reform(|_| PageMsg::Runs(RunsMsg::Given(EXAMPLE.into())));
     let kinds = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
     html! {
         <section aria-label={label!("trace-open")}>

@@ -1,10 +1,12 @@
 //! Decides what a chapter shows: its text, question, feedback and buttons. Lessons, walkthroughs, the chapters of a
 //! scenario and the question in a link all become a [`Card`].
 
+use crate::app::Page;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::view::wording::{self, language};
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::narration::view::summary::{Narration, last_moment};
-use crate::app::{FuturesMsg, Msg, Page};
+use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use crate::lesson::{Course, Guess, Stage};
 use crate::scenario::{Chapter, plain};
@@ -37,7 +39,7 @@ pub struct Choice {
     pub is_selected: bool,
     /// False until the answer is revealed.
     pub is_correct: bool,
-    pub msg: Msg,
+    pub msg: PageMsg,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,11 +53,11 @@ pub enum Style {
 pub struct Button {
     pub style: Style,
     pub text: String,
-    pub msg: Msg,
+    pub msg: PageMsg,
 }
 
 const fn button(style: Style, text: String, msg: SchoolMsg) -> Button {
-    Button { style, text, msg: Msg::School(msg) }
+    Button { style, text, msg: PageMsg::School(msg) }
 }
 
 /// The card that replaces the narration, if any.
@@ -87,7 +89,7 @@ fn link_question(asked: &Chapter) -> Card {
         text: plain(text, LINE_MAX),
         is_selected: false,
         is_correct: false,
-        msg: Msg::School(SchoolMsg::Answer(Some(index))),
+        msg: PageMsg::School(SchoolMsg::Answer(Some(index))),
     };
     let skip = if asked.choices.is_empty() {
         button(Style::Primary, label!("lessons-see-what-happens"), SchoolMsg::Answer(None))
@@ -106,7 +108,7 @@ fn link_question(asked: &Chapter) -> Card {
 
 fn scenario_chapter(page: &Page, session: &Session, narration: &Narration) -> Option<Card> {
     let (index, chapters) = (page.chapter()?, &session.settings().chapters);
-    let turn = |is_next, style, text| Some(Button { style, text, msg: Msg::Time(page.turn_chapter(is_next)?) });
+    let turn = |is_next, style, text| Some(Button { style, text, msg: PageMsg::Time(page.turn_chapter(is_next)?) });
     let buttons = [
         turn(true, Style::Primary, label!("navigation-next-chapter")),
         turn(false, Style::Back, label!("navigation-previous")),
@@ -205,7 +207,7 @@ impl LessonChapter<'_> {
             text: text.clone(),
             is_selected: given == Some(guess),
             is_correct: correct == Some(guess),
-            msg: Msg::School(SchoolMsg::Guess(guess)),
+            msg: PageMsg::School(SchoolMsg::Guess(guess)),
         };
         (0..).map(Guess::Choice).zip(&self.course.words().choices).map(choice).collect()
     }
@@ -228,7 +230,8 @@ impl LessonChapter<'_> {
         } else {
             next(Style::Primary, label!("navigation-next-chapter"))
         };
-        let undo = Button { style: Style::Secondary, text: label!("page-undo"), msg: Msg::Futures(FuturesMsg::Undo) };
+        let undo =
+            Button { style: Style::Secondary, text: label!("page-undo"), msg: PageMsg::Futures(FuturesMsg::Undo) };
         let back = button(Style::Back, label!("navigation-previous"), SchoolMsg::Back);
         [forward, self.has_tried.then_some(undo), (index > 0).then_some(back)].into_iter().flatten().collect()
     }

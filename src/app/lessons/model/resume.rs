@@ -42,8 +42,8 @@ impl Page {
                 }
             }
         }
-        self.bookmark.seen = self.lesson_progress();
-        self.bookmark.saved = self.lesson_progress().unwrap_or_default();
+        self.lessons.seen = self.lesson_progress();
+        self.lessons.saved = self.lesson_progress().unwrap_or_default();
     }
 
     fn lesson_progress(&self) -> Option<LessonProgress> {
@@ -52,29 +52,29 @@ impl Page {
 
     /// Writes whatever the last message changed about the reader's place.
     pub(crate) fn update_bookmark(&mut self, outside: &mut dyn Outside) {
-        if self.bookmark.has_log != self.traced.is_some() {
-            self.bookmark.has_log = self.traced.is_some();
-            outside.set_tab_item(TAB_LOG, if self.bookmark.has_log { "open" } else { "" });
+        if self.lessons.has_log != self.traced.is_some() {
+            self.lessons.has_log = self.traced.is_some();
+            outside.set_tab_item(TAB_LOG, if self.lessons.has_log { "open" } else { "" });
         }
         let progress = self.lesson_progress();
         // A lesson that was left stays in the URL until there is another run to reload.
         let is_idle = progress.is_none()
             && self.school.latest().is_some_and(|it| it.walkthrough().is_none())
             && self.runs.id().is_none();
-        if progress == self.bookmark.seen || is_idle {
+        if progress == self.lessons.seen || is_idle {
             return;
         }
         outside.set_lesson_address(self.school.lesson().map(|course| (course.name(), course.start())));
         if let (Some(progress), Some(course)) = (&progress, self.school.course()) {
-            let is_saved = progress.save(&self.bookmark.saved, course, outside);
+            let is_saved = progress.save(&self.lessons.saved, course, outside);
             if is_saved {
-                self.bookmark.saved = progress.clone();
-            } else if !self.bookmark.has_failed {
+                self.lessons.saved = progress.clone();
+            } else if !self.lessons.has_failed {
                 self.notice.get_or_insert(Notice::Failed(Failure::AnswersNotSaved));
             }
-            self.bookmark.has_failed = !is_saved;
+            self.lessons.has_failed = !is_saved;
         }
-        self.bookmark.seen = progress;
+        self.lessons.seen = progress;
     }
 
     /// Reports, once, that this tab showed a log before it was reloaded.

@@ -112,15 +112,17 @@ impl Page {
         }
         match target {
             Target::Term(number) => {
-                self.show_panel("help", outside);
+                self.look.show("help");
                 self.look.found_term = Some(number);
             }
             Target::Rule(family, rule) => {
                 (self.look.is_close, self.protocol.pane) = (true, Pane::AllRules);
                 (self.protocol.found_rule, self.protocol.frames) = (Some((family, rule)), Frames::default());
-                self.show_panel("narration", outside);
+                self.look.show("narration");
             }
-            Target::Variant(name) => self.what_if(WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside),
+            Target::Variant(name) => {
+                self.update_what_if(WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside);
+            }
         }
     }
 }

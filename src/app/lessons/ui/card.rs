@@ -1,14 +1,14 @@
 //! Draws a chapter with its question, for lessons, walkthroughs, scenarios and shared links.
 
-use crate::app::Msg;
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::sentence::says;
 use crate::app::lessons::model::card::{Button, Card, Choice, Style};
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::PanelContext;
 use crate::label;
 use yew::prelude::*;
-fn choice(choice: &Choice, is_open: bool, on: &Callback<Msg>) -> Html {
+fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
     let class = classes!(choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
         <button type="button" {class} disabled={!is_open} aria-pressed={choice.is_selected.to_string()}
@@ -20,7 +20,7 @@ fn choice(choice: &Choice, is_open: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn button(Button { style, text, msg }: &Button, on: &Callback<Msg>) -> Html {
+fn button(Button { style, text, msg }: &Button, on: &Callback<PageMsg>) -> Html {
     let class = match style {
         Style::Primary => "solid",
         Style::Secondary => "quiet",

@@ -1,19 +1,20 @@
 //! The search results that are not lessons.
 
 use crate::app::lessons::model::search::Hit;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use yew::prelude::*;
 
 /// The results of one kind that are visible at first.
 const VISIBLE: usize = 3;
 
-pub fn section(heading: String, hits: &[Hit], on: &Callback<Action>) -> Html {
+pub fn section(heading: String, hits: &[Hit], on: &Callback<RootMsg>) -> Html {
     let item = |hit: &Hit| {
         let target = hit.target;
         html! {
             <li>
-                <button type="button" onclick={on.reform(move |_| Action::ShowSearchTarget(target))}>
+                <button type="button" onclick={on.reform(move |_| RootMsg::Page(PageMsg::ShowSearchTarget(target)))}>
                     <b>{ hit.title.clone() }</b>{ " " }<small>{ hit.detail.clone() }</small>
                 </button>
             </li>

@@ -1,7 +1,6 @@
 //! The searchable list of lessons. Each card is a link with a picture of the lesson.
 
 use super::hits;
-use crate::app::Msg;
 use crate::app::cluster::ui::animation::Motion;
 use crate::app::cluster::ui::drawing::Stage;
 use crate::app::cluster::view::layout::Floor;
@@ -15,7 +14,8 @@ use crate::app::practice::ui::cards;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::saved_runs::model::store::SavedRun;
 use crate::app::saved_runs::ui::list::saved_runs;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::lesson::{Lesson, Words};
 use crate::scenario::link;
 use crate::session::Session;
@@ -96,7 +96,7 @@ pub struct LessonsProps {
     pub on_earlier: Callback<RunsMsg>,
     /// Whether a lesson is taken, to which one can go back.
     pub is_learning: bool,
-    pub on: Callback<Action>,
+    pub on: Callback<RootMsg>,
 }
 
 #[component]
@@ -148,9 +148,9 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         <main class="marks lessons">
             <p class="name">{ PRODUCT }</p>
             <p class="top">
-                <button type="button" onclick={on.reform(|_: MouseEvent| Action::ClosePanel)}>{ if *is_learning { label!("lessons-back-to-the-lesson") } else { label!("page-back-to-the-run") } }</button>
+                <button type="button" onclick={on.reform(|_: MouseEvent| RootMsg::ClosePanel)}>{ if *is_learning { label!("lessons-back-to-the-lesson") } else { label!("page-back-to-the-run") } }</button>
                 if *is_learning {
-                    <button type="button" onclick={on.reform(|_: MouseEvent| Action::Page(Msg::School(SchoolMsg::Leave)))}>{ label!("lessons-sandbox") }</button>
+                    <button type="button" onclick={on.reform(|_: MouseEvent| RootMsg::Page(PageMsg::School(SchoolMsg::Leave)))}>{ label!("lessons-sandbox") }</button>
                 }
             </p>
             <h1 tabindex="-1"><input type="search" aria-label={label!("lessons-search")} placeholder={label!("lessons-search")} value={(*search).clone()} oninput={typed} /></h1>

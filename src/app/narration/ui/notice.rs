@@ -1,18 +1,18 @@
 //! A status message that stays in view at the bottom of the sidebar.
 
 use crate::app::common::view::wording::language;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::text::Notice;
 use yew::prelude::*;
 
-pub fn notice(notice: &Notice, on: &Callback<Action>) -> Html {
+pub fn notice(notice: &Notice, on: &Callback<RootMsg>) -> Html {
     let (says, offers) = language().notice(notice);
     html! {
         <p class="notice" role="status">
             { says }
             if let Some(offers) = offers {
                 { " " }
-                <button class="quiet" type="button" onclick={on.reform(|_| Action::FollowNotice)}>{ offers }</button>
+                <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::FollowNotice)}>{ offers }</button>
             }
         </p>
     }

@@ -1,5 +1,6 @@
 //! The headline and the description of the current moment.
 
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::sentence::says;
 use crate::app::common::view::wording::{self, language};
@@ -8,9 +9,9 @@ use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::card::show_card;
 use crate::app::narration::view::summary::Narration as Data;
 use crate::app::playback::model::player::TimeMsg;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::PanelContext;
-use crate::app::{FuturesMsg, Msg};
 use crate::label;
 use crate::session::Edit;
 use crate::text::Notice;
@@ -34,7 +35,7 @@ pub struct NarrationProps {
     pub has_lesson: bool,
     /// What taking back the last act is called, if there is one.
     pub undo: Option<String>,
-    pub on: Callback<Action>,
+    pub on: Callback<RootMsg>,
 }
 
 #[component]
@@ -56,7 +57,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
             <p class="title">{ title.clone() }</p>
             <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
-                <p class="do"><button class="quiet" type="button" onclick={on.reform(move |_| Action::Page(Msg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
+                <p class="do"><button class="quiet" type="button" onclick={on.reform(move |_| RootMsg::Page(PageMsg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
             }
             if narration.brief.is_empty() {
                 <p class="says" aria-live="polite">{ says(&narration.full) }</p>
@@ -81,16 +82,16 @@ pub fn Narration(props: &NarrationProps) -> Html {
             }
             <p class="do">
                 if *is_start {
-                    <button class="solid" type="button" onclick={on.reform(|_| Action::Page(Msg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
+                    <button class="solid" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
                 }
                 if let Some(undo) = undo {
-                    <button class="quiet" type="button" onclick={on.reform(|_| Action::Page(Msg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
+                    <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
                     <a class="quiet" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
                 }
                 if *has_lesson {
-                    <button class="quiet" type="button" onclick={on.reform(|_| Action::Page(Msg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
+                    <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
                 }
             </p>
         </>

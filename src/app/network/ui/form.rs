@@ -1,13 +1,13 @@
 //! The *Network and clients* panel: links, clients, election timers and scheduled actions.
 
 use super::link_conditions::conditions;
-use crate::app::Msg;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::number_form::{Field, Numbers};
 use crate::app::common::view::wording::{self, language};
 use crate::app::details::model::Purpose;
 use crate::app::details::ui::number;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::explain::Question;
@@ -28,20 +28,20 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
     let pending = session.plans().iter().map(|plan| (language().planned(plan, None), Some(*plan)));
     let missed = session.missed().map(|(plan, why)| (language().planned(&plan, Some(&why)), None));
     let answer = page.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
-    let do_it = |command: Command| send.reform(move |_: MouseEvent| Msg::Do(vec![command]));
+    let do_it = |command: Command| send.reform(move |_: MouseEvent| PageMsg::Do(vec![command]));
     let plan = |(says, plan): (Sentence, Option<Plan>)| {
         html! {
             <li>
                 { wording::plain(session, &says) }
                 if let Some(plan) = plan {
                     { " " }
-                    <button class="quiet" type="button" onclick={send.reform(move |_| Msg::Unplan(plan))}>{ label!("page-cancel") }</button>
+                    <button class="quiet" type="button" onclick={send.reform(move |_| PageMsg::Unplan(plan))}>{ label!("page-cancel") }</button>
                 }
             </li>
         }
     };
     let client = |number: u8| {
-        let onclick = send.reform(move |_| Msg::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
+        let onclick = send.reform(move |_| PageMsg::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
         html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
     };
     let usual = ClientOptions::default();
@@ -54,16 +54,16 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
         let attempts = u8::try_from(numbers[2]).unwrap_or(u8::MAX);
         let options =
             ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes: CLIENTS[button].0 };
-        Msg::Do(vec![Command::AddClient { options }])
+        PageMsg::Do(vec![Command::AddClient { options }])
     });
-    let schedule = send.reform(|us: u32| Msg::Later(Some(us.into())));
+    let schedule = send.reform(|us: u32| PageMsg::Later(Some(us.into())));
     html! {
         <section aria-label={label!("panel-network-and-clients")}>
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("panel-network-and-clients") }</h1>
             <p class="note">{ label!("panel-partition-help") }</p>
             <h2>{ label!("panel-all-links") }</h2>
-            { conditions(None, &session.settings().links, &send.reform(Msg::Do)) }
+            { conditions(None, &session.settings().links, &send.reform(PageMsg::Do)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="acts">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
             <Numbers fields={options} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />
@@ -71,7 +71,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             { number(Purpose::Apart, send) }
             <p class="acts">
                 <button type="button" onclick={do_it(Command::SpaceTimers { apart_us: 0 })}>{ label!("panel-align-timeouts") }</button>
-                <button type="button" onclick={send.reform(|_| Msg::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
+                <button type="button" onclick={send.reform(|_| PageMsg::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
             </p>
             if let Some(answer) = answer {
                 <p class="note" role="status">{ wording::plain(session, &answer) }</p>
@@ -82,7 +82,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                 if let Some(at_us) = page.later_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
                     { " " }
-                    <button class="quiet" type="button" onclick={send.reform(|_| Msg::Later(None))}>{ label!("page-cancel") }</button>
+                    <button class="quiet" type="button" onclick={send.reform(|_| PageMsg::Later(None))}>{ label!("page-cancel") }</button>
                 }
             </p>
             <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>

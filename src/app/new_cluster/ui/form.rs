@@ -1,13 +1,13 @@
 //! The *New cluster* panel: protocol, size and network, with all other settings on request.
 
 use super::settings::settings;
-use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
 use crate::app::new_cluster::model::{Draft, Network, cluster};
 use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
 use crate::raft::Family;
@@ -24,7 +24,7 @@ pub struct NewClusterProps {
     /// What the cluster would be, to be shown on the stage.
     pub on_preview: Callback<Record>,
     pub on_start: Callback<Record>,
-    pub on: Callback<Action>,
+    pub on: Callback<RootMsg>,
 }
 
 fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: Option<T>, on: &Callback<T>) -> Html {
@@ -159,7 +159,7 @@ fn Settings(props: &SettingsProps) -> Html {
 }
 
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let on_start = send.reform(|record| Msg::Runs(RunsMsg::Begin(Box::new(record))));
-    let on_preview = send.reform(|record| Msg::Preview(Some(Box::new(record))));
+    let on_start = send.reform(|record| PageMsg::Runs(RunsMsg::Begin(Box::new(record))));
+    let on_preview = send.reform(|record| PageMsg::Preview(Some(Box::new(record))));
     html! { <NewCluster base={page.at_start()} {on_preview} {on_start} on={on.clone()} /> }
 }

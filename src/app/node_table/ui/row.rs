@@ -1,13 +1,13 @@
 //! One node's row of the table.
 
 use super::legend::{appearance, mark_class, mark_name};
-use crate::app::Msg;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::svg::hue;
 use crate::app::node_table::view::columns::State;
 use crate::app::node_table::view::table::{Cell, Mark, Row};
 use crate::app::node_table::view::variables::StateCell;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::label;
 use crate::raft::ReplicaId;
@@ -25,11 +25,11 @@ pub struct RowProps {
     /// Whether followers fetch entries, as in KRaft.
     pub pulls: bool,
     /// Without it, nothing can be selected.
-    pub on: Option<Callback<Msg>>,
+    pub on: Option<Callback<PageMsg>>,
 }
 
-fn details(chosen: Chosen, on: &Callback<Msg>) -> Callback<MouseEvent> {
-    send(Msg::Look(LookMsg::Show(Panel::Details(chosen))), on)
+fn details(chosen: Chosen, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
+    send(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), on)
 }
 
 fn variable(cell: &StateCell) -> Html {
@@ -50,7 +50,7 @@ struct CellProps {
     /// Each row has one tab stop. The arrow keys reach its other entries.
     is_tab_stop: bool,
     pulls: bool,
-    on: Option<Callback<Msg>>,
+    on: Option<Callback<PageMsg>>,
 }
 
 #[component]

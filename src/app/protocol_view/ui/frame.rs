@@ -3,7 +3,8 @@
 use super::splitter::{Edge, Splitter};
 use crate::app::playback::ui::clock::sign;
 use crate::app::protocol_view::model::frames::{Frame, FrameMsg, Frames};
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use yew::prelude::*;
 
@@ -18,14 +19,14 @@ const fn describe(frame: Frame) -> (&'static str, &'static str, &'static str, Ed
 }
 
 /// `bar` stands beside the buttons, above `body`.
-pub fn framed(frame: Frame, frames: &Frames, bar: Html, body: Html, on: &Callback<Action>) -> Html {
+pub fn framed(frame: Frame, frames: &Frames, bar: Html, body: Html, on: &Callback<RootMsg>) -> Html {
     let (class, name, property, edge) = describe(frame);
     let (name, is_collapsed) = (label!(name), frames.collapsed.contains(&frame));
     let is_maximised = frames.maximised == Some(frame);
     let button = |text: String, shape: &'static str, msg: FrameMsg| {
         html! {
             <button type="button" aria-label={format!("{text}: {name}")} title={text.clone()}
-                onclick={on.reform(move |_| Action::Frames(msg))}>{ sign(shape) }</button>
+                onclick={on.reform(move |_| RootMsg::Page(PageMsg::Frames(msg)))}>{ sign(shape) }</button>
         }
     };
     let (fold, fold_shape) =
@@ -47,7 +48,7 @@ pub fn framed(frame: Frame, frames: &Frames, bar: Html, body: Html, on: &Callbac
             if !is_collapsed {
                 <div class="panel-body">{ body }</div>
                 if !is_maximised {
-                    <Splitter name={label!("frame-resize", panel = name.clone())} {property} {edge} on_resize={on.reform(|()| Action::Resized)} />
+                    <Splitter name={label!("frame-resize", panel = name.clone())} {property} {edge} on_resize={on.reform(|()| RootMsg::Resized)} />
                 }
             }
         </section>

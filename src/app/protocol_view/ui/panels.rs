@@ -17,11 +17,12 @@ use crate::app::protocol_view::model::workspace::Arrangement;
 use crate::app::rules::ui::RuleList;
 use crate::app::sequence::ui::SequenceDiagram;
 use crate::app::sequence::view::geometry::Spacing;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel, Tab};
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::what_if::model::choice::Choice;
 use crate::app::what_if::model::state::WhatIfMsg;
-use crate::app::{Msg, Page, forecast, sequence};
+use crate::app::{Page, forecast, sequence};
 use crate::label;
 use crate::raft::Variant;
 use yew::prelude::*;
@@ -44,8 +45,8 @@ pub struct Panels<'a> {
     /// The size of the sequence diagram.
     pub diagram: Point,
     pub rem: f64,
-    pub on: &'a Callback<Action>,
-    pub send: &'a Callback<Msg>,
+    pub on: &'a Callback<RootMsg>,
+    pub send: &'a Callback<PageMsg>,
 }
 
 impl Panels<'_> {
@@ -82,7 +83,7 @@ impl Panels<'_> {
         let frame = |frame: Frame, bar: Html, body: Html| framed(frame, &self.page.protocol.frames, bar, body, self.on);
         let is_listed =
             |pane: Pane| !(matches!(pane, Pane::Next | Pane::State) || has_sequence && pane == Pane::Sequence);
-        let edit = send(Msg::Look(LookMsg::Show(Panel::Situation)), self.send);
+        let edit = send(PageMsg::Look(LookMsg::Show(Panel::Situation)), self.send);
         let table_bar = html! {
             <>
                 { self.legend() }
@@ -129,7 +130,7 @@ impl Panels<'_> {
     fn legend(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
         let Some(offset) = self.page.protocol.first_entry else { return legend(table) };
-        let browse = |first| Msg::Protocol(ProtocolMsg::FirstEntry(first));
+        let browse = |first| PageMsg::Protocol(ProtocolMsg::FirstEntry(first));
         let oninput = self.send.reform(move |event: InputEvent| {
             browse(event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().ok())
         });
@@ -144,7 +145,7 @@ impl Panels<'_> {
 
     fn lists(self) -> Html {
         let list = |text: String, list: Tab| {
-            toggle(text, self.page.look.tab == list, Msg::Look(LookMsg::Tab(list)), self.send)
+            toggle(text, self.page.look.tab == list, PageMsg::Look(LookMsg::Tab(list)), self.send)
         };
         html! { <p class="toggles">{ list(label!("next-events"), Tab::Next) }{ list(label!("past-events"), Tab::Events) }</p> }
     }
@@ -179,7 +180,7 @@ impl Panels<'_> {
                     <RuleList rules={rules.clone()} shows_all={pane == Pane::AllRules}
                         is_playing={page.is_moving()} found={page.protocol.found_rule} on={on.clone()}
                         protocol={page.session().map(|session| session.settings().protocol.clone())}
-                        on_variant={self.on.reform(|variant: Variant| Action::WhatIf(WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() })))} />
+                        on_variant={self.on.reform(|variant: Variant| RootMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() }))))} />
                 </>
             },
             (Pane::Election | Pane::Entries, _) => html! {

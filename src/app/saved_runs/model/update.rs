@@ -50,7 +50,7 @@ impl Page {
         self.beside = None;
         self.later_us = None;
         self.protocol.reset();
-        self.preview = None;
+        self.new_cluster.preview = None;
         self.school.go_away();
     }
 

@@ -26,6 +26,6 @@ impl Page {
     #[doc(hidden)]
     #[must_use]
     pub fn shared_table(&self) -> Option<&Table> {
-        Some(&self.sheet.as_ref().filter(|_| self.documents.editor == Some(Kind::Table))?.content().table)
+        Some(&self.state_editor.sheet.as_ref().filter(|_| self.documents.editor == Some(Kind::Table))?.content().table)
     }
 }

@@ -3,7 +3,6 @@
 use super::downloads;
 use super::downloads::Format;
 use super::qr::Qr;
-use crate::app::Msg;
 use crate::app::common::model::fields::shown;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
@@ -12,8 +11,9 @@ use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording::language;
 use crate::app::share::model::links;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{Asks, LookMsg};
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::state_editor::view::summary;
 use crate::app::walkthrough::model::editor::AuthorMsg;
@@ -73,7 +73,7 @@ pub struct ShareProps {
     /// Something is taken away, with the first and the last event that are meant.
     pub on_take: Callback<(Format, String, String)>,
     pub on_open: Callback<()>,
-    pub on: Callback<Action>,
+    pub on: Callback<RootMsg>,
 }
 
 #[component]
@@ -208,7 +208,7 @@ struct ShareTableProps {
     name: String,
     /// The URL fragment, or why there is none.
     link: Result<String, String>,
-    on: Callback<Action>,
+    on: Callback<RootMsg>,
 }
 
 #[component]
@@ -224,7 +224,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="acts">
-                <button type="button" onclick={on.reform(|_| Action::ShowPanel("state_editor"))}>{ label!("editor-return") }</button>
+                <button type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("state_editor")))}>{ label!("editor-return") }</button>
             </p>
         </section>
     }
@@ -342,9 +342,9 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             class={lesson.map(|course| links::lesson(course, session, &address))}
             code={page.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
             title={session.settings().title.clone()} here_us={session.playhead_us()}
-            on_author={send.reform(|()| Msg::Author(AuthorMsg::Open))} on_title={send.reform(Msg::Title)}
-            on_ask={send.reform(|question| Msg::Look(LookMsg::Ask(question)))}
-            on_take={on.reform(|(format, from, to)| Action::Export(format, from, to))}
+            on_author={send.reform(|()| PageMsg::Author(AuthorMsg::Open))} on_title={send.reform(PageMsg::Title)}
+            on_ask={send.reform(|question| PageMsg::Look(LookMsg::Ask(question)))}
+            on_take={on.reform(|(format, from, to)| RootMsg::Export(format, from, to))}
             on_open={Callback::from(|()| Bridge::Choose.send(""))} on={on.clone()} />
     }
 }

@@ -9,8 +9,10 @@ use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::menu::model::ChoicesMsg;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::what_if::model::state::{Activity, Tab, WhatIfMsg};
-use crate::app::{Draws, Msg, Page};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::what_if::model::state::Tab;
+use crate::app::{Draws, Page};
+use crate::lesson::{Lesson, LessonStart, Words};
 use crate::session::Session;
 use crate::text::{Failure, Notice};
 
@@ -24,8 +26,17 @@ const fn step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
 }
 
 impl Page {
+    /// Opens a lesson, as on a first visit.
+    #[must_use]
+    pub fn with_lesson(files: (Lesson, Words), outside: &mut dyn Outside) -> Self {
+        let mut page = Self::empty(outside);
+        page.handle(PageMsg::School(SchoolMsg::Begin(Box::new(files), LessonStart::default())), 0, outside);
+        page.report_closed_log(outside);
+        page
+    }
+
     /// Handles a message. `words` is the length of the current narration.
-    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
+    pub(crate) fn handle(&mut self, msg: PageMsg, words: usize, outside: &mut dyn Outside) -> Draws {
         let draws =
             if self.traced.is_some() { self.update_trace(msg, outside) } else { self.update_run(msg, words, outside) };
         if draws == Draws::All {
@@ -36,38 +47,26 @@ impl Page {
         draws
     }
 
-    /// Opens a registered panel.
-    pub(crate) fn show_panel(&mut self, id: &'static str, outside: &mut dyn Outside) {
-        self.look.show(id);
-        self.finish_update(outside);
-    }
-
-    /// Handles a message of *What if?*.
-    pub(crate) fn what_if(&mut self, msg: WhatIfMsg, outside: &mut dyn Outside) {
-        self.update_what_if(msg, outside);
-        self.finish_update(outside);
-    }
-
-    fn update_run(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
+    fn update_run(&mut self, msg: PageMsg, words: usize, outside: &mut dyn Outside) -> Draws {
         match msg {
-            Msg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
-            Msg::Time(msg) => self.move_time(step_size(msg, self.look.is_close), outside),
-            Msg::Protocol(msg) => self.protocol.update(msg),
-            Msg::Editor(msg) => self.update_editor(msg, outside),
-            Msg::Author(msg) => self.update_author(msg, outside),
-            Msg::Demonstrate(demonstration) => self.demonstrate(demonstration, outside),
-            Msg::Bulk(bulk) => match self.session().map(|session| bulk.commands(session)) {
+            PageMsg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
+            PageMsg::Time(msg) => self.move_time(step_size(msg, self.look.is_close), outside),
+            PageMsg::Protocol(msg) => self.protocol.update(msg),
+            PageMsg::Editor(msg) => self.update_editor(msg, outside),
+            PageMsg::Author(msg) => self.update_author(msg, outside),
+            PageMsg::Demonstrate(demonstration) => self.demonstrate(demonstration, outside),
+            PageMsg::Bulk(bulk) => match self.session().map(|session| bulk.commands(session)) {
                 Some(all) if !all.is_empty() => self.act(&all, outside),
                 _ => return Draws::Nothing,
             },
-            Msg::SwitchProtocol(family) => {
+            PageMsg::SwitchProtocol(family) => {
                 let start = self.at_start();
                 if start.protocol.family() != family {
                     self.open(RunsMsg::Begin(Box::new(start.under(family).into_new_run())), outside);
                 }
             }
-            Msg::Runs(msg) => self.open(msg, outside),
-            Msg::Look(msg) => {
+            PageMsg::Runs(msg) => self.open(msg, outside),
+            PageMsg::Look(msg) => {
                 // Saving the choices also supersedes the message filter of the preview release.
                 let is_choice = matches!(msg, LookMsg::Closer | LookMsg::Kind(_));
                 self.look.update(msg);
@@ -75,109 +74,144 @@ impl Page {
                     self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
                 }
             }
-            Msg::Act(act) => {
+            PageMsg::Act(act) => {
                 let all = self.session().map(|session| commands(session, act)).unwrap_or_default();
                 self.act(&all, outside);
             }
-            Msg::Do(all) => self.act(&all, outside),
-            Msg::Unplan(plan) => {
+            PageMsg::Do(all) => self.act(&all, outside),
+            PageMsg::Unplan(plan) => {
                 if let Some(session) = self.runs.session_mut() {
                     session.unplan(plan);
                 }
                 self.keep_edit(outside);
             }
-            Msg::Later(at_us) => self.later_us = at_us,
-            Msg::Futures(msg) => self.update_branches(msg, outside),
-            Msg::Title(title) => {
+            PageMsg::Later(at_us) => self.later_us = at_us,
+            PageMsg::Futures(msg) => self.update_branches(msg, outside),
+            PageMsg::Title(title) => {
                 if let Some(session) = self.runs.session_mut() {
                     session.set_title(title);
                 }
                 self.keep_edit(outside);
             }
-            Msg::School(SchoolMsg::Begin(files, start)) => {
+            PageMsg::School(SchoolMsg::Begin(files, start)) => {
                 self.start_lesson(files, start, outside);
                 self.return_to_screen(outside);
             }
-            Msg::School(msg) => {
+            PageMsg::School(msg) => {
                 self.look.explained = None;
                 self.learn(msg);
             }
-            // Both searches share one worker.
-            Msg::Hunt(HuntMsg::News(news, _)) if self.what_if.activity != Activity::Idle => {
-                self.hear_what_if(&news, outside);
+            PageMsg::Worker(report, now_ms) => self.receive_report(&report, now_ms, outside),
+            PageMsg::WhatIf(msg) => self.update_what_if(msg, outside),
+            PageMsg::ShowPanel(id) => self.look.show(id),
+            PageMsg::ShowSearchTarget(target) => self.show_search_target(target, outside),
+            PageMsg::Document(msg) => self.update_document(msg, outside),
+            PageMsg::HistoryKey(direction, is_in_editor) => self.undo_or_redo(direction, is_in_editor, outside),
+            PageMsg::LeaveEditor(kind) => {
+                self.leave_link(kind, outside);
+                self.look.update(LookMsg::Show(Panel::Narration));
             }
-            Msg::Hunt(msg) => {
+            PageMsg::Frames(msg) => self.protocol.frames.update(msg),
+            PageMsg::Expand(event) => self.protocol.expanded = event,
+            PageMsg::Host(request) => self.answer_host(&request, outside),
+            PageMsg::LessonsLoaded(all) => self.school.translate(&all),
+            // The scene is projected again below.
+            PageMsg::LanguageChanged => {}
+            PageMsg::Exported => {
+                self.notice.take_if(|it| matches!(it, Notice::Failed(failure) if failure.is_of_export()));
+            }
+            PageMsg::StopRecording => return self.end_recording(),
+            PageMsg::Hunt(msg) => {
                 if matches!(msg, HuntMsg::Go(..) | HuntMsg::Small) {
                     self.what_if.stop();
                     self.what_if.tab = Tab::Search;
                 }
                 self.hunt(msg, outside);
             }
-            Msg::Trace(msg) => self.trace(msg, outside),
-            Msg::Record(first, last) => self.start_recording(first, last, outside),
-            Msg::Recorded => self.return_from_recording(outside),
-            Msg::Choices(msg) => self.choices.update(msg, outside),
-            Msg::Preview(record) => {
-                self.preview = record.and_then(|record| Session::open(*record).ok()).map(Box::new);
+            PageMsg::Trace(msg) => self.trace(msg, outside),
+            PageMsg::Record(first, last) => self.start_recording(first, last, outside),
+            PageMsg::Recorded => self.return_from_recording(outside),
+            PageMsg::Choices(msg) => self.choices.update(msg, outside),
+            PageMsg::Preview(record) => {
+                self.new_cluster.preview = record.and_then(|record| Session::open(*record).ok()).map(Box::new);
             }
-            Msg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
-            Msg::Leave => return self.leave(outside),
-            Msg::Tell(notice @ Notice::Failed(Failure::WorkerBlocked(_))) => {
+            PageMsg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
+            PageMsg::Leave => return self.leave(outside),
+            PageMsg::Tell(notice @ Notice::Failed(Failure::WorkerBlocked(_))) => {
                 self.hunting.stop();
                 self.what_if.stop();
                 self.notice = Some(notice);
             }
-            Msg::Tell(notice) => self.notice = Some(notice),
+            PageMsg::Tell(notice) => self.notice = Some(notice),
         }
         self.finish_update(outside)
     }
 
-    fn update_trace(&mut self, msg: Msg, outside: &mut dyn Outside) -> Draws {
+    fn update_trace(&mut self, msg: PageMsg, outside: &mut dyn Outside) -> Draws {
         let Some(traced) = &mut self.traced else { return Draws::Nothing };
         match msg {
-            Msg::Tick(elapsed_ms) => {
+            PageMsg::Tick(elapsed_ms) => {
                 if !traced.tick(elapsed_ms * self.time.pace().log_speed()) {
                     return Draws::Nothing;
                 }
             }
-            Msg::Time(TimeMsg::Pace(pace)) => self.time.set_pace(pace),
-            Msg::Time(msg) => traced.move_time(step_size(msg, self.look.is_close)),
-            Msg::Protocol(msg) => self.protocol.update(msg),
-            Msg::Trace(msg) => self.trace(msg, outside),
-            Msg::Runs(msg) => self.open(msg, outside),
-            Msg::Choices(msg) => self.choices.update(msg, outside),
-            Msg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
-            Msg::Leave => return self.leave(outside),
-            Msg::Tell(notice) => self.notice = Some(notice),
-            Msg::Look(LookMsg::Closer) => self.look.update(LookMsg::Closer),
-            Msg::Look(_)
-            | Msg::Act(_)
-            | Msg::Do(_)
-            | Msg::Bulk(_)
-            | Msg::Editor(_)
-            | Msg::Author(_)
-            | Msg::Demonstrate(_)
-            | Msg::SwitchProtocol(_)
-            | Msg::Unplan(_)
-            | Msg::Later(_)
-            | Msg::Futures(_)
-            | Msg::Title(_)
-            | Msg::Preview(_)
-            | Msg::School(_)
-            | Msg::Record(..)
-            | Msg::Recorded
-            | Msg::Hunt(_) => return Draws::Nothing,
+            PageMsg::Time(TimeMsg::Pace(pace)) => self.time.set_pace(pace),
+            PageMsg::Time(msg) => traced.move_time(step_size(msg, self.look.is_close)),
+            PageMsg::Protocol(msg) => self.protocol.update(msg),
+            PageMsg::Trace(msg) => self.trace(msg, outside),
+            PageMsg::Runs(msg) => self.open(msg, outside),
+            PageMsg::Choices(msg) => self.choices.update(msg, outside),
+            PageMsg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
+            PageMsg::Leave => return self.leave(outside),
+            PageMsg::Tell(notice) => self.notice = Some(notice),
+            PageMsg::Look(LookMsg::Closer) => self.look.update(LookMsg::Closer),
+            PageMsg::Frames(msg) => self.protocol.frames.update(msg),
+            PageMsg::Host(request) => self.answer_host(&request, outside),
+            PageMsg::LessonsLoaded(all) => self.school.translate(&all),
+            PageMsg::LanguageChanged => {}
+            PageMsg::StopRecording => return self.end_recording(),
+            PageMsg::Look(_)
+            | PageMsg::Worker(..)
+            | PageMsg::WhatIf(_)
+            | PageMsg::ShowPanel(_)
+            | PageMsg::ShowSearchTarget(_)
+            | PageMsg::Document(_)
+            | PageMsg::HistoryKey(..)
+            | PageMsg::LeaveEditor(_)
+            | PageMsg::Expand(_)
+            | PageMsg::Exported
+            | PageMsg::Act(_)
+            | PageMsg::Do(_)
+            | PageMsg::Bulk(_)
+            | PageMsg::Editor(_)
+            | PageMsg::Author(_)
+            | PageMsg::Demonstrate(_)
+            | PageMsg::SwitchProtocol(_)
+            | PageMsg::Unplan(_)
+            | PageMsg::Later(_)
+            | PageMsg::Futures(_)
+            | PageMsg::Title(_)
+            | PageMsg::Preview(_)
+            | PageMsg::School(_)
+            | PageMsg::Record(..)
+            | PageMsg::Recorded
+            | PageMsg::Hunt(_) => return Draws::Nothing,
         }
         self.finish_update(outside)
     }
 
     fn set_hidden(&mut self, is_hidden: bool, outside: &mut dyn Outside) {
-        let was_paused = std::mem::replace(&mut self.is_hidden, is_hidden) && self.time.is_going();
+        let was_paused = std::mem::replace(&mut self.shell.is_hidden, is_hidden) && self.time.is_going();
         if was_paused && !is_hidden {
             self.notice = Some(Notice::WasHidden);
         }
         self.keep(outside);
         self.retry_drafts(outside);
+    }
+
+    fn end_recording(&mut self) -> Draws {
+        self.stop_recording();
+        Draws::Nothing
     }
 
     fn leave(&mut self, outside: &mut dyn Outside) -> Draws {
@@ -186,10 +220,10 @@ impl Page {
         Draws::Nothing
     }
 
-    pub(crate) fn finish_update(&mut self, outside: &mut dyn Outside) -> Draws {
+    fn finish_update(&mut self, outside: &mut dyn Outside) -> Draws {
         // A search runs only while its panel is visible.
         let is_closed = self.look.panel != Panel::Hunt;
-        if (self.is_hidden || is_closed) && self.hunting.stop() || is_closed && self.what_if.stop() {
+        if (self.shell.is_hidden || is_closed) && self.hunting.stop() || is_closed && self.what_if.stop() {
             outside.hunt("");
         }
         self.sync_editor(outside);

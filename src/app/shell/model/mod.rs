@@ -1,6 +1,10 @@
 //! State and update logic.
 
 pub mod dispatch;
+pub mod message;
 pub mod projection;
+pub mod released;
 pub mod shortcuts;
+#[cfg(test)]
+mod tests;
 pub mod view_state;

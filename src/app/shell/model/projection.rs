@@ -28,7 +28,7 @@ impl Page {
         if self.runs.session().is_some_and(|session| self.school.watch(session)) {
             self.time.stop();
         }
-        if let Some(preview) = self.preview.as_ref().filter(|_| self.look.panel.is_new()) {
+        if let Some(preview) = self.new_cluster.preview.as_ref().filter(|_| self.look.panel.is_new()) {
             self.scene = Some(scene(preview).at_rest());
             return;
         }

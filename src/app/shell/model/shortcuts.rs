@@ -1,11 +1,12 @@
 //! Keyboard commands whose meaning depends on what the page is showing.
 
 use super::view_state::{LookMsg, Panel};
+use crate::app::Page;
 use crate::app::import_logs::model::state::TraceMsg;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::menu::model::ChoicesMsg;
 use crate::app::playback::model::player::TimeMsg;
-use crate::app::{Msg, Page};
+use crate::app::shell::model::released::Msg;
 use crate::lesson::Guess;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

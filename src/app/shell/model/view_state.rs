@@ -5,6 +5,12 @@ use crate::app::common::view::message_filter::Kinds;
 use crate::app::history::view::Sieve;
 use crate::text::Art;
 
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Visibility {
+    /// Whether the browser tab is hidden.
+    pub is_hidden: bool,
+}
+
 /// The content of the sidebar, or a screen that covers the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Panel {

@@ -1,24 +1,30 @@
 //! The product name, the switches for the view and the consensus protocol, and the navigation.
 
+use crate::app::Page;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::toggle;
 use crate::app::common::view::wording::{PRODUCT, language};
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
-use crate::app::{Msg, Page};
 use crate::label;
 use crate::raft::Family;
 use yew::prelude::*;
 
-pub fn header(page: &Page, nav: Html, on: &Callback<Msg>) -> Html {
+pub fn header(page: &Page, nav: Html, on: &Callback<PageMsg>) -> Html {
     let ignore = Callback::noop();
     let view = |text: String, is_protocol: bool| {
         let is_on = page.look.is_close == is_protocol;
-        toggle(text, is_on, Msg::Look(LookMsg::Closer), if is_on { &ignore } else { on })
+        toggle(text, is_on, PageMsg::Look(LookMsg::Closer), if is_on { &ignore } else { on })
     };
     let is_sandbox = page.school.course().is_none() && !page.look.panel.is_new();
     let current = page.session().filter(|_| is_sandbox).map(|session| session.settings().protocol.family());
     let protocol = |family: Family| {
-        toggle(language().words(family).protocol.to_owned(), current == Some(family), Msg::SwitchProtocol(family), on)
+        toggle(
+            language().words(family).protocol.to_owned(),
+            current == Some(family),
+            PageMsg::SwitchProtocol(family),
+            on,
+        )
     };
     html! {
         <header>

@@ -1,8 +1,8 @@
 //! Maps key presses to actions, unless the focused element handles the key itself.
 
-use crate::app::Msg;
 use crate::app::documents::model::history::Direction;
 use crate::app::playback::model::player::TimeMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::Shortcut;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use wasm_bindgen::JsCast;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// The meaning of a key press.
 #[derive(Clone, Debug)]
 pub enum Key {
-    Page(Msg),
+    Page(PageMsg),
     /// Activates the primary button.
     Next,
     /// Activates an SVG button, which browsers do not do themselves.
@@ -75,14 +75,14 @@ pub fn key(event: &KeyboardEvent) -> Option<Key> {
         return None;
     }
     let (key, is_shifted) = (event.key(), event.shift_key());
-    let time = |msg: TimeMsg| Some(Key::Page(Msg::Time(msg)));
+    let time = |msg: TimeMsg| Some(Key::Page(PageMsg::Time(msg)));
     match key.as_str() {
         " " => time(TimeMsg::PlayPause),
         "ArrowRight" => time(TimeMsg::Step { is_event: is_shifted }),
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowLeft" => time(TimeMsg::Back { is_event: is_shifted }),
-        "?" => Some(Key::Page(Msg::Look(LookMsg::Show(Panel::Marks)))),
+        "?" => Some(Key::Page(PageMsg::Look(LookMsg::Show(Panel::Marks)))),
         "Enter" => Some(Key::Next),
         "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
         _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Shortcut::Digit).map(Key::Shortcut),

@@ -1,9 +1,9 @@
 //! Components.
 
-pub mod action;
 pub mod header;
 pub mod keyboard;
 pub mod listeners;
+pub mod message;
 pub mod panel;
 pub mod registry;
 pub mod root;

@@ -1,8 +1,9 @@
 //! The interface between the shell and the panels in its sidebar.
 
+use crate::app::Page;
 use crate::app::narration::view::summary::Narration;
-use crate::app::shell::ui::action::Action;
-use crate::app::{Msg, Page};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use crate::session::Session;
 use std::rc::Rc;
@@ -21,14 +22,14 @@ pub struct PanelContext<'a> {
     pub page: &'a Page,
     pub session: &'a Session,
     pub narration: &'a Rc<Narration>,
-    pub on: &'a Callback<Action>,
-    /// Short for `on` with [`Action::Page`].
-    pub send: &'a Callback<Msg>,
+    pub on: &'a Callback<RootMsg>,
+    /// Short for `on` with [`RootMsg::Page`].
+    pub send: &'a Callback<PageMsg>,
 }
 
 /// The button that closes a panel.
-pub fn back(on: &Callback<Action>) -> Html {
-    let onclick = on.reform(|_| Action::ClosePanel);
+pub fn back(on: &Callback<RootMsg>) -> Html {
+    let onclick = on.reform(|_| RootMsg::ClosePanel);
     html! {
         <p class="title"><button class="quiet" type="button" {onclick}>{ label!("page-back-to-the-run") }</button></p>
     }

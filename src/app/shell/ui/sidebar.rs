@@ -1,6 +1,7 @@
 //! The text beside the cluster view: the narration, and the drawer with the open panel.
 
 use super::registry::PANELS;
+use crate::app::Page;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::view::wording;
 use crate::app::narration::ui::notice::notice;
@@ -8,11 +9,11 @@ use crate::app::narration::ui::summary;
 use crate::app::narration::view::summary::Narration;
 use crate::app::saved_runs::model::current::Run;
 use crate::app::saved_runs::ui::opening::{bad_link, opening};
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::Panel;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::PanelContext;
 use crate::app::walkthrough::ui::editor::author_bar;
-use crate::app::{Msg, Page};
 use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -36,10 +37,10 @@ pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,
     has_room: bool,
-    on: &Callback<Action>,
-    send: &Callback<Msg>,
+    on: &Callback<RootMsg>,
+    send: &Callback<PageMsg>,
 ) -> Html {
-    let (id, on_runs) = (page.look.panel_id(), send.reform(Msg::Runs));
+    let (id, on_runs) = (page.look.panel_id(), send.reform(PageMsg::Runs));
     let context = |session| PanelContext { page, session, narration, on, send };
     let panel =
         page.session().zip(PANELS.iter().find(|entry| entry.id == id)).map(|(it, entry)| (entry.view)(&context(it)));

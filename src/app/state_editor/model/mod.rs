@@ -6,4 +6,5 @@ pub mod merge;
 pub mod paste;
 pub mod pasted;
 pub mod sheet;
+pub mod state;
 pub mod update;

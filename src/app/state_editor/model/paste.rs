@@ -33,11 +33,20 @@ impl Page {
         }
         self.notice = None;
         // A choice holds while the text is corrected, as long as the question stays the same.
-        let sheet = self.sheet.as_ref().map(|draft| draft.content()).filter(|it| is_correction(&it.pasted, &text));
+        let sheet =
+            self.state_editor.sheet.as_ref().map(|draft| draft.content()).filter(|it| is_correction(&it.pasted, &text));
         let earlier = sheet.and_then(|sheet| {
-            Some((*self.last_read.of(&sheet.pasted)).as_ref().ok()?.all.get(sheet.reading?)?.choices.clone())
+            Some(
+                (*self.state_editor.last_read.of(&sheet.pasted))
+                    .as_ref()
+                    .ok()?
+                    .all
+                    .get(sheet.reading?)?
+                    .choices
+                    .clone(),
+            )
         });
-        let result = self.last_read.of(&text);
+        let result = self.state_editor.last_read.of(&text);
         let choice = (*result)
             .as_ref()
             .ok()
@@ -47,13 +56,13 @@ impl Page {
     }
 
     pub(super) fn choose_reading(&mut self, choice: usize, outside: &mut dyn Outside) {
-        if let Some(text) = self.sheet.as_ref().map(|draft| draft.content().pasted.clone()) {
+        if let Some(text) = self.state_editor.sheet.as_ref().map(|draft| draft.content().pasted.clone()) {
             self.use_reading(text, Some(choice), outside);
         }
     }
 
     fn use_reading(&mut self, text: String, choice: Option<usize>, outside: &mut dyn Outside) {
-        let result = self.last_read.of(&text);
+        let result = self.state_editor.last_read.of(&text);
         let reading = (*result).as_ref().ok().and_then(|it| it.all.get(choice.or(it.chosen)?));
         let change = |sheet: &mut Sheet| {
             let table = reading.map(|reading| {

@@ -21,12 +21,12 @@ impl Page {
     pub(crate) fn sync_editor(&mut self, outside: &mut dyn Outside) {
         if self.look.panel != Panel::Situation {
             self.editor = None;
-            self.sheet.iter_mut().for_each(Draft::end_typing);
+            self.state_editor.sheet.iter_mut().for_each(Draft::end_typing);
         } else if self.editor.is_none() {
-            let follows_run = self.sheet.as_ref().is_none_or(|draft| draft.content().follows_run);
+            let follows_run = self.state_editor.sheet.as_ref().is_none_or(|draft| draft.content().follows_run);
             if let Some(current) = self.session().filter(|_| follows_run).map(Sheet::at_moment) {
-                self.sheet.get_or_insert_with(|| Draft::new(current.clone())).amend(current, outside);
-            } else if let Some(draft) = &mut self.sheet {
+                self.state_editor.sheet.get_or_insert_with(|| Draft::new(current.clone())).amend(current, outside);
+            } else if let Some(draft) = &mut self.state_editor.sheet {
                 draft.save(outside);
             }
             self.reopen_table();
@@ -35,8 +35,8 @@ impl Page {
 
     /// Opens the editor with the table that this tab has.
     pub(crate) fn reopen_table(&mut self) {
-        let Some(draft) = &self.sheet else { return };
-        self.is_table_resumed = !draft.content().follows_run;
+        let Some(draft) = &self.state_editor.sheet else { return };
+        self.state_editor.is_table_resumed = !draft.content().follows_run;
         self.project_sheet();
         self.look.show("state_editor");
     }
@@ -44,14 +44,14 @@ impl Page {
     /// Opens a received table as a draft of its own.
     pub(crate) fn open_table(&mut self, table: Table, outside: &mut dyn Outside) {
         let sheet = Sheet::new(table);
-        self.sheet.get_or_insert_with(|| Draft::new(sheet.clone()));
+        self.state_editor.sheet.get_or_insert_with(|| Draft::new(sheet.clone()));
         self.switch_table(Target::Content(sheet), outside);
         self.reopen_table();
-        self.is_table_resumed = false;
+        self.state_editor.is_table_resumed = false;
     }
 
     fn switch_table(&mut self, target: Target<Sheet>, outside: &mut dyn Outside) {
-        if self.sheet.as_mut().is_some_and(|draft| !draft.switch(target, outside)) {
+        if self.state_editor.sheet.as_mut().is_some_and(|draft| !draft.switch(target, outside)) {
             self.reject_edit(label!("draft-not-left"));
         }
     }
@@ -62,7 +62,7 @@ impl Page {
         change: impl FnOnce(&mut Sheet) -> Option<Keystroke>,
         outside: &mut dyn Outside,
     ) {
-        let Some(draft) = &mut self.sheet else { return };
+        let Some(draft) = &mut self.state_editor.sheet else { return };
         let mut sheet = draft.content().clone();
         let keystroke = change(&mut sheet);
         sheet.follows_run &= sheet == *draft.content();
@@ -70,15 +70,15 @@ impl Page {
     }
 
     fn replace_sheet(&mut self, sheet: Sheet, outside: &mut dyn Outside) {
-        if let Some(draft) = &mut self.sheet {
+        if let Some(draft) = &mut self.state_editor.sheet {
             draft.edit(sheet, None, outside);
         }
     }
 
     fn project_sheet(&mut self) {
-        let sheet = self.sheet.as_ref().map(Draft::content);
-        self.pasted = sheet.and_then(|sheet| Pasted::of(sheet, &mut self.last_read));
-        self.editor = sheet.map(|sheet| Editor::of(sheet, self.pasted.as_ref()));
+        let sheet = self.state_editor.sheet.as_ref().map(Draft::content);
+        self.state_editor.pasted = sheet.and_then(|sheet| Pasted::of(sheet, &mut self.state_editor.last_read));
+        self.editor = sheet.map(|sheet| Editor::of(sheet, self.state_editor.pasted.as_ref()));
     }
 
     fn show_sheet(&mut self, outside: &mut dyn Outside) {
@@ -117,7 +117,9 @@ impl Page {
     pub(crate) fn edit_table(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
         let (Some(session), Some(editor)) = (self.session(), &self.editor) else { return };
         match msg {
-            DocumentMsg::Travel(direction) => self.sheet.iter_mut().for_each(|draft| draft.travel(direction, outside)),
+            DocumentMsg::Travel(direction) => {
+                self.state_editor.sheet.iter_mut().for_each(|draft| draft.travel(direction, outside));
+            }
             DocumentMsg::Open(id) => self.switch_table(Target::Stored(id), outside),
             DocumentMsg::Restore(index) => self.switch_table(Target::Deleted(index), outside),
             DocumentMsg::New => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),

@@ -2,7 +2,6 @@
 
 mod paste;
 
-use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
 use crate::app::common::ui::number_field::typed;
@@ -11,7 +10,8 @@ use crate::app::common::view::wording::language;
 use crate::app::documents::model::state::DocumentMsg;
 use crate::app::documents::ui::{drafts, history};
 use crate::app::new_cluster::ui::settings::settings;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::state_editor::model::cells::is_cells;
 use crate::app::state_editor::model::draft::{Editor, EditorMsg};
@@ -31,7 +31,7 @@ struct StateEditorProps {
     pub editor: Rc<Editor>,
     pub pasted: Option<Pasted>,
     pub on_edit: Callback<EditorMsg>,
-    pub on: Callback<Action>,
+    pub on: Callback<RootMsg>,
     /// What to know about the draft, its undo and redo buttons, and the list of drafts.
     pub status: Html,
     pub history: Html,
@@ -41,7 +41,7 @@ struct StateEditorProps {
 struct Grid<'a> {
     editor: &'a Rc<Editor>,
     on_edit: &'a Callback<EditorMsg>,
-    on: &'a Callback<Action>,
+    on: &'a Callback<RootMsg>,
     family: Family,
     names: Vec<String>,
 }
@@ -94,7 +94,7 @@ impl Grid<'_> {
             if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, &columns[0].1)) {
                 event.prevent_default();
                 event.stop_propagation();
-                on.emit(Action::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
+                on.emit(RootMsg::Page(PageMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text))));
             }
         })
     }
@@ -248,7 +248,7 @@ fn StateEditor(StateEditorProps { editor, pasted, on_edit, on, status, history, 
             { status.clone() }
             <PasteField text={editor.pasted.clone()} pasted={pasted.clone()} family={grid.family} columns={grid.columns()}
                 on_text={on_edit.reform(EditorMsg::Paste)}
-                on_choose={on.reform(|choice| Action::Document(DocumentMsg::ChooseReading(choice)))} />
+                on_choose={on.reform(|choice| RootMsg::Page(PageMsg::Document(DocumentMsg::ChooseReading(choice))))} />
             { grid.nodes() }
             <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
@@ -288,10 +288,10 @@ fn StateEditor(StateEditorProps { editor, pasted, on_edit, on, status, history, 
 }
 
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let (Some(editor), Some(draft)) = (&page.editor, &page.sheet) else { return html! {} };
+    let (Some(editor), Some(draft)) = (&page.editor, &page.state_editor.sheet) else { return html! {} };
     let status = html! {
         <>
-            if page.is_table_resumed && !draft.content().follows_run {
+            if page.state_editor.is_table_resumed && !draft.content().follows_run {
                 <p class="note">{ label!("editor-resumed") }</p>
             }
             if draft.is_unsaved() {
@@ -300,8 +300,8 @@ pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
         </>
     };
     html! {
-        <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(Msg::Editor)} on={on.clone()} {status}
-            pasted={page.pasted.clone()}
+        <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(PageMsg::Editor)} on={on.clone()} {status}
+            pasted={page.state_editor.pasted.clone()}
             history={history(draft, on)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on)} />
     }
 }

@@ -1,9 +1,9 @@
 //! The choices of a question: one row each, with a radio button for the correct one.
 
-use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::pasted_text;
 use crate::app::common::ui::number_field::typed;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::walkthrough::model::choices::{ChoiceEdit, field_count};
 use crate::app::walkthrough::model::editor::AuthorMsg;
 use crate::label;
@@ -15,11 +15,11 @@ fn focus_choice(at: usize) {
     browser::focus_first(&format!("#choice-{at}"));
 }
 
-pub fn choices(index: usize, step: &Step, on: &Callback<Msg>) -> Html {
+pub fn choices(index: usize, step: &Step, on: &Callback<PageMsg>) -> Html {
     let edited = step.clone();
     let on_edit = on.reform(move |edit: ChoiceEdit| match edit.apply(&edited) {
-        Some(step) => Msg::Author(AuthorMsg::Edit(index, step)),
-        None => Msg::Tell(Notice::Failed(Failure::Walkthrough(label!("author-choice-count", limit = CHOICES_MAX)))),
+        Some(step) => PageMsg::Author(AuthorMsg::Edit(index, step)),
+        None => PageMsg::Tell(Notice::Failed(Failure::Walkthrough(label!("author-choice-count", limit = CHOICES_MAX)))),
     });
     let radio = |right: Option<usize>, label: Option<String>| {
         html! {

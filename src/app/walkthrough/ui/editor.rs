@@ -1,11 +1,11 @@
 //! The walkthrough editor, and its controls beside the run.
 
 use super::choices::choices;
-use crate::app::Msg;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
 use crate::app::documents::ui::{drafts, history};
 use crate::app::share::ui::downloads;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
@@ -15,9 +15,9 @@ use crate::scenario::plain;
 use yew::prelude::*;
 
 /// A button that is disabled without a message. It stays focusable, so that moving a step to an end keeps the focus.
-fn action(text: String, msg: Option<AuthorMsg>, on: &Callback<Msg>) -> Html {
+fn action(text: String, msg: Option<AuthorMsg>, on: &Callback<PageMsg>) -> Html {
     let is_disabled = msg.is_none().then_some("true");
-    let onclick = msg.map(|msg| on.reform(move |_: MouseEvent| Msg::Author(msg.clone())));
+    let onclick = msg.map(|msg| on.reform(move |_: MouseEvent| PageMsg::Author(msg.clone())));
     html! { <button type="button" aria-disabled={is_disabled} {onclick}>{ text }</button> }
 }
 
@@ -31,13 +31,13 @@ fn error(error: Option<StepError>) -> Html {
     html! { <p class="wrong" role="alert">{ text }</p> }
 }
 
-fn step_form(index: usize, step: &Step, count: usize, on: &Callback<Msg>) -> Html {
+fn step_form(index: usize, step: &Step, count: usize, on: &Callback<PageMsg>) -> Html {
     let field = |label: String, value: String, set: fn(&mut Step, String)| {
         let step = step.clone();
         let oninput = on.reform(move |event| {
             let mut step = step.clone();
             set(&mut step, typed(&event));
-            Msg::Author(AuthorMsg::Edit(index, step))
+            PageMsg::Author(AuthorMsg::Edit(index, step))
         });
         html! { <label class="field">{ label }<textarea rows="3" dir="auto" {value} {oninput} /></label> }
     };
@@ -74,7 +74,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
         html! {
             <li>
                 <button type="button" aria-current={(index == author.selected).then_some("step")}
-                    onclick={on.reform(move |_| Msg::Author(AuthorMsg::Select(index)))}>
+                    onclick={on.reform(move |_| PageMsg::Author(AuthorMsg::Select(index)))}>
                     <b>{ index + 1 }</b>{ " " }<span>{ plain(&step.note, 60) }</span>{ " " }<small>{ time }</small>
                 </button>
                 { error(step.error()) }
@@ -101,7 +101,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
             <p class="acts">
                 { action(label!("author-add"), Some(AuthorMsg::Add), on) }
                 { action(label!("author-preview"), is_valid.then_some(AuthorMsg::Preview), on) }
-                <button type="button" disabled={!is_valid} onclick={on.reform(|_| Msg::Look(LookMsg::Show(Panel::Share)))}>
+                <button type="button" disabled={!is_valid} onclick={on.reform(|_| PageMsg::Look(LookMsg::Show(Panel::Share)))}>
                     { label!("author-link") }
                 </button>
                 <button type="button" disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
@@ -112,7 +112,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
             <label class="field">
                 { label!("share-title") }
                 <input type="text" autocomplete="off" value={draft.title.clone()}
-                    oninput={on.reform(|event| Msg::Author(AuthorMsg::Title(typed(&event))))} />
+                    oninput={on.reform(|event| PageMsg::Author(AuthorMsg::Title(typed(&event))))} />
             </label>
             { error(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
@@ -123,7 +123,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
 }
 
 /// `can_add` is false while the draft is previewed.
-pub fn author_bar(author: &Author, can_add: bool, on: &Callback<Msg>) -> Html {
+pub fn author_bar(author: &Author, can_add: bool, on: &Callback<PageMsg>) -> Html {
     html! {
         <p class="buttons author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {

@@ -3,7 +3,6 @@
 pub mod choice;
 pub mod form;
 pub mod state;
-pub mod task;
 #[cfg(test)]
 mod tests;
 pub mod update;

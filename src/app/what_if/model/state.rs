@@ -2,7 +2,7 @@
 
 use super::choice::Choice;
 use super::form::Form;
-use crate::app::find_violation::model::search::Catch;
+use crate::app::worker::model::protocol::Catch;
 use crate::experiment::{Measure, Report, Study};
 use crate::raft::Impact;
 use crate::scenario::Record;

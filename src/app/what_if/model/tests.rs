@@ -1,30 +1,29 @@
 use super::choice::Choice;
 use super::form::{Form, Row};
-use super::task::{News, Task, work};
-use crate::app::find_violation::model::search;
+use crate::app::worker::model::protocol::{self, Job, Task};
+use crate::app::worker::model::work::work;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
-use crate::scenario::{Record, link};
+use crate::scenario::Record;
 
 #[test]
 fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
     let last_report = |variant: Variant| {
-        let (run, name) = (link::encode(&Record::of(Family::PAPER)), variant.name().to_owned());
+        let job = Job::Predict { name: variant.name().to_owned(), nodes: 5, quorum: [1, 1] };
         let mut last = None;
-        work(&Task::Predict { run, name, nodes: 5, quorum: [1, 1] }, &mut |news| last = Some(news))
-            .expect("a valid task");
+        work(&Task::new(&Record::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
         last
     };
     for variant in [Variant::VolatileTerm, Variant::UseStaleResponses] {
         let report = last_report(variant);
         assert!(
-            matches!(&report, Some(News::Found(search::News::Done(it))) if it.says.ends_with("Safety is violated.")),
+            matches!(&report, Some(protocol::Report::Shrunk(it)) if it.says.ends_with("Safety is violated.")),
             "{report:?}"
         );
     }
     assert!(matches!(
         last_report(Variant::CommitIfOnAll),
-        Some(News::Searched { events: 2_000_000.., is_over: true, .. })
+        Some(protocol::Report::NotFound { events: 2_000_000.., .. })
     ));
 }
 

@@ -3,13 +3,12 @@
 use super::choice::Choice;
 use super::form::Form;
 use super::state::{Activity, Finding, Source, Tab, WhatIfMsg};
-use super::task::{News, Task};
 use crate::app::Page;
 use crate::app::common::model::environment::Outside;
-use crate::app::find_violation::model::search;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::what_if::view::wording::error;
+use crate::app::worker::model::protocol::{self, Job, Task};
 use crate::experiment::{Design, Preset, Report, Study};
 use crate::label;
 use crate::scenario::{Code, InputError, Record, link};
@@ -28,7 +27,7 @@ impl Page {
     fn send_task(&mut self, task: &Task, activity: Activity, outside: &mut dyn Outside) {
         self.hunting.stop();
         self.what_if.activity = activity;
-        outside.hunt(&serde_json::to_string(task).expect("plain data serializes"));
+        outside.hunt(&task.to_json());
     }
 
     fn cancel_task(&mut self, outside: &mut dyn Outside) {
@@ -39,7 +38,7 @@ impl Page {
 
     fn run_experiment(&mut self, base: &Record, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
         let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
-        let task = Task::Experiment { run: link::encode(&base), design: design.clone() };
+        let task = Task::new(&base, Job::Experiment(design.clone()));
         let source = Source { study: Study::new(&base, design)?, base, tab: self.what_if.tab };
         self.what_if.results = None;
         self.send_task(&task, Activity::Playing { source: Box::new(source), trials: 0 }, outside);
@@ -73,7 +72,7 @@ impl Page {
                     (Some(Finding::Nothing { events: 0, runs: 0 }), false);
                 self.what_if.results.take_if(|results| results.0.tab == Tab::Rule);
                 let (name, quorum) = (choice.name.to_owned(), [choice.quorum.election, choice.quorum.commit]);
-                let task = Task::Predict { run: link::encode(&cluster), name, nodes: choice.nodes, quorum };
+                let task = Task::new(&cluster, Job::Predict { name, nodes: choice.nodes, quorum });
                 self.send_task(&task, Activity::Searching, outside);
             }
             WhatIfMsg::Start { keeps_changes } => {
@@ -127,35 +126,35 @@ impl Page {
         (self.what_if.tab, self.what_if.measure) = (shown, measure);
     }
 
-    /// Takes a report of the worker, as JSON.
-    pub(crate) fn hear_what_if(&mut self, news: &str, outside: &mut dyn Outside) {
+    /// Takes a report of the worker; `None` if the worker crashed.
+    pub(crate) fn receive_what_if(&mut self, report: Option<protocol::Report>, outside: &mut dyn Outside) {
+        use protocol::Report::{NotFound, Playing, Rejected, Results, Searching, Shrinking, Shrunk};
         let state = &mut self.what_if;
-        match (serde_json::from_str(news), &mut state.activity) {
-            (Ok(News::Searched { events, runs, is_over }), Activity::Searching) => {
-                (state.finding, state.is_search_complete) = (Some(Finding::Nothing { events, runs }), is_over);
-                if is_over {
-                    state.stop();
-                    self.compare_with_standard(outside);
-                }
+        match (report, &mut state.activity) {
+            (Some(Searching { events, runs }), Activity::Searching) => {
+                state.finding = Some(Finding::Nothing { events, runs });
             }
-            (Ok(News::Found(search::News::Has(catch))), Activity::Searching) => {
-                state.finding = Some(Finding::Counterexample(catch));
+            (Some(NotFound { events, runs }), Activity::Searching) => {
+                (state.finding, state.is_search_complete) = (Some(Finding::Nothing { events, runs }), true);
+                state.stop();
+                self.compare_with_standard(outside);
             }
-            (Ok(News::Found(search::News::Done(catch))), Activity::Searching) => {
+            (Some(Shrinking(catch)), Activity::Searching) => state.finding = Some(Finding::Counterexample(catch)),
+            (Some(Shrunk(catch)), Activity::Searching) => {
                 (state.finding, state.is_search_complete) = (Some(Finding::Counterexample(catch)), true);
                 state.stop();
             }
-            (Ok(News::Played { trials: played }), Activity::Playing { trials, .. }) => *trials = played,
-            (Ok(News::Results(trials)), Activity::Playing { source, .. }) => {
+            (Some(Playing { trials: played }), Activity::Playing { trials, .. }) => *trials = played,
+            (Some(Results(trials)), Activity::Playing { source, .. }) => {
                 state.results = Some(((**source).clone(), Report::with_trials(source.study.clone(), trials)).into());
                 state.stop();
             }
-            (Ok(News::Refused(reason)), _) => {
+            (Some(Rejected(reason)), _) => {
                 state.error = Some(reason);
                 state.stop();
             }
-            (Ok(_), _) => {}
-            (Err(_), _) => {
+            (Some(_), _) => {}
+            (None, _) => {
                 state.error = Some(label!("search-failed"));
                 state.stop();
             }

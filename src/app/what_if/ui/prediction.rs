@@ -1,13 +1,13 @@
 //! *Change a rule*: choosing a change, guessing its effect, and the verdict.
 
 use super::results::outcome;
-use crate::app::Msg;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording;
 use crate::app::find_violation::ui::form::found;
 use crate::app::rules::view::wording as rule_wording;
 use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::PanelContext;
 use crate::app::what_if::model::choice::Choice;
 use crate::app::what_if::model::state::{Activity, Finding, Tab, WhatIf, WhatIfMsg};
@@ -115,7 +115,7 @@ fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: 
 
 pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
     let (state, family) = (&context.page.what_if, context.session.settings().protocol.family());
-    let (choice, on_open) = (state.choice, context.send.reform(|link| Msg::Runs(RunsMsg::Given(link))));
+    let (choice, on_open) = (state.choice, context.send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
     let guess = |impact| {
         let is_chosen = state.guess == Some(impact);
         html! {

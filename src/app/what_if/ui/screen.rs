@@ -3,7 +3,8 @@
 use super::{experiment, prediction};
 use crate::app::find_violation::ui::form;
 use crate::app::narration::ui::notice::notice;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::PanelContext;
 use crate::app::what_if::model::state::{Tab, WhatIfMsg};
 use crate::label;
@@ -11,7 +12,7 @@ use yew::prelude::*;
 
 pub fn screen(context: &PanelContext<'_>) -> Html {
     let PanelContext { page, on, .. } = *context;
-    let (state, send) = (&page.what_if, on.reform(Action::WhatIf));
+    let (state, send) = (&page.what_if, on.reform(|msg| RootMsg::Page(PageMsg::WhatIf(msg))));
     let tabs = [
         (Tab::Rule, label!("what-if-change-a-rule")),
         (Tab::Experiment, label!("what-if-experiment")),
@@ -26,8 +27,8 @@ pub fn screen(context: &PanelContext<'_>) -> Html {
         <main class="what-if">
             <header>
                 <h1 class="headline" tabindex="-1">{ label!("what-if") }</h1>
-                <button class="quiet" type="button" onclick={on.reform(|_| Action::ShowPanel("statistics"))}>{ label!("what-if-statistics") }</button>
-                <button type="button" onclick={on.reform(|_| Action::ClosePanel)}>{ label!("page-back-to-the-run") }</button>
+                <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("statistics")))}>{ label!("what-if-statistics") }</button>
+                <button type="button" onclick={on.reform(|_| RootMsg::ClosePanel)}>{ label!("page-back-to-the-run") }</button>
             </header>
             <div class="pick">{ for tabs.map(tab) }</div>
             {

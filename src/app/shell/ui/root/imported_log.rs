@@ -1,7 +1,6 @@
 //! The page while it shows imported logs: the report, or the replay in the simple or the protocol view.
 
 use super::Root;
-use crate::app::Msg;
 use crate::app::cluster::ui::drawing::Stage;
 use crate::app::common::view::wording::PRODUCT;
 use crate::app::import_logs::model::state::Traced;
@@ -10,6 +9,7 @@ use crate::app::narration::ui::notice;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::playback::ui::clock::Clock;
 use crate::app::playback::ui::transport::Transport;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::header::header;
 use crate::app::timeline::ui::TimeLine;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 impl Root {
     pub(super) fn traced(&self, traced: &Traced) -> Html {
-        let (on_time, on_trace) = (self.on_time.clone(), self.on_page.reform(Msg::Trace));
+        let (on_time, on_trace) = (self.on_time.clone(), self.on_page.reform(PageMsg::Trace));
         let notice = self.page.notice.as_ref().map(|it| notice::notice(it, &self.on_action)).unwrap_or_default();
         let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
             return html! {

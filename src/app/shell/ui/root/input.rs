@@ -1,19 +1,21 @@
 //! Translates keys and clicks into messages for the model, and restores the focus afterwards.
 
 use super::Root;
+use crate::app::Draws;
+use crate::app::branches::model::message::FuturesMsg;
 use crate::app::cluster::model::actions::Chosen;
-use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::browser;
 use crate::app::common::ui::svg::Press;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::list;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::share::ui::downloads;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::Shortcut;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
-use crate::app::shell::ui::action::Action;
 use crate::app::shell::ui::keyboard::Key;
-use crate::app::{Draws, FuturesMsg, Msg};
+use crate::app::shell::ui::message::RootMsg;
 use crate::lesson::{Guess, LessonStart};
 use crate::text::{Failure, Notice};
 use gloo_utils::document;
@@ -29,20 +31,19 @@ impl Root {
 
     pub(super) fn press_on_stage(&mut self, press: Press) -> Draws {
         self.dispatch(match press {
-            Press::Choose(Chosen::Node(id)) if self.asks_for_node() => Msg::School(SchoolMsg::Guess(Guess::Node(id))),
-            Press::Choose(chosen) => Msg::Look(LookMsg::Choose(Some(chosen))),
-            Press::Act(act) => Msg::Act(act),
-            Press::Background => Msg::Look(LookMsg::Choose(None)),
+            Press::Choose(Chosen::Node(id)) if self.asks_for_node() => {
+                PageMsg::School(SchoolMsg::Guess(Guess::Node(id)))
+            }
+            Press::Choose(chosen) => PageMsg::Look(LookMsg::Choose(Some(chosen))),
+            Press::Act(act) => PageMsg::Act(act),
+            Press::Background => PageMsg::Look(LookMsg::Choose(None)),
         })
     }
 
     pub(super) fn press(&mut self, key: Key) -> Draws {
         match key {
             Key::Page(msg) => self.dispatch(msg),
-            Key::History(direction, is_in_editor) => {
-                self.page.press_history_key(direction, is_in_editor, &mut Browser);
-                self.redraw()
-            }
+            Key::History(direction, is_in_editor) => self.dispatch(PageMsg::HistoryKey(direction, is_in_editor)),
             Key::Next => {
                 if let Ok(Some(button)) = document().query_selector(".solid, .moves .next") {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
@@ -53,9 +54,9 @@ impl Root {
                 browser::press(&element);
                 Draws::Nothing
             }
-            Key::Shortcut(key) => match (self.page.shortcut(key), key) {
+            Key::Shortcut(key) => match (self.page.shortcut(key).map(PageMsg::from), key) {
                 (Some(msg), _) => {
-                    if let Msg::Look(LookMsg::Show(panel)) = msg {
+                    if let PageMsg::Look(LookMsg::Show(panel)) = msg {
                         self.closed = Some(panel).filter(|panel| *panel != Panel::Narration);
                     }
                     self.dispatch(msg)
@@ -97,12 +98,12 @@ impl Root {
     }
 
     pub(super) fn close_panel(&mut self) -> Draws {
-        self.dispatch(Msg::Look(LookMsg::Show(Panel::Narration)))
+        self.dispatch(PageMsg::Look(LookMsg::Show(Panel::Narration)))
     }
 
     pub(super) fn follow_notice(&mut self) -> Draws {
         let msg = match &self.page.notice {
-            Some(Notice::OtherFuture(branch)) => Msg::Futures(FuturesMsg::Switch(*branch)),
+            Some(Notice::OtherFuture(branch)) => PageMsg::Futures(FuturesMsg::Switch(*branch)),
             Some(Notice::NotKept) => {
                 downloads::unsaved_runs(&self.page);
                 return Draws::Nothing;
@@ -111,9 +112,9 @@ impl Root {
                 downloads::answers(&self.page);
                 return Draws::Nothing;
             }
-            Some(Notice::NotYet(_)) => Msg::Time(TimeMsg::WaitOn),
-            Some(Notice::NoLesson | Notice::LessonOver) => Msg::Look(LookMsg::Show(Panel::Lessons)),
-            _ => Msg::Runs(RunsMsg::Back),
+            Some(Notice::NotYet(_)) => PageMsg::Time(TimeMsg::WaitOn),
+            Some(Notice::NoLesson | Notice::LessonOver) => PageMsg::Look(LookMsg::Show(Panel::Lessons)),
+            _ => PageMsg::Runs(RunsMsg::Back),
         };
         self.dispatch(msg)
     }
@@ -135,7 +136,7 @@ impl Root {
                 let files = all.iter().find(|(lesson, _)| lesson.name == name)?;
                 Some(SchoolMsg::Begin(Box::new(files.clone()), start))
             };
-            link.send_message(Action::Page(Msg::School(files.await.unwrap_or(SchoolMsg::Missing))));
+            link.send_message(RootMsg::Page(PageMsg::School(files.await.unwrap_or(SchoolMsg::Missing))));
         });
     }
 }

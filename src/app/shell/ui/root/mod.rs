@@ -2,6 +2,7 @@
 
 pub mod imported_log;
 pub mod input;
+mod model;
 pub mod regions;
 pub mod screens;
 
@@ -31,10 +32,11 @@ use crate::app::protocol_view::model::panels::Contents;
 use crate::app::protocol_view::model::url::ignored_parameters;
 use crate::app::protocol_view::model::workspace::Arrangement;
 use crate::app::share::ui::downloads::take;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::Panel;
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::view::Reigns;
-use crate::app::{Draws, Msg, Page, timeline, what_if};
+use crate::app::{Draws, Page, timeline, what_if};
 use crate::lesson;
 use crate::raft::ReplicaSet;
 use crate::scenario::plain;
@@ -43,6 +45,7 @@ use crate::text::Notice;
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::document;
+use model::Model;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -71,8 +74,19 @@ pub fn begin() {
     }));
 }
 
+/// Applies the URL parameters that select the view.
+fn with_parameters(mut page: Page) -> Page {
+    page.restore_view(!browser::fragment().is_empty(), browser::query);
+    page.choices.is_projector = browser::query("projector").is_some();
+    let ignored = ignored_parameters(browser::query);
+    if !ignored.is_empty() {
+        page.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(ignored.join(", "))));
+    }
+    page
+}
+
 pub struct Root {
-    page: Page,
+    page: Model,
     main: Viewport,
     /// The cluster view of the run that is being compared.
     beside: Viewport,
@@ -80,8 +94,8 @@ pub struct Root {
     timeline: Rc<Reigns>,
     /// The callbacks are created once, because a new callback makes a component render again.
     on_press: Callback<Press>,
-    on_action: Callback<Action>,
-    on_page: Callback<Msg>,
+    on_action: Callback<RootMsg>,
+    on_page: Callback<PageMsg>,
     on_time: Callback<TimeMsg>,
     badges: Rc<[Badges]>,
     arrangement: Arrangement,
@@ -118,20 +132,20 @@ pub struct Root {
 }
 
 impl Component for Root {
-    type Message = Action;
+    type Message = RootMsg;
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut root = Self {
-            page: BEGUN.take().unwrap_or_else(|| Page::new("", &mut Browser)),
+            page: Model::new(with_parameters(BEGUN.take().unwrap_or_else(|| Page::new("", &mut Browser)))),
             main: Viewport::default(),
             beside: Viewport::default(),
             narration: Rc::default(),
-            on_press: ctx.link().callback(Action::Press),
+            on_press: ctx.link().callback(RootMsg::Press),
             timeline: Rc::default(),
             on_action: ctx.link().callback(|action| action),
-            on_page: ctx.link().callback(Action::Page),
-            on_time: ctx.link().callback(|msg| Action::Page(Msg::Time(msg))),
+            on_page: ctx.link().callback(RootMsg::Page),
+            on_time: ctx.link().callback(|msg| RootMsg::Page(PageMsg::Time(msg))),
             badges: Rc::default(),
             arrangement: Arrangement::Simple(None),
             contents: Contents::default(),
@@ -151,108 +165,61 @@ impl Component for Root {
             lessons: Rc::default(),
             experiment: None,
             leave_guard: None,
-            _listeners: listen(&ctx.link().callback(|msg: Action| msg)),
+            _listeners: listen(&ctx.link().callback(|msg: RootMsg| msg)),
         };
-        root.page.restore_view(!browser::fragment().is_empty(), browser::query);
-        root.page.choices.is_projector = browser::query("projector").is_some();
-        let ignored = ignored_parameters(browser::query);
-        if !ignored.is_empty() {
-            root.page.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(ignored.join(", "))));
-        }
         root.begin_lesson(ctx);
         if Self::is_opened_from_lessons() {
             // The user has come back from a lesson to the list.
-            ctx.link().send_message(Action::ShowPanel("lessons"));
+            ctx.link().send_message(RootMsg::Page(PageMsg::ShowPanel("lessons")));
         }
         root.experiment = browser::query(what_if::model::state::PARAMETER);
         root.refresh();
         root
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Action) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: RootMsg) -> bool {
         let (panel, panel_id, screen) = (self.page.look.panel, self.page.look.panel_id(), self.screen());
         let view = (self.page.view_parameters(), self.page.protocol.selected(), self.step_parameter());
         let is_new_step =
-            matches!(msg, Action::Page(Msg::Author(crate::app::walkthrough::model::editor::AuthorMsg::Add)));
+            matches!(msg, RootMsg::Page(PageMsg::Author(crate::app::walkthrough::model::editor::AuthorMsg::Add)));
         // Whoever goes by keyboard is led on when what has the focus goes away. After a click `Space` plays, wherever that was.
         let chosen = self.page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
-        self.is_tick = matches!(msg, Action::Frame(_));
+        self.is_tick = matches!(msg, RootMsg::Frame(_));
         let draws = match msg {
-            Action::Page(msg) => {
-                self.awaits_lesson &= !matches!(msg, Msg::School(_));
+            RootMsg::Page(msg) => {
+                match &msg {
+                    PageMsg::School(_) => self.awaits_lesson = false,
+                    PageMsg::ShowSearchTarget(_) => self.wants_focus = Some(".search-target"),
+                    PageMsg::LessonsLoaded(all) => self.lessons = all.clone(),
+                    _ => {}
+                }
                 self.dispatch(msg)
             }
-            Action::Key(key) => self.press(key),
-            Action::Press(press) => self.press_on_stage(press),
-            Action::Frame(now_ms) => return self.next_frame(ctx, now_ms),
-            Action::Printing(is_printing) => {
+            RootMsg::Key(key) => self.press(key),
+            RootMsg::Press(press) => self.press_on_stage(press),
+            RootMsg::Frame(now_ms) => return self.next_frame(ctx, now_ms),
+            RootMsg::Printing(is_printing) => {
                 self.is_printing = is_printing;
                 Draws::All
             }
-            Action::Resized => self.redraw(),
-            Action::ShowPanel(id) => {
-                self.page.show_panel(id, &mut Browser);
-                self.redraw()
-            }
-            Action::WhatIf(msg) => {
-                self.page.what_if(msg, &mut Browser);
-                self.redraw()
-            }
-            Action::Document(msg) => {
-                self.page.edit_document(msg, &mut Browser);
-                self.redraw()
-            }
-            Action::ShowSearchTarget(target) => {
-                self.page.show_search_target(target, &mut Browser);
-                self.wants_focus = Some(".search-target");
-                self.redraw()
-            }
-            Action::ClosePanel => self.close_panel(),
-            Action::Frames(msg) => {
-                self.page.protocol.frames.update(msg);
-                Draws::All
-            }
-            Action::Expand(event) => {
-                self.page.protocol.expanded = event;
-                self.redraw()
-            }
-            Action::FollowNotice => self.follow_notice(),
-            Action::Highlight(nodes) => {
+            RootMsg::Resized => self.redraw(),
+            RootMsg::ClosePanel => self.close_panel(),
+            RootMsg::FollowNotice => self.follow_notice(),
+            RootMsg::Highlight(nodes) => {
                 self.pointed = nodes;
                 Draws::All
             }
-            Action::Export(what, from, to) => {
+            RootMsg::Export(what, from, to) => {
                 let taken = self.page.session().map(|session| take(session, what, &from, &to));
                 match taken {
-                    Some(Ok(Some((from, to)))) => self.dispatch(Msg::Record(from, to)),
-                    Some(Err(error)) => self.dispatch(Msg::Tell(Notice::Failed(error))),
-                    // A warning about an earlier export does not apply to this one.
-                    _ if self
-                        .page
-                        .notice
-                        .take_if(|it| matches!(it, Notice::Failed(it) if it.is_of_export()))
-                        .is_some() =>
-                    {
-                        Draws::All
-                    }
-                    _ => Draws::Nothing,
+                    Some(Ok(Some((from, to)))) => self.dispatch(PageMsg::Record(from, to)),
+                    Some(Err(error)) => self.dispatch(PageMsg::Tell(Notice::Failed(error))),
+                    Some(Ok(None)) | None => self.dispatch(PageMsg::Exported),
                 }
             }
-
-            Action::Host(request) => {
-                if let Some(answer) = self.page.serve(&request, &mut Browser) {
-                    Bridge::Answer.send(&answer);
-                }
-                self.redraw()
-            }
-            Action::LessonsLoaded(all) => {
-                self.page.school.translate(&all);
-                self.lessons = all;
-                self.redraw()
-            }
-            Action::Language(code) => self.set_language(ctx, code),
-            Action::HistoryBack => self.go_back(),
-            Action::Panic => panic!("a deliberate panic"),
+            RootMsg::Language(code) => self.set_language(ctx, code),
+            RootMsg::HistoryBack => self.go_back(),
+            RootMsg::Panic => panic!("a deliberate panic"),
         };
         let step = self.step_parameter();
         if view != (self.page.view_parameters(), self.page.protocol.selected(), step.clone()) {
@@ -280,7 +247,7 @@ impl Component for Root {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let progress = |percent| report::progress(percent, &self.on_page.reform(Msg::Trace));
+        let progress = |percent| report::progress(percent, &self.on_page.reform(PageMsg::Trace));
         html! { <>{ self.page.import_percent.map(progress).unwrap_or_default() }{ self.content(ctx) }</> }
     }
 
@@ -296,13 +263,13 @@ impl Component for Root {
         }
         let is_open = self.page.session().is_some() && self.page.runs.progress().is_none();
         if let Some(design) = self.experiment.take_if(|_| is_open) {
-            ctx.link().send_message(Action::WhatIf(what_if::model::state::WhatIfMsg::Link(design)));
+            ctx.link().send_message(RootMsg::Page(PageMsg::WhatIf(what_if::model::state::WhatIfMsg::Link(design))));
         }
         self.animate(ctx, browser::now_ms());
         // To read sizes now makes the browser lay the page out once more. While only time goes on, the next frame reads them for
         // nothing.
         if !(self.is_tick && self.frame.is_some()) && self.measure() {
-            ctx.link().send_message(Action::Resized);
+            ctx.link().send_message(RootMsg::Resized);
         }
     }
 }
@@ -317,8 +284,8 @@ impl Root {
     fn load_lessons(ctx: &Context<Self>) {
         let link = ctx.link().clone();
         spawn_local(async move {
-            let missing = Action::Page(Msg::School(SchoolMsg::Missing));
-            link.send_message(list::load().await.map_or(missing, Action::LessonsLoaded));
+            let missing = PageMsg::School(SchoolMsg::Missing);
+            link.send_message(RootMsg::Page(list::load().await.map_or(missing, PageMsg::LessonsLoaded)));
         });
     }
 
@@ -331,8 +298,7 @@ impl Root {
             Self::load_lessons(ctx);
         }
         self.wants_focus = Some(".languages a");
-        self.page.refresh_text();
-        self.redraw()
+        self.dispatch(PageMsg::LanguageChanged)
     }
 
     fn content(&self, ctx: &Context<Self>) -> Html {
@@ -352,7 +318,7 @@ impl Root {
         }
         if self.page.look.panel == Panel::Lessons {
             let finished: Rc<[String]> = finished(&Browser).into();
-            let on_earlier = ctx.link().callback(|msg| Action::Page(Msg::Runs(msg)));
+            let on_earlier = ctx.link().callback(|msg| RootMsg::Page(PageMsg::Runs(msg)));
             return html! { <Lessons all={self.lessons.clone()} {finished} earlier={Rc::from(self.page.runs.saved(&Browser))} {on_earlier} is_learning={self.page.school.course().is_some()} on={on} /> };
         }
         let has_cut = self.page.scene.as_ref().is_some_and(|scene| !scene.groups.is_empty());
@@ -374,7 +340,7 @@ impl Root {
             ctx.link().batch_callback(|event: MouseEvent| {
                 let pressed = event.target_dyn_into::<web_sys::Element>()?;
                 let is_beside = pressed.closest(".stage, .menu, .call, button, a, input").ok()?.is_none();
-                is_beside.then_some(Action::Press(Press::Background))
+                is_beside.then_some(RootMsg::Press(Press::Background))
             })
         });
         html! {
@@ -395,11 +361,11 @@ impl Root {
     }
 
     /// Gives the model a message.
-    fn dispatch(&mut self, msg: Msg) -> Draws {
+    fn dispatch(&mut self, msg: PageMsg) -> Draws {
         let words = word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.full.plain(&[]));
         let log_view = |page: &Page| page.traced.as_ref().map(|traced| traced.shows_report);
         let before = log_view(&self.page);
-        let draws = self.page.update(msg, words, &mut Browser);
+        let draws = self.page.send(msg, words);
         if log_view(&self.page) != before {
             self.wants_focus = Some(".headline[tabindex]");
         }
@@ -485,7 +451,7 @@ impl Root {
         let elapsed_ms = self.frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
         self.frame_ms = Some(now_ms);
         let has_other_size = self.measure();
-        let mut draws = if self.page.is_moving() { self.dispatch(Msg::Tick(elapsed_ms)) } else { Draws::Motion };
+        let mut draws = if self.page.is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Draws::Motion };
         if has_other_size {
             draws = self.redraw();
         }
@@ -515,12 +481,13 @@ impl Root {
         }
         if !goes_on {
             self.frame_ms = None;
-            if self.page.stop_recording() {
+            if self.page.is_recording() {
+                self.dispatch(PageMsg::StopRecording);
                 Bridge::FilmEnd.send("");
             }
         } else if self.frame.is_none() {
             let link = ctx.link().clone();
-            self.frame = Some(request_animation_frame(move |now_ms| link.send_message(Action::Frame(now_ms))));
+            self.frame = Some(request_animation_frame(move |now_ms| link.send_message(RootMsg::Frame(now_ms))));
         }
     }
 }

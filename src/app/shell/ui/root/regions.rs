@@ -1,7 +1,6 @@
 //! Renders the regions of the page: sidebar, navigation, cluster view and playback controls.
 
 use super::Root;
-use crate::app::Msg;
 use crate::app::branches::ui::comparison;
 use crate::app::cluster::model::actions::{Chosen, menu};
 use crate::app::cluster::ui::context_menu::ContextMenu;
@@ -22,8 +21,9 @@ use crate::app::protocol_view::model::options::Pane;
 use crate::app::protocol_view::model::workspace::Arrangement;
 use crate::app::protocol_view::ui::panels::Panels;
 use crate::app::share::model::links;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{Asks, LookMsg, Panel};
-use crate::app::shell::ui::action::Action;
+use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::ui::TimeLine;
 use crate::label;
 use crate::scenario::{link, plain};
@@ -39,7 +39,7 @@ const DRAWER_FROM_REM: (f64, f64) = (76.0, 35.0);
 impl Root {
     pub(super) fn nav(&self, ctx: &Context<Self>) -> Html {
         let button = |panel: Panel, says: String| {
-            let show = ctx.link().callback(move |_: MouseEvent| Action::Page(Msg::Look(LookMsg::Show(panel))));
+            let show = ctx.link().callback(move |_: MouseEvent| RootMsg::Page(PageMsg::Look(LookMsg::Show(panel))));
             let is_on = self.page.look.panel == panel;
             html! { <button type="button" class={is_on.then_some("on")} aria-expanded={is_on.to_string()} onclick={show}>{ says }</button> }
         };
@@ -66,7 +66,7 @@ impl Root {
         let (Some(scene), Some(floor)) = (&self.page.scene, &self.main.floor) else {
             return html! { <svg class="stage" ref={self.main.motion.stage()} /> };
         };
-        let page = ctx.link().callback(Action::Page);
+        let page = ctx.link().callback(RootMsg::Page);
         let chosen = self.page.look.chosen;
         let session = self.page.session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
@@ -78,7 +78,7 @@ impl Root {
                     badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ContextMenu menu={Rc::new(menu)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
-                        on_act={page.reform(move |act: Option<_>| act.map_or(Msg::Look(LookMsg::Show(Panel::Details(chosen))), Msg::Act))} />
+                        on_act={page.reform(move |act: Option<_>| act.map_or(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), PageMsg::Act))} />
                 }
                 { comparison::here(&self.page) }
                 { comparison::beside(&self.page, &self.beside, self.pointed, table_rem, &page) }

@@ -1,12 +1,12 @@
 //! Gives each screen that covers the run a history entry, so that the browser's Back button closes it.
 
 use super::Root;
+use crate::app::Draws;
 use crate::app::common::ui::address;
-use crate::app::common::ui::browser::Browser;
 use crate::app::documents::model::state::Kind;
 use crate::app::import_logs::model::state::TraceMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::Panel;
-use crate::app::{Draws, Msg};
 
 const LESSONS: &str = "lessons";
 
@@ -31,16 +31,15 @@ impl Root {
     /// Handles the browser's Back button.
     pub(super) fn go_back(&mut self) -> Draws {
         match &self.page.traced {
-            Some(traced) if traced.shows_report => self.dispatch(Msg::Trace(TraceMsg::Close)),
+            Some(traced) if traced.shows_report => self.dispatch(PageMsg::Trace(TraceMsg::Close)),
             Some(_) => {
                 // The replay has used up the entry, and the report needs one too.
                 address::set_overlay(self.screen());
-                self.dispatch(Msg::Trace(TraceMsg::Report))
+                self.dispatch(PageMsg::Trace(TraceMsg::Report))
             }
             None if self.page.open_editor() == Some(Kind::Table) => {
                 // The entry below the editor's still has the link with which the table arrived.
-                self.page.leave_link(Kind::Table, &mut Browser);
-                self.close_panel()
+                self.dispatch(PageMsg::LeaveEditor(Kind::Table))
             }
             None if self.screen().is_some() => self.close_panel(),
             None => Draws::Nothing,

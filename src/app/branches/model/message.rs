@@ -1,0 +1,16 @@
+//! The messages of *Branches*.
+
+use super::comparison::Which;
+
+/// Undo, redo, and the actions on branches. Each number is a branch id.
+#[derive(Clone, Debug)]
+pub enum FuturesMsg {
+    Undo,
+    Redo,
+    Switch(u32),
+    /// Renames a branch.
+    Name(u32, String),
+    Remove(u32),
+    /// Shows a second run side by side, or closes it.
+    Compare(Option<Which>),
+}

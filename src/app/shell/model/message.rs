@@ -1,0 +1,108 @@
+//! The one message type through which the page changes.
+
+use super::view_state::LookMsg;
+use crate::app::branches::model::message::FuturesMsg;
+use crate::app::cluster::model::actions::Act;
+use crate::app::documents::model::history::Direction;
+use crate::app::documents::model::state::{DocumentMsg, Kind};
+use crate::app::find_violation::model::search::HuntMsg;
+use crate::app::import_logs::model::state::TraceMsg;
+use crate::app::lessons::model::search::Target;
+use crate::app::lessons::model::state::SchoolMsg;
+use crate::app::menu::model::ChoicesMsg;
+use crate::app::next_events::model::Bulk;
+use crate::app::playback::model::player::TimeMsg;
+use crate::app::protocol_view::model::frames::FrameMsg;
+use crate::app::protocol_view::model::options::ProtocolMsg;
+use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::state_editor::model::draft::EditorMsg;
+use crate::app::walkthrough::model::editor::AuthorMsg;
+use crate::app::what_if::model::state::WhatIfMsg;
+use crate::lesson::{Lesson, Words};
+use crate::scenario::Record;
+use crate::sim::{Command, EventName, Plan};
+use crate::text::Notice;
+use std::rc::Rc;
+
+/// A message to `Page::handle`.
+#[derive(Clone, Debug)]
+pub enum PageMsg {
+    /// Real time has elapsed, in milliseconds.
+    Tick(f64),
+    /// Plays, steps or seeks.
+    Time(TimeMsg),
+    /// Opens or deletes a run.
+    Runs(RunsMsg),
+    /// Changes the panel, the selection or the view.
+    Look(LookMsg),
+    /// An action on a node, message, client or partition.
+    Act(Act),
+    /// Applies commands as one undoable action.
+    Do(Vec<Command>),
+    /// Cancels a scheduled command.
+    Unplan(Plan),
+    /// Schedules the next action for this virtual time, in microseconds.
+    Later(Option<u64>),
+    /// Undo, redo, or an action on a branch.
+    Futures(FuturesMsg),
+    /// Renames the run.
+    Title(String),
+    /// Changes a display preference.
+    Choices(ChoicesMsg),
+    /// Shows the cluster that the *New cluster* form describes.
+    Preview(Option<Box<Record>>),
+    /// Navigates or answers in a lesson.
+    School(SchoolMsg),
+    /// Controls *Find a violation*.
+    Hunt(HuntMsg),
+    /// Controls the import and replay of logs.
+    Trace(TraceMsg),
+    /// Changes an option of the protocol view.
+    Protocol(ProtocolMsg),
+    /// Edits the state table.
+    Editor(EditorMsg),
+    /// Edits a walkthrough.
+    Author(AuthorMsg),
+    /// Plays a forecast in a new branch.
+    Demonstrate(crate::session::Demonstration),
+    /// Delivers or drops many messages as one action.
+    Bulk(Bulk),
+    /// Restarts the cluster under this protocol.
+    SwitchProtocol(crate::raft::Family),
+    /// Starts recording a video from the first to the last of these events.
+    Record(u64, u64),
+    /// The video is complete.
+    Recorded,
+    /// The browser tab became hidden or visible.
+    Hidden(bool),
+    /// The page is about to be unloaded.
+    Leave,
+    /// Shows a notice.
+    Tell(Notice),
+    /// Opens the registered panel with this id.
+    ShowPanel(&'static str),
+    /// Opens a search result of *Lessons*.
+    ShowSearchTarget(Target),
+    WhatIf(WhatIfMsg),
+    /// A message for the editor that is open.
+    Document(DocumentMsg),
+    /// Ctrl+Z or its opposite. The flag says that the focus is in an editor.
+    HistoryKey(Direction, bool),
+    /// The browser's Back button left the editor of this kind.
+    LeaveEditor(Kind),
+    /// Collapses or maximises a frame of the workspace.
+    Frames(FrameMsg),
+    /// Shows the arguments and actions of a next event, or of none.
+    Expand(Option<EventName>),
+    /// A report of the worker as JSON, empty if the worker crashed, and the real time in milliseconds.
+    Worker(String, f64),
+    /// A request from the page that embeds this one, as JSON.
+    Host(String),
+    /// The lessons have loaded in the current language.
+    LessonsLoaded(Rc<[(Lesson, Words)]>),
+    LanguageChanged,
+    /// A file was exported, so a warning about an earlier export no longer applies.
+    Exported,
+    /// The events of the video that is being recorded have been played.
+    StopRecording,
+}

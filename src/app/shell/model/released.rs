@@ -1,0 +1,133 @@
+//! The released message type, which cannot gain variants, and the released entry points that lead to `Page::handle`.
+
+use super::message::PageMsg;
+use super::view_state::LookMsg;
+use crate::app::branches::model::message::FuturesMsg;
+use crate::app::cluster::model::actions::Act;
+use crate::app::common::model::environment::Outside;
+use crate::app::documents::model::history::Direction;
+use crate::app::documents::model::state::DocumentMsg;
+use crate::app::find_violation::model::search::HuntMsg;
+use crate::app::import_logs::model::state::TraceMsg;
+use crate::app::lessons::model::state::SchoolMsg;
+use crate::app::menu::model::ChoicesMsg;
+use crate::app::next_events::model::Bulk;
+use crate::app::playback::model::player::TimeMsg;
+use crate::app::protocol_view::model::options::ProtocolMsg;
+use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::state_editor::model::draft::EditorMsg;
+use crate::app::walkthrough::model::editor::AuthorMsg;
+use crate::app::{Draws, Page};
+use crate::scenario::Record;
+use crate::sim::{Command, Plan};
+use crate::text::Notice;
+
+/// A message to [`Page::update`].
+#[derive(Clone, Debug)]
+pub enum Msg {
+    /// Real time has elapsed, in milliseconds.
+    Tick(f64),
+    /// Plays, steps or seeks.
+    Time(TimeMsg),
+    /// Opens or deletes a run.
+    Runs(RunsMsg),
+    /// Changes the panel, the selection or the view.
+    Look(LookMsg),
+    /// An action on a node, message, client or partition.
+    Act(Act),
+    /// Applies commands as one undoable action.
+    Do(Vec<Command>),
+    /// Cancels a scheduled command.
+    Unplan(Plan),
+    /// Schedules the next action for this virtual time, in microseconds.
+    Later(Option<u64>),
+    /// Undo, redo, or an action on a branch.
+    Futures(FuturesMsg),
+    /// Renames the run.
+    Title(String),
+    /// Changes a display preference.
+    Choices(ChoicesMsg),
+    /// Shows the cluster that the *New cluster* form describes.
+    Preview(Option<Box<Record>>),
+    /// Navigates or answers in a lesson.
+    School(SchoolMsg),
+    /// Controls *Find a violation*.
+    Hunt(HuntMsg),
+    /// Controls the import and replay of logs.
+    Trace(TraceMsg),
+    /// Changes an option of the protocol view.
+    Protocol(ProtocolMsg),
+    /// Edits the state table.
+    Editor(EditorMsg),
+    /// Edits a walkthrough.
+    Author(AuthorMsg),
+    /// Plays a forecast in a new branch.
+    Demonstrate(crate::session::Demonstration),
+    /// Delivers or drops many messages as one action.
+    Bulk(Bulk),
+    /// Restarts the cluster under this protocol.
+    SwitchProtocol(crate::raft::Family),
+    /// Starts recording a video from the first to the last of these events.
+    Record(u64, u64),
+    /// The video is complete.
+    Recorded,
+    /// The browser tab became hidden or visible.
+    Hidden(bool),
+    /// The page is about to be unloaded.
+    Leave,
+    /// Shows a notice.
+    Tell(Notice),
+}
+
+impl From<Msg> for PageMsg {
+    fn from(msg: Msg) -> Self {
+        match msg {
+            Msg::Tick(it) => Self::Tick(it),
+            Msg::Time(it) => Self::Time(it),
+            Msg::Runs(it) => Self::Runs(it),
+            Msg::Look(it) => Self::Look(it),
+            Msg::Act(it) => Self::Act(it),
+            Msg::Do(it) => Self::Do(it),
+            Msg::Unplan(it) => Self::Unplan(it),
+            Msg::Later(it) => Self::Later(it),
+            Msg::Futures(it) => Self::Futures(it),
+            Msg::Title(it) => Self::Title(it),
+            Msg::Choices(it) => Self::Choices(it),
+            Msg::Preview(it) => Self::Preview(it),
+            Msg::School(it) => Self::School(it),
+            Msg::Hunt(HuntMsg::News(report, now_ms)) => Self::Worker(report, now_ms),
+            Msg::Hunt(it) => Self::Hunt(it),
+            Msg::Trace(it) => Self::Trace(it),
+            Msg::Protocol(it) => Self::Protocol(it),
+            Msg::Editor(it) => Self::Editor(it),
+            Msg::Author(it) => Self::Author(it),
+            Msg::Demonstrate(it) => Self::Demonstrate(it),
+            Msg::Bulk(it) => Self::Bulk(it),
+            Msg::SwitchProtocol(it) => Self::SwitchProtocol(it),
+            Msg::Record(first, last) => Self::Record(first, last),
+            Msg::Recorded => Self::Recorded,
+            Msg::Hidden(it) => Self::Hidden(it),
+            Msg::Leave => Self::Leave,
+            Msg::Tell(it) => Self::Tell(it),
+        }
+    }
+}
+
+impl Page {
+    /// Handles a message. `words` is the length of the current narration.
+    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
+        self.handle(msg.into(), words, outside)
+    }
+
+    /// Handles a message for the editor that is open.
+    #[doc(hidden)]
+    pub fn edit_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
+        self.handle(PageMsg::Document(msg), 0, outside);
+    }
+
+    /// Handles Ctrl+Z and its opposite.
+    #[doc(hidden)]
+    pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
+        self.handle(PageMsg::HistoryKey(direction, is_in_editor), 0, outside);
+    }
+}

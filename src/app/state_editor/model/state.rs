@@ -1,0 +1,23 @@
+//! The private state of the state editor.
+
+use super::pasted::{LastRead, Pasted};
+use super::sheet::Sheet;
+use crate::app::common::model::environment::Outside;
+use crate::app::documents::model::draft::Draft;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct StateEditor {
+    /// The state table of this tab, from the first time that its editor opens.
+    pub sheet: Option<Draft<Sheet>>,
+    /// Whether the editor opened with an earlier table instead of the current moment.
+    pub is_table_resumed: bool,
+    /// What the editor has read from pasted logs.
+    pub pasted: Option<Pasted>,
+    pub last_read: LastRead,
+}
+
+impl StateEditor {
+    pub fn restore(outside: &dyn Outside) -> Self {
+        Self { sheet: Sheet::restore(outside), ..Self::default() }
+    }
+}

@@ -1,0 +1,98 @@
+//! The page sends the worker one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the
+//! worker.
+
+use crate::app::find_violation::view::Need;
+use crate::experiment::{Design, Trial};
+use crate::scenario::{Record, link};
+use crate::session::Condition;
+use serde::{Deserialize, Serialize};
+
+/// What the worker is asked to do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Task {
+    /// The current run, as the fragment of a link.
+    pub(super) run: String,
+    pub(super) job: Job,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Job {
+    /// Searches until a run is found, and shrinks it. `is_here` keeps the cluster of the current run.
+    Search {
+        condition: Option<Condition>,
+        off: Option<String>,
+        is_here: bool,
+        seed: u64,
+    },
+    /// Shrinks the current run.
+    Shrink,
+    /// Searches a limited number of events for a counterexample to the change with this name.
+    Predict {
+        name: String,
+        nodes: u8,
+        quorum: [u8; 2],
+    },
+    Experiment(Design),
+}
+
+impl Task {
+    pub(crate) fn new(run: &Record, job: Job) -> Self {
+        Self { run: link::encode(run), job }
+    }
+
+    pub(crate) fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("plain data serializes")
+    }
+}
+
+/// The aliases are the tags of the released `News`, which programs may pass to the page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Report {
+    /// Nothing has been found yet.
+    #[serde(alias = "Looks")]
+    Searching {
+        events: u64,
+        runs: u64,
+    },
+    /// The search reached its limit without finding anything.
+    NotFound {
+        events: u64,
+        runs: u64,
+    },
+    /// The smallest run so far.
+    #[serde(alias = "Has")]
+    Shrinking(Catch),
+    /// The run cannot be shrunk further.
+    #[serde(alias = "Done")]
+    Shrunk(Catch),
+    #[serde(alias = "Nothing")]
+    NothingToShrink,
+    Playing {
+        trials: usize,
+    },
+    Results(Vec<Trial>),
+    /// The experiment exceeded a limit.
+    Rejected(String),
+}
+
+impl Report {
+    /// `None` if the worker crashed.
+    pub(crate) fn parse(json: &str) -> Option<Self> {
+        serde_json::from_str(json).ok()
+    }
+}
+
+/// A run that a search has found.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Catch {
+    /// The fragment of its link.
+    pub run: String,
+    /// What it shows.
+    pub says: String,
+    pub acts: usize,
+    pub events: u64,
+    /// Why each action is needed; empty until the run cannot be shrunk further.
+    pub needs: Vec<Need>,
+}

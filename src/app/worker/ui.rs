@@ -1,0 +1,18 @@
+//! The entry point of the worker, which `www/hunter.js` calls.
+
+use super::model::work::work;
+use js_sys::Function;
+use wasm_bindgen::prelude::*;
+
+/// Does a task, and calls `report` with each report. Both are JSON.
+///
+/// # Errors
+/// If the task is invalid.
+pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
+    let invalid = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
+    let task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
+    work(&task, &mut |it| {
+        let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&it).unwrap_or_default().into());
+    })
+    .map_err(|error| invalid(&error))
+}

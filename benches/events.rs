@@ -1,5 +1,12 @@
 //! Checked events a second, natively: deliveries, timers and commands, with all invariants on.
 
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
+
 fn main() {
     #[cfg(not(target_arch = "wasm32"))]
     native::main();

@@ -10,7 +10,7 @@ mod native {
     use criterion::{BatchSize, BenchmarkId, Criterion};
     use raftwerk::executor::{EventExecutor, MockEventExecutor, MockTime, Work};
     use raftwerk::raft::{ClientSettings, Form};
-    use raftwerk::scenario::Record;
+    use raftwerk::scenario::Run;
     use raftwerk::session::Session;
     use raftwerk::sim::Sim;
     use std::time::Duration;
@@ -71,8 +71,9 @@ mod native {
 
     fn warm(replicas: u8, form: Form) -> Sim {
         let client = ClientSettings { form, poll_state_max_age_ms: 0 };
-        let record = Record { replicas, client, ..Record::default() };
-        let session = Session::open(record).expect("a good record");
+        let mut record = Run::default();
+        (record.replicas, record.client) = (replicas, client);
+        let session = Session::from_run(record).expect("a good record");
         let mut sim = session.sim().clone();
         run_until(&mut sim, 20_000_000);
         sim

@@ -1,5 +1,12 @@
 //! A run of a million events, natively: how long it takes to go anywhere in it, and how much memory it needs.
 
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
+
 fn main() {
     #[cfg(not(target_arch = "wasm32"))]
     native::main();

@@ -1,4 +1,8 @@
 #![doc = include_str!("crate.md")]
+#![cfg_attr(
+    test,
+    allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "tests cover the released calls")
+)]
 
 pub use compat::paths::{page, view};
 pub use raftwerk_engine::{executor, raft, sim};
@@ -7,12 +11,14 @@ pub use raftwerk_engine::{executor, raft, sim};
 pub mod api;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod app;
+#[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the product no longer uses it")]
 mod compat;
 pub mod experiment;
 pub mod explain;
 pub mod hunt;
 pub mod lesson;
 #[doc(hidden)]
+#[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "a frozen generator, without extensions")]
 pub mod practice;
 pub mod scenario;
 pub mod session;

@@ -1,5 +1,12 @@
 //! Once warm, an event allocates nothing.
 
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
+
 use raftwerk::raft::{ClientSettings, Family, Form, ProtocolSettings};
 use raftwerk::sim::{LinkConditions, Sim, SimSettings};
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};

@@ -51,7 +51,7 @@ const NAMES_PROTOCOLS: [&[&str]; 15] = [
     &["raft", "rpc"],
     &["scenario", "v1"],
     &["scenario", "validate"],
-    &["scenario", "record"],
+    &["scenario", "run"],
     &["hunt", "draw"],
     &["practice"],
     &["text", "catalogue", "kraft"],
@@ -495,4 +495,16 @@ fn every_stylesheet_is_linked_and_named_after_a_feature() {
         assert!(html.contains(&format!("www/styles/{name}")), "{name} is not linked");
     }
     assert_eq!(html.matches(r#"rel="css""#).count(), names.len());
+}
+
+#[test]
+fn the_private_state_of_the_page_has_one_field_per_feature() {
+    let file = syn::parse_file(include_str!("../src/app/mod.rs")).unwrap();
+    let page = file.items.iter().find_map(|item| match item {
+        syn::Item::Struct(it) if it.ident == "Page" => Some(it),
+        _ => None,
+    });
+    let private = page.unwrap().fields.iter().filter(|field| matches!(field.vis, syn::Visibility::Inherited));
+    let names: Vec<String> = private.map(|field| field.ident.as_ref().unwrap().to_string()).collect();
+    assert!(!names.is_empty() && names.iter().all(|name| Path::new("src/app").join(name).is_dir()), "{names:?}");
 }

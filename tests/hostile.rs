@@ -1,6 +1,12 @@
 //! A million payloads from strangers: random, cut, and changed before the checksum is made anew. None makes a panic, or takes more
 //! than 64 MB or a second of the processor's time. Enough of them come far: one in ten to the validator, one in a hundred to a replay.
 #![cfg(not(target_arch = "wasm32"))]
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
 
 #[path = "../fuzz/once.rs"]
 mod once;

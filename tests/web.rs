@@ -4,6 +4,13 @@
 //! The expected digests are written by the native half of this test (`cargo xtask fix`), so both halves hold the code
 //! to one file.
 
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
+
 #[cfg(target_arch = "wasm32")]
 #[path = "common/contract.rs"]
 mod contract;

@@ -5,7 +5,8 @@ use crate::output::note;
 use anyhow::{Context, Result, bail};
 use raftwerk::experiment::Design;
 use raftwerk::page::content::{self, Content};
-use raftwerk::scenario::{from_json, link, read_json};
+use raftwerk::scenario::Run;
+use raftwerk::scenario::{link, read_json};
 use raftwerk::session::Session;
 use raftwerk::setup::{Column, Table, evaluate};
 use raftwerk::view::findings::finding;
@@ -62,7 +63,7 @@ fn parse(text: &str) -> Result<(Content, Option<Design>)> {
         bail!("this is the result of an assignment; paste it into the assignment's page, which collects results");
     }
     if text.starts_with('[') || !is_link(text) {
-        return Ok((Content::Run(Box::new(from_json(text)?), 1), None));
+        return Ok((Content::Run(Box::new(Run::from_json(text)?), 1), None));
     }
     if !has_fragment(text) {
         match PAGES.iter().find(|(name, _)| parameter(text, name).is_some()) {
@@ -99,7 +100,7 @@ fn start(table: &Table) -> Result<Session> {
         bail!("this state table cannot start; open it in a browser to correct it: {}", findings.join(" "));
     };
     findings.iter().for_each(|text| note(format_args!("warning: {text}")));
-    Ok(Session::open(record)?)
+    Ok(Session::from_run(record)?)
 }
 
 impl Document {
@@ -111,7 +112,7 @@ impl Document {
         };
         let (content, design) = parse(text.trim()).context(name.clone())?;
         let session = match &content {
-            Content::Run(record, _) => Ok(Session::open((**record).clone()).context(name)?),
+            Content::Run(record, _) => Ok(Session::from_run((**record).clone()).context(name)?),
             Content::Walkthrough(walkthrough) => Ok(walkthrough.steps[0].open().context(name)?),
             Content::Table(table) => start(table).context(name),
         };
@@ -132,7 +133,7 @@ impl Document {
                 .finish()
         });
         let fragment = match self.content {
-            Content::Run(..) => link::encode(&self.session?.record()),
+            Content::Run(..) => self.session?.run().to_link(),
             Content::Walkthrough(walkthrough) => walkthrough.link()?,
             Content::Table(table) => table.link()?,
         };

@@ -6,7 +6,7 @@ use anyhow::Result;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raftwerk::experiment::{Design, Distribution, Measure, Preset, Report, Setting, Study, Summary, Trial};
 use raftwerk::raft::Family;
-use raftwerk::scenario::{InputError, Record, link};
+use raftwerk::scenario::{InputError, Run};
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::Relaxed};
@@ -103,9 +103,9 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
     let (mut design, base) = match &args.scenario {
         Some(path) => {
             let mut document = Document::open(path)?;
-            (document.design.take().unwrap_or_default(), document.into_session()?.record())
+            (document.design.take().unwrap_or_default(), document.into_session()?.run())
         }
-        None => (Design::default(), Record::of(Family::PAPER).into_new_run()),
+        None => (Design::default(), Run::of(Family::PAPER).into_new_run()),
     };
     design.preset = args.preset.unwrap_or(design.preset);
     design.trials = args.trials.unwrap_or(design.trials);
@@ -114,9 +114,9 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
         design.settings.clone_from(&args.settings);
     }
     let first_seed = design.seed;
-    let study = Study::new(&base, design)?;
+    let study = Study::of(&base, design)?;
     if let Some((setting, seed)) = args.open {
-        let fragment = link::encode(&study.run((setting as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?);
+        let fragment = study.trial_run((setting as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?.to_link();
         out.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
         return Ok(Verdict::Pass);
     }

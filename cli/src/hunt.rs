@@ -8,9 +8,9 @@ use crate::output::{Output, Verdict, progress};
 use crate::scenario::violations;
 use anyhow::{Context, Result};
 use clap::builder::PossibleValuesParser;
-use raftwerk::hunt::{All, Bounds, Hunt, Wanted, shrink, small};
+use raftwerk::hunt::{All, Bounds, Hunt, Wanted, small};
 use raftwerk::raft::{Family, ProtocolSettings, Quorum};
-use raftwerk::scenario::{Record, link, validate};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::view::needs;
 use serde_json::{Value, json};
@@ -70,16 +70,17 @@ pub(crate) fn pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'static 
 }
 
 /// The cluster that `--quorum` describes.
-fn cluster(args: &Args) -> Result<Option<Record>> {
+fn cluster(args: &Args) -> Result<Option<Run>> {
     let Some((election, commit)) = args.quorum else { return Ok(None) };
-    let mut record = Record { replicas: args.nodes, ..Record::of(Family::PAPER) }.into_new_run();
+    let mut record = Run::of(Family::PAPER).into_new_run();
+    record.replicas = args.nodes;
     record.protocol.set_quorum(Quorum::new(election, commit));
     let mut changed = record.clone();
     anyhow::ensure!(
         args.off.as_ref().is_none_or(|it| changed.protocol.apply_change(it)),
         "--quorum needs a rule of Raft"
     );
-    validate(&changed)?;
+    changed.validate()?;
     Ok(Some(record))
 }
 
@@ -87,7 +88,7 @@ fn cluster(args: &Args) -> Result<Option<Record>> {
 struct Report {
     summary: String,
     statistics: Value,
-    found: Option<Record>,
+    found: Option<Run>,
 }
 
 pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
@@ -112,15 +113,15 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
 }
 
 /// Runs random scenarios on all cores and shrinks the first that violates a property.
-fn random(args: &Args, cluster: Option<&Record>) -> Report {
+fn random(args: &Args, cluster: Option<&Run>) -> Report {
     let (start, bar) = (Instant::now(), progress(args.seconds));
     let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search = |seed: u64| {
         let mut hunt =
-            Hunt::new(Wanted { off: args.off.clone(), cluster: cluster.cloned(), ..Wanted::default() }, seed);
+            Hunt::new(Wanted { off: args.off.clone(), ..Wanted::default() }, seed).in_cluster(cluster.cloned());
         while found.get().is_none() && start.elapsed().as_secs() < args.seconds {
             let before = hunt.events();
-            if let Some(violation) = hunt.go(SLICE) {
+            if let Some(violation) = hunt.search(SLICE) {
                 found.get_or_init(|| violation);
             }
             events.fetch_add(hunt.events() - before, Relaxed);
@@ -140,20 +141,20 @@ fn random(args: &Args, cluster: Option<&Record>) -> Report {
         summary: format!("{events} events in {runs} runs were checked in {seconds:.1} s."),
         statistics: json!({ "events": events.to_string(), "runs": runs.to_string(), "seconds": seconds }),
         found: found.into_inner().map(|found| {
-            bar.set_message(format!("shrinking a run of {} actions", found.record.commands.len()));
-            shrink(found).record
+            bar.set_message(format!("shrinking a run of {} actions", found.run.commands.len()));
+            found.shrunk().run
         }),
     }
 }
 
 /// Explores the states of three nodes. Returns `None` if the protocol does not have the disabled rule.
 fn exhaustive(args: &Args, family: Family) -> Option<Report> {
-    let mut all = All::new(small(family, args.off.as_deref())?, Bounds { epochs: 2, writes: 1, restarts: 1 });
+    let mut all = All::of(small(family, args.off.as_deref())?.into(), Bounds { epochs: 2, writes: 1, restarts: 1 });
     let (start, bar) = (Instant::now(), progress(args.seconds));
     let status = |all: &All| format!("{family:?}: {} states up to depth {}", all.states(), all.depth());
     let mut found = None;
     while found.is_none() && !all.is_over() && start.elapsed().as_secs() < args.seconds {
-        found = all.deepen();
+        found = all.explore();
         bar.set_position(start.elapsed().as_secs());
         bar.set_message(status(&all));
     }
@@ -166,14 +167,14 @@ fn exhaustive(args: &Args, family: Family) -> Option<Report> {
             "depth": all.depth(),
             "complete": is_complete,
         }),
-        found: found.map(|found| found.record),
+        found: found.map(|found| found.run),
     })
 }
 
 /// A run's violation, actions and link, as text and as JSON.
-fn describe(record: Record) -> Result<(String, Value)> {
-    let (fragment, events) = (link::encode(&record), record.position);
-    let session = Session::open(record)?;
+fn describe(record: Run) -> Result<(String, Value)> {
+    let (fragment, events) = (record.to_link(), record.position);
+    let session = Session::from_run(record)?;
     let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
     let timed = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
     let (mut text, mut actions) = (format!("{} is violated:\n", violation.name), Vec::new());

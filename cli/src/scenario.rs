@@ -6,7 +6,7 @@ use crate::page::default_url;
 use anyhow::{Result, ensure};
 use clap::{ValueEnum, value_parser};
 use raftwerk::page::export::{MERMAID_MAX, last_fitting_end, mermaid_length};
-use raftwerk::scenario::{POSITION_MAX, link};
+use raftwerk::scenario::POSITION_MAX;
 use raftwerk::session::Session;
 use raftwerk::view::{export, say};
 use serde_json::{Value, json};
@@ -93,7 +93,7 @@ fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
         until_ms.map_or(u64::MAX, |ms| u64::from(ms) * 1_000)
     } else {
         session.seek(session.length());
-        match session.plans().last() {
+        match session.scheduled().last() {
             Some(plan) => plan.at_us,
             None if session.length() == 0 => DEFAULT_DURATION_US,
             None => return,
@@ -162,7 +162,7 @@ fn print_json(session: &Session, out: &mut Output) -> Result<()> {
         "violations": violations(session).iter().map(Violation::json).collect::<Value>(),
         "notice": say::altered(session).1,
         "differs": session.difference().is_some(),
-        "fragment": link::encode(&session.record()),
+        "fragment": session.run().to_link(),
     });
     out.line(format_args!(r#"],"outcome":{outcome}}}"#))
 }

@@ -25,7 +25,7 @@ use raftwerk::raft::{
     Answer, AppendError, Ask, ChangeError, ClientSettings, Either, Form, MemberChange, ProtocolSettings, Replica,
     ReplicaId, ReplicaSet, RequestError, RoleKind, Timer, TimerKind,
 };
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Fate, LinkConditions, Property, What};
 use std::collections::BTreeMap;
@@ -100,22 +100,25 @@ impl Play {
     /// moment before the first promise is broken, or before the last event.
     pub fn shown(servers: u8, protocol: ProtocolSettings, events: &str) -> String {
         let mut play = Self::of(servers, Form::SeparateEvents, protocol);
-        let settings = Record { links: LinkConditions::default(), ..play.session.settings().clone() };
-        play.session = Session::open(settings).expect("good settings");
+        let mut settings = play.session.base().clone();
+        settings.links = LinkConditions::default();
+        play.session = Session::from_run(settings).expect("good settings");
         play.apart_us = 8_000;
         play.play(events);
-        let record = play.session.record();
+        let mut record = play.session.run().rewound();
         let last = record.commands.last().map_or(0, |placed| placed.step);
         let broken = play.session.sim().violations().first().map_or(last, |violation| violation.step - 1);
-        link::encode(&Record { position: broken, digest: None, ..record.rewound() })
+        record.position = broken;
+        record.to_link()
     }
 
     /// Servers of any protocol.
     pub fn of(servers: u8, form: Form, protocol: ProtocolSettings) -> Self {
         let links = LinkConditions { latency_min_us: FAR_US, latency_max_us: FAR_US, ..LinkConditions::default() };
         let client = ClientSettings { form, ..ClientSettings::default() };
-        let record = Record { replicas: servers, links, client, protocol, ..Record::default() };
-        let session = Session::open(record).expect("good settings");
+        let mut record = Run::new(protocol, servers, 1);
+        (record.links, record.client) = (links, client);
+        let session = Session::from_run(record).expect("good settings");
         Self {
             session,
             flights: Vec::new(),
@@ -156,7 +159,7 @@ impl Play {
 
     /// The run as a link, to look at.
     pub fn link(&self) -> String {
-        link::encode(&self.session.record())
+        self.session.run().to_link()
     }
 
     fn fire(&mut self, replica: ReplicaId, kind: TimerKind) {

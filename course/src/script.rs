@@ -3,8 +3,8 @@
 use crate::plain::plain;
 use raftwerk::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, Note, Role, Rules};
 use raftwerk::raft::kraft::KRaftSettings;
-use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, RoleKind, TaskKind, Timer, TimerKind};
-use raftwerk::scenario::{Record, Start, link};
+use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, RoleKind, TaskKind, Timer, TimerKind};
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, FlightName, Groups, Mail, Property, What};
 
@@ -43,25 +43,26 @@ impl Script {
         let settings =
             ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, rules, ..ClassicSettings::default() };
         let protocol = ProtocolSettings::Classic(settings);
-        let record = Record { replicas, seed, protocol, starts, ..Record::of(Family::Classic) };
+        let mut record = Run::new(protocol, replicas, seed);
+        record.starts = starts;
         Self::of(record)
     }
 
     /// A run with the rules that new runs on the page have.
-    pub fn of(record: Record) -> Self {
-        Self { session: Session::open(record.into_new_run()).expect("a good record") }
+    pub fn of(record: Run) -> Self {
+        Self { session: Session::from_run(record.into_new_run()).expect("a good record") }
     }
 
     /// The same cluster without a rule, from its start.
     pub fn without(self, rule: &str) -> Self {
-        let mut record = self.session.settings().clone();
+        let mut record = self.session.base().clone();
         record.protocol.switch(rule, false);
         Self::of(record)
     }
 
     /// The same Raft cluster with different settings, from its start.
     pub fn configure(self, change: impl FnOnce(&mut ClassicSettings)) -> Self {
-        let mut record = self.session.settings().clone();
+        let mut record = self.session.base().clone();
         let ProtocolSettings::Classic(settings) = &mut record.protocol else { panic!("expected a Raft cluster") };
         change(settings);
         Self::of(record)
@@ -81,15 +82,16 @@ impl Script {
         let start = |node: u8| Start { epoch: 1, voted: (node == 0).then_some(ReplicaId(0)), ..Start::default() };
         let starts = (0..replicas).map(start).collect();
         let protocol = ProtocolSettings::KRaft(settings);
-        let record = Record { replicas, seed, protocol, starts, ..Record::of(Family::KRaft) };
-        let mut run = Self { session: Session::open(record).expect("a good record") };
+        let mut record = Run::new(protocol, replicas, seed);
+        record.starts = starts;
+        let mut run = Self { session: Session::from_run(record).expect("a good record") };
         run.on(3_000);
         run
     }
 
     /// The run as the fragment of a link, from its start.
     pub fn link(&self) -> String {
-        plain(&link::encode(&self.session.record().rewound()))
+        plain(&self.session.run().rewound().to_link())
     }
 
     /// A moment to read at: what is done next comes a little later.

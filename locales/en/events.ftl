@@ -86,6 +86,17 @@ command-stagger-timers = The election timers will expire { $interval } apart.
 command-pause = { $node } is paused. Its incoming messages are queued, and its clock keeps running.
 command-resume = { $node } resumes and processes its queued events.
 command-set-clock = { $node }’s clock now runs at { $rate }% of normal speed.
+action-sync-always = { $node } now syncs every write before acknowledging it.
+action-sync-periodically = { $node } now acknowledges writes at once, and syncs its disk only every { $interval }.
+note-lost-unsynced = { $node } loses what it wrote after its last sync at { $time }.
+note-lost-unsynced-entries = { $node } loses what it wrote after its last sync at { $time }, including { $count } { $count ->
+        [one] entry
+       *[other] entries
+    }.
+note-lost-unsynced-records = { $node } loses what it wrote after its last sync at { $time }, including { $count } { $count ->
+        [one] record
+       *[other] records
+    }.
 command-partition-healed = The partition is healed.
 command-partition = The network is partitioned into { $count } groups. New messages between groups are dropped.
 command-heal = The network is healed, and all links are restored.

@@ -176,7 +176,7 @@ impl Simulation {
             }
         };
         let from = node("message.from", from, sim.replicas())?;
-        let message = self.0.settings().protocol.message(to, &probe);
+        let message = self.0.base().protocol.message(to, &probe);
         let message =
             message.ok_or_else(|| error(Code::NoSuch.name(), "message", "the protocol has no such message"))?;
         let then = sim.hearing(from, to, message);

@@ -3,7 +3,7 @@
 use super::{Simulation, input_error, read};
 use crate::experiment::{Design, Report, Study};
 use crate::raft::Family;
-use crate::scenario::{Record, from_current, v1};
+use crate::scenario::{Run, from_current, v1};
 use crate::session::Session;
 use wasm_bindgen::prelude::*;
 
@@ -20,11 +20,11 @@ impl Experimenter {
     pub fn new(design: &JsValue, scenario: &JsValue) -> Result<Self, JsValue> {
         let design: Design = read("options", design)?;
         let base = if scenario.is_undefined() {
-            Ok(Record::of(Family::PAPER).into_new_run())
+            Ok(Run::of(Family::PAPER).into_new_run())
         } else {
             from_current(read::<v1::CurrentScenario>("scenario", scenario)?)
         };
-        base.and_then(|base| Study::new(&base, design))
+        base.and_then(|base| Study::of(&base, design))
             .map(|study| Self(Report::new(study)))
             .map_err(|error| input_error(&error))
     }
@@ -63,6 +63,11 @@ impl Experimenter {
     /// # Errors
     /// A `RaftwerkError` if there is no such trial.
     pub fn open(&self, setting: usize, trial: u32) -> Result<Simulation, JsValue> {
-        self.0.study().run(setting, trial).and_then(Session::open).map(Simulation).map_err(|error| input_error(&error))
+        self.0
+            .study()
+            .trial_run(setting, trial)
+            .and_then(Session::from_run)
+            .map(Simulation)
+            .map_err(|error| input_error(&error))
     }
 }

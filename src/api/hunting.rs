@@ -5,9 +5,9 @@ use super::{Simulation, error, input_error, no_entry, read, write};
 use crate::app::common::view::wording::language;
 use crate::app::find_violation::view::needs;
 use crate::hunt;
-use crate::hunt::{Found, Hunt, Shown, Shrink};
+use crate::hunt::{FoundRun, Hunt, Shown, Shrink};
 use crate::raft::{Family, ProtocolSettings};
-use crate::scenario::{Code, from_current, v1, validate};
+use crate::scenario::{Code, from_current, v1};
 use crate::session::{Condition, Session};
 use wasm_bindgen::prelude::*;
 
@@ -27,8 +27,8 @@ extern "C" {
     pub type NeedsValue;
 }
 
-fn simulation(found: &Found) -> Result<Simulation, JsValue> {
-    Session::open(found.record.clone()).map(Simulation).map_err(|error| input_error(&error))
+fn simulation(found: &FoundRun) -> Result<Simulation, JsValue> {
+    Session::from_run(found.run.clone()).map(Simulation).map_err(|error| input_error(&error))
 }
 
 fn suits(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
@@ -62,10 +62,12 @@ impl Hunter {
         }
         if let (Some(mut changed), Some(off)) = (cluster.clone(), &off) {
             changed.protocol.apply_change(off);
-            validate(&changed).map_err(|error| input_error(&error))?;
+            changed.validate().map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
-        Ok(Self(Hunt::new(hunt::Wanted { cluster, family, off, condition }, seed)))
+        Ok(Self(
+            Hunt::new(hunt::Wanted { family, off, condition, ..hunt::Wanted::default() }, seed).in_cluster(cluster),
+        ))
     }
 
     /// Looks at about so many events more, and gives what was found.
@@ -73,7 +75,7 @@ impl Hunter {
     /// # Errors
     /// None.
     pub fn go(&mut self, events: u32) -> Result<Option<Simulation>, JsValue> {
-        self.0.go(events.into()).as_ref().map(simulation).transpose()
+        self.0.search(events.into()).as_ref().map(simulation).transpose()
     }
 
     /// How many events have been checked.
@@ -103,10 +105,8 @@ impl Shrinker {
         let condition: Option<Condition> =
             condition.map(|condition| run.condition(read("condition", &condition)?)).transpose()?;
         let found = match condition {
-            Some(condition) => {
-                run.0.holds(condition, 0).then(|| Found { shows: Shown::Holds(condition), record: run.0.record() })
-            }
-            None => Found::here(&run.0),
+            Some(condition) => run.0.holds(condition, 0).then(|| FoundRun::new(Shown::Holds(condition), run.0.run())),
+            None => FoundRun::here(&run.0),
         };
         let nothing = || {
             error(
@@ -115,7 +115,7 @@ impl Shrinker {
                 "no safety property is violated and no condition holds at this moment",
             )
         };
-        Ok(Self(Shrink::new(found.ok_or_else(nothing)?)))
+        Ok(Self(Shrink::of(found.ok_or_else(nothing)?)))
     }
 
     /// Tries one thing. False if nothing is left to try.
@@ -126,7 +126,7 @@ impl Shrinker {
     /// How many acts are left.
     #[must_use]
     pub fn acts(&self) -> usize {
-        self.0.least().record.commands.len()
+        self.0.smallest().run.commands.len()
     }
 
     /// The smallest run so far.
@@ -134,7 +134,7 @@ impl Shrinker {
     /// # Errors
     /// None.
     pub fn least(&self) -> Result<Simulation, JsValue> {
-        simulation(self.0.least())
+        simulation(self.0.smallest())
     }
 }
 

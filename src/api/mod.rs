@@ -18,11 +18,11 @@ use crate::app::next_events::view::pending::pending;
 use crate::app::share::view as export;
 use crate::app::statistics::view::costs;
 use crate::executor::NEVER;
-use crate::explain::{Question, explain};
+use crate::explain::{Question, explain_step};
 use crate::raft::ReplicaId;
-use crate::scenario::{Code, Record, command_to_wire, into_command, link, read_json, read_scenario, to_current, v1};
+use crate::scenario::{Code, Run, action_from_wire, action_to_wire, link, read_json, to_current, v1};
 use crate::session::{Condition, Difference, Search, Session};
-use crate::sim::{Command, EventName};
+use crate::sim::{Action, Command, EventName};
 use crate::text::STABLE;
 use errors::{act_error, error, input_error, link_error};
 use js_sys::{BigInt, JSON, Object, Reflect};
@@ -158,11 +158,11 @@ impl Simulation {
         let given = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
         let record = match given {
             Some(value) => {
-                read_scenario("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
+                Run::read("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
             }
-            None => Record::newcomer().with_unspecified_behaviour(),
+            None => Run::newcomer().with_unspecified_behaviour(),
         };
-        Session::open(record).map(Self).map_err(|error| input_error(&error))
+        Session::from_run(record).map(Self).map_err(|error| input_error(&error))
     }
 
     /// The run of a link: a whole address, or what stands behind its `#`.
@@ -171,9 +171,9 @@ impl Simulation {
     /// A `RaftwerkError`; also if there is no run in the address.
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(address: &str) -> Result<Simulation, JsValue> {
-        let record = link::decode(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
+        let record = Run::from_link(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
         let record = record.ok_or_else(|| error("empty", "", "the URL has no fragment, so it contains no run"))?;
-        Session::open(record).map(Self).map_err(|error| input_error(&error))
+        Session::from_run(record).map(Self).map_err(|error| input_error(&error))
     }
 
     /// Where a link's replay first differs from the run that was shared; `null` if it does not.
@@ -202,7 +202,7 @@ impl Simulation {
                 node: v1::shown(item.name.place()),
                 from: if let EventName::Delivery { from, .. } = item.name { Some(v1::shown(from)) } else { None },
                 number: item.name.number(),
-                run_now: command_to_wire(Command::RunNow { event: item.name }),
+                run_now: action_to_wire(Command::RunNow { event: item.name }.into()),
             })
             .collect();
         write(&all)
@@ -275,12 +275,12 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if it cannot be done; then nothing has changed.
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
-        let command = into_command(&read::<v1::Command>("command", &command)?).map_err(|error| input_error(&error))?;
+        let command = action_from_wire(&read("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(command)?;
-        let trace = self.0.last_step();
-        let explanation = explain(trace, self.0.is_open());
+        let trace = self.0.last_trace();
+        let explanation = explain_step(trace, self.0.is_open());
         write(&Done {
-            text: wording::plain(&self.0, &wording::sentence(&self.0, &explanation)),
+            text: wording::plain(&self.0, &wording::describe(&self.0, trace, self.0.is_open())),
             refused: explanation.refused.map(|(_, why)| refusal(&why)),
             notes: notes(&self.0, trace),
         })
@@ -347,9 +347,9 @@ impl Simulation {
         let step = read::<Number>("position", &position)?.0;
         let mut said = None;
         if (1..=self.0.length()).contains(&step) {
-            self.0.visit(step, step, &mut |_, trace| {
-                let explanation = explain(trace, false);
-                let sentence = wording::sentence(&self.0, &explanation);
+            self.0.visit_traces(step, step, &mut |_, trace| {
+                let explanation = explain_step(trace, false);
+                let sentence = wording::describe(&self.0, trace, false);
                 said = Some(Said {
                     text: wording::plain(&self.0, &sentence),
                     reference: sentence.reference,
@@ -438,7 +438,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn scenario(&self) -> Result<ScenarioValue, JsValue> {
-        write(&to_current(&self.0.record()))
+        write(&to_current(&self.0.run()))
     }
 
     /// A link to the run at this moment: a whole address.
@@ -446,8 +446,8 @@ impl Simulation {
     pub fn link(&self, base: Option<String>) -> String {
         let base = base.unwrap_or_else(|| "https://raftwerk.example/".into());
         let base = base.split('#').next().unwrap_or_default();
-        let record: Record = self.0.record();
-        format!("{base}#{}", link::encode(&record))
+        let record: Run = self.0.run();
+        format!("{base}#{}", record.to_link())
     }
 
     /// The steps from one position to another as a Mermaid sequence diagram.
@@ -462,9 +462,9 @@ impl Simulation {
 
 impl Simulation {
     /// There is one future here: what was known of another is forgotten.
-    fn act(&mut self, command: Command) -> Result<(), JsValue> {
+    fn act(&mut self, action: impl Into<Action>) -> Result<(), JsValue> {
         self.0.forget_others();
-        self.0.act(command).map_err(|error| act_error(&self.0, &error))
+        self.0.perform(action.into()).map_err(|error| act_error(&self.0, &error))
     }
 
     /// A condition of somebody who counts entries as the protocol does.
@@ -495,7 +495,7 @@ impl Simulation {
 
     fn lines(&self, first: u64, last: u64) -> Vec<Line> {
         let mut kinds = Vec::new();
-        self.0.visit(first, last, &mut |_, trace| kinds.push((export::kind(trace), notes(&self.0, trace))));
+        self.0.visit_traces(first, last, &mut |_, trace| kinds.push((export::step_kind(trace), notes(&self.0, trace))));
         let lines = export::lines(&self.0, first, last);
         lines
             .into_iter()

@@ -4,7 +4,7 @@ use super::shapes::Noted;
 use crate::app::common::view::wording::{self, language};
 use crate::raft::{ReplicaId, RequestError};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{StepTrace, TraceEvent, What};
 use serde::Serialize;
 use serde_json::{Map, Value};
 
@@ -46,10 +46,11 @@ fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::
 }
 
 /// Everything that a step said, in order.
-pub fn notes(session: &Session, trace: &[TraceEvent]) -> Vec<Noted> {
+pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
     let note = |event: &TraceEvent| match event.what {
         What::Note(it) => Some(noted(session, event.replica, &it, &language().note(event.replica, &it))),
         _ => None,
     };
-    trace.iter().filter_map(note).collect()
+    let extended = |(id, it)| noted(session, id, &it, &wording::phrases(session).extended_note(id, it));
+    trace.events.iter().filter_map(note).chain(trace.notes().map(extended)).collect()
 }

@@ -26,7 +26,8 @@ pub struct Pending {
     /// Its number on its link, or how often its timer was armed.
     pub number: u32,
     /// The command that makes it happen now.
-    pub run_now: v1::Command,
+    #[tsify(type = "Command")]
+    pub run_now: v1::CurrentCommand,
 }
 
 /// A whole number below 2^64, as a number or as text.

@@ -60,7 +60,7 @@ use crate::app::state_editor::model::draft::Editor;
 use crate::app::state_editor::model::state::StateEditor;
 use crate::app::walkthrough::model::editor::Author;
 use crate::app::what_if::model::state::WhatIf;
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::session::{Edit, Session};
 use crate::text::Notice;
 
@@ -193,10 +193,9 @@ impl Page {
         self.session()?.to_undo()
     }
 
-    /// The settings of the current run, without its commands.
-    #[must_use]
-    pub fn at_start(&self) -> Record {
-        let record = self.session().map_or_else(Record::newcomer, |session| session.settings().clone());
-        Record { commands: Vec::new(), plans: Vec::new(), chapters: Vec::new(), ..record }.rewound()
+    /// The settings of the current run, without its actions.
+    pub(crate) fn run_at_start(&self) -> Run {
+        let record = self.session().map_or_else(Run::newcomer, |session| session.base().clone());
+        record.at_start(record.seed)
     }
 }

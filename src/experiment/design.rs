@@ -3,7 +3,7 @@
 use crate::raft::classic::Quorum;
 use crate::raft::{Family, ProtocolSettings};
 use crate::scenario::v1::ProtocolName;
-use crate::scenario::{Code, InputError, Record, validate};
+use crate::scenario::{Code, InputError, Run};
 use crate::sim::PPM;
 use serde::{Deserialize, Serialize};
 
@@ -66,7 +66,7 @@ impl Preset {
 
     /// The values that the omitted fields of a setting take.
     #[must_use]
-    pub fn effective_defaults(self, base: &Record) -> Setting {
+    pub fn defaults_for(self, base: &Run) -> Setting {
         let (own, links) = (self.defaults(), base.links);
         let timeouts = match &base.protocol {
             ProtocolSettings::KRaft(kraft) => [kraft.election_timeout_ms, kraft.election_timeout_ms.saturating_mul(2)],
@@ -192,16 +192,16 @@ fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: P
 
 impl Setting {
     /// The cluster at its start. The path of an error is relative to the setting.
-    pub(super) fn cluster(&self, base: &Record, preset: Preset) -> Result<Record, InputError> {
+    pub(super) fn cluster(&self, base: &Run, preset: Preset) -> Result<Run, InputError> {
         let defaults = preset.defaults();
         let contradiction = |path, says: &str| Err(InputError::new(Code::Contradiction, path, says));
         let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
-        let mut record = Record { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
+        let mut record = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
         if preset == Preset::Figure16 {
             if family != Family::PAPER {
                 return contradiction("protocol", "Figure 16 is an experiment with the paper's Raft");
             }
-            record = Record::of(family).into_new_run();
+            record = Run::of(family).into_new_run();
         } else if family != base.protocol.family() {
             record = record.under(family).into_new_run();
         }
@@ -240,7 +240,7 @@ impl Setting {
         if self.quorum.is_some_and(|it| !record.protocol.set_quorum(Quorum::new(it.election, it.commit))) {
             return contradiction("quorum", "only the paper's Raft has separate quorum sizes");
         }
-        validate(&record)?;
+        record.validate()?;
         Ok(record)
     }
 }

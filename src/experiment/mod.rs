@@ -5,6 +5,7 @@
 
 mod design;
 mod published;
+mod released;
 mod statistics;
 mod study;
 mod trial;

@@ -4,9 +4,10 @@ use super::design::{Design, Preset, SETTINGS_MAX, Setting, TRIALS_MAX};
 use super::published::published;
 use super::statistics::{Distribution, Measure, Summary};
 use super::trial::{Player, Trial, time_limit_us};
-use crate::scenario::{Code, InputError, Record};
+use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::{Column, Table, evaluate};
+use crate::sim::{Action, Placed};
 use serde_json::{Value, json};
 use std::fmt::Write;
 
@@ -18,15 +19,17 @@ pub const EVENTS_MAX: u64 = 200_000_000;
 pub struct Study {
     design: Design,
     /// The cluster of each setting.
-    clusters: Vec<Record>,
+    clusters: Vec<Run>,
     /// For [`Preset::CurrentMoment`], the state that the trials start from.
     state: Option<Table>,
+    /// The actions that give the extensions the values that they have in that state.
+    changes: Vec<Action>,
 }
 
 impl Study {
     /// # Errors
     /// [`InputError`] if the design exceeds a limit, or a setting describes no valid cluster.
-    pub fn new(base: &Record, mut design: Design) -> Result<Self, InputError> {
+    pub fn of(base: &Run, mut design: Design) -> Result<Self, InputError> {
         if !(1..=TRIALS_MAX).contains(&design.trials) {
             return Err(InputError::new(
                 Code::Range,
@@ -52,14 +55,16 @@ impl Study {
             .enumerate()
             .map(|(index, it)| it.cluster(base, design.preset).map_err(|error| within(index, error)));
         let clusters = clusters.collect::<Result<_, _>>()?;
-        let mut state = None;
+        let (mut state, mut changes) = (None, Vec::new());
         if design.preset == Preset::CurrentMoment {
-            let table = state.insert(Table::at_moment(&Session::open(base.clone())?));
+            let session = Session::from_run(base.clone())?;
+            changes = session.sim().extension_changes();
+            let table = state.insert(Table::at_moment(&session));
             table.rows.iter_mut().for_each(|row| row.set(Column::Timeout, ""));
         }
-        let study = Self { design, clusters, state };
+        let study = Self { design, clusters, state, changes };
         for setting in 0..study.clusters.len() {
-            study.start(setting, 0).and_then(Session::open).map_err(|error| within(setting, error))?;
+            study.start(setting, 0).and_then(Session::from_run).map_err(|error| within(setting, error))?;
         }
         Ok(study)
     }
@@ -81,12 +86,17 @@ impl Study {
         time_limit_us(&self.clusters[setting])
     }
 
-    fn start(&self, setting: usize, number: u32) -> Result<Record, InputError> {
+    fn start(&self, setting: usize, number: u32) -> Result<Run, InputError> {
         let cluster = self.clusters[setting].at_start(u64::from(self.design.seed) + u64::from(number));
         let Some(mut table) = self.state.clone() else { return Ok(cluster) };
         table.set_settings(&cluster);
         let says = "a run with this setting cannot start from the current moment";
-        evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", says))
+        let mut run = evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", says))?;
+        for &action in &self.changes {
+            run.commands.push(Placed::manual(run.position, run.playhead_us, action));
+            (run.position, run.digest) = (run.position + 1, None);
+        }
+        Ok(run)
     }
 
     /// Plays the trial at a position in `0..total_trials()`, which counts through one setting after another.
@@ -103,7 +113,7 @@ impl Study {
     ///
     /// # Errors
     /// [`InputError`] if there is no such trial.
-    pub fn run(&self, setting: usize, number: u32) -> Result<Record, InputError> {
+    pub fn trial_run(&self, setting: usize, number: u32) -> Result<Run, InputError> {
         if setting >= self.clusters.len() || number >= self.design.trials {
             return Err(InputError::new(Code::NoSuch, "trial", "there is no such trial"));
         }

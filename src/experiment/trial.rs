@@ -2,7 +2,7 @@
 
 use super::design::Preset;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, StateEdit};
-use crate::scenario::{InputError, Record, Start};
+use crate::scenario::{InputError, Run, Start};
 use crate::session::Session;
 use crate::sim::{Command, Placed, Sim, Stream, What, scale};
 use serde::{Deserialize, Serialize};
@@ -36,13 +36,13 @@ pub struct Trial {
 }
 
 /// The virtual time that a trial may take: 30 s, or 30 of the longest timeouts if that is more.
-pub(super) fn time_limit_us(cluster: &Record) -> u64 {
+pub(super) fn time_limit_us(cluster: &Run) -> u64 {
     (30 * cluster.protocol.longest_timeout_us()).max(30_000_000)
 }
 
 /// A run that is being played and measured.
 pub(super) struct Player {
-    record: Record,
+    record: Run,
     sim: Sim,
     now_us: u64,
     limit_us: u64,
@@ -59,8 +59,8 @@ fn messages(sim: &Sim) -> u64 {
 }
 
 impl Player {
-    fn new(record: Record) -> Result<Self, InputError> {
-        let sim = Session::open(record.clone())?.sim().clone();
+    fn new(record: Run) -> Result<Self, InputError> {
+        let sim = Session::from_run(record.clone())?.sim().clone();
         let (now_us, limit_us) = (sim.now_us(), sim.now_us() + time_limit_us(&record));
         Ok(Self { record, sim, now_us, limit_us, trial: Trial::default(), candidates: ReplicaSet::default() })
     }
@@ -68,7 +68,7 @@ impl Player {
     fn apply(&mut self, command: Command) {
         let placed = Placed::by_hand(self.sim.steps(), self.now_us, command);
         if self.sim.apply(placed).is_ok() {
-            self.record.commands.push(placed);
+            self.record.commands.push(placed.into());
         }
     }
 
@@ -171,7 +171,7 @@ impl Player {
     }
 
     /// Plays a trial from the end of `record`.
-    pub(super) fn play(mut record: Record, preset: Preset) -> Result<Self, InputError> {
+    pub(super) fn play(mut record: Run, preset: Preset) -> Result<Self, InputError> {
         if preset == Preset::Figure16 {
             let up_to_date = usize::from(record.replicas / 2 + 1);
             let start = |node| Start {
@@ -210,7 +210,7 @@ impl Player {
     }
 
     /// The run, positioned at its end.
-    pub(super) fn into_record(self) -> Record {
-        Record { position: self.sim.steps(), playhead_us: self.sim.now_us(), tasks: 0, digest: None, ..self.record }
+    pub(super) fn into_record(self) -> Run {
+        Run { position: self.sim.steps(), playhead_us: self.sim.now_us(), tasks: 0, digest: None, ..self.record }
     }
 }

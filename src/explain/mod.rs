@@ -28,7 +28,7 @@ pub(crate) use trial::is_loyal_until_timer;
 use crate::raft::{
     AnyKind, AnyNote, Fault, MessageSummary, NoteSummary, ReplicaId, RequestError, TaskKind, Theme, Timer,
 };
-use crate::sim::{Alarm, CallNote, Command, EventName, TraceEvent, What};
+use crate::sim::{Alarm, CallNote, Command, EventName, StepTrace, TraceEvent, What};
 
 /// What caused a step.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -88,6 +88,12 @@ pub struct Explanation {
 /// Explains a step from its trace; `is_open` says that the trace is not complete yet.
 #[must_use]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
+    explain_step(StepTrace::new(trace, &[]), is_open)
+}
+
+/// Like [`explain`], for a complete trace. [`Trigger`] cannot hold an extended action, so one counts as a task of its node.
+pub(crate) fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
+    let trace = step.events;
     let trigger = trace
         .iter()
         .find_map(|event| match event.what {
@@ -107,6 +113,7 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
             _ => None,
         })
         .unwrap_or(Trigger::Began);
+    let trigger = step.action().map_or(trigger, |action| Trigger::Task { replica: action.place(), kind: None });
     let notes = trace.iter().filter_map(|event| match event.what {
         What::Note(note) => Some((event.replica, note)),
         _ => None,

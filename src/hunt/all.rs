@@ -5,12 +5,12 @@
 //! choice further at a time, so the first run that breaks a safety property is also one of the shortest. States in which every node
 //! knows the same and the same messages fly are one state.
 
-use super::play::{Found, Shown};
+use super::play::{FoundRun, Shown};
 use crate::executor::in_order;
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Command, EventName, Mail, Placed, Sim};
+use crate::sim::{Action, Command, EventName, Mail, Placed, Sim};
 use std::collections::BTreeSet;
 
 /// What may happen at most, so that there is an end.
@@ -39,7 +39,7 @@ struct State {
 /// All states of a cluster, one choice further at a time.
 #[derive(Debug)]
 pub struct All {
-    record: Record,
+    record: Run,
     bounds: Bounds,
     newest: Vec<State>,
     seen: BTreeSet<u64>,
@@ -54,8 +54,8 @@ impl All {
     /// # Panics
     /// If `record` was not validated.
     #[must_use]
-    pub fn new(record: Record, bounds: Bounds) -> Self {
-        let sim = Session::open(record.clone()).expect("the record is good").sim().clone();
+    pub fn of(record: Run, bounds: Bounds) -> Self {
+        let sim = Session::from_run(record.clone()).expect("the record is good").sim().clone();
         let start = State { sim, way: 0, writes: 0, restarts: 0, leaders: Vec::new() };
         let seen = BTreeSet::from([digest(&start)]);
         Self { record, bounds, newest: vec![start], seen, ways: vec![(0, Command::Heal)], depth: 0 }
@@ -80,7 +80,7 @@ impl All {
     }
 
     /// Makes every choice in each of the newest states, until something is broken.
-    pub fn deepen(&mut self) -> Option<Found> {
+    pub fn explore(&mut self) -> Option<FoundRun> {
         self.depth += 1;
         for state in std::mem::take(&mut self.newest) {
             for command in choices(&state, self.bounds) {
@@ -103,7 +103,7 @@ impl All {
                 next.way = self.ways.len();
                 self.ways.push((state.way, command));
                 if let Some(property) = broken {
-                    return Some(Found { shows: Shown::Broken(property), record: self.run_to(next.way) });
+                    return Some(FoundRun::new(Shown::Broken(property), self.run_to(next.way)));
                 }
                 self.newest.push(next);
             }
@@ -112,19 +112,19 @@ impl All {
     }
 
     /// The run that leads to a state.
-    fn run_to(&self, mut way: usize) -> Record {
+    fn run_to(&self, mut way: usize) -> Run {
         let mut chosen = Vec::new();
         while way > 0 {
             let (before, command) = self.ways[way];
             chosen.push(command);
             way = before;
         }
-        let mut sim = Session::open(self.record.clone()).expect("the record is good").sim().clone();
+        let mut sim = Session::from_run(self.record.clone()).expect("the record is good").sim().clone();
         let mut commands = Vec::new();
         for command in chosen.into_iter().rev() {
-            commands.extend(act(&mut sim, command).unwrap_or_default());
+            commands.extend(act(&mut sim, command).into_iter().flatten().map(Placed::<Action>::from));
         }
-        Record { commands, position: sim.steps(), ..self.record.clone() }
+        Run { commands, position: sim.steps(), ..self.record.clone() }
     }
 }
 

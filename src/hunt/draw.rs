@@ -1,5 +1,7 @@
 //! Settings and faults, drawn at random.
 
+#![allow(clippy::disallowed_types, reason = "the released generators create clusters without extensions")]
+
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};

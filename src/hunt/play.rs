@@ -1,9 +1,9 @@
 //! Runs are played again, with more or less done in them, to see whether they still show something.
 
 use crate::executor::NEVER;
-use crate::scenario::{Record, validate_command};
+use crate::scenario::{Run, validate_action};
 use crate::session::{Condition, Session};
-use crate::sim::{Command, Placed, Property, Sim};
+use crate::sim::{Action, Placed, Property, Sim};
 
 /// What a run shows at its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,22 +14,28 @@ pub enum Shown {
     Holds(Condition),
 }
 
-/// A run that shows something. It ends right after the event that did it.
+/// A run that ends right after the event that violates a property or meets a condition.
 #[derive(Clone, Debug)]
-pub struct Found {
+#[non_exhaustive]
+pub struct FoundRun {
     pub shows: Shown,
-    pub record: Record,
+    pub run: Run,
 }
 
-impl Found {
-    /// What a session shows at its present moment: a broken safety property.
+impl FoundRun {
+    #[must_use]
+    pub const fn new(shows: Shown, run: Run) -> Self {
+        Self { shows, run }
+    }
+
+    /// The run of a session up to its first violation, if it has one.
     #[must_use]
     pub fn here(session: &Session) -> Option<Self> {
         let broken = session.sim().violations().first()?;
-        let mut record = session.record();
+        let mut record = session.run();
         record.commands.retain(|placed| placed.step < broken.step);
         record.plans.clear();
-        Some(Self { shows: Shown::Broken(broken.property), record: Record { position: broken.step, ..record } })
+        Some(Self { shows: Shown::Broken(broken.property), run: Run { position: broken.step, ..record } })
     }
 }
 
@@ -38,7 +44,7 @@ impl Found {
 pub struct Act {
     pub at_us: u64,
     pub events: u32,
-    pub command: Command,
+    pub command: Action,
 }
 
 /// A run that is played, and how many events have happened at the present time.
@@ -49,8 +55,8 @@ pub struct Player {
 
 impl Player {
     /// A run at its start; `None` if there is no such cluster.
-    pub fn new(record: &Record) -> Option<Self> {
-        Some(Self { sim: Session::open(record.at_start(record.seed)).ok()?.sim().clone(), events: 0 })
+    pub fn new(record: &Run) -> Option<Self> {
+        Some(Self { sim: Session::from_run(record.at_start(record.seed)).ok()?.sim().clone(), events: 0 })
     }
 
     fn step(&mut self) -> bool {
@@ -70,13 +76,13 @@ impl Player {
         &mut self,
         replicas: u8,
         acts: &mut std::iter::Peekable<impl Iterator<Item = &'a Act>>,
-        done: &mut Vec<Placed>,
+        done: &mut Vec<Placed<Action>>,
     ) -> bool {
         let Some(act) = acts.next_if(|act| self.is_time_for(act)) else {
             return self.sim.next_due_us() < NEVER && self.step();
         };
-        let placed = Placed::by_hand(self.sim.steps(), act.at_us.max(self.sim.now_us()), act.command);
-        if validate_command("", &act.command, replicas).is_ok() && self.sim.apply(placed).is_ok() {
+        let placed = Placed::manual(self.sim.steps(), act.at_us.max(self.sim.now_us()), act.command);
+        if validate_action("", &act.command, replicas).is_ok() && self.sim.perform(placed).is_ok() {
             done.push(placed);
         }
         true
@@ -84,32 +90,32 @@ impl Player {
 }
 
 /// The first moment of a run at which a condition holds.
-pub fn first_moment(record: &Record, condition: Condition) -> Option<Found> {
-    let mut session = Session::open(Record { position: 0, ..record.clone() }).ok()?;
+pub fn first_moment(record: &Run, condition: Condition) -> Option<FoundRun> {
+    let mut session = Session::from_run(Run { position: 0, ..record.clone() }).ok()?;
     while session.position() < record.position && session.step_unseen() {
         if session.holds(condition, 0) {
             let position = session.position();
             let mut record = record.clone();
             record.commands.retain(|placed| placed.step < position);
-            return Some(Found { shows: Shown::Holds(condition), record: Record { position, ..record } });
+            return Some(FoundRun { shows: Shown::Holds(condition), run: Run { position, ..record } });
         }
     }
     None
 }
 
 /// What was done in a run, with its times.
-pub fn acts_of(record: &Record) -> Vec<Act> {
+pub fn acts_of(record: &Run) -> Vec<Act> {
     let mut player = Player::new(record).expect("the run can be opened");
-    let act = |placed: &Placed| {
+    let act = |placed: &Placed<Action>| {
         while player.sim.steps() < placed.step && player.step() {}
-        player.sim.apply(*placed).expect("it was possible then");
+        player.sim.perform(*placed).expect("it was possible then");
         Act { at_us: placed.at_us, events: player.events, command: placed.command }
     };
     record.commands.iter().map(act).collect()
 }
 
 /// Plays some acts at their times, and says whether the run shows the same.
-pub fn play(record: &Record, acts: &[Act], shows: Shown, most: u64) -> Option<Found> {
+pub fn play(record: &Run, acts: &[Act], shows: Shown, most: u64) -> Option<FoundRun> {
     let mut player = Player::new(record)?;
     let (mut acts, mut commands) = (acts.iter().peekable(), Vec::new());
     let ends = |sim: &Sim| match shows {
@@ -117,16 +123,16 @@ pub fn play(record: &Record, acts: &[Act], shows: Shown, most: u64) -> Option<Fo
         Shown::Holds(_) => false,
     };
     while player.sim.steps() < most && !ends(&player.sim) && player.go(record.replicas, &mut acts, &mut commands) {}
-    let record = Record { commands, position: player.sim.steps(), ..record.at_start(record.seed) };
+    let record = Run { commands, position: player.sim.steps(), ..record.at_start(record.seed) };
     match shows {
-        Shown::Broken(_) => ends(&player.sim).then_some(Found { shows, record }),
+        Shown::Broken(_) => ends(&player.sim).then_some(FoundRun { shows, run: record }),
         Shown::Holds(condition) => first_moment(&record, condition),
     }
 }
 
 /// Whether a changed rule is needed to show this: under the unchanged protocol, the same actions do not.
-pub fn is_for_want_of_a_rule(found: &Found) -> bool {
-    let mut record = found.record.clone();
+pub fn is_for_want_of_a_rule(found: &FoundRun) -> bool {
+    let mut record = found.run.clone();
     record.protocol.clear_changes();
-    play(&record, &acts_of(&found.record), found.shows, found.record.position).is_none()
+    play(&record, &acts_of(&found.run), found.shows, found.run.position).is_none()
 }

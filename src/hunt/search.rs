@@ -1,10 +1,10 @@
 //! Looks for a run that shows something: one random run after another.
 
-use super::Run;
 use super::draw::{any_record, any_record_without};
-use super::play::{Found, first_moment, is_for_want_of_a_rule};
+use super::play::{FoundRun, first_moment, is_for_want_of_a_rule};
+use super::random::RandomRun;
 use crate::raft::Family;
-use crate::scenario::{Record, validate};
+use crate::scenario::Run;
 use crate::session::Condition;
 
 /// How long the runs are, in events, one after another. Short ones find more in the same time, and are easy to make small.
@@ -13,8 +13,9 @@ const LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 /// In which clusters is looked, and for what.
 #[derive(Clone, Debug, Default)]
 pub struct Wanted {
-    /// This one alone; without it, clusters of every kind.
-    pub cluster: Option<Record>,
+    /// This one alone; without it, clusters of every kind. [`Hunt::in_cluster`] accepts one with extensions.
+    #[expect(clippy::disallowed_types, reason = "a released field")]
+    pub cluster: Option<crate::scenario::Record>,
     /// Only clusters with this protocol.
     pub family: Option<Family>,
     /// A rule to disable, or a rule variant.
@@ -25,22 +26,22 @@ pub struct Wanted {
 
 impl Wanted {
     /// The cluster of a seed; `None` if this seed gives none that is wanted.
-    fn record(&self, seed: u64) -> Option<Record> {
-        let record = match (&self.cluster, &self.off) {
+    fn record(&self, cluster: Option<&Run>, seed: u64) -> Option<Run> {
+        let record = match (cluster, &self.off) {
             (Some(cluster), off) => {
                 let mut record = cluster.at_start(seed);
                 if let Some(off) = off {
                     record.protocol.apply_change(off);
                 }
                 // The change may conflict with one that the cluster already has.
-                return validate(&record).is_ok().then_some(record);
+                return record.validate().is_ok().then_some(record);
             }
             (None, None) => any_record(seed),
             // Three to five nodes are easy to break, and easy to understand.
             (None, Some(off)) => any_record_without(off, seed).filter(|record| (3..=5).contains(&record.replicas))?,
         };
         let is_wanted = self.family.is_none_or(|family| family == record.protocol.family());
-        is_wanted.then_some(record)
+        is_wanted.then(|| record.into())
     }
 }
 
@@ -48,9 +49,10 @@ impl Wanted {
 #[derive(Debug)]
 pub struct Hunt {
     wanted: Wanted,
+    cluster: Option<Run>,
     seed: u64,
     /// The run that goes on, and how many events it has left.
-    run: Option<(Run, u64)>,
+    run: Option<(RandomRun, u64)>,
     events: u64,
     runs: u64,
 }
@@ -59,7 +61,13 @@ impl Hunt {
     /// A search that begins with the run of a seed.
     #[must_use]
     pub const fn new(wanted: Wanted, seed: u64) -> Self {
-        Self { wanted, seed, run: None, events: 0, runs: 0 }
+        Self { wanted, cluster: None, seed, run: None, events: 0, runs: 0 }
+    }
+
+    /// Searches only this cluster, if there is one, with different seeds.
+    #[must_use]
+    pub fn in_cluster(self, cluster: Option<Run>) -> Self {
+        Self { cluster, ..self }
     }
 
     /// How many events have been checked.
@@ -74,11 +82,11 @@ impl Hunt {
         self.runs
     }
 
-    /// Looks at about so many events more, and says what was found.
+    /// Checks about this many further events.
     ///
     /// # Panics
     /// If the cluster that is wanted was not validated.
-    pub fn go(&mut self, events: u64) -> Option<Found> {
+    pub fn search(&mut self, events: u64) -> Option<FoundRun> {
         let mut end = self.events + events;
         while self.events < end {
             let Some((mut run, left)) = self.run.take().or_else(|| self.next_run()) else {
@@ -87,7 +95,7 @@ impl Hunt {
                 continue;
             };
             let before = run.events();
-            let found = run.go(left.min(end - self.events));
+            let found = run.advance(left.min(end - self.events));
             let done = run.events() - before;
             self.events += done;
             match self.wanted.condition {
@@ -98,7 +106,7 @@ impl Hunt {
                     }
                 }
                 Some(condition) if found.is_some() || done >= left => {
-                    let found = first_moment(&run.record(), condition);
+                    let found = first_moment(&run.run(), condition);
                     if found.is_some() {
                         return found;
                     }
@@ -110,12 +118,15 @@ impl Hunt {
         None
     }
 
-    fn next_run(&mut self) -> Option<(Run, u64)> {
+    fn next_run(&mut self) -> Option<(RandomRun, u64)> {
         let seed = self.seed;
         self.seed = seed.wrapping_add(1);
-        let record = self.wanted.record(seed)?;
+        if self.cluster.is_none() {
+            self.cluster = self.wanted.cluster.take().map(Run::from);
+        }
+        let record = self.wanted.record(self.cluster.as_ref(), seed)?;
         let length = LENGTHS[usize::try_from(self.runs % LENGTHS.len() as u64).unwrap_or(0)];
         self.runs += 1;
-        Some((Run::new(record), length))
+        Some((RandomRun::starting_from(record), length))
     }
 }

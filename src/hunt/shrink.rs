@@ -4,9 +4,9 @@
 //! these acts were not needed. Acts keep their times until only their times are left to change. An act that has become
 //! impossible is left out.
 
-use super::play::{Act, Found, Player, acts_of, is_for_want_of_a_rule, play};
-use crate::scenario::Record;
-use crate::sim::LinkConditions;
+use super::play::{Act, FoundRun, Player, acts_of, is_for_want_of_a_rule, play};
+use crate::scenario::Run;
+use crate::sim::{Extensions, LinkConditions};
 
 /// A smaller run may need more events, but not more than so many times as many.
 const LONGER: u64 = 2;
@@ -20,6 +20,8 @@ const SHORTEST_US: u64 = 1_000;
 enum Try {
     /// Links that lose, double and reorder nothing.
     Gentler,
+    /// The default of every extended setting.
+    Unextended,
     /// One node less.
     Smaller,
     /// So many acts less, from one on.
@@ -33,7 +35,10 @@ enum Try {
 /// A run that becomes smaller as long as somebody lets it. At the end no single act can be left out.
 #[derive(Debug)]
 pub struct Shrink {
-    least: Found,
+    least: FoundRun,
+    /// What [`least`](Self::least) returns.
+    #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
+    pub(super) released: super::found::Found,
     acts: Vec<Act>,
     next: Option<Try>,
     /// The longest run that is played, in events.
@@ -48,16 +53,24 @@ impl Shrink {
     /// # Panics
     /// If the run of `found` cannot be opened.
     #[must_use]
-    pub fn new(found: Found) -> Self {
-        let acts = acts_of(&found.record);
-        let most = found.record.position * LONGER + 100;
+    pub fn of(found: FoundRun) -> Self {
+        let acts = acts_of(&found.run);
+        let most = found.run.position * LONGER + 100;
         let wants_rule = is_for_want_of_a_rule(&found);
-        Self { least: found, acts, next: Some(Try::Gentler), most, has_changed: false, wants_rule }
+        Self {
+            released: found.without_extensions(),
+            least: found,
+            acts,
+            next: Some(Try::Gentler),
+            most,
+            has_changed: false,
+            wants_rule,
+        }
     }
 
     /// The smallest run so far.
     #[must_use]
-    pub const fn least(&self) -> &Found {
+    pub const fn smallest(&self) -> &FoundRun {
         &self.least
     }
 
@@ -67,15 +80,21 @@ impl Shrink {
         let half = self.acts.len().div_ceil(2);
         self.next = match next {
             Try::Gentler => {
-                let record = &self.least.record;
+                let record = &self.least.run;
                 let links = LinkConditions::default();
-                let _ = record.links != links && self.takes(Record { links, ..record.clone() }, self.acts.clone());
+                let _ = record.links != links && self.takes(Run { links, ..record.clone() }, self.acts.clone());
+                Some(Try::Unextended)
+            }
+            Try::Unextended => {
+                let (run, extensions) = (&self.least.run, Extensions::default());
+                let _ =
+                    run.extensions != extensions && self.takes(Run { extensions, ..run.clone() }, self.acts.clone());
                 Some(Try::Smaller)
             }
             // Quorum sizes mean something else in a smaller cluster.
-            Try::Smaller if self.least.record.protocol.quorum().is_some() => Some(Try::Fewer { from: 0, size: half }),
+            Try::Smaller if self.least.run.protocol.quorum().is_some() => Some(Try::Fewer { from: 0, size: half }),
             Try::Smaller => {
-                let mut record = self.least.record.clone();
+                let mut record = self.least.run.clone();
                 record.replicas -= 1;
                 record.names.truncate(record.replicas.into());
                 record.starts.truncate(record.replicas.into());
@@ -90,21 +109,21 @@ impl Shrink {
             Try::Fewer { from, size } => {
                 let mut fewer = self.acts.clone();
                 fewer.drain(from..(from + size).min(fewer.len()));
-                let is_taken = self.takes(self.least.record.clone(), fewer);
+                let is_taken = self.takes(self.least.run.clone(), fewer);
                 Some(Try::Fewer { from: if is_taken { from } else { from + size }, size })
             }
             Try::Earlier { act, by_us } if by_us < SHORTEST_US => Some(self.earlier(act + 1)),
             Try::Earlier { act, by_us } => {
                 let mut earlier = self.acts.clone();
                 earlier[act..].iter_mut().for_each(|it| it.at_us -= by_us);
-                let is_taken = self.takes(self.least.record.clone(), earlier);
+                let is_taken = self.takes(self.least.run.clone(), earlier);
                 Some(if is_taken { self.earlier(act + 1) } else { Try::Earlier { act, by_us: by_us / 2 } })
             }
             Try::Luck { left: 0 } => self.has_changed.then_some(Try::Gentler),
             Try::Luck { left } => {
-                let record = self.least.record.clone();
+                let record = self.least.run.clone();
                 let most = std::mem::replace(&mut self.most, record.position - 1);
-                let is_taken = self.takes(Record { seed: record.seed.wrapping_add(left), ..record }, self.acts.clone());
+                let is_taken = self.takes(Run { seed: record.seed.wrapping_add(left), ..record }, self.acts.clone());
                 self.most = most;
                 Some(if is_taken { Try::Fewer { from: 0, size: half } } else { Try::Luck { left: left - 1 } })
             }
@@ -120,23 +139,26 @@ impl Shrink {
     }
 
     /// Plays a run; if it shows the same, it is the smallest now.
-    fn takes(&mut self, record: Record, acts: Vec<Act>) -> bool {
+    fn takes(&mut self, record: Run, acts: Vec<Act>) -> bool {
         let found = play(&record, &acts, self.least.shows, self.most);
         let Some(found) = found.filter(|found| !self.wants_rule || is_for_want_of_a_rule(found)) else { return false };
         (self.least, self.acts, self.has_changed) = (found, acts, true);
+        self.released = self.least.without_extensions();
         true
     }
 }
 
-/// Shows the same with as little as possible.
-///
-/// # Panics
-/// If the run of `found` cannot be opened.
-#[must_use]
-pub fn shrink(found: Found) -> Found {
-    let mut shrink = Shrink::new(found);
-    while shrink.step() {}
-    shrink.least
+impl FoundRun {
+    /// The smallest run that [`Shrink`] finds.
+    ///
+    /// # Panics
+    /// If the run cannot be opened.
+    #[must_use]
+    pub fn shrunk(self) -> Self {
+        let mut shrink = Shrink::of(self);
+        while shrink.step() {}
+        shrink.least
+    }
 }
 
 /// The same run without one of its acts, until the same time.
@@ -144,7 +166,7 @@ pub fn shrink(found: Found) -> Found {
 /// # Panics
 /// If the run cannot be opened.
 #[must_use]
-pub fn without(record: &Record, act: usize) -> Record {
+pub(crate) fn without_action(record: &Run, act: usize) -> Run {
     let mut end = Player::new(record).expect("the run can be opened");
     let mut acts = acts_of(record);
     let mut all = acts.iter().peekable();
@@ -158,5 +180,5 @@ pub fn without(record: &Record, act: usize) -> Record {
             break;
         }
     }
-    Record { commands, position: player.sim.steps(), ..record.at_start(record.seed) }
+    Run { commands, position: player.sim.steps(), ..record.at_start(record.seed) }
 }

@@ -96,7 +96,7 @@ impl Course {
                 ..Chapter::default()
             });
             variant.runs.push(step.link.clone());
-            variant.places.push((step.record().ok()?.position, None));
+            variant.places.push((step.run().ok()?.position, None));
         }
         let [name, still, next] = Default::default();
         let lesson = Lesson { name, path: 0, minutes: 0, still, next, chapters, variants: vec![variant] };

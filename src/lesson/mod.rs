@@ -8,9 +8,9 @@ mod course;
 #[doc(hidden)]
 pub mod walkthrough;
 
+use crate::scenario::Run;
 pub use course::{Course, Guess, Stage};
 
-use crate::scenario::link;
 use crate::session::{Condition, Session};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -99,8 +99,8 @@ impl Variant {
     /// The run of a chapter, after so many steps. `None` if the file is damaged.
     #[must_use]
     pub fn at(&self, chapter: &Chapter, position: u64) -> Option<Session> {
-        let record = link::decode(self.runs.get(chapter.run)?).ok()??;
-        let mut session = Session::open(record.rewound()).ok()?;
+        let record = Run::from_link(self.runs.get(chapter.run)?).ok()??;
+        let mut session = Session::from_run(record.rewound()).ok()?;
         while session.position() < position && session.step() {}
         Some(session)
     }

@@ -4,7 +4,7 @@
 use crate::scenario::document::Document;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::v1::DocumentKind;
-use crate::scenario::{Code, InputError, Record, read_json};
+use crate::scenario::{Code, InputError, Run, read_json};
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
 
@@ -68,7 +68,7 @@ impl Step {
     /// A step at the current moment of a run. It does not contain what happens afterwards.
     #[must_use]
     pub fn at(session: &Session) -> Self {
-        Self { link: link::encode(&Record { chapters: Vec::new(), ..session.detached().record() }), ..Self::default() }
+        Self { link: Run { chapters: Vec::new(), ..session.detached().run() }.to_link(), ..Self::default() }
     }
 
     /// The choices that are not blank, with their positions.
@@ -90,20 +90,20 @@ impl Step {
 
     /// # Errors
     /// If the link is invalid or its run is too long.
-    pub fn record(&self) -> Result<Record, LinkError> {
-        let record = link::decode(link::fragment_of(&self.link))?.ok_or(LinkError::Damaged)?;
+    pub fn run(&self) -> Result<Run, LinkError> {
+        let record = Run::from_link(link::fragment_of(&self.link))?.ok_or(LinkError::Damaged)?;
         if record.commands.last().map_or(0, |last| last.step).max(record.position) > EVENTS_MAX {
             return Err(
                 InputError::new(Code::TooMuch, "link", format!("the run has more than {EVENTS_MAX} events")).into()
             );
         }
-        Ok(Record { chapters: Vec::new(), ..record })
+        Ok(Run { chapters: Vec::new(), ..record })
     }
 
     /// # Errors
     /// If the run cannot be replayed.
     pub fn open(&self) -> Result<Session, LinkError> {
-        Ok(Session::open(self.record()?)?)
+        Ok(Session::from_run(self.run()?)?)
     }
 }
 
@@ -141,7 +141,7 @@ impl Walkthrough {
             return Err(InputError::new(Code::Range, "steps", format!("expected 1 to {STEPS_MAX} steps")).into());
         }
         for (index, step) in self.steps.iter().enumerate() {
-            step.record()
+            step.run()
                 .map_err(|error| InputError::new(Code::Shape, format!("steps[{index}].link"), error.to_string()))?;
         }
         Ok(())

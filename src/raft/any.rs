@@ -401,11 +401,22 @@ impl AnyDisk {
     /// A node's last status, reduced to what this disk has kept.
     pub(crate) const fn status_after_crash(&self, last: Status) -> Status {
         match self {
-            Self::KRaft(_) => last,
+            Self::KRaft(disk) => {
+                Status { epoch: disk.quorum.epoch, voted: disk.quorum.voted, end_offset: disk.log.end_offset(), ..last }
+            }
             Self::Classic(disk) => {
                 Status { epoch: disk.term, voted: disk.voted, end_offset: disk.log.end_offset(), ..last }
             }
         }
+    }
+
+    /// This disk with the content of an earlier copy. Correlation ids go on, because they stand for connections.
+    pub(crate) fn reverted_to(&self, earlier: &Self) -> Self {
+        let mut disk = earlier.clone();
+        if let (Self::KRaft(disk), Self::KRaft(current)) = (&mut disk, self) {
+            disk.correlation = current.correlation;
+        }
+        disk
     }
 
     /// Its directory id; 0 if the protocol has no such ids.

@@ -1,10 +1,10 @@
-//! Records as JSON: for files, the gallery and people.
+//! Runs as JSON.
 
 use super::plain::plain;
-use super::record::Record;
+use super::run::Run;
 use super::v1;
-use super::validate::{Code, InputError, validate};
-use crate::sim::Command;
+use super::validate::{Code, InputError};
+use crate::sim::Action;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::error::Category;
@@ -16,24 +16,33 @@ const TEXT_MAX: usize = 8_000_000;
 const PATH_SHOWN: usize = 120;
 const SAYS_SHOWN: usize = 600;
 
-/// Reads a scenario file. If it omits `behaviour`, opening the record selects the revision of the rules, so save or
-/// share the session's record instead of this one.
-///
-/// # Errors
-/// [`InputError`] if it is not JSON, misses a field, has one too many, or says something that cannot be.
-pub fn from_json(text: &str) -> Result<Record, InputError> {
-    read_scenario("file", text)
-}
+impl Run {
+    /// Reads a scenario file. If it omits `behaviour`, opening the run selects the revision of the rules, so save or
+    /// share the session's run instead of this one.
+    ///
+    /// # Errors
+    /// [`InputError`] if it is not JSON, lacks a field, has an unknown one, or is invalid.
+    pub fn from_json(text: &str) -> Result<Self, InputError> {
+        Self::read("file", text)
+    }
 
-/// Like [`from_json`]. Errors that belong to no field carry the name `what`.
-///
-/// # Errors
-/// As with [`from_json`].
-pub fn read_scenario(what: &str, text: &str) -> Result<Record, InputError> {
-    let record = from_current(
-        read_json(what, text).or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
-    )?;
-    Ok(if omits_behaviour(text) { record.with_unspecified_behaviour() } else { record })
+    /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `what`.
+    pub(crate) fn read(what: &str, text: &str) -> Result<Self, InputError> {
+        let run = from_current(
+            read_json(what, text)
+                .or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
+        )?;
+        Ok(if omits_behaviour(text) { run.with_unspecified_behaviour() } else { run })
+    }
+
+    /// The scenario file.
+    ///
+    /// # Panics
+    /// Never: every run has a JSON form.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        serde_json::to_string_pretty(&to_current(self)).expect("every run has a JSON form")
+    }
 }
 
 /// [`v1::Scenario`] cannot distinguish an omitted `behaviour` from its default.
@@ -43,14 +52,6 @@ fn omits_behaviour(text: &str) -> bool {
         behaviour: Option<u16>,
     }
     matches!(serde_json::from_str(text), Ok(Header { behaviour: None }))
-}
-
-/// Reads a command. Whether its cluster has whom it names, whoever carries it out says.
-///
-/// # Errors
-/// As with [`from_json`].
-pub fn command_from_json(text: &str) -> Result<Command, InputError> {
-    into_command(&read_json("command", text)?)
 }
 
 /// Reads anything that has a JSON form. Errors that are of no field carry the name `what`.
@@ -93,52 +94,23 @@ fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> O
     rest.trim_start().starts_with(':').then_some(name)
 }
 
-/// Reads a record from the types that JSON and the JavaScript package have.
-///
-/// # Errors
-/// [`InputError`] if it says something that cannot be.
-pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
-    from_current(wire.into())
+pub(crate) fn from_current(wire: v1::CurrentScenario) -> Result<Run, InputError> {
+    let run = v1::into_run(wire)?;
+    run.validate()?;
+    Ok(run)
 }
 
-pub(crate) fn from_current(wire: v1::CurrentScenario) -> Result<Record, InputError> {
-    let record = v1::into_record(wire)?;
-    validate(&record)?;
-    Ok(record)
+pub(crate) fn to_current(run: &Run) -> v1::CurrentScenario {
+    v1::out(run)
 }
 
-/// Reads a command from the types that JSON and the JavaScript package have. Whether its cluster has whom it names, whoever
-/// carries it out says.
-///
-/// # Errors
-/// [`InputError`] if it says something that cannot be.
-pub fn into_command(wire: &v1::Command) -> Result<Command, InputError> {
-    v1::command_in("command", wire)
+/// Reads an action. Whether its nodes exist is checked when it is performed.
+pub(crate) fn action_from_wire(wire: &v1::CurrentCommand) -> Result<Action, InputError> {
+    v1::action_in("command", wire)
 }
 
-/// A record as the types of version 1.1, which lack later options such as `pipelining`. [`to_json`] keeps them all.
-#[must_use]
-pub fn to_wire(record: &Record) -> v1::Scenario {
-    to_current(record).into()
-}
-
-pub(crate) fn to_current(record: &Record) -> v1::CurrentScenario {
-    v1::out(record)
-}
-
-/// A command as the types that JSON and the JavaScript package have.
-#[must_use]
-pub fn command_to_wire(command: Command) -> v1::Command {
-    v1::command_out(command)
-}
-
-/// Writes a record, for people to read.
-///
-/// # Panics
-/// Never: every record has a JSON form.
-#[must_use]
-pub fn to_json(record: &Record) -> String {
-    serde_json::to_string_pretty(&v1::out(record)).expect("every record has a JSON form")
+pub(crate) fn action_to_wire(action: Action) -> v1::CurrentCommand {
+    v1::action_out(action)
 }
 
 #[cfg(test)]
@@ -159,7 +131,7 @@ mod tests {
             (r#"{"format":1,"protocol":{"classic":{}}} x"#, "file"),
             (r#"{"format":1,"protocol":{"classic":{}},"seed":"18446744073709551616"}"#, "seed"),
         ] {
-            assert_eq!(from_json(text).map_err(|error| error.path).err().as_deref(), Some(path), "{text}");
+            assert_eq!(Run::from_json(text).map_err(|error| error.path).err().as_deref(), Some(path), "{text}");
         }
     }
 }

@@ -9,9 +9,11 @@
 //! The loader ignores what chats and mails add behind an address, and takes back what an address bar or a relay
 //! escapes.
 
-use super::record::Record;
+pub use super::released::{decode, encode};
+
+use super::run::Run;
 use super::v1;
-use super::validate::{Code, InputError, validate};
+use super::validate::{Code, InputError};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
@@ -54,12 +56,6 @@ fn sum(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(CRC_32.checksum(text.as_bytes()).to_be_bytes())
 }
 
-/// The fragment of a record, without `#`.
-#[must_use]
-pub fn encode(record: &Record) -> String {
-    seal(&v1::pack(v1::out(record)))
-}
-
 /// Puts a payload into the envelope.
 pub(super) fn seal(bytes: &[u8]) -> String {
     let text = format!("{VERSION}.{}", URL_SAFE_NO_PAD.encode(bytes));
@@ -73,19 +69,27 @@ pub fn fragment_of(text: &str) -> &str {
     text.split_once('#').map_or(if text.contains('/') { "" } else { text }, |(_, fragment)| fragment)
 }
 
-/// What a fragment says: nothing (there is none), or a record. A walkthrough gives the run of its first step.
-///
-/// # Errors
-/// [`LinkError`]; nothing else is ever shown in place of a bad link.
-pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
-    let Some(bytes) = unseal(fragment)? else { return Ok(None) };
-    if bytes.first() == Some(&(v1::DocumentKind::StateTable as u8)) {
-        let says = "this is a state table, not a run; it opens in the page's state editor";
-        return Err(InputError::new(Code::Shape, "link", says).into());
+impl Run {
+    /// The URL fragment, without `#`.
+    #[must_use]
+    pub fn to_link(&self) -> String {
+        seal(&v1::pack(v1::out(self)))
     }
-    let record = v1::into_record(v1::unpack(&v1::first_run(bytes).map_err(unreadable)?).map_err(unreadable)?)?;
-    validate(&record)?;
-    Ok(Some(record))
+
+    /// The run in a URL fragment; `None` if the fragment is empty. A walkthrough gives the run of its first step.
+    ///
+    /// # Errors
+    /// [`LinkError`] if the link is damaged, of an unknown version, or invalid.
+    pub fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
+        let Some(bytes) = unseal(fragment)? else { return Ok(None) };
+        if bytes.first() == Some(&(v1::DocumentKind::StateTable as u8)) {
+            let says = "this is a state table, not a run; it opens in the page's state editor";
+            return Err(InputError::new(Code::Shape, "link", says).into());
+        }
+        let run = v1::into_run(v1::unpack(&v1::first_run(bytes).map_err(unreadable)?).map_err(unreadable)?)?;
+        run.validate()?;
+        Ok(Some(run))
+    }
 }
 
 pub(super) fn unreadable(error: v1::Unreadable) -> LinkError {
@@ -163,6 +167,7 @@ fn trim_tail(text: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scenario::Record;
 
     #[test]
     fn an_empty_fragment_is_no_link() {

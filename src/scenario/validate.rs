@@ -1,12 +1,12 @@
 //! The one check that everything from outside passes.
 
-use super::record::{Record, Start};
+use super::run::{Run, Start};
 use crate::raft::classic::{ClassicSettings, Reads, Rule, Variant};
 use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
     BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
 };
-use crate::sim::{CLIENTS_MAX, Command, EventName, LinkConditions, PPM, client_number};
+use crate::sim::{Action, CLIENTS_MAX, Command, EventName, LinkConditions, PPM, client_number};
 
 /// A year in milliseconds would fit; an hour is more than anybody watches.
 const TIMEOUT_MS_MAX: u32 = 3_600_000;
@@ -329,7 +329,7 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
 }
 
 /// Checks the protocol's settings.
-fn check_protocol(record: &Record) -> Result<(), InputError> {
+fn check_protocol(record: &Run) -> Result<(), InputError> {
     match &record.protocol {
         ProtocolSettings::KRaft(kraft) => {
             check_kraft("protocol.kraft", kraft)?;
@@ -372,7 +372,7 @@ fn check_protocol(record: &Record) -> Result<(), InputError> {
 }
 
 /// Checks what the replicas are called. Names are any text: how they are shown is the page's business.
-fn check_names(record: &Record) -> Result<(), InputError> {
+fn check_names(record: &Run) -> Result<(), InputError> {
     if record.names.is_empty() {
         return Ok(());
     }
@@ -408,7 +408,7 @@ fn check_text(path: &str, text: &str) -> Result<(), InputError> {
 }
 
 /// Checks the chapters.
-fn check_chapters(record: &Record) -> Result<(), InputError> {
+fn check_chapters(record: &Run) -> Result<(), InputError> {
     if record.chapters.len() > CHAPTERS_MAX {
         return Err(InputError::new(Code::TooMuch, "chapters", format!("there are more than {CHAPTERS_MAX} chapters")));
     }
@@ -436,7 +436,7 @@ fn check_chapters(record: &Record) -> Result<(), InputError> {
 }
 
 /// Checks how the replicas start: each for itself, then against each other.
-fn check_starts(record: &Record) -> Result<(), InputError> {
+fn check_starts(record: &Run) -> Result<(), InputError> {
     let voters = record.protocol.voters(record.replicas);
     if record.starts.is_empty() {
         return Ok(());
@@ -539,16 +539,43 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
     Ok(())
 }
 
-/// Checks a record from outside.
-///
-/// # Errors
-/// [`InputError`] with the path of the first field that is wrong.
-pub fn validate(record: &Record) -> Result<(), InputError> {
+fn check_sync_interval(path: &str, interval_us: u32) -> Result<(), InputError> {
+    within(path, interval_us.into(), 0, u64::from(TIMEOUT_MS_MAX) * 1_000)
+}
+
+/// Like [`validate_command`], for any action.
+#[deny(clippy::wildcard_enum_match_arm)]
+pub(crate) fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), InputError> {
+    if action.as_command().is_none() && action.place().0 >= replicas {
+        let says = format!("there is no node {}", action.place());
+        return Err(InputError::new(Code::NoSuch, format!("{path}.replica"), says));
+    }
+    match action {
+        Action::Command(command) => validate_command(path, command, replicas),
+        Action::SetSyncInterval { interval_us, .. } => {
+            check_sync_interval(&format!("{path}.interval_us"), *interval_us)
+        }
+        _ => unreachable!("{action:?} has no validation"),
+    }
+}
+
+impl Run {
+    /// Checks a run from outside.
+    ///
+    /// # Errors
+    /// [`InputError`] with the path of the first invalid field.
+    pub fn validate(&self) -> Result<(), InputError> {
+        check_run(self)
+    }
+}
+
+fn check_run(record: &Run) -> Result<(), InputError> {
     check_text("title", &record.title)?;
     within("replicas", record.replicas.into(), 1, REPLICAS_MAX.into())?;
     check_links("links", &record.links)?;
     let age_ms = record.client.poll_state_max_age_ms;
     within("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
+    check_sync_interval("disk.sync_interval_us", record.extensions.disk.sync_interval_us)?;
     check_names(record)?;
     check_protocol(record)?;
     check_starts(record)?;
@@ -569,7 +596,7 @@ pub fn validate(record: &Record) -> Result<(), InputError> {
         within(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
         within(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
         before = (placed.step, placed.at_us);
-        validate_command(&format!("{path}.command"), &placed.command, record.replicas)?;
+        validate_action(&format!("{path}.command"), &placed.command, record.replicas)?;
     }
     if record.plans.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));
@@ -578,7 +605,7 @@ pub fn validate(record: &Record) -> Result<(), InputError> {
     for (index, plan) in record.plans.iter().enumerate() {
         let path = format!("plans[{index}]");
         within(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
-        validate_command(&format!("{path}.command"), &plan.command, record.replicas)?;
+        validate_action(&format!("{path}.command"), &plan.command, record.replicas)?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! The data of branches, and of edits that can be undone.
 use crate::scenario::InputError;
-use crate::sim::{Command, CommandError, History};
+use crate::sim::{Action, Command, CommandError, History};
 use std::rc::Rc;
 
 /// The most branches that a session can have.
@@ -26,15 +26,15 @@ pub enum ActError {
 
 /// Where and why a branch began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fork {
+pub struct Fork<C = Command> {
     /// The number of the branch that it left.
     pub from: u32,
     /// The position at which it began.
     pub step: u64,
     /// The time at which it began, in global microseconds.
     pub at_us: u64,
-    /// The command that began it.
-    pub command: Command,
+    /// The command, or the [`Action`], that began it.
+    pub command: C,
 }
 
 /// The number and the name of a branch, and where it began.
@@ -42,7 +42,7 @@ pub struct Fork {
 pub(super) struct Head {
     pub(super) id: u32,
     pub(super) name: String,
-    pub(super) fork: Option<Fork>,
+    pub(super) fork: Option<Fork<Action>>,
 }
 
 /// A branch that is not the current one, as it was left.
@@ -64,8 +64,20 @@ pub enum Edit {
     Name(u32),
     /// A branch was removed.
     Remove(u32),
-    /// The run went on until a condition held.
+    /// The run went on until a condition held, or was edited in a way that no other variant describes.
     Search,
+}
+
+impl Edit {
+    pub(super) fn of(action: Action, variant: fn(Command) -> Self) -> Self {
+        action.as_command().map_or(Self::Search, variant)
+    }
+}
+
+impl Fork<Action> {
+    pub(super) fn as_command(self) -> Option<Fork> {
+        Some(Fork { from: self.from, step: self.step, at_us: self.at_us, command: self.command.as_command()? })
+    }
 }
 
 /// A session as it was before an edit.
@@ -78,12 +90,13 @@ pub(super) struct Kept {
 
 /// A branch, for lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::disallowed_fields, reason = "`fork` is a released field")]
 pub struct BranchView {
     /// Its number, from 0.
     pub id: u32,
     /// The name that somebody gave it; may be empty.
     pub name: String,
-    /// Where it began; `None` for the first branch, which begins with the run.
+    /// Where it began; `None` for the first branch, and if it began with an action that is not a command.
     pub fork: Option<Fork>,
     /// How far it is known, in steps.
     pub length: u64,

@@ -8,8 +8,8 @@
 
 use super::Session;
 use super::branch::{ActError, BRANCHES_MAX, Branch, BranchView, Edit, Fork, Head, Kept, NAME_MAX, UNDO_MAX};
-use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_command};
-use crate::sim::{Command, History, Placed, Plan};
+use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_action};
+use crate::sim::{Action, Command, History, Placed, Plan};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ impl Session {
     /// Whether the run is already known after this moment.
     #[must_use]
     pub fn has_future(&self) -> bool {
-        self.history.end() > self.position() || self.history.next_command().is_some()
+        self.history.end() > self.position() || self.history.next_action().is_some()
     }
 
     /// Forgets everything after the present, so that the run goes on by itself.
@@ -47,20 +47,28 @@ impl Session {
         self.undo.push(Kept { edit, line, others: self.others.clone() });
     }
 
-    fn fork(&mut self, line: Rc<Branch>, step: u64, at_us: u64, command: Command) {
+    fn fork(&mut self, line: Rc<Branch>, step: u64, at_us: u64, command: Action) {
         let from = self.head.id;
         self.others.insert(self.others.partition_point(|branch| branch.head.id < from), line);
         self.head = Head { id: self.branched, name: String::new(), fork: Some(Fork { from, step, at_us, command }) };
         self.branched += 1;
     }
 
-    /// Carries out a command at the playhead. If the run is already known after this moment, the known future stays as
+    /// [Performs](Self::perform) a command.
+    ///
+    /// # Errors
+    /// [`ActError`] if it is not possible; then nothing has changed.
+    pub fn act(&mut self, command: Command) -> Result<(), ActError> {
+        self.perform(command.into())
+    }
+
+    /// Performs an action at the playhead. If the run is already known after this moment, the known future stays as
     /// a branch.
     ///
     /// # Errors
     /// [`ActError`] if it cannot be done; then nothing has changed.
-    pub fn act(&mut self, command: Command) -> Result<(), ActError> {
-        validate_command("command", &command, self.sim().replicas())?;
+    pub fn perform(&mut self, command: Action) -> Result<(), ActError> {
+        validate_action("command", &command, self.sim().replicas())?;
         let forks = self.has_future();
         if forks && self.others.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
@@ -69,7 +77,7 @@ impl Session {
         let line = Rc::new(self.line());
         let before = Arc::new(self.sim().clone());
         self.act_without_undo(command)?;
-        self.keep(Edit::Act(command), Rc::clone(&line));
+        self.keep(Edit::of(command, Edit::Act), Rc::clone(&line));
         if forks {
             self.fork(line, step, at_us, command);
         }
@@ -79,10 +87,10 @@ impl Session {
 
     /// Runs a validated command at the playhead and discards the known future. It does not copy the history, so its cost does
     /// not grow with the number of commands.
-    pub(crate) fn act_without_undo(&mut self, command: Command) -> Result<(), ActError> {
+    pub(crate) fn act_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
         self.check_capacity("command")?;
         let (step, tasks) = (self.position(), self.sim().tasks_into());
-        self.history.act(Placed { tasks, ..Placed::by_hand(step, self.playhead_us, command) })?;
+        self.history.perform(Placed { tasks, ..Placed::manual(step, self.playhead_us, command.into()) })?;
         self.before = None;
         self.playhead_us = self.sim().now_us();
         self.recent.cut(step + u64::from(tasks > 0));
@@ -104,9 +112,9 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us, line) = (self.position(), self.playhead_us, Rc::new(self.line()));
-        let first = continuation.commands().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
+        let first = continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
         self.keep(Edit::Search, Rc::clone(&line));
-        self.fork(line, step, at_us, first.unwrap_or(Command::Heal));
+        self.fork(line, step, at_us, first.unwrap_or(Command::Heal.into()));
         (self.head.name, self.head.fork) = (name, first.and(self.head.fork));
         self.history = continuation.history;
         self.recent.cut(step);
@@ -118,8 +126,8 @@ impl Session {
 
     /// Rejects a further command if the run's record would become too large to open.
     fn check_capacity(&self, path: &str) -> Result<(), InputError> {
-        let past = self.commands().partition_point(|placed| placed.step < self.position());
-        if self.is_full() || past + self.plans().len() >= COMMANDS_MAX {
+        let past = self.actions().partition_point(|placed| placed.step < self.position());
+        if self.is_full() || past + self.scheduled().len() >= COMMANDS_MAX {
             let says = format!("a run is limited to {POSITION_MAX} events and {COMMANDS_MAX} commands");
             return Err(InputError::new(Code::TooMuch, path, says));
         }
@@ -140,35 +148,35 @@ impl Session {
         self.keep(Edit::Search, line);
     }
 
-    /// Carries out several commands at the playhead. They are undone as one.
+    /// Performs several actions at the playhead. They are undone as one.
     ///
     /// # Errors
     /// [`ActError`] if one of them cannot be carried out; then nothing has changed.
-    pub fn act_all(&mut self, commands: &[Command]) -> Result<(), ActError> {
+    pub fn perform_all(&mut self, commands: &[Action]) -> Result<(), ActError> {
         let Some((&first, rest)) = commands.split_first() else { return Ok(()) };
         self.transaction(|session| {
-            session.act(first)?;
+            session.perform(first)?;
             for &command in rest {
-                validate_command("command", &command, session.sim().replicas())?;
+                validate_action("command", &command, session.sim().replicas())?;
                 let before = Arc::new(session.sim().clone());
                 session.act_without_undo(command)?;
                 session.before = Some(before);
             }
             if let (Some(kept), Some(&last)) = (session.undo.last_mut(), rest.last()) {
-                kept.edit = Edit::Act(last);
+                kept.edit = Edit::of(last, Edit::Act);
             }
             Ok(())
         })
     }
 
-    /// Plans a command for a time that is not over. If the run is already known after this moment, the known future
+    /// Schedules an action for a future time. If the run is already known after this moment, the known future
     /// stays as a branch.
     ///
     /// # Errors
     /// [`ActError`] if the command is invalid, its time is over, or there are too many branches; then nothing has
     /// changed.
-    pub fn plan(&mut self, plan: Plan) -> Result<(), ActError> {
-        validate_command("plan", &plan.command, self.sim().replicas())?;
+    pub fn schedule(&mut self, plan: Plan<Action>) -> Result<(), ActError> {
+        validate_action("plan", &plan.command, self.sim().replicas())?;
         self.check_capacity("plan")?;
         if plan.at_us > AT_US_MAX {
             return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
@@ -183,8 +191,8 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let line = Rc::new(self.line());
-        self.history.plan(plan);
-        self.keep(Edit::Plan(plan.command), Rc::clone(&line));
+        self.history.schedule(plan);
+        self.keep(Edit::of(plan.command, Edit::Plan), Rc::clone(&line));
         if forks {
             let (step, at_us) = (self.position(), self.playhead_us);
             self.fork(line, step, at_us, plan.command);
@@ -193,11 +201,11 @@ impl Session {
         Ok(())
     }
 
-    /// Removes a plan.
-    pub fn unplan(&mut self, plan: Plan) {
+    /// Cancels a scheduled action.
+    pub fn unschedule(&mut self, plan: Plan<Action>) {
         let line = Rc::new(self.line());
-        self.keep(Edit::Plan(plan.command), line);
-        self.history.unplan(plan);
+        self.keep(Edit::of(plan.command, Edit::Plan), line);
+        self.history.unschedule(plan);
     }
 
     /// The edit that can be undone next.
@@ -251,9 +259,9 @@ impl Session {
         let view = |head: &Head, history: &History, is_current| BranchView {
             id: head.id,
             name: head.name.clone(),
-            fork: head.fork,
+            fork: head.fork.and_then(Fork::as_command),
             length: history.end(),
-            commands: history.commands().len() + history.plans().len(),
+            commands: history.actions().len() + history.scheduled().len(),
             is_current,
         };
         let mut all: Vec<BranchView> =
@@ -262,6 +270,12 @@ impl Session {
         let place = all.iter().position(|branch| branch.id > here.id).unwrap_or(all.len());
         all.insert(place, here);
         all
+    }
+
+    /// Where and why a branch began; `None` for the first one.
+    #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
+    pub(crate) fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
+        self.others.iter().map(|branch| &branch.head).chain([&self.head]).find(|head| head.id == id)?.fork
     }
 
     /// The number of the current branch.
@@ -323,9 +337,9 @@ impl Session {
     /// the beginning of the other.
     #[must_use]
     pub fn first_difference(&self, other: &Self) -> Option<u64> {
-        let (ours, theirs) = (self.history.commands(), other.history.commands());
+        let (ours, theirs) = (self.history.actions(), other.history.actions());
         let same = ours.iter().zip(theirs).take_while(|(one, other)| one == other).count();
-        let step = |commands: &[Placed]| commands.get(same).map(|placed| placed.step);
+        let step = |commands: &[Placed<Action>]| commands.get(same).map(|placed| placed.step);
         match (step(ours), step(theirs)) {
             (Some(one), Some(other)) => Some(one.min(other)),
             (Some(one), None) if other.history.end() > one => Some(one),

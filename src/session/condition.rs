@@ -255,7 +255,7 @@ impl Session {
         const STEPS_MAX: u32 = 5_000;
         let sim = self.sim();
         let has_commands =
-            !self.plans().is_empty() || self.commands().last().is_some_and(|it| it.step >= self.position());
+            !self.scheduled().is_empty() || self.actions().last().is_some_and(|it| it.step >= self.position());
         let has_requests = sim.clients().iter().any(|it| it.every_us() > 0 || it.requests().any(|it| !it.is_settled()));
         if has_commands || has_requests || sim.leader().is_none() {
             return self.next_due_us() == crate::executor::NEVER;

@@ -57,7 +57,7 @@ impl Script {
 
     /// Runs until a condition holds, and postpones the election timeouts of all other nodes.
     fn run_until(&mut self, is_reached: impl Fn(&Sim) -> bool) {
-        let after_us = u32::try_from(self.run.settings().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
+        let after_us = u32::try_from(self.run.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
         for _ in 0..EVENTS_MAX {
             let sim = self.run.sim();
             let Some(next) = sim.next_event().filter(|_| !is_reached(sim)) else { return };
@@ -136,7 +136,7 @@ impl Script {
                     }
                 }
             } else {
-                let limit_us = self.run.playhead_us() + self.run.settings().protocol.longest_timeout_us();
+                let limit_us = self.run.playhead_us() + self.run.base().protocol.longest_timeout_us();
                 self.run_until(|sim| {
                     role(sim, node) == Some(RoleKind::Leader)
                         || sim.now_us() > limit_us

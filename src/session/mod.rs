@@ -14,6 +14,7 @@
 //! | `moment` | finding the moment of another record in this run |
 //! | `condition` | what can be true at a moment |
 //! | `until` | going on until a condition holds |
+//! | `released` | the calls that cannot carry extensions |
 //! | `recent` | the traces of the steps around the present position |
 
 mod branch;
@@ -24,6 +25,7 @@ mod moment;
 mod opening;
 mod preview;
 mod recent;
+mod released;
 mod saved;
 mod until;
 
@@ -37,9 +39,10 @@ pub use until::{Jump, Search};
 
 use crate::executor::NEVER;
 use crate::raft::{AnyDisk, DiskContents, Log, Payload, ProtocolSettings, Replica, ReplicaId, RoleKind};
-use crate::scenario::{AT_US_MAX, InputError, POSITION_MAX, Record, Start, plain_names};
+use crate::scenario::{AT_US_MAX, InputError, POSITION_MAX, Run, Start, plain_names};
 use crate::sim::{
-    Command, CommandError, Digests, Fate, History, Mark, Placed, Plan, Sim, SimSettings, TraceEvent, What,
+    Action, Command, CommandError, Digests, ExtendedEvent, Fate, History, Mark, Placed, Plan, Sim, SimSettings,
+    StepTrace, TraceEvent, What,
 };
 use branch::{Branch, Kept};
 use recent::Recent;
@@ -61,13 +64,18 @@ pub struct LostFlight {
 /// A run that somebody looks at.
 #[derive(Clone, Debug)]
 pub struct Session {
-    record: Record,
+    /// The run as it was opened, without its actions, which are in the history.
+    base: Run,
+    /// What [`settings`](Self::settings) returns.
+    #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
+    released: crate::scenario::Record,
     /// The names of the nodes, made fit to be shown.
     names: Vec<String>,
     history: History,
     playhead_us: u64,
     lost: Vec<LostFlight>,
     last_trace: Vec<TraceEvent>,
+    last_extended: Vec<ExtendedEvent>,
     recent: Recent,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
@@ -93,7 +101,12 @@ fn disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
     protocol.disk_of(DiskContents { epoch, leader, voted, committed, log })
 }
 
-fn sim_settings(record: &Record) -> SimSettings {
+#[expect(clippy::disallowed_types, reason = "a released call returns it")]
+fn released_view(run: &Run) -> crate::scenario::Record {
+    crate::scenario::Record::without_extensions(run.clone())
+}
+
+fn sim_settings(record: &Run) -> SimSettings {
     SimSettings {
         replicas: record.replicas,
         seed: record.seed,
@@ -104,13 +117,19 @@ fn sim_settings(record: &Record) -> SimSettings {
     }
 }
 
+/// The history of a run at its start.
+fn start(run: &Run) -> History {
+    let sim = Sim::with_extensions(sim_settings(run), run.extensions.clone());
+    History::starting_from(sim, run.commands.clone(), run.plans.clone())
+}
+
 impl Session {
-    /// Opens a record at the moment it names.
+    /// Opens a run at its moment.
     ///
     /// # Errors
-    /// [`InputError`] if the record is invalid, or a command in it cannot be carried out at its position.
-    pub fn open(record: Record) -> Result<Self, InputError> {
-        Opening::new(record)?.finish()
+    /// [`InputError`] if the run is invalid, or one of its actions is not possible at its position.
+    pub fn from_run(run: Run) -> Result<Self, InputError> {
+        Opening::of(run)?.finish()
     }
 
     /// Where the run first differs from the one that was shared, if it does.
@@ -142,22 +161,24 @@ impl Session {
     /// The session of a visitor who comes without a link.
     #[must_use]
     pub fn newcomer() -> Self {
-        let record = Record::newcomer();
-        let history = History::new(sim_settings(&record), Vec::new(), Vec::new());
+        let record = Run::newcomer();
+        let history = start(&record);
         Self::at(record, history)
     }
 
     /// A session that begins at the present position of a history.
-    fn at(record: Record, history: History) -> Self {
+    fn at(record: Run, history: History) -> Self {
         let now_us = history.now().now_us();
         let playhead_us = record.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
         let mut session = Self {
             names: plain_names(&record.names),
-            record,
+            released: released_view(&record),
+            base: Run { commands: Vec::new(), plans: Vec::new(), ..record },
             history,
             playhead_us,
             lost: Vec::new(),
             last_trace: Vec::new(),
+            last_extended: Vec::new(),
             recent: Recent::default(),
             before: None,
             head: branch::Head::default(),
@@ -177,11 +198,10 @@ impl Session {
         self.history.now()
     }
 
-    /// The record with the settings, the seed and the title. Its commands may be out of date; see
-    /// [`record`](Self::record).
+    /// The run as it was opened, with the current title and without its actions; see [`run`](Self::run).
     #[must_use]
-    pub const fn settings(&self) -> &Record {
-        &self.record
+    pub const fn base(&self) -> &Run {
+        &self.base
     }
 
     /// The names of the nodes as they are shown. The name is empty if a node has only its number; the list is empty if
@@ -191,21 +211,21 @@ impl Session {
         &self.names
     }
 
-    /// The record of the run with all its commands. It opens at the present moment.
+    /// The run with all its actions. It opens at the present moment.
     #[must_use]
-    pub fn record(&self) -> Record {
-        self.record_of(&self.history, self.playhead_us)
+    pub fn run(&self) -> Run {
+        self.run_of(&self.history, self.playhead_us)
     }
 
-    fn record_of(&self, history: &History, playhead_us: u64) -> Record {
-        Record {
-            commands: history.commands().to_vec(),
-            plans: history.all_plans(),
+    fn run_of(&self, history: &History, playhead_us: u64) -> Run {
+        Run {
+            commands: history.actions().to_vec(),
+            plans: history.all_scheduled(),
             position: history.now().steps(),
             tasks: history.now().tasks_into(),
             playhead_us,
             digest: Some(history.now().short_digest()),
-            ..self.record.clone()
+            ..self.base.clone()
         }
     }
 
@@ -260,7 +280,24 @@ impl Session {
     /// The traces that are kept of the steps around the present position, each with the position after its step. Steps
     /// after the present position are among them if they are known.
     pub fn recent(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
+        self.traces().map(|(step, trace)| (step, trace.events))
+    }
+
+    /// Like [`recent`](Self::recent), with the extended events.
+    pub(crate) fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
         self.recent.iter()
+    }
+
+    /// The trace of the step that ends at a position, if it is kept.
+    pub(crate) fn trace_at(&self, step: u64) -> Option<StepTrace<'_>> {
+        self.recent.get(step)
+    }
+
+    /// Like [`last_step`](Self::last_step), with the extended events.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_trace(&self) -> StepTrace<'_> {
+        StepTrace::new(&self.last_trace, &self.last_extended)
     }
 
     /// The messages that were sent up to the present position, in order, as far as traces are kept.
@@ -287,29 +324,35 @@ impl Session {
     /// Replays the steps from `first` to `last`, as far as the run is known, and gives the trace of each step to
     /// `each`. A step is named by the position after it. The session itself stays where it is.
     pub fn visit(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, &[TraceEvent])) {
+        self.visit_traces(first, last, &mut |step, trace| each(step, trace.events));
+    }
+
+    /// Like [`visit`](Self::visit), with the extended events.
+    pub(crate) fn visit_traces(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, StepTrace<'_>)) {
         let last = last.min(self.length());
-        self.history.visit(first.max(1), last, |sim, trace| each(sim.steps(), trace));
+        self.history.visit(first.max(1), last, |sim, _| each(sim.steps(), sim.last_trace()));
     }
 
     pub fn set_title(&mut self, title: String) {
-        self.record.title = title;
+        self.released.title.clone_from(&title);
+        self.base.title = title;
     }
 
-    /// The commands of the whole run, in order. Commands on record after the present position are among them.
+    /// The actions of the whole run in order, including those after the present position.
     #[must_use]
-    pub fn commands(&self) -> &[Placed] {
-        self.history.commands()
+    pub fn actions(&self) -> &[Placed<Action>] {
+        self.history.actions()
     }
 
-    /// The plans that wait, in the order of their times.
+    /// The scheduled actions that are still waiting, ordered by time.
     #[must_use]
-    pub fn plans(&self) -> &[Plan] {
-        &self.history.plans()[self.history.about_to_miss(self.playhead_us).count()..]
+    pub fn scheduled(&self) -> &[Plan<Action>] {
+        &self.history.scheduled()[self.history.about_to_skip(self.playhead_us).count()..]
     }
 
-    /// The plans that could not be carried out when their time came, and why.
-    pub fn missed(&self) -> impl Iterator<Item = (Plan, CommandError)> {
-        self.history.missed().chain(self.history.about_to_miss(self.playhead_us))
+    /// The scheduled actions that the cluster refused, and why.
+    pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
+        self.history.skipped().chain(self.history.about_to_skip(self.playhead_us))
     }
 
     /// The marks of the whole run, in order: new roles, commits, faults, and broken safety properties.
@@ -407,12 +450,17 @@ impl Session {
         true
     }
 
-    /// Copies the trace of the last step from the history.
+    fn copy_last_trace(&mut self) {
+        let trace = self.history.now().last_trace();
+        trace.events.clone_into(&mut self.last_trace);
+        trace.extended.clone_into(&mut self.last_extended);
+    }
+
+    /// Keeps the trace of the last step for lists and drawings.
     fn take_in(&mut self) {
-        self.last_trace.clear();
-        self.last_trace.extend_from_slice(self.history.now().last_step());
+        self.copy_last_trace();
         collect_lost(&mut self.lost, &self.last_trace);
-        self.recent.put(self.begun(), &self.last_trace);
+        self.recent.put(self.begun(), self.history.now().last_trace());
     }
 
     /// Goes to a position.
@@ -446,9 +494,9 @@ impl Session {
         self.lost.clear();
         let near = self.recent.iter().filter(|&(step, _)| step + LOST_STEPS > here && step <= here);
         for (_, trace) in near {
-            collect_lost(&mut self.lost, trace);
+            collect_lost(&mut self.lost, trace.events);
         }
-        self.last_trace = self.history.now().last_step().to_vec();
+        self.copy_last_trace();
         self.lost.retain(|flight| flight.at_us > now_us);
     }
 
@@ -470,7 +518,7 @@ impl Session {
                 before = Some(Arc::new(sim.clone()));
             }
             if step > 0 {
-                recent.put(step, trace);
+                recent.put(step, sim.last_trace());
             }
         });
         self.recent = recent;
@@ -479,7 +527,7 @@ impl Session {
         if is_open {
             self.take_in();
         } else {
-            self.last_trace = self.sim().last_step().to_vec();
+            self.copy_last_trace();
         }
         self.lost.retain(|flight| flight.at_us > now_us);
     }

@@ -1,12 +1,12 @@
 //! Finds the moment of one session in another.
 
 use super::Session;
+use crate::scenario::Run;
 
 impl Session {
     /// A copy of this session at the moment of `other`, if the known part of the current branch passes through it.
     pub(crate) fn at_moment_of(&self, other: &Self) -> Option<Self> {
-        let settings =
-            |it: &Self| crate::scenario::Record { title: String::new(), ..it.record.at_start(it.record.seed) };
+        let settings = |it: &Self| Run { title: String::new(), ..it.base.at_start(it.base.seed) };
         if other.position() > self.length() || settings(self) != settings(other) {
             return None;
         }

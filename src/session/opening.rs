@@ -6,8 +6,8 @@
 //! If its file omits `behaviour`, it is replayed under the older rules too, and the better match is opened.
 
 use super::preview::Migration;
-use super::{Session, sim_settings};
-use crate::scenario::{Code, InputError, Record, validate};
+use super::{Session, sim_settings, start};
+use crate::scenario::{Code, InputError, Run};
 use crate::sim::{CommandError, History};
 
 /// Where a replay first differs from the run that was shared.
@@ -23,13 +23,13 @@ pub enum Difference {
 /// A record that is being replayed.
 #[derive(Clone, Debug)]
 pub struct Opening {
-    record: Record,
+    record: Run,
     history: History,
     /// The position after the last command.
     last: u64,
     phase: Phase,
     /// The same record under the older rules, if its file omits `behaviour`.
-    fallback: Option<Box<Record>>,
+    fallback: Option<Box<Run>>,
 }
 
 #[derive(Clone, Debug)]
@@ -51,10 +51,10 @@ impl Opening {
     ///
     /// # Errors
     /// [`InputError`] if the record is invalid.
-    pub fn new(record: Record) -> Result<Self, InputError> {
-        validate(&record)?;
+    pub fn of(record: Run) -> Result<Self, InputError> {
+        record.validate()?;
         let (record, fallback) = record.into_candidates();
-        let history = History::new(sim_settings(&record), record.commands.clone(), record.plans.clone());
+        let history = start(&record);
         let last = record.commands.last().map_or(0, |placed| placed.step + 1);
         Ok(Self { record, history, last, phase: Phase::Replaying, fallback: fallback.map(Box::new) })
     }
@@ -120,7 +120,7 @@ impl Opening {
     /// The phase that follows a first replay with a difference or an error.
     fn after_mismatch(&mut self, outcome: Result<Difference, InputError>) -> Result<Phase, InputError> {
         if let Some(older) = self.fallback.take() {
-            return Ok(Phase::Retrying(Box::new(Self::new(*older)?.through(self.last)), outcome));
+            return Ok(Phase::Retrying(Box::new(Self::of(*older)?.through(self.last)), outcome));
         }
         Ok(match Migration::new(&self.record, sim_settings(&self.record)) {
             Some(migration) => Phase::Migrating(Box::new(migration), outcome),
@@ -158,7 +158,7 @@ impl Opening {
             let is_verified = migration.is_moment_verified || self.record.position < self.last;
             let moment = self.record.digest.filter(|_| !is_verified).map(|_| Difference::Moment);
             let difference = migration.diverges_at.map(Difference::Command).or(moment);
-            *self = Self { phase: Phase::Migrated(difference), ..Self::new(migration.into_record())? };
+            *self = Self { phase: Phase::Migrated(difference), ..Self::of(migration.into_record())? };
         } else {
             self.phase = Phase::Done(Some(outcome?));
         }
@@ -202,7 +202,7 @@ impl Opening {
 
     /// The first command whose check byte differs from that of the replay.
     fn first_mismatch(&self) -> Option<usize> {
-        let both = self.record.commands.iter().zip(self.history.commands());
+        let both = self.record.commands.iter().zip(self.history.actions());
         let differs = |said: Option<u8>, is: Option<u8>| said.is_some() && said != is;
         both.into_iter().position(|(said, is)| differs(said.check, is.check))
     }
@@ -219,8 +219,8 @@ impl Opening {
 
     /// The error for the next command, which cannot be carried out.
     fn cannot(&self, why: CommandError) -> InputError {
-        let next = self.history.next_command();
-        let index = next.and_then(|next| self.history.commands().iter().position(|&known| known == next)).unwrap_or(0);
+        let next = self.history.next_action();
+        let index = next.and_then(|next| self.history.actions().iter().position(|&known| known == next)).unwrap_or(0);
         InputError::new(Code::CannotBeDone, format!("commands[{index}]"), why.to_string())
     }
 }

@@ -5,17 +5,19 @@
 //! verify it, and with the current ones, to rename its commands. Both replays follow the corrected rules. Once these make the
 //! run diverge, commands keep their times, and a command that is impossible becomes a skipped plan.
 
-use crate::scenario::{POSITION_MAX, Record};
-use crate::sim::{Command, EventName, Placed, Plan, Sim, SimSettings};
+use crate::scenario::{POSITION_MAX, Run};
+use crate::sim::{Action, Command, EventName, Extensions, Placed, Plan, Sim, SimSettings};
 
 /// How many more events than recorded may be replayed to reach the time of a command.
 const DRIFT_MAX: u64 = 100_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct Migration {
-    source: Record,
+    source: Run,
     preview: Sim,
     current: Sim,
+    /// The commands of `source`.
+    recorded: Vec<Placed>,
     commands: Vec<Placed>,
     skipped: Vec<Plan>,
     /// The position after each command so far: as recorded, and in the replay.
@@ -28,13 +30,14 @@ pub(super) struct Migration {
 
 impl Migration {
     /// `None` if the preview release cannot have written the record.
-    pub(super) fn new(source: &Record, settings: SimSettings) -> Option<Self> {
-        if source.commands.iter().any(|placed| placed.check.is_none()) {
+    pub(super) fn new(source: &Run, settings: SimSettings) -> Option<Self> {
+        if source.extensions != Extensions::default() || source.commands.iter().any(|placed| placed.check.is_none()) {
             return None;
         }
         Some(Self {
             preview: Sim::with_preview_names(settings.clone())?,
-            current: Sim::new(settings),
+            current: Sim::with_extensions(settings, Extensions::default()),
+            recorded: source.commands.iter().map(Placed::as_command).collect::<Option<_>>()?,
             source: source.clone(),
             commands: Vec::new(),
             skipped: Vec::new(),
@@ -64,7 +67,7 @@ impl Migration {
             }
             self.is_moment_verified = self.source.digest == Some(moment.short_digest());
         }
-        let Some(&placed) = self.source.commands.get(self.positions.len()) else {
+        let Some(&placed) = self.recorded.get(self.positions.len()) else {
             return self.steps() < self.position(self.source.position) && self.preview.step() && self.current.step();
         };
         let is_event_first = (self.current.next_due_us(), self.steps()) < (placed.at_us, self.position(placed.step));
@@ -119,8 +122,8 @@ impl Migration {
     }
 
     /// The record with current names and positions, and without digests.
-    pub(super) fn into_record(self) -> Record {
-        let mut record = Record {
+    pub(super) fn into_record(self) -> Run {
+        let mut record = Run {
             position: self.position(self.source.position).min(self.steps()),
             tasks: if self.is_moment_verified { self.source.tasks } else { 0 },
             digest: None,
@@ -129,8 +132,8 @@ impl Migration {
         for chapter in &mut record.chapters {
             chapter.position = self.position(chapter.position);
         }
-        record.commands = self.commands;
-        record.plans.extend(self.skipped);
+        record.commands = self.commands.into_iter().map(Into::into).collect();
+        record.plans.extend(self.skipped.into_iter().map(Plan::<Action>::from));
         record
     }
 }

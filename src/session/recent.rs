@@ -1,5 +1,6 @@
 //! The traces of the steps around the present position, for lists and drawings.
-use crate::sim::TraceEvent;
+use crate::sim::{ExtendedEvent, StepTrace, TraceEvent};
+use std::collections::BTreeMap;
 
 /// When there are twice as many lines of traces, the oldest steps are dropped until at most this many lines are left.
 const RECENT_MAX: usize = 8_000;
@@ -10,12 +11,18 @@ pub(super) struct Recent {
     lines: Vec<TraceEvent>,
     /// The position after each step, and where its lines begin.
     steps: Vec<(u64, usize)>,
+    /// The extended events of the steps that have any, which are few.
+    extended: BTreeMap<u64, Vec<ExtendedEvent>>,
 }
 
 impl Recent {
     /// Keeps the trace of a step, or its trace so far. A step before the last one that is kept is known already, and is
     /// ignored.
-    pub(super) fn put(&mut self, step: u64, trace: &[TraceEvent]) {
+    pub(super) fn put(&mut self, step: u64, trace: StepTrace<'_>) {
+        if !trace.extended.is_empty() && self.steps.last().is_none_or(|&(last, _)| last <= step) {
+            self.extended.insert(step, trace.extended.to_vec());
+        }
+        let trace = trace.events;
         if let Some(&(last, start)) = self.steps.last() {
             if step < last {
                 return;
@@ -34,6 +41,7 @@ impl Recent {
             let kept = self.steps.partition_point(|&(_, start)| start < self.lines.len() - RECENT_MAX);
             let from = self.steps.get(kept).map_or(self.lines.len(), |&(_, start)| start);
             self.steps.drain(..kept);
+            self.extended = self.extended.split_off(&self.steps.first().map_or(step, |&(first, _)| first));
             self.lines.drain(..from);
             for (_, start) in &mut self.steps {
                 *start -= from;
@@ -57,12 +65,20 @@ impl Recent {
             self.lines.truncate(start);
         }
         self.steps.truncate(kept);
+        self.extended.retain(|&last, _| last <= step);
     }
 
-    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
-        self.steps.iter().enumerate().map(|(index, &(step, start))| {
-            let end = self.steps.get(index + 1).map_or(self.lines.len(), |&(_, next)| next);
-            (step, &self.lines[start..end])
-        })
+    fn nth(&self, index: usize) -> (u64, StepTrace<'_>) {
+        let (step, start) = self.steps[index];
+        let end = self.steps.get(index + 1).map_or(self.lines.len(), |&(_, next)| next);
+        (step, StepTrace::new(&self.lines[start..end], self.extended.get(&step).map_or(&[], Vec::as_slice)))
+    }
+
+    pub(super) fn get(&self, step: u64) -> Option<StepTrace<'_>> {
+        self.steps.binary_search_by_key(&step, |&(step, _)| step).ok().map(|index| self.nth(index).1)
+    }
+
+    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
+        (0..self.steps.len()).map(|index| self.nth(index))
     }
 }

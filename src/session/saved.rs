@@ -3,8 +3,8 @@
 
 use super::Session;
 use super::branch::{Branch, Fork, Head};
-use crate::scenario::Record;
-use crate::sim::History;
+use crate::scenario::Run;
+use crate::sim::{Action, History};
 use std::iter;
 use std::rc::Rc;
 
@@ -13,15 +13,15 @@ use std::rc::Rc;
 pub(crate) struct SavedBranch {
     pub(crate) id: u32,
     pub(crate) name: String,
-    pub(crate) fork: Option<Fork>,
+    pub(crate) fork: Option<Fork<Action>>,
     /// The furthest position reached, which may be after the record's position.
     pub(crate) length: u64,
-    pub(crate) record: Record,
+    pub(crate) run: Run,
 }
 
-impl From<Record> for SavedBranch {
-    fn from(record: Record) -> Self {
-        Self { id: 0, name: String::new(), fork: None, length: 0, record }
+impl From<Run> for SavedBranch {
+    fn from(run: Run) -> Self {
+        Self { id: 0, name: String::new(), fork: None, length: 0, run }
     }
 }
 
@@ -33,13 +33,13 @@ impl Session {
             name: head.name.clone(),
             fork: head.fork,
             length: history.end(),
-            record: self.record_of(history, playhead_us),
+            run: self.run_of(history, playhead_us),
         };
         let others = self.others.iter().map(|branch| save(&branch.head, &branch.history, branch.playhead_us));
         iter::once(save(&self.head, &self.history, self.playhead_us)).chain(others).collect()
     }
 
-    /// Gives a session that was replayed from `saved.record` the id, name and origin of that branch.
+    /// Gives a session that was replayed from `saved.run` the id, name and origin of that branch.
     pub(crate) fn into_branch(mut self, saved: &SavedBranch) -> Self {
         self.head = Head { id: saved.id, name: saved.name.clone(), fork: saved.fork };
         self.branched = saved.id + 1;

@@ -63,7 +63,7 @@ impl Session {
     #[must_use]
     pub fn can_come(&self, condition: Condition) -> bool {
         let sim = self.sim();
-        if !self.plans().is_empty() || self.has_future() {
+        if !self.scheduled().is_empty() || self.has_future() {
             return true;
         }
         let is_writing =

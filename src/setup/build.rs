@@ -5,7 +5,7 @@ use super::invariants::check;
 use super::parse::{NO_VOTE, Node, State, last, parse};
 use super::table::{Column, Role, Row, Table};
 use crate::raft::{Family, StateEdit};
-use crate::scenario::{Code, InputError, Record, Start};
+use crate::scenario::{Code, InputError, Run, Start};
 use crate::session::Session;
 use crate::sim::{Command, Groups, LinkConditions};
 
@@ -13,7 +13,7 @@ use crate::sim::{Command, Groups, LinkConditions};
 pub struct Outcome {
     pub findings: Vec<Finding>,
     /// Present whenever the simulator can represent the state, even if Raft cannot reach it.
-    pub run: Option<Record>,
+    pub run: Option<Run>,
     /// The values that empty cells take. Empty if the table cannot be parsed.
     pub defaults: Vec<Row>,
 }
@@ -51,7 +51,7 @@ fn progress(state: &State, node: &Node) -> Option<(u32, u32)> {
     Some((next, node.matched.unwrap_or(0).min(next - 1)))
 }
 
-fn initial_record(table: &Table, state: &State) -> Record {
+fn initial_record(table: &Table, state: &State) -> Run {
     let mut record = table.settings();
     let is_paper = record.protocol.family() == Family::PAPER;
     let start = |node: &Node| {
@@ -122,10 +122,10 @@ fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) -> 
         .map_err(|error| Problem::Invalid(InputError::new(Code::CannotBeDone, "rows", error.to_string())).at(Cell::All))
 }
 
-fn build(table: &Table, state: &State) -> Result<Record, Finding> {
+fn build(table: &Table, state: &State) -> Result<Run, Finding> {
     let record = initial_record(table, state);
     let (links, is_paper) = (record.links, record.protocol.family() == Family::PAPER);
-    let mut session = Session::open(record).map_err(|error| {
+    let mut session = Session::from_run(record).map_err(|error| {
         let named = (0..table.rows.len()).find(|row| error.path == format!("names[{row}]"));
         Problem::Invalid(error).at(named.map_or(Cell::All, |row| Cell::Text(row, Column::Name)))
     })?;
@@ -148,5 +148,5 @@ fn build(table: &Table, state: &State) -> Result<Record, Finding> {
     if is_paper {
         apply(&mut session, roles(state))?;
     }
-    Ok(session.record())
+    Ok(session.run())
 }

@@ -6,22 +6,22 @@ use super::parse::{BLOCKED, ENTRIES_MAX};
 use super::table::{Column, Role, Row, Table};
 use crate::explain::{entry_on, stored_log};
 use crate::raft::{Family, Payload, Replica, ReplicaId, RoleKind};
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::scenario::number::shown;
 use crate::session::Session;
-use crate::sim::{Command, LinkConditions, Placed, Sim};
+use crate::sim::{Action, Command, LinkConditions, Placed, Sim};
 
 impl Table {
     /// The state at the current moment. Messages in flight, clients and the content of entries are not part of it.
     #[must_use]
     pub fn at_moment(session: &Session) -> Self {
-        let mut past = session.commands().iter().rev().filter(|placed| placed.step < session.position());
+        let mut past = session.actions().iter().rev().filter(|placed| placed.step < session.position());
         let links = past.find_map(|placed| match placed.command {
-            Command::SetLink { link: None, conditions } => Some(conditions),
+            Action::Command(Command::SetLink { link: None, conditions }) => Some(conditions),
             _ => None,
         });
-        let links = links.unwrap_or(session.settings().links);
-        let mut table = Self::empty(&Record { links, ..session.settings().clone() });
+        let links = links.unwrap_or(session.base().links);
+        let mut table = Self::empty(&Run { links, ..session.base().clone() });
         table.rows = session.sim().ids().map(|id| row(session, id, links)).collect();
         table.voters_changed = session.sim().has_lost_a_disk() || has_changed_membership(session.sim());
         table.omit_what_cannot_start();
@@ -67,8 +67,9 @@ fn has_changed_membership(sim: &Sim) -> bool {
 
 /// The first commands of a run, as far as a table can have produced them. Faults precede timers and roles.
 fn setup(session: &Session) -> impl Iterator<Item = Command> {
-    (0..).zip(session.commands()).scan(false, |has_edited, (step, placed): (u64, &Placed)| {
-        match placed.command {
+    (0..).zip(session.actions()).scan(false, |has_edited, (step, placed): (u64, &Placed<Action>)| {
+        let command = placed.command.as_command()?;
+        match command {
             Command::SetTimeout { .. } | Command::Edit { .. } => *has_edited = true,
             Command::NumberEntries
             | Command::SetLink { .. }
@@ -78,7 +79,7 @@ fn setup(session: &Session) -> impl Iterator<Item = Command> {
                 if !*has_edited => {}
             _ => return None,
         }
-        ((placed.step, placed.at_us) == (step, 0)).then_some(placed.command)
+        ((placed.step, placed.at_us) == (step, 0)).then_some(command)
     })
 }
 
@@ -104,7 +105,7 @@ fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
 fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
     let (sim, mut row) = (session.sim(), Row::default());
     row.role = role(sim, id);
-    row.set(Column::Name, session.settings().names.get(id.index()).cloned().unwrap_or_default());
+    row.set(Column::Name, session.base().names.get(id.index()).cloned().unwrap_or_default());
     // One entry beyond the limit is enough for the parser to report it.
     let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);
     row.set(Column::Log, terms.collect::<Vec<_>>().join(" "));

@@ -2,9 +2,9 @@
 
 use crate::raft::REPLICAS_MAX;
 use crate::scenario::document::Document;
-use crate::scenario::link::{self, LinkError};
+use crate::scenario::link::LinkError;
 use crate::scenario::v1::DocumentKind;
-use crate::scenario::{Code, InputError, Record};
+use crate::scenario::{Code, InputError, Run};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -77,7 +77,7 @@ impl Document for Table {
 impl Table {
     /// Empty nodes with the settings of a run.
     #[must_use]
-    pub fn empty(run: &Record) -> Self {
+    pub fn empty(run: &Run) -> Self {
         let mut table =
             Self { settings: String::new(), rows: vec![Row::default(); run.replicas.into()], voters_changed: false };
         table.set_settings(run);
@@ -88,15 +88,23 @@ impl Table {
         !self.voters_changed
     }
 
-    pub fn set_settings(&mut self, run: &Record) {
-        let Record { seed, links, client, replicas, .. } = *run;
-        let settings = Record { seed, links, client, replicas, protocol: run.protocol.clone(), ..Record::default() };
-        self.settings = link::encode(&settings.into_new_run());
+    pub fn set_settings(&mut self, run: &Run) {
+        let Run { seed, links, client, replicas, .. } = *run;
+        let settings = Run {
+            seed,
+            links,
+            client,
+            replicas,
+            protocol: run.protocol.clone(),
+            extensions: run.extensions.clone(),
+            ..Run::default()
+        };
+        self.settings = settings.into_new_run().to_link();
     }
 
     #[must_use]
-    pub fn settings(&self) -> Record {
-        link::decode(&self.settings).ok().flatten().unwrap_or_else(Record::newcomer)
+    pub fn settings(&self) -> Run {
+        Run::from_link(&self.settings).ok().flatten().unwrap_or_else(Run::newcomer)
     }
 
     /// The delay of a link. An empty cell takes the value of the opposite direction.
@@ -117,7 +125,7 @@ impl Table {
 
     pub(crate) fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
         let Some(table) = Self::decode(fragment)? else { return Ok(None) };
-        link::decode(&table.settings)?.ok_or(LinkError::Damaged)?;
+        Run::from_link(&table.settings)?.ok_or(LinkError::Damaged)?;
         if !(1..=REPLICAS_MAX.into()).contains(&table.rows.len()) {
             return Err(InputError::new(Code::Range, "rows", format!("expected 1 to {REPLICAS_MAX} nodes")).into());
         }

@@ -414,9 +414,9 @@ impl Command {
     }
 }
 
-/// Where in a run a command was given.
+/// A command, or an [`Action`](super::Action), with its position in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Placed {
+pub struct Placed<C = Command> {
     /// After how many steps.
     pub step: u64,
     /// After how many executor tasks of the next step.
@@ -424,7 +424,7 @@ pub struct Placed {
     /// What the clock showed, in global microseconds.
     pub at_us: u64,
     /// What was done.
-    pub command: Command,
+    pub command: C,
     /// Whether it was planned for its time, and not given at its place.
     pub is_planned: bool,
     /// A byte of the run's digest right after it, once that is known.
@@ -439,12 +439,12 @@ impl Placed {
     }
 }
 
-/// A command that is to come at a time: before everything else that is due then.
+/// A command, or an [`Action`](super::Action), that is scheduled for a time. It precedes the events of that instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub struct Plan<C = Command> {
     /// When, in global microseconds.
     pub at_us: u64,
-    pub command: Command,
+    pub command: C,
 }
 
 /// Why a command cannot be carried out here.

@@ -39,3 +39,20 @@ pub struct SimSettings {
     /// What each replica's disk holds at the start; without one for a replica it is empty.
     pub disks: Vec<AnyDisk>,
 }
+
+/// The settings that [`SimSettings`] cannot hold. The default changes nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Extensions {
+    /// The initial settings of every disk.
+    pub disk: DiskSettings,
+}
+
+/// How a node's disk behaves.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct DiskSettings {
+    /// With 0, every write is synced before it is acknowledged, as Raft assumes. Otherwise the disk is synced at each
+    /// multiple of this many microseconds, and a crash loses what was written since.
+    pub sync_interval_us: u32,
+}

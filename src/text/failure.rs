@@ -53,7 +53,6 @@ impl Failure {
     }
 
     /// Whether it is about the range of an export.
-    #[cfg(all(feature = "page", target_arch = "wasm32"))]
     pub(crate) const fn is_of_export(&self) -> bool {
         use Failure::{DiagramTooLong, ExportEmpty, ExportTime, ExportTooFar, ExportTooLong};
         matches!(self, ExportTime(_) | ExportEmpty | ExportTooFar | ExportTooLong(_) | DiagramTooLong(_))

@@ -4,6 +4,8 @@
 
 mod answers;
 mod catalogue;
+#[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
+mod extended;
 mod failure;
 #[doc(hidden)]
 pub mod fluent;

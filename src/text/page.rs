@@ -5,8 +5,8 @@ use super::{Notice, Sentence, Words};
 use crate::explain::{Change, Headline, Reason, Write};
 use crate::lesson::Guess;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet, RoleKind};
+use crate::scenario::InputError;
 use crate::scenario::link::LinkError;
-use crate::scenario::{InputError, Record};
 use crate::session::Fork;
 use crate::sim::{CallFate, ClientState, Command, CommandError, Outcome, Plan};
 
@@ -154,7 +154,8 @@ pub trait PageTexts {
     fn future_left(&self, from: &str, fork: &Fork, length: u64) -> Sentence;
 
     /// One line about a run: its protocol, its position, and how many commands it has.
-    fn run(&self, record: &Record) -> String;
+    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    fn run(&self, record: &crate::scenario::Record) -> String;
 
     /// What a reader answered or did in a lesson. `choices` are the texts to choose from.
     fn guess(&self, guess: Guess, choices: &[String]) -> Sentence;

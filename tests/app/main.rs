@@ -1,9 +1,19 @@
 //! The page without a browser, its text and its lessons.
 #![cfg(not(target_arch = "wasm32"))]
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
 
 #[path = "../common/seeds.rs"]
 mod seeds;
 
+#[path = "../common/unsynced.rs"]
+mod unsynced;
+
+mod extensions;
 mod lessons;
 mod page;
 mod practice;

@@ -1,5 +1,11 @@
 //! The executors, both protocols, the simulation and its explanations.
 #![cfg(not(target_arch = "wasm32"))]
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "tests also cover the released calls"
+)]
 
 #[path = "../common/mod.rs"]
 mod common;
@@ -7,6 +13,8 @@ mod common;
 mod patience;
 #[path = "../common/seeds.rs"]
 mod seeds;
+#[path = "../common/unsynced.rs"]
+mod unsynced;
 
 mod asking;
 mod audit;
@@ -16,6 +24,7 @@ mod determinism;
 mod elections;
 mod executors;
 mod experiments;
+mod extensions;
 mod figures;
 mod forms;
 mod hunt;
@@ -23,6 +32,7 @@ mod interventions;
 mod kraft;
 mod live;
 mod partial_connectivity;
+mod periodic_sync;
 mod properties;
 mod protocols;
 mod simulation;

@@ -14,7 +14,7 @@ const PAGE: &str = "https://example.org/raft/";
 const COMMANDS: [&[&str]; 3] = [&["run", "-", "--events", "5"], &["link", "-"], &["experiment", "-", "--trials", "2"]];
 
 fn table(logs: [&str; 3]) -> String {
-    let mut table = Table::empty(&Record { replicas: 3, ..Record::newcomer() });
+    let mut table = Table::empty(&Record { replicas: 3, ..Record::newcomer() }.into());
     table.rows.iter_mut().zip(logs).for_each(|(row, log)| row.set(Column::Log, log));
     table.link().unwrap()
 }

@@ -5,10 +5,10 @@ pub mod raft;
 
 use crate::plain::plain;
 use crate::play::Play;
-use raftwerk::hunt::{Hunt, Wanted, shrink};
+use raftwerk::hunt::{Hunt, Wanted};
 use raftwerk::page::settings::keeps;
 use raftwerk::raft::{Family, Impact, ProtocolSettings, Variant};
-use raftwerk::scenario::link;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::view::say::language;
 use std::collections::BTreeMap;
@@ -31,8 +31,9 @@ fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, St
     let run = |(rule, protocol, servers, events): (&str, ProtocolSettings, u8, &str)| {
         assert!(!language().switch(rule).is_empty(), "{rule} has no name");
         let shown = Play::shown(servers, protocol, events);
-        let mut session = Session::open(link::decode(&shown).expect("a good link").expect("a link")).expect("it opens");
-        while session.commands().iter().any(|placed| placed.step >= session.position()) {
+        let mut session =
+            Session::from_run(Run::from_link(&shown).expect("a good link").expect("a link")).expect("it opens");
+        while session.actions().iter().any(|placed| placed.step >= session.position()) {
             assert!(session.step(), "the script goes on");
         }
         assert_eq!(session.sim().violations().is_empty(), keeps(rule).is_none(), "{rule}\n#{shown}");
@@ -48,8 +49,9 @@ fn counterexample(variant: Variant) -> (String, String) {
         return (variant.name().to_owned(), plain(&Play::shown(5, raft::with_variant(variant), raft::STALE_RESPONSE)));
     }
     let wanted = Wanted { family: Some(Family::PAPER), off: Some(variant.name().to_owned()), ..Wanted::default() };
-    let found = Hunt::new(wanted, 0).go(SEARCH_EVENTS).unwrap_or_else(|| panic!("{variant:?} has no counterexample"));
-    (variant.name().to_owned(), link::encode(&shrink(found).record))
+    let found =
+        Hunt::new(wanted, 0).search(SEARCH_EVENTS).unwrap_or_else(|| panic!("{variant:?} has no counterexample"));
+    (variant.name().to_owned(), found.shrunk().run.to_link())
 }
 
 fn json(name: &str, runs: &BTreeMap<String, String>) -> (String, String) {

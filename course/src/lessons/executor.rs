@@ -21,7 +21,7 @@ fn chapters() -> Vec<Chapter> {
 }
 
 fn controllers(seed: u64, form: Form) -> Result<Script, String> {
-    let mut record = Script::controllers(seed, 0, true).session.settings().at_start(seed);
+    let mut record = Script::controllers(seed, 0, true).session.base().at_start(seed);
     record.client.form = form;
     let mut run = Script::of(record);
     run.on(3_000);

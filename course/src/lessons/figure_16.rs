@@ -3,7 +3,6 @@
 use crate::plan::{Plan, choices, other, tells, variant};
 use crate::script::{Patience, Script, claim};
 use raftwerk::lesson::{Chapter, Variant};
-use raftwerk::scenario::Record;
 use raftwerk::session::Condition;
 use raftwerk::sim::LinkConditions;
 
@@ -23,7 +22,9 @@ fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (150, max_ms, 75);
     });
     let links = LinkConditions { latency_min_us: 7_000, latency_max_us: 8_000, ..LinkConditions::default() };
-    let mut run = Script::of(Record { links, ..run.session.settings().clone() });
+    let mut base = run.session.base().clone();
+    base.links = links;
+    let mut run = Script::of(base);
     run.t(1);
     run.land();
     claim(run.leaders() == [1], "node 1 leads")?;

@@ -2,12 +2,13 @@
 
 use crate::script::{Patience, Script, claim, start};
 use raftwerk::lesson::walkthrough::Step;
-use raftwerk::scenario::Record;
 use raftwerk::sim::Command;
 use raftwerk::view::say::who_can_win;
 
 fn named(run: &Script, names: &[&str]) -> Script {
-    Script::of(Record { names: names.iter().map(|&name| name.to_owned()).collect(), ..run.session.settings().clone() })
+    let mut base = run.session.base().clone();
+    base.names = names.iter().map(|&name| name.to_owned()).collect();
+    Script::of(base)
 }
 
 fn step(run: &Script, view: &str) -> Step {

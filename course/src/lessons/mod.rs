@@ -22,7 +22,7 @@ use crate::plain::plain;
 use crate::plan::Plan;
 use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::lesson::{Lesson, Variant, Words};
-use raftwerk::scenario::{from_json, link};
+use raftwerk::scenario::Run;
 use raftwerk::text::TONGUES;
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ fn build(plan: &Plan, next: Option<&Plan>) -> Lesson {
         name: plan.name.to_owned(),
         path: plan.path,
         minutes: plan.minutes,
-        still: plain(&link::encode(&still.record())),
+        still: plain(&still.run().to_link()),
         next,
         chapters,
         variants,
@@ -77,7 +77,7 @@ fn scenario_card(name: &str) -> Lesson {
     let still = match name {
         "figure-7" => walkthrough(figures::seven()),
         "figure-8" => walkthrough(figures::eight()),
-        _ => link::encode(&from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario")),
+        _ => Run::from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario").to_link(),
     };
     Lesson {
         name: name.to_owned(),

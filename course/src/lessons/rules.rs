@@ -4,8 +4,8 @@ use crate::plan::{Plan, choices, committed, leads, other, tells, third, variant}
 use crate::script::{Patience, Script, claim, id, start};
 use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::classic::{ClassicSettings, Rules};
-use raftwerk::raft::{Family, MemberChange, ProtocolSettings, ReplicaSet, RoleKind};
-use raftwerk::scenario::Record;
+use raftwerk::raft::{MemberChange, ProtocolSettings, ReplicaSet, RoleKind};
+use raftwerk::scenario::Run;
 use raftwerk::session::Condition;
 use raftwerk::sim::Command;
 
@@ -44,7 +44,7 @@ fn alone(seed: u64, pre_vote: bool) -> Result<Script, String> {
         ..ClassicSettings::default()
     };
     let protocol = ProtocolSettings::Classic(settings);
-    let mut run = Script::of(Record { replicas: 3, seed, protocol, ..Record::of(Family::Classic) });
+    let mut run = Script::of(Run::new(protocol, 3, seed));
     run.until("node 1 leads", |run| !run.leaders().is_empty())?;
     claim(run.leaders() == [1], "node 1 leads")?;
     run.land();
@@ -273,7 +273,7 @@ fn grown(seed: u64, rule: Option<&str>, who: &[u8], how: MemberChange) -> Result
         ..ClassicSettings::default()
     };
     let protocol = ProtocolSettings::Classic(settings);
-    let mut run = Script::of(Record { replicas: 5, seed, protocol, ..Record::of(Family::Classic) });
+    let mut run = Script::of(Run::new(protocol, 5, seed));
     if let Some(rule) = rule {
         run = run.without(rule);
     }

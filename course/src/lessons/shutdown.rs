@@ -48,7 +48,7 @@ fn play(seed: u64) -> Result<Variant, String> {
     let timed_out = alone.here();
     let sim = alone.session.sim();
     claim(sim.ended(id(1)) == Some(Ended::TimedOut) && sim.now_us() == deadline_us, "one step reaches the deadline")?;
-    let replay = Script::of(alone.session.record());
+    let replay = Script::of(alone.session.run());
     claim(replay.session.digests() == alone.session.digests(), "a replay is identical")?;
 
     let places = [(resigned, Some(stopped)), (requested, Some(waiting)), (waiting, None), (timed_out, None)];

@@ -3,7 +3,6 @@
 use crate::plan::{Plan, choices, leads, other, tells, third, variant};
 use crate::script::{Patience, Script, claim};
 use raftwerk::lesson::{Chapter, Variant};
-use raftwerk::scenario::Record;
 use raftwerk::session::Condition;
 use raftwerk::sim::LinkConditions;
 
@@ -30,7 +29,9 @@ fn cluster(seed: u64, (min_ms, max_ms): (u32, u32), timeout_ms: u32) -> Script {
     });
     let links =
         LinkConditions { latency_min_us: min_ms * 1_000, latency_max_us: max_ms * 1_000, ..LinkConditions::default() };
-    Script::of(Record { links, ..run.session.settings().clone() })
+    let mut base = run.session.base().clone();
+    base.links = links;
+    Script::of(base)
 }
 
 fn elect(run: &mut Script, term: u32) -> Result<u64, String> {

@@ -269,9 +269,9 @@ fn message(session: &Session, name: FlightName) -> Option<Details> {
     let view = fields::message(session, &event)?;
     let thread = Thread::of(session, (from, to, number));
     let cause = |&step: &u64| {
-        let (_, trace) = session.recent().find(|&(at, _)| at == step)?;
+        let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
         let does = Deed::Time(TimeMsg::GoToStep(step));
-        Some(Button { text: wording::step(session, trace, false), does })
+        Some(Button { text, does })
     };
     let causes = thread.cause_steps.iter().take(6).filter_map(cause).collect();
     let flies = menu(session, Chosen::Message(name));

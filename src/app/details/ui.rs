@@ -27,13 +27,13 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
 /// A number that does something.
 pub fn number(purpose: Purpose, send: &Callback<PageMsg>) -> Html {
     let ((label, unit), (first, scale)) = (caption(purpose), purpose.first());
-    let on_set = send.reform(move |number: u32| PageMsg::Do(vec![purpose.command(number)]));
+    let on_set = send.reform(move |number: u32| PageMsg::perform([purpose.command(number)]));
     html! { <Number {label} {unit} {first} {scale} {on_set} /> }
 }
 
 fn button(button: &Button, send: &Callback<PageMsg>) -> Html {
     let msg = match button.does.clone() {
-        Deed::Do(commands) => PageMsg::Do(commands),
+        Deed::Do(commands) => PageMsg::perform(commands),
         Deed::Time(msg) => PageMsg::Time(msg),
         Deed::Look(subject) => PageMsg::Look(LookMsg::Show(Panel::Details(subject))),
     };
@@ -91,7 +91,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
                 { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
             }
             if let Some((from, to, now)) = details.conditions {
-                { conditions(Some((from, to)), &now, &send.reform(PageMsg::Do)) }
+                { conditions(Some((from, to)), &now, &send.reform(PageMsg::perform)) }
             }
             if !details.links.is_empty() {
                 <h2>{ label!("details-links") }</h2>

@@ -5,8 +5,8 @@ use crate::app::common::model::environment::Outside;
 use crate::app::common::view::wording;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
-use crate::scenario::link::{self, LinkError};
-use crate::scenario::{Code, InputError, Record, command_from_json, read_scenario};
+use crate::scenario::link::LinkError;
+use crate::scenario::{Code, InputError, Run, action_from_wire, read_json};
 use crate::session::{ActError, Opening};
 use serde_json::{Value, json};
 
@@ -72,8 +72,8 @@ impl Page {
             "position": session.position().to_string(),
             "length": session.length().to_string(),
             "now_us": session.playhead_us().to_string(),
-            "sentence": wording::step(session, session.last_step(), session.is_open()),
-            "link": link::encode(&session.record()),
+            "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
+            "link": session.run().to_link(),
             "is_playing": self.time.is_playing(),
         })
     }
@@ -96,7 +96,7 @@ impl Page {
                 Err(error) => Err(Refusal::Cannot(error.code(), error.to_string())),
             },
             ("scenario", scenario) => {
-                let record = read_scenario("scenario", &scenario.to_string())?;
+                let record = Run::read("scenario", &scenario.to_string())?;
                 self.open_for_host(record, outside)
             }
             ("state", Value::Null) => Ok(()),
@@ -129,10 +129,10 @@ impl Page {
                 session.seek(step.min(session.length()));
             }
             ("apply", command) => {
-                let command = command_from_json(&command.to_string())?;
+                let command = action_from_wire(&read_json("command", &command.to_string())?)?;
                 // A host has one future to speak of.
                 session.forget_others();
-                session.act(command).map_err(cannot)?;
+                session.perform(command).map_err(cannot)?;
             }
             _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
         }
@@ -140,8 +140,8 @@ impl Page {
     }
 
     /// Opens a run at once. One with a long replay goes into the address of the frame: there the page asks.
-    fn open_for_host(&mut self, record: Record, outside: &mut dyn Outside) -> Result<(), Refusal> {
-        let mut opening = Opening::new(record)?;
+    fn open_for_host(&mut self, record: Run, outside: &mut dyn Outside) -> Result<(), Refusal> {
+        let mut opening = Opening::of(record)?;
         let (_, steps) = opening.progress();
         if steps > STEPS_MAX {
             let says = format!(

@@ -27,7 +27,7 @@ fn queue(name: String, class: &'static str, tasks: &[Task], cancel: Option<(Repl
     let task = |task: &Task| {
         let button = cancel.zip(u32::try_from(task.number).ok()).map(|((replica, on), number)| {
             let name = label!("executor-cancel", task = task.name.clone());
-            let onclick = send(PageMsg::Do(vec![Command::Cancel { replica, number }]), on);
+            let onclick = send(PageMsg::perform([Command::Cancel { replica, number }]), on);
             html! { <button type="button" title={name.clone()} aria-label={name} {onclick}></button> }
         });
         html! {

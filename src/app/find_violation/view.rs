@@ -2,7 +2,7 @@
 
 use crate::app::common::view::wording;
 use crate::app::narration::view::summary::narration;
-use crate::hunt::without;
+use crate::hunt::without_action;
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
 
@@ -23,13 +23,13 @@ pub struct Need {
 /// If the run cannot be played again.
 #[must_use]
 pub fn needs(session: &Session) -> Vec<Need> {
-    let record = session.record();
+    let record = session.run();
     let done = record.commands.iter().take_while(|placed| placed.step < record.position).enumerate();
     done.map(|(place, placed)| {
-        let other = Session::open(without(&record, place)).expect("a run without one of its acts");
+        let other = Session::from_run(without_action(&record, place)).expect("a run without one of its acts");
         Need {
             at_us: placed.at_us,
-            act: wording::command(session, &placed.command),
+            act: wording::action(session, &placed.command),
             without: wording::plain(&other, &narration(&other, false).headline),
         }
     })

@@ -1,9 +1,10 @@
 //! The event list: one line for each step around the present position, the newest first.
 
-use crate::explain::{Explanation, Trigger, explain};
+use crate::app::common::view::wording;
+use crate::explain::{Explanation, Trigger, explain_step};
 use crate::raft::{ReplicaId, Theme, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{StepTrace, What};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventLine {
@@ -31,7 +32,8 @@ pub struct Sieve {
 }
 
 impl Sieve {
-    fn lets_through(&self, explanation: &Explanation, trace: &[TraceEvent]) -> bool {
+    fn lets_through(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
+        let trace = step.events;
         let has = |wanted: &[Theme]| {
             trace.iter().any(|event| matches!(event.what, What::Note(note) if wanted.contains(&note.summary().theme)))
         };
@@ -47,13 +49,13 @@ impl Sieve {
             5 => has(&[Theme::Log, Theme::Cut, Theme::Taken]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
+                    || step.action().is_some()
                     || trace.iter().any(|event| matches!(event.what, What::Failed(..) | What::Ended(_)))
             }
             7 => trace.iter().any(|event| matches!(event.what, What::Call(_))),
             _ => true,
         };
-        let is_there = |id: ReplicaId| trace.iter().any(|event| event.replica == id);
-        is_kind && self.replica.is_none_or(is_there)
+        is_kind && self.replica.is_none_or(|id| step.involves(id))
     }
 }
 
@@ -62,22 +64,20 @@ impl Sieve {
 pub fn events(session: &Session, sieve: &Sieve, most: usize, ahead: usize) -> Vec<EventLine> {
     let here = session.begun();
     let search = sieve.search.trim().to_lowercase();
-    let line = |(step, trace): (u64, &[TraceEvent])| {
-        let explanation = explain(trace, session.is_open() && step == here);
-        let at_us = trace.first()?.at_us;
+    let line = |(step, trace): (u64, StepTrace<'_>)| {
+        let is_open = session.is_open() && step == here;
+        let explanation = explain_step(trace, is_open);
+        let at_us = trace.at_us()?;
         if !sieve.lets_through(&explanation, trace) {
             return None;
         }
-        let text = crate::app::common::view::wording::plain(
-            session,
-            &crate::app::common::view::wording::sentence(session, &explanation),
-        );
+        let text = wording::plain(session, &wording::describe(session, trace, is_open));
         let is_found = search.is_empty() || text.to_lowercase().contains(&search);
         is_found.then_some(EventLine { step, at_us, text, is_here: step == here, is_ahead: step > here })
     };
     let mut lines: Vec<EventLine> =
-        session.recent().skip_while(|&(step, _)| step <= here).filter_map(line).take(ahead).collect();
+        session.traces().skip_while(|&(step, _)| step <= here).filter_map(line).take(ahead).collect();
     lines.reverse();
-    lines.extend(session.recent().rev().skip_while(|&(step, _)| step > here).filter_map(line).take(most));
+    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > here).filter_map(line).take(most));
     lines
 }

@@ -42,13 +42,13 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
 }
 
 fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_action: &Callback<RootMsg>) -> Html {
-    let is_paper = session.settings().protocol.family() == Family::PAPER;
+    let is_paper = session.base().protocol.family() == Family::PAPER;
     let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
     let (current, send, close) = (members.clone(), on.clone(), on_action.clone());
     let change = Callback::from(move |(how, who)| {
         close.emit(RootMsg::ClosePanel);
-        send.emit(PageMsg::Do(vec![current.change(how, who)]));
+        send.emit(PageMsg::perform([current.change(how, who)]));
     });
     let row = |&(id, ref name): &(ReplicaId, String)| {
         let (is_voter, is_learner) = (members.voters.contains(id), members.learners.contains(id));
@@ -97,7 +97,7 @@ pub fn panel(&PanelContext { session, on: on_action, send: on, .. }: &PanelConte
         <section class="membership" aria-label={label!("members")}>
             { back(on_action) }
             <h1 class="headline" tabindex="-1">{ label!("members") }</h1>
-            if !session.settings().protocol.changes_voters() {
+            if !session.base().protocol.changes_voters() {
                 <p class="note">{ label!("members-static") }</p>
             } else if let Some(members) = Membership::of(session) {
                 { controls(session, &members, on, on_action) }

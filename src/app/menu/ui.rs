@@ -23,7 +23,7 @@ fn panel_rows(id: &'static str, text: String, &PanelContext { session, on, .. }:
         "walkthrough" => row(text, String::new(), RootMsg::Page(PageMsg::Author(AuthorMsg::Open)), on),
         "branches" => {
             let count = session.branches().len() - 1;
-            let other = language().words(session.settings().protocol.family().other()).protocol;
+            let other = language().words(session.base().protocol.family().other()).protocol;
             let compare = RootMsg::Page(PageMsg::Futures(FuturesMsg::Compare(Some(Which::Protocol))));
             Html::from_iter([
                 row(

@@ -3,11 +3,13 @@
 //! Each field is identified by its path in a scenario. Values stay text until they are applied and validated, so an
 //! invalid field keeps its input.
 
+#![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the released fields are those of a record")]
+
 use crate::app::common::model::fields::{read, shown};
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{Family, Form, ProtocolSettings, ReplicaSet};
-use crate::scenario::{Code, InputError, Record, validate};
+use crate::scenario::{Code, InputError, Record, Run, validate};
 use crate::session::Session;
 use crate::sim::{LinkConditions, Property};
 
@@ -344,6 +346,16 @@ impl Draft {
         };
         let off = record.protocol.switched_off();
         Self { family, texts: fields(family).map(text).collect(), off, error: None }
+    }
+
+    pub(crate) fn of_run(run: &Run) -> Self {
+        Self::of(&Record::without_extensions(run.clone()))
+    }
+
+    /// The cluster of `base` at its start, with the fields of the form. It keeps its extensions.
+    pub(crate) fn apply(&self, base: &Run) -> Result<Run, InputError> {
+        let record = self.record(&Record::without_extensions(base.at_start(base.seed)))?;
+        Ok(Run { extensions: base.extensions.clone(), ..record.into() })
     }
 
     /// The record that is meant: `base` with the fields of the form.

@@ -87,7 +87,7 @@ fn Row(RowProps { event, is_selected, is_expanded, on }: &RowProps) -> Html {
         let text = label!(id);
         html! {
             <button type="button" aria-label={format!("{text}: {}", event.description)} disabled={command.is_none()}
-                onclick={command.map(|command| emit(RootMsg::Page(PageMsg::Do(vec![command]))))}>{ text.clone() }</button>
+                onclick={command.map(|command| emit(RootMsg::Page(PageMsg::perform([command]))))}>{ text.clone() }</button>
         }
     };
     let details = RootMsg::Page(PageMsg::Look(LookMsg::Show(Panel::Details(subject(event.name)))));

@@ -20,7 +20,7 @@ impl Transition {
         let step = session.begun().checked_sub(1)?;
         let kept = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
         let before = kept.cloned().or_else(|| session.after_step(step))?;
-        let commands = session.commands();
+        let commands = session.actions();
         let command = commands.binary_search_by_key(&step, |placed| placed.step).ok().map(|index| commands[index]);
         let command = command.filter(|_| !session.is_open());
         let mut sim = before.clone();
@@ -29,7 +29,7 @@ impl Transition {
             sim.step_task();
         }
         let (_, checks) = record(|| match command {
-            Some(placed) => sim.apply(placed).is_ok(),
+            Some(placed) => sim.perform(placed).is_ok(),
             None if session.is_open() => (0..session.sim().tasks_into()).all(|_| sim.step_task()),
             None => sim.step(),
         });

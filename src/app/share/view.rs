@@ -2,10 +2,10 @@
 
 use crate::app::common::view::wording::{self, language};
 use crate::executor::in_order;
-use crate::explain::explain;
+use crate::explain::explain_step;
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Command, Fate, TraceEvent, What, client_number};
+use crate::sim::{Command, Fate, StepTrace, TraceEvent, What, client_number};
 use std::fmt::Write;
 
 /// One step, as text.
@@ -29,9 +29,9 @@ pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
     if !altered.is_empty() {
         all.push(Line { step: 0, at_us: 0, text: altered, reference: "" });
     }
-    session.visit(first, last, &mut |step, trace| {
-        let sentence = wording::sentence(session, &explain(trace, false));
-        let at_us = trace.first().map_or(0, |event| event.at_us);
+    session.visit_traces(first, last, &mut |step, trace| {
+        let sentence = wording::describe(session, trace, false);
+        let at_us = trace.at_us().unwrap_or(0);
         all.push(Line { step, at_us, text: wording::plain(session, &sentence), reference: sentence.reference });
     });
     all
@@ -99,8 +99,12 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
     if !altered.is_empty() {
         let _ = writeln!(body, "  Note over {all}: {}", mermaid_text(&altered));
     }
-    session.visit(first, last, &mut |_, trace| {
-        for event in trace {
+    session.visit_traces(first, last, &mut |_, trace| {
+        if let Some(action) = trace.action() {
+            let text = mermaid_text(&wording::action(session, &action));
+            let _ = writeln!(body, "  Note over {}: {text}", participant(action.place()));
+        }
+        for event in trace.events {
             let me = event.replica;
             match event.what {
                 What::Delivered { from, summary, is_wasted, .. } => {
@@ -158,8 +162,13 @@ const fn is_of_all(command: &Command) -> bool {
 /// What caused a step, as one word for programs.
 #[must_use]
 pub fn kind(trace: &[TraceEvent]) -> &'static str {
+    step_kind(StepTrace::new(trace, &[]))
+}
+
+pub(crate) fn step_kind(trace: StepTrace<'_>) -> &'static str {
     use crate::explain::Trigger;
-    match explain(trace, false).trigger {
+    match explain_step(trace, false).trigger {
+        _ if trace.action().is_some() => "command",
         Trigger::Began => "began",
         Trigger::Command(_) => "command",
         Trigger::Delivery { .. } => "delivery",

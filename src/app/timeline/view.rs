@@ -121,6 +121,6 @@ pub fn reigns(session: &Session) -> Reigns {
             Marked::Became { .. } | Marked::Stopped | Marked::Committed { .. } | Marked::Fault => {}
         }
     }
-    line.acts_us = session.commands().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
+    line.acts_us = session.actions().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
     line.with_scale(ends_us)
 }

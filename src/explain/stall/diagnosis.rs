@@ -1,7 +1,7 @@
 //! What is reported about a stall, and what it is derived from.
 
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::sim::{Mark, Placed};
+use crate::sim::{Action, Mark, Placed};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Stall {
@@ -104,5 +104,5 @@ pub(crate) enum Cause {
 pub(crate) struct Past<'a> {
     pub now_us: u64,
     pub marks: &'a [Mark],
-    pub commands: &'a [Placed],
+    pub commands: &'a [Placed<Action>],
 }

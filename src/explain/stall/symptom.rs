@@ -3,6 +3,7 @@
 use super::diagnosis::{Past, Symptom};
 use crate::explain::durability::committed_end;
 use crate::raft::RoleKind;
+use crate::sim::Action;
 use crate::sim::{ClientState, Command, Mark, Marked, Sim};
 
 /// How many of the longest timeouts may pass without a leader, or without a commit while work is waiting.
@@ -11,10 +12,10 @@ const GRACE_TIMEOUTS: u64 = 3;
 const ELECTIONS_MAX: usize = 3;
 const WINDOW_TIMEOUTS: u64 = 10;
 
-const fn is_work(command: &Command) -> bool {
+const fn is_work(action: &Action) -> bool {
     matches!(
-        command,
-        Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. }
+        action.as_command(),
+        Some(Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. })
     )
 }
 

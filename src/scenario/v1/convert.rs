@@ -10,11 +10,11 @@ use crate::raft::{
     Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit,
     Timer, TimerKind,
 };
-use crate::scenario::record::{Chapter, Record, Start};
+use crate::scenario::run::{Chapter, Run, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
 use crate::sim::{
-    Alarm, CLIENTS_MAX, ClientOptions, Command, EventName, FlightName, Groups, LinkConditions, Placed, Plan, Writes,
-    client_id, client_number,
+    Action, Alarm, CLIENTS_MAX, ClientOptions, Command, EventName, Extensions, FlightName, Groups, LinkConditions,
+    Placed, Plan, Writes, client_id, client_number,
 };
 
 /// The format of this module.
@@ -206,7 +206,18 @@ pub fn shown(id: ReplicaId) -> u8 {
     client_number(id).map_or(id.0 + 1, |client| client + CLIENTS_FROM)
 }
 
-pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
+#[deny(clippy::wildcard_enum_match_arm)]
+pub(in crate::scenario) fn action_out(action: Action) -> wire::Command {
+    match action {
+        Action::Command(command) => command_out(command),
+        Action::SetSyncInterval { replica, interval_us } => {
+            wire::Command::SetSyncInterval { replica: shown(replica), interval_us }
+        }
+        _ => unreachable!("{action:?} has no wire form"),
+    }
+}
+
+fn command_out(command: Command) -> wire::Command {
     let flight =
         |(from, to, number, is_copy): FlightName| wire::Flight { from: shown(from), to: shown(to), number, is_copy };
     match command {
@@ -314,11 +325,14 @@ pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
     }
 }
 
-pub(in crate::scenario) fn command_in(path: &str, command: &wire::Command) -> Result<Command, InputError> {
+pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Result<Action, InputError> {
     let id = |field: &str, shown: u8| id_in(&format!("{path}.{field}"), shown);
     let end = |field: &str, shown: u8| end_in(&format!("{path}.{field}"), shown);
     let client_of = |shown: u8| client_in(&format!("{path}.client"), shown);
-    Ok(match *command {
+    let command = match *command {
+        wire::Command::SetSyncInterval { replica, interval_us } => {
+            return Ok(Action::SetSyncInterval { replica: id("replica", replica)?, interval_us });
+        }
         wire::Command::Crash { replica, keep_unflushed } => {
             Command::Crash { replica: id("replica", replica)?, keep_unflushed }
         }
@@ -432,7 +446,8 @@ pub(in crate::scenario) fn command_in(path: &str, command: &wire::Command) -> Re
             link: link.map(|(from, to)| Ok::<_, InputError>((end("link", from)?, end("link", to)?))).transpose()?,
             conditions: links_in(conditions),
         },
-    })
+    };
+    Ok(command.into())
 }
 
 fn nodes_in(path: &str, nodes: &[u8]) -> Result<ReplicaSet, InputError> {
@@ -671,9 +686,9 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
     })
 }
 
-pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
+pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
     // Without `..`: whoever adds a field is led here.
-    let Record {
+    let Run {
         title,
         replicas,
         names,
@@ -681,6 +696,7 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
         links,
         client: ClientSettings { form, poll_state_max_age_ms },
         protocol,
+        extensions,
         starts,
         commands,
         plans,
@@ -690,12 +706,12 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
         playhead_us,
         digest,
     } = record;
-    let placed = |placed: &Placed| {
+    let placed = |placed: &Placed<Action>| {
         let Placed { step, tasks, at_us, command, is_planned, check } = *placed;
-        let command = command_out(command);
+        let command = action_out(command);
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
-    let plan = |&Plan { at_us, command }: &Plan| wire::Plan { at_us: Big(at_us), command: command_out(command) };
+    let plan = |&Plan { at_us, command }: &Plan<Action>| wire::Plan { at_us: Big(at_us), command: action_out(command) };
     let chapter = |Chapter { position, text, choices, right }: &Chapter| wire::Chapter {
         position: Big(*position),
         text: text.clone(),
@@ -726,6 +742,7 @@ pub(in crate::scenario) fn out(record: &Record) -> wire::Scenario {
             },
             poll_state_max_age_ms: *poll_state_max_age_ms,
         },
+        disk: wire::Disk { sync_interval_us: extensions.disk.sync_interval_us },
         starts: starts.iter().map(start_out).collect(),
         commands: commands.iter().map(placed).collect(),
         plans: plans.iter().map(plan).collect(),
@@ -739,7 +756,7 @@ pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
     format == FORMAT && matches!(behaviour, 1..=3)
 }
 
-pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, InputError> {
+pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputError> {
     if !is_known(wire.format, wire.behaviour) {
         let path = if wire.format == FORMAT { "behaviour" } else { "format" };
         return Err(InputError::new(
@@ -749,14 +766,14 @@ pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, I
         ));
     }
     let plan = |(index, plan): (usize, &wire::Plan)| {
-        Ok(Plan { at_us: plan.at_us.0, command: command_in(&format!("plans[{index}].command"), &plan.command)? })
+        Ok(Plan { at_us: plan.at_us.0, command: action_in(&format!("plans[{index}].command"), &plan.command)? })
     };
     let placed = |(index, placed): (usize, &wire::Placed)| {
         Ok(Placed {
             step: placed.step.0,
             tasks: placed.tasks,
             at_us: placed.at_us.0,
-            command: command_in(&format!("commands[{index}].command"), &placed.command)?,
+            command: action_in(&format!("commands[{index}].command"), &placed.command)?,
             is_planned: placed.is_planned,
             check: placed.check,
         })
@@ -764,7 +781,9 @@ pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, I
     let chapter =
         |it: wire::Chapter| Chapter { position: it.position.0, text: it.text, choices: it.choices, right: it.right };
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
-    Ok(Record {
+    let mut extensions = Extensions::default();
+    extensions.disk.sync_interval_us = wire.disk.sync_interval_us;
+    Ok(Run {
         title: wire.title,
         replicas: wire.replicas,
         names: wire.names,
@@ -778,6 +797,7 @@ pub(in crate::scenario) fn into_record(wire: wire::Scenario) -> Result<Record, I
             poll_state_max_age_ms: wire.raft_client.poll_state_max_age_ms,
         },
         protocol: protocol_in(wire.protocol, wire.behaviour)?,
+        extensions,
         starts: wire.starts.iter().enumerate().map(start).collect::<Result<_, _>>()?,
         commands: wire.commands.iter().enumerate().map(placed).collect::<Result<_, _>>()?,
         plans: wire.plans.iter().enumerate().map(plan).collect::<Result<_, _>>()?,

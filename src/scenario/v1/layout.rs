@@ -121,6 +121,12 @@ sparse! {
     }
 }
 
+sparse! {
+    DiskOption of Disk {
+        SyncInterval(sync_interval_us: u32),
+    }
+}
+
 #[derive(Serialize, Deserialize)]
 enum Protocol {
     Kraft(Vec<KRaftOption>, Vec<KRaftRule>),
@@ -188,6 +194,7 @@ enum Section {
     },
     /// Which choices are right: the chapter and the choice, both from 0.
     Right(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, u8)>),
+    Disk(Vec<DiskOption>),
 }
 
 impl Section {
@@ -203,6 +210,7 @@ impl Section {
             Self::Chapters(_) => 7,
             Self::Moment { .. } => 8,
             Self::Right(_) => 9,
+            Self::Disk(_) => 10,
         }
     }
 }
@@ -328,6 +336,7 @@ fn out(record: wire::Scenario) -> Layout {
         seed,
         links,
         raft_client,
+        disk,
         starts,
         commands,
         plans,
@@ -358,6 +367,7 @@ fn out(record: wire::Scenario) -> Layout {
         Section::Moment { position: position.0, tasks, playhead_us: playhead_us.0, digest },
     );
     section(!right.is_empty(), Section::Right(right));
+    section(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
     let protocol = match protocol {
         wire::Protocol::Kraft(it) => Protocol::Kraft(KRaftOption::of(&it), KRaftRule::of(&it.rules)),
         wire::Protocol::Classic(it) => Protocol::Classic(ClassicOption::of(&it), ClassicRule::of(&it.rules)),
@@ -390,6 +400,7 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
         seed: Big(layout.seed),
         links: wire::Links::default(),
         raft_client: wire::RaftClient::default(),
+        disk: wire::Disk::default(),
         starts: Vec::new(),
         commands: Vec::new(),
         plans: Vec::new(),
@@ -421,6 +432,7 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
                 };
                 record.chapters = chapters.into_iter().map(chapter).collect();
             }
+            Section::Disk(options) => options.into_iter().for_each(|option| option.set(&mut record.disk)),
             Section::Right(all) => right = all,
             Section::Moment { position, tasks, playhead_us, digest } => {
                 let (position, playhead_us) = (Big(position), Big(playhead_us));

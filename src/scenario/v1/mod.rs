@@ -3,16 +3,15 @@
 //! | file | holds |
 //! | --- | --- |
 //! | `wire` | the types, as JSON and the JavaScript package have them |
-//! | `released` | the public types that the ones in `wire` have outgrown |
+//! | `released`, `released_commands` | the public types that the ones in `wire` have outgrown |
 //! | `layout` | how they lie in a link |
 //! | `bundle` | links that hold a walkthrough or a state table |
 //! | `convert` | from and to the simulation's own types |
 //! | `preview` | links and files of the preview release |
 //! | `bounds` | how long lists may be |
 //!
-//! What may still grow, and how: an option of a protocol is a variant at the end of its list in `layout` and a field with a
-//! default in `wire`; a command is a variant at the end; whatever else a record gains is a section at the end. A page that
-//! does not know what it reads says so. Everything else is a format of its own, in a module beside this one.
+//! `ARCHITECTURE.md` says how to add a setting or an action. Any other change needs a new format, in a module beside this
+//! one.
 
 mod bounds;
 mod bundle;
@@ -20,6 +19,7 @@ mod convert;
 mod layout;
 mod preview;
 mod released;
+mod released_commands;
 #[cfg(test)]
 mod schema;
 mod wire;
@@ -27,9 +27,10 @@ mod wire;
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
 pub use convert::shown;
-pub(super) use convert::{command_in, command_out, into_record, out};
+pub(super) use convert::{action_in, action_out, into_run, out};
 pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};
 pub(super) use preview::upgrade_file;
 pub use released::{Classic, Protocol, Scenario};
-pub(crate) use wire::Scenario as CurrentScenario;
+pub use released_commands::{Command, Placed, Plan};
 pub use wire::*;
+pub(crate) use wire::{Command as CurrentCommand, Scenario as CurrentScenario};

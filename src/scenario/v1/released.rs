@@ -2,9 +2,10 @@
 //! successors in `wire`, and later options are lost on the way.
 
 use super::bounds::at_most;
+use super::released_commands::{Placed, Plan};
 use super::wire::{
-    self, Backtracking, Big, Chapter, ClassicRules, ClassicSwitch, KRaft, Links, Placed, Plan, RaftClient, Reads,
-    Refused, Start, View, behaviour, replicas, seed,
+    self, Backtracking, Big, Chapter, ClassicRules, ClassicSwitch, KRaft, Links, RaftClient, Reads, Refused, Start,
+    View, behaviour, replicas, seed,
 };
 use serde::{Deserialize, Serialize};
 
@@ -216,6 +217,7 @@ impl From<wire::Scenario> for Scenario {
             plans,
             chapters,
             view,
+            ..
         } = scenario;
         let protocol = match protocol {
             wire::Protocol::Kraft(settings) => Protocol::Kraft(settings),
@@ -232,8 +234,8 @@ impl From<wire::Scenario> for Scenario {
             links,
             raft_client,
             starts,
-            commands,
-            plans,
+            commands: commands.into_iter().filter_map(Placed::of).collect(),
+            plans: plans.into_iter().filter_map(Plan::of).collect(),
             chapters,
             view,
         }
@@ -273,8 +275,9 @@ impl From<Scenario> for wire::Scenario {
             links,
             raft_client,
             starts,
-            commands,
-            plans,
+            disk: wire::Disk::default(),
+            commands: commands.into_iter().map(Into::into).collect(),
+            plans: plans.into_iter().map(Into::into).collect(),
             chapters,
             view,
         }

@@ -797,6 +797,30 @@ pub enum Command {
     },
     /// Gives each distinct entry of the initial logs its own value. Valid only as the first step of a run.
     NumberEntries,
+    /// Syncs a node's disk, and sets its sync interval from now on.
+    SetSyncInterval {
+        replica: u8,
+        /// As `disk.sync_interval_us`.
+        interval_us: u32,
+    },
+}
+
+/// The settings of a disk.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Disk {
+    /// With 0, every write is synced before it is acknowledged. Otherwise the disk is synced at each multiple of this
+    /// many microseconds, and a crash loses what was written since. At most one hour.
+    pub sync_interval_us: u32,
+}
+
+impl Disk {
+    pub(super) fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 /// The type of a client's writes.
@@ -984,6 +1008,9 @@ pub struct Scenario {
     /// The executor settings.
     #[serde(default)]
     pub raft_client: RaftClient,
+    /// The initial settings of every disk.
+    #[serde(default, skip_serializing_if = "Disk::is_default")]
+    pub disk: Disk,
     /// One initial state per node, or none if all start empty.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<25, _, _>")]
@@ -1010,7 +1037,7 @@ pub struct Scenario {
 }
 
 /// What the writes of a client do of which a file says nothing.
-const fn writes() -> Writes {
+pub(super) const fn writes() -> Writes {
     Writes::Set
 }
 

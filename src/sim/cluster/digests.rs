@@ -97,6 +97,10 @@ impl Sim {
             client.encode(out);
         }
         self.desk.encode(out);
+        out.later(1, self.syncs.len() as u64, 0);
+        for sync in &self.syncs {
+            sync.encode(out);
+        }
     }
 
     /// All three digests.

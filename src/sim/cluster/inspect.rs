@@ -8,8 +8,10 @@ use crate::raft::{
 };
 use crate::sim::clients::{ClientState, Desk};
 use crate::sim::command::{EventName, Groups};
+use crate::sim::extended_trace::StepTrace;
 use crate::sim::invariants::Violation;
 use crate::sim::network::{DeliveryKey, Flight};
+use crate::sim::settings::Extensions;
 use crate::sim::settings::SimSettings;
 use crate::sim::trace::TraceEvent;
 
@@ -18,6 +20,12 @@ impl Sim {
     #[must_use]
     pub fn settings(&self) -> &SimSettings {
         &self.settings
+    }
+
+    /// The settings that [`settings`](Self::settings) cannot hold.
+    #[must_use]
+    pub const fn extensions(&self) -> &Extensions {
+        &self.extensions
     }
 
     /// How many replicas it has.
@@ -109,6 +117,13 @@ impl Sim {
     #[must_use]
     pub fn last_step(&self) -> &[TraceEvent] {
         &self.scratch.trace
+    }
+
+    /// Like [`last_step`](Self::last_step), with the extended events.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_trace(&self) -> StepTrace<'_> {
+        StepTrace::new(&self.scratch.trace, &self.scratch.extended)
     }
 
     /// What was broken so far.

@@ -33,7 +33,7 @@ impl Sim {
                 disk.log_mut().append_batch(entry.0, &[Payload::Set { key: 0, value }]);
             }
         }
-        *self =
-            Self { scratch: std::mem::take(&mut self.scratch), settings: self.settings.clone(), ..Self::new(settings) };
+        let restarted = Self::with_extensions(settings, self.extensions.clone());
+        *self = Self { scratch: std::mem::take(&mut self.scratch), settings: self.settings.clone(), ..restarted };
     }
 }

@@ -9,6 +9,7 @@
 use super::{Client, NextEvent, Sim};
 use crate::raft::{AnyMessage, ReplicaId};
 use crate::sim::clients::client_number;
+use crate::sim::extended_trace::{Extended, ExtendedEvent};
 use crate::sim::trace::{TraceEvent, What};
 
 impl Sim {
@@ -60,8 +61,12 @@ impl Sim {
 
     pub(super) fn begin(&mut self, at_us: u64) {
         self.scratch.trace.clear();
+        self.scratch.extended.clear();
         self.time.set_us(at_us.max(self.now_us()));
         self.scratch.run_encoder.u64(at_us);
+        if !self.syncs.is_empty() {
+            self.make_due_syncs();
+        }
     }
 
     #[inline(always)]
@@ -80,6 +85,10 @@ impl Sim {
     #[inline(always)]
     pub(super) fn trace(&mut self, replica: ReplicaId, what: What) {
         self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what });
+    }
+
+    pub(super) fn trace_extended(&mut self, replica: ReplicaId, what: Extended) {
+        self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, what });
     }
 
     /// Runs one task of `id`: the one with that number, or the first if it is due. False if there was none.

@@ -6,8 +6,8 @@ use super::{narration, notices, settings};
 use crate::explain::{Change, Headline, Reason};
 use crate::lesson::Guess;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet};
+use crate::scenario::InputError;
 use crate::scenario::link::LinkError;
-use crate::scenario::{InputError, Record};
 use crate::session::Fork;
 use crate::sim::{CallFate, ClientState, Command, CommandError, EventName, Outcome, Plan};
 use crate::text::keys::key_name;
@@ -202,7 +202,8 @@ impl<L: Localized> PageTexts for L {
         )
     }
 
-    fn run(&self, record: &Record) -> String {
+    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    fn run(&self, record: &crate::scenario::Record) -> String {
         let (protocol, event) = (self.words(record.protocol.family()).protocol, record.position);
         match record.commands.len() {
             0 => text!(self, "view-run", protocol, event),

@@ -10,6 +10,6 @@ mod pasted_logs;
 mod release_1_1;
 mod release_1_2;
 mod runs;
-mod tab;
+pub mod tab;
 mod table_edits;
 mod walkthrough_edits;

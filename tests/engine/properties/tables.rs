@@ -12,7 +12,7 @@ use raftwerk::view::findings::finding;
 use raftwerk::view::narration::narration;
 
 pub fn table(logs: &str) -> Table {
-    let mut table = Table::empty(&Record::newcomer());
+    let mut table = Table::empty(&Record::newcomer().into());
     table.paste(logs).unwrap();
     table
 }
@@ -20,7 +20,7 @@ pub fn table(logs: &str) -> Table {
 pub fn start(table: &Table) -> Session {
     let outcome = evaluate(table);
     assert_eq!(outcome.findings, [], "{table:?}");
-    Session::open(outcome.run.unwrap()).unwrap()
+    Session::from_run(outcome.run.unwrap()).unwrap()
 }
 
 fn column(table: &Table, column: Column) -> Vec<String> {
@@ -136,7 +136,7 @@ fn states_of_real_runs_are_accepted_and_rebuilt() {
             // "1 12" may have lost a space, so it has two readings.
             let right =
                 readings.all.iter().find(|it| readings.chosen.is_some() || it.choices == [Choice::WholeNumbers]);
-            let mut pasted = Table::empty(&Record::newcomer());
+            let mut pasted = Table::empty(&Record::newcomer().into());
             pasted.use_reading(right.unwrap());
             assert_eq!(column(&pasted, Column::Log), logs, "seed {seed}");
             start(&pasted);
@@ -148,8 +148,9 @@ fn states_of_real_runs_are_accepted_and_rebuilt() {
 fn arbitrary_tables_give_a_finding_or_a_run() {
     for seed in seeds(3_000) {
         let mut random = Random::new(seed);
-        let mut table =
-            Table::empty(&Record { replicas: random.pick(&[1, 2, 3, 3]), ..Record::of(random.pick(&Family::ALL)) });
+        let mut table = Table::empty(
+            &Record { replicas: random.pick(&[1, 2, 3, 3]), ..Record::of(random.pick(&Family::ALL)) }.into(),
+        );
         for row in &mut table.rows {
             row.role = random.pick(&[
                 Role::Follower,
@@ -175,7 +176,7 @@ fn arbitrary_tables_give_a_finding_or_a_run() {
         assert!(outcome.run.is_some() || !outcome.findings.is_empty());
         assert!(outcome.findings.iter().all(|it| !finding(&it.problem, Family::PAPER).is_empty()));
         if let Some(run) = outcome.run {
-            let mut session = Session::open(run).unwrap();
+            let mut session = Session::from_run(run).unwrap();
             assert_eq!(session.difference(), None);
             assert!(raftwerk::view::protocol::forecast::entries(&session).iter().all(|it| !it.reason.is_empty()));
             session.seek(100);
@@ -206,7 +207,7 @@ fn a_wrong_next_index_is_corrected() {
 #[test]
 fn timeouts_and_link_delays_decide_an_election() {
     for (timeout, winner) in [("150", None), ("170", None), ("180", Some((ReplicaId(1), 1)))] {
-        let mut table = Table::empty(&Record::newcomer());
+        let mut table = Table::empty(&Record::newcomer().into());
         table.rows[0].role = Role::Crashed;
         table.rows[1].set(Column::Timeout, "150");
         table.rows[2].set(Column::Timeout, timeout);

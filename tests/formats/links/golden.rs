@@ -205,6 +205,9 @@ fn b06_every_option_and_command_has_a_link_for_ever() {
         let record = opened(link);
         said.extend(schema::said(&serde_json::from_str(&to_json(&record)).expect("JSON")));
     }
+    for (_, run) in super::extensions::golden() {
+        said.extend(schema::said(&serde_json::from_str(&run.to_json()).expect("JSON")));
+    }
     if raftwerk_course::files::is_updating() {
         let mut list = std::fs::read_to_string(LIST).expect("the list is there");
         let mut add = |name: String, record: Record| {

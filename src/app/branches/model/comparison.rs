@@ -30,8 +30,8 @@ fn open(session: &Session, which: Which) -> Option<Session> {
     match which {
         Which::Future(id) => session.beside(id),
         Which::Protocol => {
-            let record = session.record();
-            Session::open(record.under(record.protocol.family().other()).into_new_run()).ok()
+            let record = session.run();
+            Session::from_run(record.under(record.protocol.family().other()).into_new_run()).ok()
         }
     }
 }

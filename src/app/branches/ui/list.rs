@@ -5,7 +5,7 @@ use crate::app::branches::model::comparison::Which;
 use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::text_field::Text;
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::saved_runs::ui::list::saved_runs;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
@@ -19,7 +19,9 @@ fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<PageMsg>)
 
 fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, name_of(session, branch.id));
-    let origin = branch.fork.map(|fork| language().future_left(&name_of(session, fork.from), &fork, branch.length));
+    let origin = session
+        .fork_of(id)
+        .map(|fork| wording::phrases(session).branch_origin(&name_of(session, fork.from), &fork, branch.length));
     let rename = send.reform(move |name| PageMsg::Futures(FuturesMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>

@@ -4,10 +4,11 @@ use crate::app::cluster::view::scene::next_value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::next_events::view::rows::duplicate;
 use crate::executor::in_order;
-use crate::explain::{Question, explain, reason};
+use crate::explain::{Question, reason};
 use crate::label;
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
+use crate::sim::Action;
 use crate::sim::{ClientOptions, Command, EventName, FlightName, Groups, What, client_id, client_number};
 use crate::text::{Sentence, capital};
 
@@ -152,7 +153,7 @@ pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
             let steadily = if is_steady { "action-stop-writing" } else { "action-write-continuously" };
             let mut rows =
                 vec![row("action-write", 'W', Act::Write), row(steadily, 'Y', Act::WriteSteadily(!is_steady))];
-            if session.settings().protocol.answers_clients() {
+            if session.base().protocol.answers_clients() {
                 rows.push(row("action-read", 'R', Act::Read));
             }
             rows.push(details());
@@ -246,8 +247,8 @@ fn message_menu(session: &Session, name: FlightName) -> Option<Menu> {
         event.replica == from
             && matches!(event.what, What::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
     };
-    let step = session.recent().rev().find(|(_, trace)| trace.iter().any(sent));
-    let why = step.map(|(_, trace)| wording::sentence(session, &explain(trace, false)));
+    let step = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sent));
+    let why = step.map(|(_, trace)| wording::describe(session, trace, false));
 
     let is_held = flight.held.is_some();
 
@@ -352,11 +353,12 @@ pub fn commands(session: &Session, act: Act) -> Vec<Command> {
 }
 
 /// The equivalent of a command that can run at a later time; `None` if its event may be gone by then.
-pub(crate) fn schedulable(session: &Session, command: Command) -> Option<Command> {
+pub(crate) fn schedulable(session: &Session, action: Action) -> Option<Action> {
+    let Some(command) = action.as_command() else { return Some(action) };
     match command {
         Command::RunNow { event } if session.sim().campaign(event.place()) == Some(event) => {
-            Some(Command::SetTimeout { replica: event.place(), after_us: 0 })
+            Some(Command::SetTimeout { replica: event.place(), after_us: 0 }.into())
         }
-        _ => (!command.names_an_event()).then_some(command),
+        _ => (!command.names_an_event()).then_some(action),
     }
 }

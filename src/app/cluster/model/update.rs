@@ -3,20 +3,23 @@
 use crate::app::Page;
 use crate::app::cluster::model::actions;
 use crate::app::common::model::environment::Outside;
-use crate::sim::{Command, Plan};
+use crate::sim::{Action, Plan};
 use crate::text::Notice;
 
 impl Page {
-    /// Does something in the run, as one act, now or at the time that was set. Time goes on if it went on before.
-    pub(crate) fn act(&mut self, all: &[Command], outside: &mut dyn Outside) {
+    /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
+    pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn Outside) {
+        let all: Vec<Action> = all.into_iter().map(Into::into).collect();
         self.look.chosen = None;
         let Some(session) = self.runs.session_mut() else { return };
-        let plans: Option<Vec<Command>> = all.iter().map(|&command| actions::schedulable(session, command)).collect();
+        let plans: Option<Vec<Action>> = all.iter().map(|&command| actions::schedulable(session, command)).collect();
         let later_us = self.later_us.take_if(|_| plans.is_some());
         let before = session.branch();
         let done = match later_us {
-            None => session.act_all(all),
-            Some(at_us) => plans.into_iter().flatten().try_for_each(|command| session.plan(Plan { at_us, command })),
+            None => session.perform_all(&all),
+            Some(at_us) => {
+                plans.into_iter().flatten().try_for_each(|command| session.schedule(Plan { at_us, command }))
+            }
         };
         if let Err(error) = done {
             self.notice = Some(Notice::Cannot(error));

@@ -112,10 +112,10 @@ const COMMANDS_BACK: usize = 30;
 
 /// Whether somebody delayed a message, swapped it with another one, or made it as a copy of one.
 fn is_touched(session: &Session, name: FlightName) -> bool {
-    session.commands().iter().rev().take(COMMANDS_BACK).any(|placed| match placed.command {
-        Command::Delay { from, to, number, is_copy, .. } => (from, to, number, is_copy) == name,
-        Command::Duplicate { from, to, number, .. } => (from, to, number, true) == name,
-        Command::Swap { one, other } => [one, other].contains(&name),
+    session.actions().iter().rev().take(COMMANDS_BACK).any(|placed| match placed.command.as_command() {
+        Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == name,
+        Some(Command::Duplicate { from, to, number, .. }) => (from, to, number, true) == name,
+        Some(Command::Swap { one, other }) => [one, other].contains(&name),
         _ => false,
     })
 }
@@ -124,12 +124,12 @@ fn is_touched(session: &Session, name: FlightName) -> bool {
 /// arrived.
 fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
-    let past = session.commands().iter().rev().skip_while(|placed| placed.step >= session.position());
-    let last = past
-        .zip((0..session.position()).rev())
-        .take_while(|(placed, step)| placed.step == *step && matches!(placed.command, Command::Drop { .. }));
+    let past = session.actions().iter().rev().skip_while(|placed| placed.step >= session.position());
+    let last = past.zip((0..session.position()).rev()).take_while(|(placed, step)| {
+        placed.step == *step && matches!(placed.command.as_command(), Some(Command::Drop { .. }))
+    });
     last.take(COMMANDS_BACK).filter_map(move |(placed, _)| {
-        let Command::Drop { from, to, number, is_copy: false } = placed.command else { return None };
+        let Command::Drop { from, to, number, is_copy: false } = placed.command.as_command()? else { return None };
         let sent = session.sent().find_map(|event| match event.what {
             What::Sent { to: whom, number: n, at_us, summary, .. }
                 if (event.replica, whom, n) == (from, to, number) =>

@@ -265,7 +265,7 @@ fn groups(sim: &Sim, order: &[ReplicaId]) -> Vec<Group> {
 /// The links between nodes that somebody cut, and those that take more than twice as long as any link did at the start.
 fn links(session: &Session) -> Vec<Link> {
     let sim = session.sim();
-    let usual = session.settings().links;
+    let usual = session.base().links;
     let mut links = Vec::new();
     for (from, to) in sim.ids().flat_map(|from| sim.ids().map(move |to| (from, to))).filter(|(from, to)| from != to) {
         let conditions = sim.link(from, to);

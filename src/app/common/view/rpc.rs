@@ -96,7 +96,7 @@ impl Namer {
             let reads = recent.filter(|request| matches!(request.want, Want::Read | Want::Add { .. }));
             keys.extend(reads.map(|request| ((client, request.number), request.key)));
         }
-        let term_prefix = if session.settings().protocol.family() == Family::KAFKA { 'e' } else { 't' };
+        let term_prefix = if session.base().protocol.family() == Family::KAFKA { 'e' } else { 't' };
         Self { term_prefix, requests, first: wording::words(session).first, keys }
     }
 

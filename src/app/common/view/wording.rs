@@ -1,10 +1,12 @@
 //! Text about a run, with its protocol's terms and its node names. The current language is global state in this module.
 
 use super::answers::{Answerer, Candidacy};
-use crate::explain::{Because, Explanation, Question, Trigger, ask, entry_at, entry_on, explain};
+use crate::explain::{Because, Explanation, Question, Trigger, ask, entry_at, entry_on, explain_step};
 use crate::raft::{Ballot, QUORUM, ReplicaId, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
+use crate::sim::{Action, StepTrace};
 use crate::sim::{Command, TraceEvent};
+use crate::text::Phrases;
 use crate::text::{Language, Part, Sentence, TONGUES, Tongue, Words};
 use crate::{label, tr};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -47,7 +49,7 @@ pub fn plain(session: &Session, sentence: &Sentence) -> String {
 
 /// In a run with separate quorum sizes, a quorum takes the place of every majority.
 pub(crate) fn with_quorums(session: &Session, mut sentence: Sentence) -> Sentence {
-    if session.settings().protocol.quorum().is_some() {
+    if session.base().protocol.quorum().is_some() {
         let (majority, quorum) = (label!("word-majority"), label!("word-quorum"));
         for Part::Words(text) | Part::Thing(_, text) in &mut sentence.parts {
             *text = text.replace(&majority, &quorum).into();
@@ -61,7 +63,7 @@ fn changed_vote(session: &Session, explanation: &Explanation) -> Option<Sentence
     let Trigger::Delivery { from, .. } = explanation.trigger else { return None };
     let notes = [explanation.why, explanation.then].into_iter().flatten();
     let (voter, message) =
-        notes.filter(|_| session.settings().protocol.changes_log_comparison()).find_map(|(id, note)| {
+        notes.filter(|_| session.base().protocol.changes_log_comparison()).find_map(|(id, note)| {
             match note.ballot()? {
                 Ballot::Granted => Some((id, "step-changed-comparison-granted")),
                 Ballot::LogBehind => Some((id, "step-changed-comparison-rejected")),
@@ -92,10 +94,30 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
     )
 }
 
+/// The sentences about a step, including its extended action and notes.
+pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
+    let explanation = explain_step(trace, is_open);
+    let has_effects = explanation.why.is_some() || explanation.fault.is_some();
+    #[expect(clippy::disallowed_methods, reason = "the extended events are added here")]
+    let effects = (trace.action().is_none() || has_effects).then(|| sentence(session, &explanation));
+    let phrases = phrases(session);
+    let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
+    phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
+}
+
+pub(crate) fn phrases(session: &Session) -> Phrases<'static> {
+    Phrases(language(), words(session))
+}
+
 /// One or two sentences about a step, made from its trace, as plain text.
 #[must_use]
 pub fn step(session: &Session, trace: &[TraceEvent], is_open: bool) -> String {
-    plain(session, &sentence(session, &explain(trace, is_open)))
+    plain(session, &describe(session, StepTrace::new(trace, &[]), is_open))
+}
+
+/// Says what an action did, as plain text.
+pub(crate) fn action(session: &Session, action: &Action) -> String {
+    plain(session, &phrases(session).action(action))
 }
 
 /// Says what a command did, as plain text.
@@ -175,7 +197,7 @@ pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
 /// Says that the run deviates from its protocol, in a few words and in full; otherwise both are empty.
 #[must_use]
 pub fn altered(session: &Session) -> (String, String) {
-    let (settings, protocol) = (&session.settings().protocol, words(session).protocol);
+    let (settings, protocol) = (&session.base().protocol, words(session).protocol);
     let changes = settings.changes();
     if changes == settings.switched_off() {
         return language().altered(words(session), &changes);

@@ -6,7 +6,7 @@
 use super::queues::{Executors, Mode};
 use crate::raft::Form;
 use crate::session::Session;
-use crate::sim::{Command, Digests, EventName, NextEvent, Placed, Sim, TraceEvent, What};
+use crate::sim::{Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, What};
 
 /// The longest run that is mirrored, in events. Stepping back replays the mirror from the start.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -57,6 +57,18 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
     }
 }
 
+/// Runs the counterpart of a step.
+fn follow_step(sim: &mut Sim, step: StepTrace<'_>, tasks: u32, trace: &mut Vec<TraceEvent>) {
+    if let Some((action, at_us)) = step.action().zip(step.at_us()) {
+        while sim.next_due_us() < at_us && sim.step() {}
+        if sim.perform(Placed::manual(sim.steps(), at_us, action)).is_ok() {
+            trace.extend_from_slice(sim.last_step());
+        }
+    } else if let Some(cause) = step.events.first() {
+        follow(sim, cause, tasks, trace);
+    }
+}
+
 impl Mirror {
     #[must_use]
     pub fn new(session: &Session) -> Self {
@@ -65,7 +77,7 @@ impl Mirror {
             Form::SeparateEvents => Form::OnePoll,
             Form::OnePoll => Form::SeparateEvents,
         };
-        Self { sim: Sim::new(settings), origin: (0, None) }
+        Self { sim: Sim::with_extensions(settings, session.sim().extensions().clone()), origin: (0, None) }
     }
 
     /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
@@ -84,17 +96,15 @@ impl Mirror {
             *self = Self::new(session);
         }
         let mut trace = Vec::new();
-        session.visit(self.origin.0 + 1, start, &mut |_, original| {
-            if let Some(cause) = original.first() {
-                follow(&mut self.sim, cause, 0, &mut trace);
-                trace.clear();
-            }
+        session.visit_traces(self.origin.0 + 1, start, &mut |_, original| {
+            follow_step(&mut self.sim, original, 0, &mut trace);
+            trace.clear();
         });
         self.origin = (start, digests(start));
 
         let (mut other, own) = (self.sim.clone(), session.sim());
-        if let Some(cause) = session.last_step().first().filter(|_| session.begun() > 0) {
-            follow(&mut other, cause, own.tasks_into(), &mut trace);
+        if session.begun() > 0 {
+            follow_step(&mut other, session.last_trace(), own.tasks_into(), &mut trace);
         }
         let is_same = own.sent() == other.sent() && own.ids().all(|id| own.status(id) == other.status(id));
         Some((Mode::new(session, &other, Some(&self.sim), &trace), !is_same && !session.is_open()))

@@ -1,7 +1,7 @@
 //! The state of *Find a violation*, which searches for a run that meets a condition and shrinks it.
 
 use crate::app::worker::model::protocol::{Catch, Job, Report, Task};
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::session::Condition;
 
 /// What can be looked for; without a condition, any safety property that is broken.
@@ -73,7 +73,12 @@ impl Hunting {
     }
 
     /// Handles a message. Returns the worker's new task, if it has one; an empty text cancels its work.
-    pub fn update(&mut self, msg: HuntMsg, run: &Record) -> Option<String> {
+    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    pub fn update(&mut self, msg: HuntMsg, run: &crate::scenario::Record) -> Option<String> {
+        self.handle(msg, &run.clone().into())
+    }
+
+    pub(crate) fn handle(&mut self, msg: HuntMsg, run: &Run) -> Option<String> {
         let job = match msg {
             HuntMsg::Wish(wish) => {
                 self.wish = wish;

@@ -11,8 +11,8 @@ impl Page {
         if matches!(msg, HuntMsg::Small) && self.look.panel != Panel::Hunt {
             self.look.update(LookMsg::Show(Panel::Hunt));
         }
-        let Some(run) = self.runs.session().map(Session::record) else { return };
-        if let Some(task) = self.hunting.update(msg, &run) {
+        let Some(run) = self.runs.session().map(Session::run) else { return };
+        if let Some(task) = self.hunting.handle(msg, &run) {
             outside.hunt(&task);
         }
     }

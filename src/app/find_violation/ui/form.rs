@@ -49,7 +49,7 @@ pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
 }
 
 pub fn panel(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
-    let (state, family) = (&page.hunting, session.settings().protocol.family());
+    let (state, family) = (&page.hunting, session.base().protocol.family());
     let (on_hunt, on_open) = (send.reform(PageMsg::Hunt), &send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
     let aims = [
         "search-safety-is-violated",

@@ -3,7 +3,7 @@
 use crate::app::import_logs::view::replay::voters;
 use crate::app::state_editor::view::finding;
 use crate::raft::{Family, ReplicaId};
-use crate::scenario::{Code, InputError, Record};
+use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::{Column, Role, Row, Table, evaluate};
 use crate::trace::{Mind, Replay};
@@ -67,7 +67,7 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
         };
         row
     };
-    let mut table = Table::empty(&Record::newcomer());
+    let mut table = Table::empty(&Run::newcomer());
     table.rows = logs(replay, &ids).into_iter().map(row).collect();
     // The simulator counts from 1, and a name cannot be a number.
     let name = |(id, number): (&ReplicaId, u8)| match replay.trace.names[id.index()].as_str() {
@@ -86,6 +86,6 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
         InputError::new(Code::Contradiction, "starts", reason.unwrap_or_default())
     })?;
     // The names in a log need not be valid node names.
-    Session::open(Record { names: ids.iter().zip(1..).map(name).collect(), ..run.clone() })
-        .or_else(|_| Session::open(run))
+    Session::from_run(Run { names: ids.iter().zip(1..).map(name).collect(), ..run.clone() })
+        .or_else(|_| Session::from_run(run))
 }

@@ -10,7 +10,6 @@ use crate::app::node_table::view::variables::StateTable;
 use crate::app::what_if::view::counterexample;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::scenario::link;
 use crate::trace::{Import, Misprint, Replay, Section, Verdict, Violation, Wrong};
 use std::rc::Rc;
 
@@ -92,8 +91,7 @@ impl Proof {
         let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
         let counterexample = changed_rule(finding.code, finding.after_restart);
-        let counterexample =
-            counterexample.and_then(|name| Some((name, link::encode(&counterexample::stored(name)?.record))));
+        let counterexample = counterexample.and_then(|name| Some((name, counterexample::stored(name)?.run.to_link())));
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
     }
 }
@@ -111,12 +109,9 @@ mod tests {
         let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
         assert_eq!(changes.len(), 12);
         for change in changes {
-            let link = link::encode(&counterexample::stored(change).expect(change).record);
-            let run = Session::open(link::decode(&link).unwrap().unwrap()).unwrap();
-            assert!(
-                run.settings().protocol.changes().contains(&change) && !run.sim().violations().is_empty(),
-                "{change}"
-            );
+            let link = counterexample::stored(change).expect(change).run.to_link();
+            let run = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
+            assert!(run.base().protocol.changes().contains(&change) && !run.sim().violations().is_empty(), "{change}");
         }
     }
 }

@@ -73,7 +73,7 @@ pub fn card(page: &Page, narration: &Narration) -> Option<Card> {
 
 /// The line above the narration: the run's title, or the feedback on the question in its link.
 pub fn title(page: &Page, session: &Session) -> String {
-    let [asked] = session.settings().chapters.as_slice() else { return plain(&session.settings().title, LINE_MAX) };
+    let [asked] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_MAX) };
     let choice = |index: usize| asked.choices.get(index).map(|text| plain(text, LINE_MAX));
     let given = page.school.answer().and_then(choice);
     let is_over = given.is_some() || session.begun() > asked.position;
@@ -107,7 +107,7 @@ fn link_question(asked: &Chapter) -> Card {
 }
 
 fn scenario_chapter(page: &Page, session: &Session, narration: &Narration) -> Option<Card> {
-    let (index, chapters) = (page.chapter()?, &session.settings().chapters);
+    let (index, chapters) = (page.chapter()?, &session.base().chapters);
     let turn = |is_next, style, text| Some(Button { style, text, msg: PageMsg::Time(page.turn_chapter(is_next)?) });
     let buttons = [
         turn(true, Style::Primary, label!("navigation-next-chapter")),

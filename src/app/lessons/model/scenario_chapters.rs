@@ -9,7 +9,7 @@ impl Page {
     #[must_use]
     pub fn chapter(&self) -> Option<usize> {
         let session = self.session()?;
-        let chapters = &session.settings().chapters;
+        let chapters = &session.base().chapters;
         let begun = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
         (chapters.len() > 1).then(|| begun.saturating_sub(1))
     }
@@ -18,7 +18,7 @@ impl Page {
     #[must_use]
     pub fn question(&self) -> Option<&Chapter> {
         let session = self.session()?;
-        let [asked] = session.settings().chapters.as_slice() else { return None };
+        let [asked] = session.base().chapters.as_slice() else { return None };
         let is_open = self.school.answer().is_none() && session.begun() == asked.position && !self.time.is_going();
         is_open.then_some(asked)
     }
@@ -28,7 +28,7 @@ impl Page {
     pub fn turn_chapter(&self, is_next: bool) -> Option<TimeMsg> {
         let here = self.chapter()?;
         let there = if is_next { here + 1 } else { here.checked_sub(1)? };
-        let position = self.session()?.settings().chapters.get(there)?.position;
+        let position = self.session()?.base().chapters.get(there)?.position;
         Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
     }
 

@@ -8,14 +8,13 @@ use crate::app::help::view::{all_terms, glossary};
 use crate::app::protocol_view::model::frames::Frames;
 use crate::app::protocol_view::model::options::Pane;
 use crate::app::rules::view::{message_id, wording};
-use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::what_if::model::choice::Choice;
 use crate::app::what_if::model::state::WhatIfMsg;
 use crate::label;
 use crate::lesson::Words;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, QUORUM, Variant};
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::text::{TONGUES, fluent};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,7 +107,7 @@ impl Page {
     /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
     pub(crate) fn show_search_target(&mut self, target: Target, outside: &mut dyn Outside) {
         if self.session().is_none() && !matches!(target, Target::Term(_)) {
-            self.open(RunsMsg::Begin(Box::new(Record::newcomer().into_new_run())), outside);
+            self.begin_run(Run::newcomer().into_new_run(), outside);
         }
         match target {
             Target::Term(number) => {

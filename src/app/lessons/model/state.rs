@@ -116,7 +116,7 @@ impl School {
         let Some(course) = &mut self.course else { return };
         // A step can be between two events, or inside one.
         if let Some(moment) =
-            course.step().and_then(|step| step.record().ok()).filter(|it| it.position == session.position())
+            course.step().and_then(|step| step.run().ok()).filter(|it| it.position == session.position())
         {
             session.seek_task(moment.position, moment.tasks);
             session.set_playhead(moment.playhead_us);

@@ -17,7 +17,7 @@ use crate::app::saved_runs::ui::list::saved_runs;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
 use crate::lesson::{Lesson, Words};
-use crate::scenario::link;
+use crate::scenario::Run;
 use crate::session::Session;
 use crate::{label, lesson};
 use std::rc::Rc;
@@ -62,7 +62,7 @@ struct StillProps {
 #[component]
 fn Still(props: &StillProps) -> Html {
     let drawn = use_memo(props.moment.clone(), |moment| {
-        let session = Session::open(link::decode(moment).ok()??).ok()?;
+        let session = Session::from_run(Run::from_link(moment).ok()??).ok()?;
         let ground = Ground { width: SIZE.0, height: SIZE.1, rem: 16.0, has_nav: false, has_client: true };
         let scene = Rc::new(scene(&session));
         let floor = Rc::new(Floor::of(&scene, &ground));

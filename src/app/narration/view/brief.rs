@@ -4,7 +4,7 @@ use crate::app::common::view::wording;
 use crate::explain::{Change, Write};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
 use crate::session::Session;
-use crate::sim::{Command, Placed, Sim, TraceEvent, What, client_id};
+use crate::sim::{Action, Command, Placed, Sim, TraceEvent, What, client_id};
 use crate::text::{Around, Phrases, Sentence};
 use crate::tr;
 
@@ -36,8 +36,8 @@ fn place(change: Change) -> Option<ReplicaId> {
 }
 
 fn around(session: &Session, step: u64, change: Change) -> Around {
-    let at_step = |placed: &&Placed| placed.step == step || placed.step + 1 == step;
-    let is_by_hand = |placed: &Placed| matches!(placed.command, Command::RunNow { .. });
+    let at_step = |placed: &&Placed<Action>| placed.step == step || placed.step + 1 == step;
+    let is_by_hand = |placed: &Placed<Action>| matches!(placed.command, Action::Command(Command::RunNow { .. }));
     let sim = session.sim();
     let voters = match change {
         // A leader of a later term may have another configuration.
@@ -72,8 +72,7 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
         ),
         is_whole: sim.is_whole(),
         // A run from a link or a lesson brings commands that are not the visitor's. Then there is nothing to undo.
-        is_by_hand: session.to_undo().is_some()
-            && session.commands().iter().rev().find(at_step).is_some_and(is_by_hand),
+        is_by_hand: session.to_undo().is_some() && session.actions().iter().rev().find(at_step).is_some_and(is_by_hand),
     }
 }
 

@@ -107,7 +107,7 @@ const fn lesson(stall: Stall) -> Option<&'static str> {
 
 pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     let (sim, phrases) = (session.sim(), Phrases(language(), wording::words(session)));
-    let (marks, commands) = (session.marks(), session.commands());
+    let (marks, commands) = (session.marks(), session.actions());
     let past = Past {
         now_us: session.playhead_us(),
         marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],

@@ -1,10 +1,9 @@
 //! The description of the last event in the protocol view.
 
 use crate::app::common::view::wording::{self, language};
-use crate::explain::explain;
 use crate::raft::Theme;
 use crate::session::Session;
-use crate::sim::{Command, EventName, What};
+use crate::sim::{Command, EventName, StepTrace, What};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -39,7 +38,7 @@ pub fn last_event(session: &Session) -> Sentence {
         }
         trace => trace,
     };
-    let sentence = wording::sentence(session, &explain(trace, session.is_open()));
+    let sentence = wording::describe(session, StepTrace::new(trace, session.last_trace().extended), session.is_open());
     match vote_decision(session) {
         Some((step, reason)) => tr!("narration-vote", now = sentence, event = step, reason = reason),
         None => sentence,

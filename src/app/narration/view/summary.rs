@@ -3,7 +3,7 @@
 use super::brief::brief;
 use super::headline::{Summary, summary};
 use crate::app::common::view::wording;
-use crate::explain::{Change, change, explain};
+use crate::explain::{Change, change, explain_step};
 use crate::session::Session;
 use crate::sim::{Marked, TraceEvent};
 use crate::text::Sentence;
@@ -56,16 +56,17 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     let last = last_moment(session);
     let Summary { text: headline, lesson } = summary(session, last.map(|(_, change, _)| change));
     let broken = session.sim().violations().first().map(|violation| violation.step);
-    let trace = if is_single { Some(session.last_step()) } else { last.map(|(_, _, trace)| trace) };
-    let explanation = trace.map(|trace| explain(trace, is_single && session.is_open()));
-    let sentence = explanation.as_ref().map(|explanation| wording::sentence(session, explanation));
+    let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
+    let is_open = is_single && session.is_open();
+    let explanation = trace.map(|trace| explain_step(trace, is_open));
+    let sentence = trace.map(|trace| wording::describe(session, trace, is_open));
     let brief = match last {
         _ if is_single => Sentence::default(),
         Some((step, change, trace)) => brief(session, step, change, trace),
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),
     };
-    let protocol = &session.settings().protocol;
+    let protocol = &session.base().protocol;
     let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
     Narration {
         headline: wording::with_quorums(session, headline),

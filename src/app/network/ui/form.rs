@@ -12,7 +12,7 @@ use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::explain::Question;
 use crate::label;
-use crate::sim::{ClientOptions, Command, Plan, Writes, client_id};
+use crate::sim::{Action, ClientOptions, Command, Plan, Writes, client_id};
 use crate::text::Sentence;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,11 +25,11 @@ const CLIENTS: [(Writes, &str); 3] = [
 ];
 
 pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
-    let pending = session.plans().iter().map(|plan| (language().planned(plan, None), Some(*plan)));
-    let missed = session.missed().map(|(plan, why)| (language().planned(&plan, Some(&why)), None));
+    let pending = session.scheduled().iter().map(|plan| (wording::phrases(session).scheduled(plan, None), Some(*plan)));
+    let missed = session.skipped().map(|(plan, why)| (wording::phrases(session).scheduled(&plan, Some(&why)), None));
     let answer = page.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
-    let do_it = |command: Command| send.reform(move |_: MouseEvent| PageMsg::Do(vec![command]));
-    let plan = |(says, plan): (Sentence, Option<Plan>)| {
+    let do_it = |command: Command| send.reform(move |_: MouseEvent| PageMsg::perform([command]));
+    let plan = |(says, plan): (Sentence, Option<Plan<Action>>)| {
         html! {
             <li>
                 { wording::plain(session, &says) }
@@ -54,7 +54,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
         let attempts = u8::try_from(numbers[2]).unwrap_or(u8::MAX);
         let options =
             ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes: CLIENTS[button].0 };
-        PageMsg::Do(vec![Command::AddClient { options }])
+        PageMsg::perform([Command::AddClient { options }])
     });
     let schedule = send.reform(|us: u32| PageMsg::Later(Some(us.into())));
     html! {
@@ -63,7 +63,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             <h1 class="headline" tabindex="-1">{ label!("panel-network-and-clients") }</h1>
             <p class="note">{ label!("panel-partition-help") }</p>
             <h2>{ label!("panel-all-links") }</h2>
-            { conditions(None, &session.settings().links, &send.reform(PageMsg::Do)) }
+            { conditions(None, &session.base().links, &send.reform(PageMsg::perform)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="acts">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
             <Numbers fields={options} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />

@@ -5,13 +5,12 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
 use crate::app::new_cluster::model::{Draft, Network, cluster};
-use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
 use crate::raft::Family;
-use crate::scenario::Record;
+use crate::scenario::Run;
 use yew::prelude::*;
 
 /// The numbers of nodes that have a button of their own.
@@ -20,10 +19,10 @@ const COUNTS: [u8; 5] = [3, 4, 5, 6, 7];
 #[derive(Clone, PartialEq, Properties)]
 pub struct NewClusterProps {
     /// The cluster that is there, from its start.
-    pub base: Record,
+    pub base: Run,
     /// What the cluster would be, to be shown on the stage.
-    pub on_preview: Callback<Record>,
-    pub on_start: Callback<Record>,
+    pub on_preview: Callback<Run>,
+    pub on_start: Callback<Run>,
     pub on: Callback<RootMsg>,
 }
 
@@ -38,23 +37,26 @@ fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: O
 }
 
 /// What matters first: the protocol, the number of nodes, and the network.
-fn first_choices(record: &Record, on: &Callback<Record>) -> Html {
+fn first_choices(record: &Run, on: &Callback<Run>) -> Html {
     let family = record.protocol.family();
     let network = Network::ALL.into_iter().find(|network| network.links() == record.links);
     let on_family = {
-        let (replicas, seed) = (record.replicas, record.seed);
-        on.reform(move |family| cluster(family, replicas, network.unwrap_or_default(), seed))
+        let (replicas, seed, extensions) = (record.replicas, record.seed, record.extensions.clone());
+        on.reform(move |family| Run {
+            extensions: extensions.clone(),
+            ..cluster(family, replicas, network.unwrap_or_default(), seed).into()
+        })
     };
     let on_nodes = {
         let record = record.clone();
         on.reform(move |replicas| {
             // A smaller cluster may lack the nodes that these are about.
-            Record { starts: Vec::new(), names: Vec::new(), replicas, ..record.clone() }
+            Run { starts: Vec::new(), names: Vec::new(), replicas, ..record.clone() }
         })
     };
     let on_network = {
         let record = record.clone();
-        on.reform(move |network: Network| Record { links: network.links(), ..record.clone() })
+        on.reform(move |network: Network| Run { links: network.links(), ..record.clone() })
     };
     let other_nodes = {
         let on_nodes = on_nodes.clone();
@@ -88,7 +90,7 @@ fn first_choices(record: &Record, on: &Callback<Record>) -> Html {
 pub fn NewCluster(props: &NewClusterProps) -> Html {
     let NewClusterProps { base, on_preview, on_start, on } = props;
     let chosen = use_state_eq(|| {
-        let mut record = Record { seed: browser::fresh_seed(), ..base.clone() }.into_new_run();
+        let mut record = Run { seed: browser::fresh_seed(), ..base.clone() }.into_new_run();
         record.protocol.clear_changes();
         record
     });
@@ -129,20 +131,20 @@ pub fn NewCluster(props: &NewClusterProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct SettingsProps {
-    base: Record,
-    on_start: Callback<Record>,
+    base: Run,
+    on_start: Callback<Run>,
 }
 
 /// Everything that can be set. A bad field keeps what was typed and says what is wrong with it.
 #[component]
 fn Settings(props: &SettingsProps) -> Html {
     let SettingsProps { base, on_start } = props;
-    let draft = use_state_eq(|| Draft::of(base));
+    let draft = use_state_eq(|| Draft::of_run(base));
     let submit = {
         let (draft, base, on_start) = (draft.clone(), base.clone(), on_start.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            match draft.record(&base) {
+            match draft.apply(&base) {
                 Ok(record) => on_start.emit(record),
                 Err(error) => draft.set(Draft { error: Some(error), ..(*draft).clone() }),
             }
@@ -159,7 +161,7 @@ fn Settings(props: &SettingsProps) -> Html {
 }
 
 pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let on_start = send.reform(|record| PageMsg::Runs(RunsMsg::Begin(Box::new(record))));
+    let on_start = send.reform(|record| PageMsg::Begin(Box::new(record)));
     let on_preview = send.reform(|record| PageMsg::Preview(Some(Box::new(record))));
-    html! { <NewCluster base={page.at_start()} {on_preview} {on_start} on={on.clone()} /> }
+    html! { <NewCluster base={page.run_at_start()} {on_preview} {on_start} on={on.clone()} /> }
 }

@@ -4,7 +4,7 @@ use super::columns::State;
 use super::run::{Request, node_table};
 use super::table::{Mark, NodeTable};
 use crate::raft::{Entry, Family, Log, Payload, Replica, ReplicaId, RoleKind};
-use crate::scenario::{Record, link};
+use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Command, Groups, Sim, Stream, scale};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,7 +22,7 @@ fn known_commit(sim: &Sim, id: ReplicaId) -> u64 {
 fn random_runs(mut check: impl FnMut(&Session, &BTreeMap<u64, Entry>, &str)) {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..10_u8).map(move |seed| (family, seed))) {
         let mut session =
-            Session::open(Record { replicas: 3 + seed % 3, seed: seed.into(), ..Record::of(family) }).unwrap();
+            Session::from_run(Run { replicas: 3 + seed % 3, seed: seed.into(), ..Run::of(family) }).unwrap();
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         let mut below = |bound: u8| u8::try_from(scale(stream.draw(), bound.into())).unwrap();
         let mut committed = BTreeMap::new();
@@ -146,7 +146,7 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
 /// A deposed leader has the longest log, which conflicts with the new leader's from index 5.
 fn repair() -> Session {
     let fragment = "#1.AAEBAQAABRMCBQUoGkcBGgXQoX3O-Byvta0BAMjdIgUMAgEHBBcCAgECAwMEBQwCARQQDAQAAQgYAAAABe3kDQ7CCKoBAL_08QIB85e1ngQiNkQbg";
-    Session::open(link::decode(fragment).unwrap().unwrap()).unwrap()
+    Session::from_run(Run::from_link(fragment).unwrap().unwrap()).unwrap()
 }
 
 #[test]

@@ -120,7 +120,7 @@ impl Reader<'_> {
     /// The protocol's own variables whose key is `wanted`.
     pub fn protocol(self, wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
         let session = self.session;
-        let (now, words, settings) = (session.sim(), wording::words(session), &session.settings().protocol);
+        let (now, words, settings) = (session.sim(), wording::words(session), &session.base().protocol);
         let is_paper = settings.family() == Family::PAPER;
         let mut all = Vec::new();
         let mut add = |key: &'static str, name: Option<String>, read: &dyn Fn(&Sim, ReplicaId) -> Option<String>| {

@@ -248,7 +248,7 @@ impl Time {
         self.is_single = is_event;
         let violations = session.sim().violations().len();
         // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
-        let latest_us = session.playhead_us().saturating_add(session.settings().protocol.longest_timeout_us());
+        let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
         if !session.step_and_look() {
             return Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
         }

@@ -1,5 +1,7 @@
 //! Replays the events that demonstrate an answer.
 
+#![allow(clippy::disallowed_types, reason = "the frozen generator creates runs without extensions")]
+
 use super::form::subjects;
 use super::statement::LogRow;
 use crate::app::cluster::view::scene::{Scene, scene};
@@ -10,7 +12,7 @@ use crate::app::rules::view::{AppliedRule, applied_rules};
 use crate::label;
 use crate::practice::Problem;
 use crate::raft::checks;
-use crate::scenario::{Record, link};
+use crate::scenario::{Record, Run};
 use crate::session::Session;
 use crate::sim::What;
 use std::ops::Range;
@@ -67,10 +69,10 @@ impl Playback {
 
     /// Also calls `visit` with the run at each frame.
     pub(crate) fn visiting(record: &Record, positions: Range<u64>, visit: &mut dyn FnMut(&Session)) -> Self {
-        let mut record = Record { position: positions.start, ..record.clone() };
+        let mut record = Run { position: positions.start, ..record.clone().into() };
         record.commands.retain(|placed| placed.step < positions.end);
-        let mut session = Session::open(record).expect("a generated run can be replayed");
-        let link = link::encode(&session.record());
+        let mut session = Session::from_run(record).expect("a generated run can be replayed");
+        let link = session.run().to_link();
         let mut frames = vec![frame(&session, label!("practice-playback-start"))];
         let mut involved = Vec::new();
         visit(&session);

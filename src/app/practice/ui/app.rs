@@ -25,7 +25,7 @@ const WORKSHEET_PROBLEMS: u64 = 6;
 /// Whether the URL asks for practice or an assignment. A run in the fragment takes precedence.
 pub fn is_requested() -> bool {
     ["practice", "assignment"].into_iter().any(|name| browser::query(name).is_some())
-        && matches!(crate::scenario::link::decode(&browser::fragment()), Ok(None))
+        && matches!(crate::scenario::Run::from_link(&browser::fragment()), Ok(None))
 }
 
 enum Content {

@@ -64,7 +64,7 @@ fn rules(session: &Session, last: Option<&Transition>) -> Rules {
         }
         Some(_) => label!("rules-none"),
     };
-    let protocol = &session.settings().protocol;
+    let protocol = &session.base().protocol;
     Rules { family: protocol.family(), caption, applied, disabled: protocol.switched_off() }
 }
 

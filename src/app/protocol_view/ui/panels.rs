@@ -179,7 +179,7 @@ impl Panels<'_> {
                     { choice([("rules-applied", Pane::Rules), ("rules-all", Pane::AllRules)]) }
                     <RuleList rules={rules.clone()} shows_all={pane == Pane::AllRules}
                         is_playing={page.is_moving()} found={page.protocol.found_rule} on={on.clone()}
-                        protocol={page.session().map(|session| session.settings().protocol.clone())}
+                        protocol={page.session().map(|session| session.base().protocol.clone())}
                         on_variant={self.on.reform(|variant: Variant| RootMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() }))))} />
                 </>
             },

@@ -2,13 +2,13 @@
 
 use super::input::{self, Document};
 use crate::lesson::walkthrough::Walkthrough;
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use crate::setup::Table;
 
 pub enum Content {
     /// A scenario, a link to a run or a saved run: its current branch, and the number of its branches.
-    Run(Box<Record>, usize),
+    Run(Box<Run>, usize),
     Walkthrough(Walkthrough),
     Table(Table),
 }
@@ -21,7 +21,7 @@ pub fn read(text: &str) -> Result<Content, LinkError> {
         Some(Document::Table(table)) => Content::Table(table),
         None => {
             let branches = input::branches(text)?;
-            Content::Run(Box::new(branches[0].record.clone()), branches.len())
+            Content::Run(Box::new(branches[0].run.clone()), branches.len())
         }
     })
 }

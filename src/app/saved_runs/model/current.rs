@@ -7,7 +7,7 @@ use super::opening::{Progress, Replay};
 use super::store::{Identity, SavedRun, Snapshot};
 use super::{input, store};
 use crate::app::common::model::environment::Outside;
-use crate::scenario::Record;
+use crate::scenario;
 use crate::scenario::link::LinkError;
 use crate::session::{SavedBranch, Session};
 use crate::text::{Failure, Notice};
@@ -53,7 +53,8 @@ pub enum RunsMsg {
     /// Continues or cancels a long replay.
     Answer(bool),
     /// Starts a new run.
-    Begin(Box<Record>),
+    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    Begin(Box<scenario::Record>),
     /// Returns to the user's own run, or to the previous one.
     Back,
     /// Opens a saved run by its index in the list.
@@ -153,7 +154,8 @@ impl Runs {
 
     /// The earlier runs, by their places, newest first; the one that is worked on is not among them.
     #[must_use]
-    pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, Record)> {
+    #[expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "a released signature")]
+    pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, scenario::Record)> {
         self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
     }
 
@@ -186,13 +188,7 @@ impl Runs {
             RunsMsg::Address(fragment) => self.open_address(&fragment, outside),
             RunsMsg::Given(text) => self.open_given(&text, outside),
             RunsMsg::Answer(goes_on) => self.answer(goes_on, outside),
-            RunsMsg::Begin(record) => match Session::open(*record) {
-                Ok(session) => {
-                    self.begin(session, outside);
-                    self.warning().or(Some(Notice::Replaced))
-                }
-                Err(error) => Some(Notice::CannotOpen(error.into())),
-            },
+            RunsMsg::Begin(record) => Some(self.start((*record).into(), outside)),
             RunsMsg::Back => self.go_back(outside),
             RunsMsg::Earlier(place) => {
                 let run = self.saved(outside).into_iter().nth(place)?;
@@ -209,6 +205,17 @@ impl Runs {
                 self.keep(outside);
                 self.warning()
             }
+        }
+    }
+
+    /// Replaces the current run with a new one, unless that is invalid.
+    pub(crate) fn start(&mut self, run: scenario::Run, outside: &mut dyn Outside) -> Notice {
+        match Session::from_run(run) {
+            Ok(session) => {
+                self.begin(session, outside);
+                self.warning().unwrap_or(Notice::Replaced)
+            }
+            Err(error) => Notice::CannotOpen(error.into()),
         }
     }
 
@@ -269,7 +276,8 @@ impl Runs {
     }
 
     fn show_newcomer(&mut self, is_guest: bool) {
-        let session = Session::open(Record::newcomer().into_new_run()).expect("the default cluster is valid");
+        let session =
+            Session::from_run(scenario::Run::newcomer().into_new_run()).expect("the default cluster is valid");
         self.put(Previous { session: Box::new(session), is_guest, identity: Identity::default() });
     }
 
@@ -324,7 +332,7 @@ impl Runs {
         let (replay, source, identity) = self.pending.take()?;
         match whole.and_then(|_| replay.finish()) {
             Ok(session) => {
-                let commands = session.commands().len();
+                let commands = session.actions().len();
                 let differs = session.difference().map(|first| Notice::Differs(first, commands));
                 self.show(session, source, identity, outside);
                 differs.or_else(|| self.warning())

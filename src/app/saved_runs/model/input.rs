@@ -2,8 +2,8 @@
 
 use super::store::Snapshot;
 use crate::lesson::walkthrough::Walkthrough;
+use crate::scenario::Run;
 use crate::scenario::link::{self, LinkError};
-use crate::scenario::{Record, from_json};
 use crate::session::SavedBranch;
 use crate::setup::Table;
 
@@ -18,9 +18,9 @@ fn without_suffix(fragment: &str) -> String {
 }
 
 /// Like [`link::decode`], but ignores text after the link.
-pub(crate) fn decode_fragment(fragment: &str) -> Result<Option<Record>, LinkError> {
-    match link::decode(fragment) {
-        Err(LinkError::Damaged) => link::decode(&without_suffix(fragment)),
+pub(crate) fn decode_fragment(fragment: &str) -> Result<Option<Run>, LinkError> {
+    match Run::from_link(fragment) {
+        Err(LinkError::Damaged) => Run::from_link(&without_suffix(fragment)),
         whole => whole,
     }
 }
@@ -33,7 +33,7 @@ fn fragment_of(text: &str) -> &str {
     }
 }
 
-pub(crate) fn decode_link(text: &str) -> Result<Option<Record>, LinkError> {
+pub(crate) fn decode_link(text: &str) -> Result<Option<Run>, LinkError> {
     decode_fragment(fragment_of(text))
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn document(text: &str) -> Result<Option<Document>, LinkError> {
     }
     let fragment = without_suffix(fragment_of(text.trim()));
     match Walkthrough::from_link(&fragment) {
-        Err(_) if link::decode(&fragment).is_err() => Ok(None),
+        Err(_) if Run::from_link(&fragment).is_err() => Ok(None),
         Ok(None) => Ok(Table::from_link(&fragment)?.map(Document::Table)),
         found => Ok(found?.map(Document::Walkthrough)),
     }
@@ -63,6 +63,6 @@ pub(crate) fn branches(text: &str) -> Result<Vec<SavedBranch>, LinkError> {
     }
     match Snapshot::from_file(text) {
         Some(backup) => backup?.branches(),
-        None => Ok(vec![from_json(text)?.into()]),
+        None => Ok(vec![Run::from_json(text)?.into()]),
     }
 }

@@ -39,7 +39,7 @@ impl Replay {
     pub(crate) fn new(branches: Vec<SavedBranch>) -> Result<Self, InputError> {
         let mut replay = Self { branches: Vec::new(), lasted_ms: 0.0, is_asking: false, was_asked: false };
         for saved in branches {
-            let opening = Opening::new(saved.record.clone())?.through(saved.length);
+            let opening = Opening::of(saved.run.clone())?.through(saved.length);
             replay.branches.push((saved, opening));
         }
         replay.is_asking = replay.steps().1 > ASK_STEPS;

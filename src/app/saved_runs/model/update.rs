@@ -6,6 +6,7 @@ use crate::app::import_logs::model::worker;
 use crate::app::playback::model::player::Time;
 use crate::app::saved_runs::model::current::{self, RunsMsg, Source};
 use crate::app::state_editor::model::draft::EditorMsg;
+use crate::scenario::Run;
 use crate::text::Notice;
 
 impl Page {
@@ -37,10 +38,22 @@ impl Page {
         self.notice = self.runs.update(msg, outside);
         // Rejected input leaves the lesson, the log and the open panel as they are.
         if is_navigation || self.runs.generation() != generation {
-            self.reset_view();
-            self.cancel_import(outside);
-            self.traced = None;
+            self.leave_previous_run(outside);
         }
+    }
+
+    pub(crate) fn begin_run(&mut self, run: Run, outside: &mut dyn Outside) {
+        let generation = self.runs.generation();
+        self.notice = Some(self.runs.start(run, outside));
+        if self.runs.generation() != generation {
+            self.leave_previous_run(outside);
+        }
+    }
+
+    fn leave_previous_run(&mut self, outside: &mut dyn Outside) {
+        self.reset_view();
+        self.cancel_import(outside);
+        self.traced = None;
     }
 
     /// Forgets everything that belongs to the previous run.

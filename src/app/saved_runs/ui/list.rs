@@ -9,6 +9,7 @@ use crate::app::saved_runs::model::store::{self, SavedRun};
 use crate::app::share::model::export::file_name;
 use crate::label;
 use crate::scenario::plain;
+use crate::text::Phrases;
 use yew::prelude::*;
 
 pub fn saved_runs(runs: &[SavedRun], on: &Callback<RunsMsg>) -> Html {
@@ -25,9 +26,13 @@ struct RowProps {
 #[component]
 fn Row(RowProps { run, on }: &RowProps) -> Html {
     let is_confirming = use_state_eq(|| false);
-    let title = run.record.as_ref().map(|record| plain(&record.title, 80)).unwrap_or_default();
-    let summary = match &run.record {
-        Some(record) => label!("saved-summary", run = language().run(record), branches = run.branches),
+    let title = run.run.as_ref().map(|record| plain(&record.title, 80)).unwrap_or_default();
+    let summary = match &run.run {
+        Some(record) => label!(
+            "saved-summary",
+            run = Phrases(language(), language().words(record.protocol.family())).run(record),
+            branches = run.branches
+        ),
         None => label!("saved-unreadable"),
     };
     let name = if title.is_empty() { summary.clone() } else { title.clone() };
@@ -35,7 +40,7 @@ fn Row(RowProps { run, on }: &RowProps) -> Html {
         let options = js_sys::JSON::parse(r#"{ "dateStyle": "medium", "timeStyle": "short" }"#).unwrap_or_default();
         String::from(js_sys::Date::new(&float(ms).into()).to_locale_string(language().code(), &options))
     });
-    let size = run.record.as_ref().map(|record| label!("saved-nodes", count = record.replicas));
+    let size = run.run.as_ref().map(|record| label!("saved-nodes", count = record.replicas));
     let facts = [Some(summary).filter(|_| !title.is_empty()), size, date];
     let (id, file) = (run.id.clone(), format!("{}.json", file_name(&title)));
     let save = Callback::from(move |_| {

@@ -27,6 +27,7 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
 /// What is wrong with a link. Nothing else is shown in its place.
 pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Html {
     let (heading, says) = language().bad_link(error);
+    #[expect(clippy::disallowed_types, reason = "the default cluster has no extensions")]
     let newcomer =
         on.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
     html! {

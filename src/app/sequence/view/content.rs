@@ -88,7 +88,7 @@ fn note(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> 
 fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifeline> {
     let clients = (0..).take(session.sim().clients().len()).map(client_id);
     let lifeline = |id: ReplicaId| {
-        let term = session.settings().starts.get(id.index()).map_or(0, |start| start.epoch);
+        let term = session.base().starts.get(id.index()).map_or(0, |start| start.epoch);
         Lifeline { id, name: wording::short(session, id), phases: vec![(0, (Some(RoleKind::Follower), term))] }
     };
     let mut lifelines: Vec<Lifeline> = session.sim().ids().chain(clients).map(lifeline).collect();
@@ -182,7 +182,7 @@ pub fn sequence(session: &Session, count: usize, hidden: Kinds) -> Sequence {
         }
     };
     let event = |&(step, trace): &(u64, &[TraceEvent])| {
-        Some(Event { step, at_us: trace.first()?.at_us, note: note(session, trace) })
+        Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: note(session, trace) })
     };
     Sequence {
         lifelines: lifelines(session, window.first().map_or(0, |it| it.0), window.last().map_or(0, |it| it.0)),

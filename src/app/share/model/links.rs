@@ -4,7 +4,7 @@ use crate::app::common::view::wording::{self, PRODUCT, language};
 use crate::app::shell::model::view_state::Asks;
 use crate::label;
 use crate::lesson::Course;
-use crate::scenario::{Chapter, link, plain};
+use crate::scenario::{Chapter, plain};
 use crate::session::Session;
 
 /// The most answers that can be chosen from.
@@ -36,7 +36,7 @@ fn chapter(position: u64, asks: &Asks) -> Option<Chapter> {
 /// The links to this moment of a run and to its start, with a question for whoever opens them. `address` is that of the page.
 #[must_use]
 pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
-    let record = session.record();
+    let record = session.run();
     [record.clone(), record.rewound()].map(|mut record| {
         // The question that this run came with belongs to its moment.
         if record.chapters.len() == 1 && record.chapters[0].position != record.position {
@@ -45,7 +45,7 @@ pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
         if let Some(asked) = chapter(record.position, asks) {
             record.chapters = vec![asked];
         }
-        format!("{address}#{}", link::encode(&record))
+        format!("{address}#{}", record.to_link())
     })
 }
 
@@ -78,7 +78,7 @@ fn attribute(text: &str) -> String {
 /// The code that puts this moment into another page.
 #[must_use]
 pub fn figure(session: &Session, address: &str) -> String {
-    embed_code(&session.settings().title, &link::encode(&session.record()), address, (640, 460))
+    embed_code(&session.base().title, &session.run().to_link(), address, (640, 460))
 }
 
 /// The `iframe` for a URL fragment.

@@ -6,7 +6,7 @@ use crate::app::saved_runs::model::store;
 use crate::app::share::model::export::{check_diagram, file_name, range};
 use crate::app::share::model::links;
 use crate::app::{Page, share};
-use crate::scenario::{plain, to_json};
+use crate::scenario::plain;
 use crate::session::Session;
 use crate::text::Failure;
 
@@ -24,7 +24,7 @@ pub enum Format {
 /// Offers the runs that could not be saved for download.
 pub fn unsaved_runs(page: &Page) {
     for session in page.runs.unsaved() {
-        let name = format!("{}.json", file_name(&session.settings().title));
+        let name = format!("{}.json", file_name(&session.base().title));
         store::backup(session).iter().for_each(|text| download(&name, "application/json", text));
     }
 }
@@ -50,7 +50,7 @@ pub fn answers(page: &Page) {
 /// # Errors
 /// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.
 pub fn take(session: &Session, take: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
-    let title = plain(&session.settings().title, 80);
+    let title = plain(&session.base().title, 80);
     let name = file_name(&title);
     let save = |ending: &str, kind: &str, text: String| {
         download(&format!("{name}.{ending}"), kind, &text);
@@ -68,7 +68,7 @@ pub fn take(session: &Session, take: Format, from: &str, to: &str) -> Result<Opt
             Bridge::Film.send(&serde_json::json!({ "name": name, "title": title }).to_string());
             return Ok(Some((first, last)));
         }
-        Format::Scenario => save("json", "application/json", to_json(&session.record()) + "\n"),
+        Format::Scenario => save("json", "application/json", session.run().to_json() + "\n"),
         Format::Mermaid => {
             let (run, first, last) = range(session, from, to)?;
             let diagram = share::view::mermaid(&run, first, last);

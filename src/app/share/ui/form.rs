@@ -341,7 +341,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             starts_with_walkthrough={page.shared_walkthrough().is_some()}
             class={lesson.map(|course| links::lesson(course, session, &address))}
             code={page.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
-            title={session.settings().title.clone()} here_us={session.playhead_us()}
+            title={session.base().title.clone()} here_us={session.playhead_us()}
             on_author={send.reform(|()| PageMsg::Author(AuthorMsg::Open))} on_title={send.reform(PageMsg::Title)}
             on_ask={send.reform(|question| PageMsg::Look(LookMsg::Ask(question)))}
             on_take={on.reform(|(format, from, to)| RootMsg::Export(format, from, to))}

@@ -8,7 +8,6 @@ use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::menu::model::ChoicesMsg;
 use crate::app::playback::model::player::TimeMsg;
-use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::what_if::model::state::Tab;
 use crate::app::{Draws, Page};
@@ -56,16 +55,17 @@ impl Page {
             PageMsg::Author(msg) => self.update_author(msg, outside),
             PageMsg::Demonstrate(demonstration) => self.demonstrate(demonstration, outside),
             PageMsg::Bulk(bulk) => match self.session().map(|session| bulk.commands(session)) {
-                Some(all) if !all.is_empty() => self.act(&all, outside),
+                Some(all) if !all.is_empty() => self.act(all, outside),
                 _ => return Draws::Nothing,
             },
             PageMsg::SwitchProtocol(family) => {
-                let start = self.at_start();
+                let start = self.run_at_start();
                 if start.protocol.family() != family {
-                    self.open(RunsMsg::Begin(Box::new(start.under(family).into_new_run())), outside);
+                    self.begin_run(start.under(family).into_new_run(), outside);
                 }
             }
             PageMsg::Runs(msg) => self.open(msg, outside),
+            PageMsg::Begin(run) => self.begin_run(*run, outside),
             PageMsg::Look(msg) => {
                 // Saving the choices also supersedes the message filter of the preview release.
                 let is_choice = matches!(msg, LookMsg::Closer | LookMsg::Kind(_));
@@ -76,12 +76,12 @@ impl Page {
             }
             PageMsg::Act(act) => {
                 let all = self.session().map(|session| commands(session, act)).unwrap_or_default();
-                self.act(&all, outside);
+                self.act(all, outside);
             }
-            PageMsg::Do(all) => self.act(&all, outside),
+            PageMsg::Do(all) => self.act(all, outside),
             PageMsg::Unplan(plan) => {
                 if let Some(session) = self.runs.session_mut() {
-                    session.unplan(plan);
+                    session.unschedule(plan);
                 }
                 self.keep_edit(outside);
             }
@@ -133,7 +133,7 @@ impl Page {
             PageMsg::Recorded => self.return_from_recording(outside),
             PageMsg::Choices(msg) => self.choices.update(msg, outside),
             PageMsg::Preview(record) => {
-                self.new_cluster.preview = record.and_then(|record| Session::open(*record).ok()).map(Box::new);
+                self.new_cluster.preview = record.and_then(|record| Session::from_run(*record).ok()).map(Box::new);
             }
             PageMsg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
             PageMsg::Leave => return self.leave(outside),
@@ -160,6 +160,7 @@ impl Page {
             PageMsg::Protocol(msg) => self.protocol.update(msg),
             PageMsg::Trace(msg) => self.trace(msg, outside),
             PageMsg::Runs(msg) => self.open(msg, outside),
+            PageMsg::Begin(run) => self.begin_run(*run, outside),
             PageMsg::Choices(msg) => self.choices.update(msg, outside),
             PageMsg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
             PageMsg::Leave => return self.leave(outside),

@@ -19,8 +19,8 @@ use crate::app::state_editor::model::draft::EditorMsg;
 use crate::app::walkthrough::model::editor::AuthorMsg;
 use crate::app::what_if::model::state::WhatIfMsg;
 use crate::lesson::{Lesson, Words};
-use crate::scenario::Record;
-use crate::sim::{Command, EventName, Plan};
+use crate::scenario::Run;
+use crate::sim::{Action, EventName, Plan};
 use crate::text::Notice;
 use std::rc::Rc;
 
@@ -33,14 +33,16 @@ pub enum PageMsg {
     Time(TimeMsg),
     /// Opens or deletes a run.
     Runs(RunsMsg),
+    /// Starts a new run.
+    Begin(Box<Run>),
     /// Changes the panel, the selection or the view.
     Look(LookMsg),
     /// An action on a node, message, client or partition.
     Act(Act),
-    /// Applies commands as one undoable action.
-    Do(Vec<Command>),
-    /// Cancels a scheduled command.
-    Unplan(Plan),
+    /// Performs actions as one undoable edit.
+    Do(Vec<Action>),
+    /// Cancels a scheduled action.
+    Unplan(Plan<Action>),
     /// Schedules the next action for this virtual time, in microseconds.
     Later(Option<u64>),
     /// Undo, redo, or an action on a branch.
@@ -50,7 +52,7 @@ pub enum PageMsg {
     /// Changes a display preference.
     Choices(ChoicesMsg),
     /// Shows the cluster that the *New cluster* form describes.
-    Preview(Option<Box<Record>>),
+    Preview(Option<Box<Run>>),
     /// Navigates or answers in a lesson.
     School(SchoolMsg),
     /// Controls *Find a violation*.
@@ -105,4 +107,10 @@ pub enum PageMsg {
     Exported,
     /// The events of the video that is being recorded have been played.
     StopRecording,
+}
+
+impl PageMsg {
+    pub(crate) fn perform(actions: impl IntoIterator<Item = impl Into<Action>>) -> Self {
+        Self::Do(actions.into_iter().map(Into::into).collect())
+    }
 }

@@ -1,5 +1,12 @@
 //! The released message type, which cannot gain variants, and the released entry points that lead to `Page::handle`.
 
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "these are the released calls"
+)]
+
 use super::message::PageMsg;
 use super::view_state::LookMsg;
 use crate::app::branches::model::message::FuturesMsg;
@@ -87,13 +94,13 @@ impl From<Msg> for PageMsg {
             Msg::Runs(it) => Self::Runs(it),
             Msg::Look(it) => Self::Look(it),
             Msg::Act(it) => Self::Act(it),
-            Msg::Do(it) => Self::Do(it),
-            Msg::Unplan(it) => Self::Unplan(it),
+            Msg::Do(it) => Self::perform(it),
+            Msg::Unplan(it) => Self::Unplan(it.into()),
             Msg::Later(it) => Self::Later(it),
             Msg::Futures(it) => Self::Futures(it),
             Msg::Title(it) => Self::Title(it),
             Msg::Choices(it) => Self::Choices(it),
-            Msg::Preview(it) => Self::Preview(it),
+            Msg::Preview(it) => Self::Preview(it.map(|record| Box::new((*record).into()))),
             Msg::School(it) => Self::School(it),
             Msg::Hunt(HuntMsg::News(report, now_ms)) => Self::Worker(report, now_ms),
             Msg::Hunt(it) => Self::Hunt(it),
@@ -117,6 +124,12 @@ impl Page {
     /// Handles a message. `words` is the length of the current narration.
     pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
         self.handle(msg.into(), words, outside)
+    }
+
+    /// The settings of the current run, without its commands and extensions.
+    #[must_use]
+    pub fn at_start(&self) -> Record {
+        Record::without_extensions(self.run_at_start())
     }
 
     /// Handles a message for the editor that is open.

@@ -75,7 +75,7 @@ impl Visit {
 #[test]
 fn r15_no_message_changes_the_run_behind_an_imported_log() {
     let mut visit = Visit::new("");
-    visit.send(PageMsg::Do(vec![Command::Pause { replica: ReplicaId(0) }]));
+    visit.send(PageMsg::perform([Command::Pause { replica: ReplicaId(0) }]));
     let before = visit.page.session().unwrap().digests();
     visit.send(PageMsg::Runs(RunsMsg::Given(EXAMPLE.to_owned())));
     assert!(visit.page.traced.is_some());

@@ -17,7 +17,7 @@ pub fn header(page: &Page, nav: Html, on: &Callback<PageMsg>) -> Html {
         toggle(text, is_on, PageMsg::Look(LookMsg::Closer), if is_on { &ignore } else { on })
     };
     let is_sandbox = page.school.course().is_none() && !page.look.panel.is_new();
-    let current = page.session().filter(|_| is_sandbox).map(|session| session.settings().protocol.family());
+    let current = page.session().filter(|_| is_sandbox).map(|session| session.base().protocol.family());
     let protocol = |family: Family| {
         toggle(
             language().words(family).protocol.to_owned(),

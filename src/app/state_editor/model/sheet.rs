@@ -72,10 +72,10 @@ impl Sheet {
     /// The form of the settings, with its error if it has one.
     pub fn settings(&self) -> Settings {
         let record = self.table.settings();
-        let mut form = Settings::of(&record);
+        let mut form = Settings::of_run(&record);
         if self.settings.len() == form.texts.len() {
             form.texts.clone_from(&self.settings);
-            form.error = form.record(&record).err();
+            form.error = form.apply(&record).err();
         }
         form
     }
@@ -84,7 +84,7 @@ impl Sheet {
         let before = self.settings().texts;
         let fields = before.iter().zip(&form.texts).enumerate();
         let keystroke = Keystroke::among(fields.map(|(at, (old, new))| ((SETTINGS_FIELDS, at), &**old, &**new)));
-        if let Ok(record) = form.record(&self.table.settings()) {
+        if let Ok(record) = form.apply(&self.table.settings()) {
             self.table.set_settings(&record);
         }
         self.settings = form.texts;

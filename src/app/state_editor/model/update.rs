@@ -11,7 +11,6 @@ use crate::app::documents::model::draft::{Draft, Target};
 use crate::app::documents::model::state::{DocumentMsg, Kind};
 use crate::app::documents::model::typing::Keystroke;
 use crate::app::protocol_view::model::options::Pane;
-use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::view_state::Panel;
 use crate::label;
 use crate::setup::Table;
@@ -104,7 +103,7 @@ impl Page {
     fn start_from_table(&mut self, outside: &mut dyn Outside) {
         let editor = self.editor.as_ref().filter(|editor| editor.settings.error.is_none());
         let Some(run) = editor.and_then(|editor| editor.outcome.run.clone()) else { return };
-        self.open(RunsMsg::Begin(Box::new(run)), outside);
+        self.begin_run(run, outside);
         if let Some(current) = self.session().filter(|_| self.runs.warning().is_none()).map(Sheet::at_moment) {
             self.replace_sheet(current, outside);
         }

@@ -22,7 +22,7 @@ impl Page {
         let Some(document) = input::document(text)? else { return Ok(false) };
         let first = match &document {
             Document::Walkthrough(walkthrough) => walkthrough.steps[0].open()?,
-            Document::Table(table) => Session::open(table.settings().at_start(0))?,
+            Document::Table(table) => Session::from_run(table.settings().at_start(0))?,
         };
         self.notice = None;
         self.keep(outside);
@@ -80,7 +80,7 @@ impl Page {
             }
         };
         if let Some(first) = target.difference() {
-            self.notice = Some(Notice::Differs(first, target.commands().len()));
+            self.notice = Some(Notice::Differs(first, target.actions().len()));
         }
         let continued = self.runs.session().filter(|_| plays).and_then(|here| target.at_moment_of(here));
         self.runs.visit(continued.unwrap_or(target));

@@ -70,7 +70,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
     let author = &page.author;
     let (draft, file) = (&author.draft, author.draft.clone());
     let item = |(index, step): (usize, &Step)| {
-        let time = step.record().map(|record| language().time(record.playhead_us)).unwrap_or_default();
+        let time = step.run().map(|record| language().time(record.playhead_us)).unwrap_or_default();
         html! {
             <li>
                 <button type="button" aria-current={(index == author.selected).then_some("step")}

@@ -1,9 +1,9 @@
 //! The change that the user asks about, and what is known about it.
 
 use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
-use crate::hunt::Wanted;
+use crate::hunt::{Hunt, Wanted};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
-use crate::scenario::{InputError, Record, validate};
+use crate::scenario::{InputError, Run};
 
 /// The number of events that are searched when the answer is known in advance, and when it is not.
 const CONFIRMING_EVENTS: u64 = 2_000_000;
@@ -43,29 +43,29 @@ impl Choice {
     }
 
     /// A cluster with this change, in addition to those that it has.
-    pub fn apply(self, cluster: &Record) -> Result<Record, InputError> {
+    pub fn apply(self, cluster: &Run) -> Result<Run, InputError> {
         let mut record = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
         if self.name == QUORUM {
             if record.replicas != self.nodes {
-                record = Record { replicas: self.nodes, names: Vec::new(), starts: Vec::new(), ..record };
+                record = Run { replicas: self.nodes, names: Vec::new(), starts: Vec::new(), ..record };
             }
             record.protocol.set_quorum(self.quorum);
         } else {
             record.protocol.apply_change(self.name);
         }
-        validate(&record).map(|()| record)
+        record.validate().map(|()| record)
     }
 
-    /// Where to search for a counterexample, and for how many events.
-    pub fn search(self, current: Family) -> Result<(Wanted, u64), InputError> {
+    /// The search for a counterexample, and its limit in events.
+    pub fn search(self, current: Family) -> Result<(Hunt, u64), InputError> {
         let family = self.family(current);
-        let wanted = if self.name == QUORUM {
-            Wanted { cluster: Some(self.apply(&Record::of(family))?), ..Wanted::default() }
+        let hunt = if self.name == QUORUM {
+            Hunt::new(Wanted::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
         } else {
-            Wanted { family: Some(family), off: Some(self.name.to_owned()), ..Wanted::default() }
+            Hunt::new(Wanted { family: Some(family), off: Some(self.name.to_owned()), ..Wanted::default() }, 0)
         };
         Ok((
-            wanted,
+            hunt,
             if self.argued_impact().is_some() || self.variant().is_some() {
                 CONFIRMING_EVENTS
             } else {

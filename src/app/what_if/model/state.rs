@@ -5,7 +5,7 @@ use super::form::Form;
 use crate::app::worker::model::protocol::Catch;
 use crate::experiment::{Measure, Report, Study};
 use crate::raft::Impact;
-use crate::scenario::Record;
+use crate::scenario::Run;
 use std::rc::Rc;
 
 /// The URL parameter that holds the design of an experiment. The fragment holds its base run.
@@ -54,7 +54,7 @@ pub enum Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
     pub study: Study,
-    pub base: Record,
+    pub base: Run,
     /// The tab that started it, and shows its results.
     pub tab: Tab,
 }

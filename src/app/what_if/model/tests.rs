@@ -4,14 +4,14 @@ use crate::app::worker::model::protocol::{self, Job, Task};
 use crate::app::worker::model::work::work;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
-use crate::scenario::Record;
+use crate::scenario::Run;
 
 #[test]
 fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
     let last_report = |variant: Variant| {
         let job = Job::Predict { name: variant.name().to_owned(), nodes: 5, quorum: [1, 1] };
         let mut last = None;
-        work(&Task::new(&Record::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
+        work(&Task::new(&Run::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
         last
     };
     for variant in [Variant::VolatileTerm, Variant::UseStaleResponses] {
@@ -33,9 +33,9 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
         for (election, commit) in (1..=nodes).flat_map(|election| (1..=nodes).map(move |commit| (election, commit))) {
             let is_safe = 2 * election > nodes && election + commit > nodes;
             let choice = Choice { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };
-            let (wanted, limit) = choice.search(Family::PAPER).expect("valid sizes");
-            let found = crate::hunt::Hunt::new(wanted, 0).go(if is_safe { 100_000 } else { limit });
-            let shrunk = found.clone().filter(|_| election == 2).map(|it| crate::hunt::shrink(it).record.replicas);
+            let (mut hunt, limit) = choice.search(Family::PAPER).expect("valid sizes");
+            let found = hunt.search(if is_safe { 100_000 } else { limit });
+            let shrunk = found.clone().filter(|_| election == 2).map(|it| it.shrunk().run.replicas);
             assert!(shrunk.is_none_or(|it| it == nodes), "{choice:?}");
             assert_eq!((choice.argued_impact().is_some(), found.is_none()), (is_safe, is_safe), "{choice:?}");
         }
@@ -47,7 +47,7 @@ fn each_slower_variant_shows_its_harm_in_its_experiment() {
     for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Slower) {
         let (mut design, measure) = Choice { name: variant.name(), ..Choice::default() }.comparison();
         design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
-        let mut report = Report::new(Study::new(&Record::of(Family::PAPER).into_new_run(), design).unwrap());
+        let mut report = Report::new(Study::of(&Run::of(Family::PAPER).into_new_run(), design).unwrap());
         assert_eq!(report.advance(u64::MAX), Ok(true));
         let mean = |(_, trials)| {
             let all = ranked(trials, measure);

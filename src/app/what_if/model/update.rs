@@ -11,7 +11,7 @@ use crate::app::what_if::view::wording::error;
 use crate::app::worker::model::protocol::{self, Job, Task};
 use crate::experiment::{Design, Preset, Report, Study};
 use crate::label;
-use crate::scenario::{Code, InputError, Record, link};
+use crate::scenario::{Code, InputError, Run};
 
 /// The longest design in a link, in bytes.
 const DESIGN_MAX: usize = 10_000;
@@ -36,10 +36,10 @@ impl Page {
         }
     }
 
-    fn run_experiment(&mut self, base: &Record, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
+    fn run_experiment(&mut self, base: &Run, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
         let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
         let task = Task::new(&base, Job::Experiment(design.clone()));
-        let source = Source { study: Study::new(&base, design)?, base, tab: self.what_if.tab };
+        let source = Source { study: Study::of(&base, design)?, base, tab: self.what_if.tab };
         self.what_if.results = None;
         self.send_task(&task, Activity::Playing { source: Box::new(source), trials: 0 }, outside);
         Ok(())
@@ -60,7 +60,7 @@ impl Page {
         self.show_what_if(Tab::Rule);
     }
 
-    fn handle_what_if(&mut self, msg: WhatIfMsg, run: &Record, outside: &mut dyn Outside) -> Result<(), InputError> {
+    fn handle_what_if(&mut self, msg: WhatIfMsg, run: &Run, outside: &mut dyn Outside) -> Result<(), InputError> {
         let (choice, mut cluster) = (self.what_if.choice, run.at_start(run.seed));
         match msg {
             WhatIfMsg::Show(tab) => self.show_what_if(tab),
@@ -79,11 +79,11 @@ impl Page {
                 if !keeps_changes {
                     cluster.protocol.clear_changes();
                 }
-                self.open(RunsMsg::Begin(Box::new(choice.apply(&cluster)?)), outside);
+                self.begin_run(choice.apply(&cluster)?, outside);
             }
             WhatIfMsg::StartUnchanged => {
                 cluster.protocol.clear_changes();
-                self.open(RunsMsg::Begin(Box::new(cluster.into_new_run())), outside);
+                self.begin_run(cluster.into_new_run(), outside);
             }
             WhatIfMsg::Edit(form) => self.what_if.form = form,
             WhatIfMsg::Run => {
@@ -97,7 +97,7 @@ impl Page {
             WhatIfMsg::Measure(measure) => self.what_if.measure = measure,
             WhatIfMsg::OpenTrial { setting, number } => {
                 if let Some((source, _)) = self.what_if.results.as_deref() {
-                    let trial = link::encode(&source.study.run(setting, number)?);
+                    let trial = source.study.trial_run(setting, number)?.to_link();
                     self.open(RunsMsg::Given(trial), outside);
                 }
             }
@@ -112,15 +112,15 @@ impl Page {
     }
 
     pub(crate) fn update_what_if(&mut self, msg: WhatIfMsg, outside: &mut dyn Outside) {
-        let Some(run) = self.runs.session().map(crate::session::Session::record) else { return };
+        let Some(run) = self.runs.session().map(crate::session::Session::run) else { return };
         self.what_if.error = self.handle_what_if(msg, &run, outside).err().as_ref().map(error);
     }
 
     /// Without a counterexample, an experiment shows what the change costs.
     fn compare_with_standard(&mut self, outside: &mut dyn Outside) {
-        let Some(current) = self.runs.session().map(|session| session.settings().protocol.family()) else { return };
+        let Some(current) = self.runs.session().map(|session| session.base().protocol.family()) else { return };
         let (design, measure) = self.what_if.choice.comparison();
-        let base = Record::of(self.what_if.choice.family(current)).into_new_run();
+        let base = Run::of(self.what_if.choice.family(current)).into_new_run();
         let shown = std::mem::replace(&mut self.what_if.tab, Tab::Rule);
         self.what_if.error = self.run_experiment(&base, design, outside).err().as_ref().map(error);
         (self.what_if.tab, self.what_if.measure) = (shown, measure);

@@ -63,8 +63,8 @@ fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
 }
 
 pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (state, cluster) = (&context.page.what_if, context.session.settings());
-    let (form, hints) = (&state.form, Row::of(&state.form.preset.effective_defaults(cluster)));
+    let (state, cluster) = (&context.page.what_if, context.session.base());
+    let (form, hints) = (&state.form, Row::of(&state.form.preset.defaults_for(cluster)));
     let edit = |change: Box<dyn Fn(&mut Form)>| {
         let form = form.clone();
         send.reform(move |_: MouseEvent| {

@@ -91,7 +91,7 @@ fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
 
 /// The buttons that open a run with the change, or without any.
 fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: &Callback<String>) -> Html {
-    let (choice, protocol) = (context.page.what_if.choice, &context.session.settings().protocol);
+    let (choice, protocol) = (context.page.what_if.choice, &context.session.base().protocol);
     let button = |name: String, msg: WhatIfMsg| html! { <button class="quiet" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button> };
     let (family, on_open) = (choice.family(protocol.family()), on_open.clone());
     let open_example = move |_| {
@@ -114,7 +114,7 @@ fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: 
 }
 
 pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (state, family) = (&context.page.what_if, context.session.settings().protocol.family());
+    let (state, family) = (&context.page.what_if, context.session.base().protocol.family());
     let (choice, on_open) = (state.choice, context.send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
     let guess = |impact| {
         let is_chosen = state.guess == Some(impact);

@@ -145,12 +145,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     };
     let svg = chart::chart(report, measure, width, false);
     let json = js_sys::encode_uri_component(&serde_json::to_string(design).unwrap_or_default());
-    let link = format!(
-        "{}?{PARAMETER}={}#{}",
-        browser::address(),
-        String::from(json),
-        crate::scenario::link::encode(&source.base)
-    );
+    let link = format!("{}?{PARAMETER}={}#{}", browser::address(), String::from(json), source.base.to_link());
     let (for_svg, for_csv) = (results.clone(), results.clone());
     let save_svg = move |_| download("experiment.svg", "image/svg+xml", &chart::chart(&for_svg.1, measure, WIDE, true));
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());

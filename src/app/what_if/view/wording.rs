@@ -4,7 +4,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::experiment::{Measure, Preset, Published, Setting, Share};
 use crate::label;
 use crate::scenario::v1::ProtocolName;
-use crate::scenario::{InputError, Record};
+use crate::scenario::{InputError, Run};
 
 fn computed(prefix: &str, name: &str) -> String {
     label!(&format!("{prefix}{}", name.replace('_', "-")))
@@ -64,8 +64,8 @@ pub fn published(value: Published) -> String {
 }
 
 /// The cluster that the settings of an experiment start from.
-pub fn defaults(preset: Preset, base: &Record) -> String {
-    let mut values = preset.effective_defaults(base);
+pub fn defaults(preset: Preset, base: &Run) -> String {
+    let mut values = preset.defaults_for(base);
     values.protocol =
         values.protocol.or_else(|| ProtocolName::ALL.into_iter().find(|&it| base.protocol.family() == it.into()));
     let changes = wording::change_names(&base.protocol).filter(|_| preset != Preset::Figure16);

@@ -3,7 +3,7 @@
 
 use crate::app::find_violation::view::Need;
 use crate::experiment::{Design, Trial};
-use crate::scenario::{Record, link};
+use crate::scenario::Run;
 use crate::session::Condition;
 use serde::{Deserialize, Serialize};
 
@@ -37,8 +37,8 @@ pub(crate) enum Job {
 }
 
 impl Task {
-    pub(crate) fn new(run: &Record, job: Job) -> Self {
-        Self { run: link::encode(run), job }
+    pub(crate) fn new(run: &Run, job: Job) -> Self {
+        Self { run: run.to_link(), job }
     }
 
     pub(crate) fn to_json(&self) -> String {

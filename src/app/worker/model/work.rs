@@ -7,10 +7,10 @@ use crate::app::narration::view::summary::narration;
 use crate::app::what_if::model::choice::Choice;
 use crate::app::what_if::view::counterexample;
 use crate::experiment::{self, Design, Study};
-use crate::hunt::{Found, Hunt, Shrink, Wanted};
+use crate::hunt::{FoundRun, Hunt, Shrink, Wanted};
 use crate::raft::{Family, ProtocolSettings, QUORUM, Quorum};
-use crate::scenario::link::{self, LinkError};
-use crate::scenario::{Code, InputError, Record};
+use crate::scenario::link::LinkError;
+use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 
 /// The number of events between two reports.
@@ -18,16 +18,18 @@ const REPORT_EVENTS: u64 = 50_000;
 
 /// Fails if the task is invalid, which the page has ruled out before sending it.
 pub(crate) fn work(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), LinkError> {
-    let run = link::decode(&task.run)?.ok_or(LinkError::Damaged)?;
+    let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
     match task.job.clone() {
         Job::Search { condition, off, is_here, seed } => {
-            let wanted = Wanted { cluster: is_here.then_some(run), family: Some(family), off, condition };
-            if let Some(found) = search(&mut Hunt::new(wanted, seed), u64::MAX, report) {
+            let wanted = Wanted { family: Some(family), off, condition, ..Wanted::default() };
+            if let Some(found) =
+                search(&mut Hunt::new(wanted, seed).in_cluster(is_here.then_some(run)), u64::MAX, report)
+            {
                 shrink(found, report);
             }
         }
-        Job::Shrink => match Found::here(&Session::open(run)?) {
+        Job::Shrink => match FoundRun::here(&Session::from_run(run)?) {
             Some(found) => shrink(found, report),
             None => report(Report::NothingToShrink),
         },
@@ -45,18 +47,17 @@ fn change(name: &str, family: Family) -> Result<&'static str, InputError> {
     names.find(|it| *it == name).ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
 }
 
-fn search(hunt: &mut Hunt, limit: u64, report: &mut dyn FnMut(Report)) -> Option<Found> {
+fn search(hunt: &mut Hunt, limit: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
     let mut found = None;
     while found.is_none() && hunt.events() < limit {
         report(Report::Searching { events: hunt.events(), runs: hunt.runs() });
-        found = hunt.go(REPORT_EVENTS.min(limit - hunt.events()));
+        found = hunt.search(REPORT_EVENTS.min(limit - hunt.events()));
     }
     found
 }
 
 fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
-    let (wanted, limit) = choice.search(family)?;
-    let mut hunt = Hunt::new(wanted, 0);
+    let (mut hunt, limit) = choice.search(family)?;
     // Some violations need a schedule that random faults almost never produce.
     let stored = || choice.variant().and_then(|_| counterexample::stored(choice.name));
     match search(&mut hunt, limit, report).or_else(stored) {
@@ -67,34 +68,34 @@ fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Re
 }
 
 /// Reports each improvement, and the result.
-fn shrink(found: Found, report: &mut dyn FnMut(Report)) {
+fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
     report(Report::Shrinking(describe(&found)));
-    let mut shrink = Shrink::new(found);
-    let mut actions = shrink.least().record.commands.len();
+    let mut shrink = Shrink::of(found);
+    let mut actions = shrink.smallest().run.commands.len();
     while shrink.step() {
-        let now = shrink.least().record.commands.len();
+        let now = shrink.smallest().run.commands.len();
         if std::mem::replace(&mut actions, now) != now {
-            report(Report::Shrinking(describe(shrink.least())));
+            report(Report::Shrinking(describe(shrink.smallest())));
         }
     }
-    let needs = Session::open(shrink.least().record.clone()).map(|session| needs(&session)).unwrap_or_default();
-    report(Report::Shrunk(Catch { needs, ..describe(shrink.least()) }));
+    let needs = Session::from_run(shrink.smallest().run.clone()).map(|session| needs(&session)).unwrap_or_default();
+    report(Report::Shrunk(Catch { needs, ..describe(shrink.smallest()) }));
 }
 
-fn describe(found: &Found) -> Catch {
-    let run = &found.record;
-    let says = Session::open(run.clone()).map(|session| {
+fn describe(found: &FoundRun) -> Catch {
+    let run = &found.run;
+    let says = Session::from_run(run.clone()).map(|session| {
         let headline = wording::plain(&session, &narration(&session, false).headline);
         let Some(violation) = session.sim().violations().first() else { return headline };
         let (property, _) = wording::language().property(wording::words(&session), violation.property);
         crate::label!("search-violated", property = property, headline = headline)
     });
     let (acts, events) = (run.commands.len(), run.position);
-    Catch { run: link::encode(run), says: says.unwrap_or_default(), acts, events, needs: Vec::new() }
+    Catch { run: run.to_link(), says: says.unwrap_or_default(), acts, events, needs: Vec::new() }
 }
 
-fn play(base: &Record, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
-    let mut results = experiment::Report::new(Study::new(base, design)?);
+fn play(base: &Run, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
+    let mut results = experiment::Report::new(Study::of(base, design)?);
     let last = loop {
         match results.advance(REPORT_EVENTS) {
             Ok(false) => report(Report::Playing { trials: results.trials().len() }),

@@ -7,7 +7,7 @@ mod entries;
 mod snapshot;
 
 use crate::app::common::model::environment::Outside;
-use crate::scenario::{Record, to_json};
+use crate::scenario::Run;
 use crate::session::Session;
 use entries::{Entries, Entry};
 pub(crate) use snapshot::Snapshot;
@@ -18,10 +18,13 @@ const TAB_RUN: &str = "run";
 /// A row in the list of saved runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
+#[allow(clippy::disallowed_types, clippy::disallowed_fields, reason = "`record` is a released field")]
 pub struct SavedRun {
     pub id: String,
+    /// The current branch; `None` if this version cannot read the entry, or the run uses an extension.
+    pub record: Option<crate::scenario::Record>,
     /// The current branch; `None` if this version cannot read the entry.
-    pub record: Option<Record>,
+    pub(crate) run: Option<Run>,
     pub branches: usize,
     /// When it was last saved, in milliseconds since 1970, if that is known.
     pub(crate) saved_ms: Option<u64>,
@@ -125,11 +128,15 @@ pub(crate) fn delete(id: &str, outside: &mut dyn Outside) -> bool {
 /// The saved runs, most recent first.
 #[must_use]
 pub fn list(outside: &dyn Outside) -> Vec<SavedRun> {
-    let row = |Entry { id, run, .. }| SavedRun {
-        saved_ms: entries::saved_ms(&id, outside),
-        id,
-        record: run.as_ref().ok().and_then(Snapshot::record),
-        branches: run.as_ref().map_or(0, Snapshot::branch_count),
+    let row = |Entry { id, run: snapshot, .. }| {
+        let run = snapshot.as_ref().ok().and_then(Snapshot::run);
+        SavedRun {
+            saved_ms: entries::saved_ms(&id, outside),
+            id,
+            record: run.clone().and_then(|run| run.try_into().ok()),
+            run,
+            branches: snapshot.as_ref().map_or(0, Snapshot::branch_count),
+        }
     };
     Entries::read(outside).all.into_iter().filter(|entry| !is_blank(entry)).map(row).collect()
 }
@@ -148,5 +155,5 @@ pub fn backup(session: &Session) -> Vec<String> {
     if run.branch_count() > 1 && run.fits() {
         return vec![run.to_file()];
     }
-    session.save_branches().iter().map(|branch| to_json(&branch.record)).collect()
+    session.save_branches().iter().map(|branch| branch.run.to_json()).collect()
 }

@@ -2,7 +2,7 @@
 
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
-    Code, InputError, POSITION_MAX, Record, command_to_wire, into_command, read_json, v1, validate_command,
+    Code, InputError, POSITION_MAX, Run, action_from_wire, action_to_wire, read_json, v1, validate_action,
 };
 use crate::session::{BRANCHES_MAX, Fork, SavedBranch, Session};
 use serde::de::IgnoredAny;
@@ -34,7 +34,7 @@ struct StoredFork {
     from: u32,
     step: u64,
     at_us: u64,
-    command: v1::Command,
+    command: v1::CurrentCommand,
 }
 
 fn invalid(code: Code, why: &str) -> LinkError {
@@ -42,14 +42,14 @@ fn invalid(code: Code, why: &str) -> LinkError {
 }
 
 impl StoredBranch {
-    fn encode(SavedBranch { id, name, fork, length, record }: SavedBranch) -> Self {
+    fn encode(SavedBranch { id, name, fork, length, run }: SavedBranch) -> Self {
         let fork = fork.map(|Fork { from, step, at_us, command }| StoredFork {
             from,
             step,
             at_us,
-            command: command_to_wire(command),
+            command: action_to_wire(command),
         });
-        Self { id, name, fork, length, link: link::encode(&record) }
+        Self { id, name, fork, length, link: run.to_link() }
     }
 
     fn decode(&self) -> Result<SavedBranch, LinkError> {
@@ -57,16 +57,16 @@ impl StoredBranch {
         if last_id > BRANCH_ID_MAX || self.length > POSITION_MAX {
             return Err(invalid(Code::Range, "a branch id or length is too large"));
         }
-        let record = link::decode(&self.link)?.ok_or(LinkError::Damaged)?;
+        let record = Run::from_link(&self.link)?.ok_or(LinkError::Damaged)?;
         let fork = match self.fork {
             Some(StoredFork { from, step, at_us, ref command }) => {
-                let command = into_command(command)?;
-                validate_command("fork.command", &command, record.replicas)?;
+                let command = action_from_wire(command)?;
+                validate_action("fork.command", &command, record.replicas)?;
                 Some(Fork { from, step, at_us, command })
             }
             None => None,
         };
-        Ok(SavedBranch { id: self.id, name: self.name.clone(), fork, length: self.length, record })
+        Ok(SavedBranch { id: self.id, name: self.name.clone(), fork, length: self.length, run: record })
     }
 }
 
@@ -98,9 +98,9 @@ impl Snapshot {
         self.raftwerk_branches.first().map_or("", |branch| &branch.link)
     }
 
-    /// The record of the current branch, if it is readable.
-    pub(super) fn record(&self) -> Option<Record> {
-        link::decode(self.link()).ok()?
+    /// The run of the current branch, if it is readable.
+    pub(super) fn run(&self) -> Option<Run> {
+        Run::from_link(self.link()).ok()?
     }
 
     pub(super) const fn branch_count(&self) -> usize {
@@ -115,8 +115,8 @@ impl Snapshot {
     /// Whether this is the default cluster, with any seed, before its first step.
     pub(super) fn is_blank(&self) -> bool {
         matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
-            && self.record().is_some_and(|record| {
-                let default = Record { seed: record.seed, ..Record::newcomer() }.into_new_run();
+            && self.run().is_some_and(|record| {
+                let default = Run { seed: record.seed, ..Run::newcomer() }.into_new_run();
                 record.position == 0 && default == record.rewound().into_new_run()
             })
     }
@@ -124,7 +124,7 @@ impl Snapshot {
     /// Whether the two differ at most in the moment shown and in how far they have been played.
     pub(super) fn has_same_edits(&self, other: &Self) -> bool {
         let edits = |snapshot: &Self| {
-            let rewind = |branch: SavedBranch| SavedBranch { length: 0, record: branch.record.rewound(), ..branch };
+            let rewind = |branch: SavedBranch| SavedBranch { length: 0, run: branch.run.rewound(), ..branch };
             let mut branches: Vec<_> = snapshot.branches().ok()?.into_iter().map(rewind).collect();
             branches.sort_by_key(|branch| branch.id);
             Some(branches)
@@ -137,7 +137,7 @@ impl Snapshot {
         if !(1..=BRANCHES_MAX).contains(&self.branch_count()) {
             return Err(invalid(Code::Range, &format!("expected 1 to {BRANCHES_MAX} branches")));
         }
-        let settings = |branch: &SavedBranch| branch.record.at_start(branch.record.seed);
+        let settings = |branch: &SavedBranch| branch.run.at_start(branch.run.seed);
         let mut branches: Vec<SavedBranch> = Vec::new();
         for stored in &self.raftwerk_branches {
             let branch = stored.decode()?;

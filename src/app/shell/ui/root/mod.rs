@@ -429,7 +429,7 @@ impl Root {
         self.timeline = self.page.timeline().unwrap_or_default();
         let Some(session) = self.page.session() else { return };
         let lesson = self.page.school.course().map(|course| course.title().to_owned());
-        let title = lesson.unwrap_or_else(|| plain(&session.settings().title, 80));
+        let title = lesson.unwrap_or_else(|| plain(&session.base().title, 80));
         document().set_title(&if title.is_empty() { PRODUCT.to_owned() } else { format!("{title} · {PRODUCT}") });
     }
 

@@ -26,7 +26,7 @@ use crate::app::shell::model::view_state::{Asks, LookMsg, Panel};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::ui::TimeLine;
 use crate::label;
-use crate::scenario::{link, plain};
+use crate::scenario::plain;
 use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -46,7 +46,7 @@ impl Root {
         let fragment = || match self.page.walkthrough() {
             Some(_) if !browser::fragment().is_empty() => Some(browser::fragment()),
             Some(walkthrough) => walkthrough.link().ok(),
-            None => self.page.session().map(|session| link::encode(&session.record())),
+            None => self.page.session().map(|session| session.run().to_link()),
         };
         let lesson = self.page.school.lesson().map(|course| (course.name(), course.start()));
         html! {
@@ -166,7 +166,7 @@ impl Root {
         let [link, _] = links::links(session, &browser::address(), &Asks::default());
         html! {
             <section class="sheet">
-                <p><b>{ plain(&session.settings().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>
+                <p><b>{ plain(&session.base().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>
                 <Table table={table.clone()} />
                 { legend(&table) }
                 <p class="note">{ &link }{ local_note(&link) }</p>

@@ -12,10 +12,14 @@
 //! Holds always: a plan that waits comes after every command on record.
 
 use super::cluster::Sim;
+mod cached;
+mod released;
+
+use super::action::Action;
 use super::command::{Command, CommandError, Placed, Plan};
-use super::settings::SimSettings;
 use super::trace::{Mark, Marked, TraceEvent, What};
 use crate::executor::in_order;
+use cached::Cached;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -34,13 +38,13 @@ pub struct History {
     spacing: u64,
     /// The run one step before the end of the last seek, for whoever wants to see what that step changed.
     before: Option<Arc<Sim>>,
-    commands: Vec<Placed>,
+    commands: Cached<Vec<Placed<Action>>, Placed>,
     /// How many of the commands have been carried out.
     done: usize,
     /// Rising by time.
-    plans: VecDeque<Plan>,
+    plans: Cached<VecDeque<Plan<Action>>, Plan>,
     /// Plans that could not be carried out when their time came, and after which step that was.
-    missed: Vec<(u64, Plan, CommandError)>,
+    missed: Vec<(u64, Plan<Action>, CommandError)>,
     /// The furthest position reached since the last command, and when that was, in global microseconds.
     end: u64,
     end_us: u64,
@@ -52,23 +56,22 @@ pub struct History {
 }
 
 /// Why the cluster would refuse a plan that is due, if it would.
-fn refusal(sim: &Sim, plan: &Plan) -> Option<CommandError> {
+fn refusal(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
     sim.check(plan.at_us.max(sim.now_us()), &plan.command).err()
 }
 
 impl History {
-    /// A run at its start, with commands that will be carried out when their positions are reached.
+    /// The history of a new cluster, with actions that are performed when their positions are reached.
     #[must_use]
-    pub fn new(settings: SimSettings, commands: Vec<Placed>, plans: Vec<Plan>) -> Self {
-        let now = Sim::new(settings);
+    pub fn starting_from(now: Sim, commands: Vec<Placed<Action>>, plans: Vec<Plan<Action>>) -> Self {
         Self {
             checkpoints: vec![Arc::new(now.clone())],
             spacing: SPACING,
             before: None,
             now,
-            commands,
+            commands: commands.into(),
             done: 0,
-            plans: in_order(plans, |plan| [plan.at_us, 0, 0]).into(),
+            plans: VecDeque::from(in_order(plans, |plan| [plan.at_us, 0, 0])).into(),
             missed: Vec::new(),
             end: 0,
             end_us: 0,
@@ -84,29 +87,29 @@ impl History {
         &self.now
     }
 
-    /// The commands, carried out or still to come.
+    /// The actions, performed or still to come.
     #[must_use]
-    pub fn commands(&self) -> &[Placed] {
+    pub fn actions(&self) -> &[Placed<Action>] {
         &self.commands
     }
 
-    /// What waits for its time, rising by it.
+    /// The scheduled actions, ordered by time.
     #[must_use]
-    pub fn plans(&self) -> &[Plan] {
+    pub fn scheduled(&self) -> &[Plan<Action>] {
         // It is filled from lists and emptied from its front, so it never wraps.
         let (all, wrapped) = self.plans.as_slices();
         debug_assert!(wrapped.is_empty(), "the plans lie in one piece");
         all
     }
 
-    /// Plans that could not be carried out when their time came, up to here, and why.
-    pub fn missed(&self) -> impl Iterator<Item = (Plan, CommandError)> {
+    /// The scheduled actions that the cluster has refused so far, and why.
+    pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         let here = self.now.steps();
         self.missed.iter().filter(move |&&(step, ..)| step <= here).map(|&(_, plan, why)| (plan, why))
     }
 
     /// The first waiting plans that are due by `at_us` and that the next step will skip, and why.
-    pub fn about_to_miss(&self, at_us: u64) -> impl Iterator<Item = (Plan, CommandError)> {
+    pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         let is_free = self.done == self.commands.len();
         let due = self.plans.iter().take_while(move |plan| is_free && plan.at_us <= at_us);
         due.map_while(|plan| Some((*plan, refusal(&self.now, plan)?)))
@@ -117,17 +120,19 @@ impl History {
     /// A replay runs plans of the last command's instant after that command. A plan that was skipped just before the command
     /// and would succeed after it is therefore omitted.
     #[must_use]
-    pub fn all_plans(&self) -> Vec<Plan> {
+    pub fn all_scheduled(&self) -> Vec<Plan<Action>> {
         let mut missed = self.missed.clone();
         if let Some(last) = self.commands.last() {
-            let is_tied = |&(step, plan, _): &(u64, Plan, CommandError)| step <= last.step && plan.at_us >= last.at_us;
+            let is_tied =
+                |&(step, plan, _): &(u64, Plan<Action>, CommandError)| step <= last.step && plan.at_us >= last.at_us;
             if missed.iter().any(is_tied) {
                 self.visit(last.step + 1, last.step + 1, |after, _| {
                     missed.retain(|it| !is_tied(it) || refusal(after, &it.1).is_some());
                 });
             }
         }
-        let mut plans: Vec<Plan> = missed.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
+        let mut plans: Vec<Plan<Action>> =
+            missed.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
         plans.sort_by_key(|plan| plan.at_us);
         plans
     }
@@ -150,9 +155,9 @@ impl History {
         self.end_us
     }
 
-    /// The command that comes next, if it comes here.
+    /// The recorded action at this position, if there is one.
     #[must_use]
-    pub fn next_command(&self) -> Option<Placed> {
+    pub fn next_action(&self) -> Option<Placed<Action>> {
         let here = (self.now.steps(), self.now.tasks_into());
         self.commands.get(self.done).copied().filter(|placed| (placed.step, placed.tasks) == here)
     }
@@ -165,7 +170,7 @@ impl History {
 
     /// The plan that is the next step, if any. Plans that will be skipped do not count.
     #[must_use]
-    pub fn next_plan(&self) -> Option<Plan> {
+    pub fn next_scheduled(&self) -> Option<Plan<Action>> {
         if self.plans.is_empty() || self.done < self.commands.len() || self.now.tasks_into() > 0 {
             return None;
         }
@@ -185,7 +190,7 @@ impl History {
         if self.is_unscripted() {
             return self.now.next_due_us();
         }
-        match (self.next_command(), self.next_plan()) {
+        match (self.next_action(), self.next_scheduled()) {
             (Some(placed), _) => placed.at_us,
             (None, Some(plan)) => plan.at_us.max(self.now.now_us()),
             (None, None) => self.now.next_due_us(),
@@ -213,15 +218,16 @@ impl History {
         self.missed.extend(due.map_while(|plan| {
             Some((sim.steps(), Plan { at_us: plan.at_us.max(sim.now_us()), ..*plan }, refusal(sim, plan)?))
         }));
-        self.plans.drain(first..first + self.missed.len() - known);
+        let skipped = self.missed.len() - known;
+        self.plans.drain(first..first + skipped);
     }
 
     /// Moves the plan that is the next step, if any, to the recorded commands.
     fn record_due_plan(&mut self) {
         self.skip_refused_plans();
-        if let Some(plan) = self.next_plan() {
+        if let Some(plan) = self.next_scheduled() {
             self.plans.pop_front();
-            let placed = Placed::by_hand(self.now.steps(), plan.at_us.max(self.now.now_us()), plan.command);
+            let placed = Placed::manual(self.now.steps(), plan.at_us.max(self.now.now_us()), plan.command);
             self.commands.push(Placed { is_planned: true, ..placed });
         }
     }
@@ -241,17 +247,17 @@ impl History {
                 // The step had fewer tasks than the command says.
                 return Err(CommandError::NoSuchEvent);
             }
-            if self.next_command().is_some() {
+            if self.next_action().is_some() {
                 return Ok(true);
             }
         }
         if !self.plans.is_empty() {
             self.record_due_plan();
         }
-        match self.next_command() {
+        match self.next_action() {
             Some(placed) => {
                 let so_far = self.open_marks();
-                self.now.apply(placed)?;
+                self.now.perform(placed)?;
                 self.commands[self.done].check = Some(self.now.check_byte());
                 self.done += 1;
                 if self.now.steps() > self.marked {
@@ -273,7 +279,7 @@ impl History {
     /// # Errors
     /// As with [`step`](Self::step).
     pub fn step_task(&mut self) -> Result<bool, CommandError> {
-        if self.next_command().is_some() || self.next_plan().is_some() {
+        if self.next_action().is_some() || self.next_scheduled().is_some() {
             return self.step();
         }
         self.skip_refused_plans();
@@ -315,21 +321,21 @@ impl History {
         let planned = self.commands.drain(self.done..).filter(|placed| placed.is_planned);
         let executed = planned.map(|placed| (placed.step, Plan { at_us: placed.at_us, command: placed.command }));
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
-        let mut all: Vec<(u64, Plan)> = skipped.chain(executed).chain(waiting).collect();
+        let mut all: Vec<(u64, Plan<Action>)> = skipped.chain(executed).chain(waiting).collect();
         // Plans of one instant keep their order.
         all.sort_by_key(|&(step, plan)| (plan.at_us, step));
-        self.plans = all.into_iter().map(|(_, plan)| plan).collect();
+        *self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
-    /// Lets a command come at a time, not before the present, and forgets the commands that were to come by hand.
-    pub fn plan(&mut self, plan: Plan) {
+    /// Schedules an action, not before the present, and forgets the later manual actions.
+    pub fn schedule(&mut self, plan: Plan<Action>) {
         self.forget_ahead();
         self.plans.push_back(plan);
         self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
     }
 
-    /// Takes back what waits for its time.
-    pub fn unplan(&mut self, plan: Plan) {
+    /// Cancels a scheduled action.
+    pub fn unschedule(&mut self, plan: Plan<Action>) {
         if let Some(place) = self.plans.iter().position(|&known| known == plan) {
             self.plans.remove(place);
         }
@@ -355,17 +361,17 @@ impl History {
         self.cut(self.now.steps());
     }
 
-    /// Carries out a new command here and forgets the commands that were to come.
+    /// Performs a new action here, and forgets the later ones.
     ///
     /// # Errors
     /// [`CommandError`] if it cannot be carried out; then nothing is forgotten.
-    pub fn act(&mut self, placed: Placed) -> Result<(), CommandError> {
+    pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let placed = Placed { step: self.now.steps(), tasks: self.now.tasks_into(), ..placed };
         let so_far = self.open_marks();
         self.now.check(placed.at_us, &placed.command)?;
         self.forget_future();
         self.skip_refused(0, placed.at_us);
-        self.now.apply(placed)?;
+        self.now.perform(placed)?;
         self.commands.push(Placed { check: Some(self.now.check_byte()), ..placed });
         self.done += 1;
         self.cut(placed.step);
@@ -408,7 +414,7 @@ impl History {
         }
         while self.now.steps() == step && self.now.tasks_into() < tasks {
             self.skip_refused_plans();
-            if self.next_command().is_some() || self.next_plan().is_some() || !self.now.step_task() {
+            if self.next_action().is_some() || self.next_scheduled().is_some() || !self.now.step_task() {
                 break;
             }
         }
@@ -429,7 +435,7 @@ impl History {
             before: None,
             commands: self.commands.clone(),
             done: self.commands.partition_point(|placed| placed.step < start.steps()),
-            plans: VecDeque::new(),
+            plans: VecDeque::new().into(),
             missed: Vec::new(),
             end: self.end,
             end_us: self.end_us,
@@ -470,9 +476,14 @@ impl History {
             What::Failed(..) | What::Ended(_) | What::Command(_) => false,
             _ => true,
         };
-        if !self.now.last_step().iter().all(is_routine) || !self.now.violations().is_empty() {
+        if !self.now.last_step().iter().all(is_routine) || !self.now.violations().is_empty() || self.is_extended_fault()
+        {
             self.add_marks(step);
         }
+    }
+
+    fn is_extended_fault(&self) -> bool {
+        self.now.last_trace().action().is_some_and(|action| action.is_fault())
     }
 
     #[inline(never)]
@@ -514,6 +525,9 @@ impl History {
                 _ => continue,
             };
             marks.push(Mark { step, at_us: event.at_us, replica, what });
+        }
+        if let Some(action) = self.now.last_trace().action().filter(Action::is_fault) {
+            marks.push(Mark { step, at_us: self.now.now_us(), replica: action.place(), what: Marked::Fault });
         }
         marks
     }

@@ -1,10 +1,10 @@
-//! The record of a run.
+//! A run as data.
 
 use crate::executor::in_order;
 use crate::raft::classic::{ClassicSettings, Revision};
 use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
-use crate::sim::{Command, LinkConditions, Placed, Plan};
+use crate::sim::{Action, Command, Extensions, LinkConditions, Placed, Plan};
 
 /// How a replica starts, where it does not start empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,9 +33,10 @@ pub struct Chapter {
     pub right: Option<u8>,
 }
 
-/// All that is needed to have the same run again.
+/// Everything that determines a run, and the moment at which it opens. It succeeds [`Record`](super::Record).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Record {
+#[non_exhaustive]
+pub struct Run {
     /// What the run is called; may be empty.
     pub title: String,
     /// How many replicas.
@@ -50,12 +51,14 @@ pub struct Record {
     pub client: ClientSettings,
     /// The protocol.
     pub protocol: ProtocolSettings,
+    /// The settings that version 1.2 does not have.
+    pub extensions: Extensions,
     /// How each replica starts; empty when all start empty.
     pub starts: Vec<Start>,
-    /// What was done, in order.
-    pub commands: Vec<Placed>,
-    /// What is still to be done at a time, rising by it.
-    pub plans: Vec<Plan>,
+    /// The actions, in order.
+    pub commands: Vec<Placed<Action>>,
+    /// The scheduled actions, ordered by time.
+    pub plans: Vec<Plan<Action>>,
     /// Places with something to say about them, rising by position.
     pub chapters: Vec<Chapter>,
     /// The position to look at, in steps.
@@ -68,7 +71,13 @@ pub struct Record {
     pub digest: Option<u32>,
 }
 
-impl Record {
+impl Run {
+    /// A cluster at its start, with the default links and executors.
+    #[must_use]
+    pub fn new(protocol: ProtocolSettings, replicas: u8, seed: u64) -> Self {
+        Self { replicas, seed, protocol, ..Self::default() }
+    }
+
     /// The same cluster at its start, with nothing done yet, and with another seed.
     #[must_use]
     pub fn at_start(&self, seed: u64) -> Self {
@@ -113,9 +122,11 @@ impl Record {
     /// no other run.
     pub(super) fn can_lose_entries(&self) -> bool {
         let planned = self.plans.iter().map(|plan| plan.command);
-        let mut commands = self.commands.iter().map(|placed| placed.command).chain(planned);
+        let mut actions = self.commands.iter().map(|placed| placed.command).chain(planned);
         !self.protocol.switched_off().is_empty()
-            || commands.any(|command| {
+            || self.extensions != Extensions::default()
+            || actions.any(|action| {
+                let Some(command) = action.as_command() else { return true };
                 matches!(
                     command,
                     Command::Restart { is_wiped: true, .. }
@@ -154,7 +165,7 @@ impl Record {
         self
     }
 
-    /// What somebody sees who brings no link: a first election of the paper's Raft, slow enough to be watched.
+    /// The run of a visitor without a link: a first election of the paper's Raft, slow enough to follow.
     /// `scenarios/newcomer.json` is the same.
     #[must_use]
     pub fn newcomer() -> Self {
@@ -170,7 +181,7 @@ impl Record {
         }
     }
 
-    /// Five replicas of a protocol at their beginning, with nothing special about them.
+    /// Five nodes of a protocol at their start, with the default settings.
     #[must_use]
     pub fn of(family: Family) -> Self {
         Self {
@@ -181,6 +192,7 @@ impl Record {
             links: LinkConditions::default(),
             client: ClientSettings::default(),
             protocol: ProtocolSettings::of(family),
+            extensions: Extensions::default(),
             starts: Vec::new(),
             commands: Vec::new(),
             plans: Vec::new(),
@@ -193,9 +205,9 @@ impl Record {
     }
 }
 
-impl Record {
-    /// The same cluster, seed, links and clients at the start of a run under a protocol, with the same faults at the same
-    /// times: what was done, as far as it can be said of any run, waits for its time.
+impl Run {
+    /// The same cluster at its start under a protocol. Each action that [suits any run](Action::suits_any_run) is scheduled
+    /// for its time.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
         let done = self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
@@ -214,15 +226,15 @@ impl Record {
         .rewound()
     }
 
-    /// The record with the moment at its start, and nothing chosen there.
+    /// The same run, opening at its start.
     #[must_use]
     pub fn rewound(self) -> Self {
         Self { position: 0, tasks: 0, playhead_us: 0, digest: None, ..self }
     }
 }
 
-impl Default for Record {
-    /// One of KRaft.
+impl Default for Run {
+    /// A KRaft cluster.
     fn default() -> Self {
         Self::of(Family::KRaft)
     }

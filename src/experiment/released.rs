@@ -1,0 +1,38 @@
+//! The released calls that cannot carry extensions.
+
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "these are the released calls"
+)]
+
+use super::design::{Design, Preset, Setting};
+use super::study::Study;
+use crate::scenario::{InputError, Record};
+
+impl Study {
+    /// See [`of`](Self::of).
+    ///
+    /// # Errors
+    /// [`InputError`] if the design exceeds a limit, or a setting describes no valid cluster.
+    pub fn new(base: &Record, design: Design) -> Result<Self, InputError> {
+        Self::of(&base.clone().into(), design)
+    }
+
+    /// See [`trial_run`](Self::trial_run).
+    ///
+    /// # Errors
+    /// [`InputError`] if there is no such trial, or it uses an extension.
+    pub fn run(&self, setting: usize, number: u32) -> Result<Record, InputError> {
+        self.trial_run(setting, number)?.try_into()
+    }
+}
+
+impl Preset {
+    /// See [`defaults_for`](Self::defaults_for).
+    #[must_use]
+    pub fn effective_defaults(self, base: &Record) -> Setting {
+        self.defaults_for(&base.clone().into())
+    }
+}

@@ -1,0 +1,99 @@
+//! The released calls that cannot carry extensions.
+
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    clippy::disallowed_fields,
+    reason = "these are the released calls"
+)]
+
+use super::all::{All, Bounds};
+use super::found::Found;
+use super::play::FoundRun;
+use super::random::RandomRun;
+use super::search::Hunt;
+use super::shrink::{Shrink, without_action};
+use crate::scenario::Record;
+
+impl RandomRun {
+    /// A run at its start, in which two clients write continuously.
+    ///
+    /// # Panics
+    /// If `record` was not validated.
+    #[must_use]
+    pub fn new(record: Record) -> Self {
+        Self::starting_from(record.into())
+    }
+
+    /// The run so far.
+    #[must_use]
+    pub fn record(&self) -> Record {
+        Record::without_extensions(self.run())
+    }
+
+    /// Runs this many events, or until a safety property is violated.
+    pub fn go(&mut self, events: u64) -> Option<Found> {
+        Found::of(self.advance(events)?)
+    }
+}
+
+impl Hunt {
+    /// See [`search`](Self::search). A run that uses an extension is not returned.
+    ///
+    /// # Panics
+    /// If the cluster was not validated.
+    pub fn go(&mut self, events: u64) -> Option<Found> {
+        Found::of(self.search(events)?)
+    }
+}
+
+impl All {
+    /// See [`of`](Self::of).
+    ///
+    /// # Panics
+    /// If `record` was not validated.
+    #[must_use]
+    pub fn new(record: Record, bounds: Bounds) -> Self {
+        Self::of(record.into(), bounds)
+    }
+
+    /// See [`explore`](Self::explore). A run that uses an extension is not returned.
+    pub fn deepen(&mut self) -> Option<Found> {
+        Found::of(self.explore()?)
+    }
+}
+
+impl Shrink {
+    /// See [`of`](Self::of).
+    ///
+    /// # Panics
+    /// If the run of `found` cannot be opened.
+    #[must_use]
+    pub fn new(found: Found) -> Self {
+        Self::of(found.into())
+    }
+
+    /// The [smallest run](Self::smallest) without its extensions.
+    #[must_use]
+    pub const fn least(&self) -> &Found {
+        &self.released
+    }
+}
+
+/// See [`FoundRun::shrunk`].
+///
+/// # Panics
+/// If the run of `found` cannot be opened.
+#[must_use]
+pub fn shrink(found: Found) -> Found {
+    FoundRun::from(found).shrunk().without_extensions()
+}
+
+/// The same run without one of its commands, until the same time.
+///
+/// # Panics
+/// If the run cannot be opened.
+#[must_use]
+pub fn without(record: &Record, act: usize) -> Record {
+    Record::without_extensions(without_action(&record.clone().into(), act))
+}

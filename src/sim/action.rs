@@ -1,0 +1,93 @@
+//! The entries of a history. [`Command`] is released and cannot gain variants, so new actions are added here.
+
+use super::command::{Command, Placed, Plan};
+use crate::raft::ReplicaId;
+
+/// Something that a user does to a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Action {
+    /// An action of version 1.2.
+    Command(Command),
+    /// Syncs a node's disk, and sets its [sync interval](super::DiskSettings::sync_interval_us) from now on.
+    SetSyncInterval { replica: ReplicaId, interval_us: u32 },
+}
+
+impl From<Command> for Action {
+    fn from(command: Command) -> Self {
+        Self::Command(command)
+    }
+}
+
+impl Action {
+    /// The command; `None` for an action that version 1.2 does not have.
+    #[must_use]
+    pub const fn as_command(&self) -> Option<Command> {
+        match *self {
+            Self::Command(command) => Some(command),
+            _ => None,
+        }
+    }
+
+    /// The node that it acts on; see [`Command::place`].
+    #[must_use]
+    pub const fn place(&self) -> ReplicaId {
+        match *self {
+            Self::Command(command) => command.place(),
+            Self::SetSyncInterval { replica, .. } => replica,
+        }
+    }
+
+    /// Whether it injects or repairs a fault.
+    #[must_use]
+    pub const fn is_fault(&self) -> bool {
+        match self {
+            Self::Command(command) => command.is_fault(),
+            Self::SetSyncInterval { .. } => true,
+        }
+    }
+
+    /// Whether it means the same under either protocol, because it names no message, timer, task or role.
+    #[must_use]
+    pub const fn suits_any_run(&self) -> bool {
+        match self {
+            Self::Command(command) => command.suits_any_run(),
+            Self::SetSyncInterval { .. } => true,
+        }
+    }
+}
+
+impl From<Placed> for Placed<Action> {
+    fn from(Placed { step, tasks, at_us, command, is_planned, check }: Placed) -> Self {
+        Self { step, tasks, at_us, command: command.into(), is_planned, check }
+    }
+}
+
+impl Placed<Action> {
+    /// An action that the user takes between two steps.
+    #[must_use]
+    pub const fn manual(step: u64, at_us: u64, command: Action) -> Self {
+        Self { step, tasks: 0, at_us, command, is_planned: false, check: None }
+    }
+
+    /// See [`Action::as_command`].
+    #[must_use]
+    pub fn as_command(&self) -> Option<Placed> {
+        let Self { step, tasks, at_us, command, is_planned, check } = *self;
+        Some(Placed { step, tasks, at_us, command: command.as_command()?, is_planned, check })
+    }
+}
+
+impl From<Plan> for Plan<Action> {
+    fn from(Plan { at_us, command }: Plan) -> Self {
+        Self { at_us, command: command.into() }
+    }
+}
+
+impl Plan<Action> {
+    /// See [`Action::as_command`].
+    #[must_use]
+    pub fn as_command(&self) -> Option<Plan> {
+        Some(Plan { at_us: self.at_us, command: self.command.as_command()? })
+    }
+}

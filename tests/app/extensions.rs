@@ -1,0 +1,101 @@
+//! The page keeps and describes the extensions of a run.
+
+use crate::storage::tab::{Origin, Tab};
+use crate::unsynced::{commit, crash, elected, lost_write, set_interval, wait};
+use raftwerk::lesson::walkthrough::Step;
+use raftwerk::page::look::LookMsg;
+use raftwerk::page::{FuturesMsg, Msg, store};
+use raftwerk::raft::Family;
+use raftwerk::scenario::Run;
+use raftwerk::session::Session;
+use raftwerk::setup::{Table, evaluate};
+use raftwerk::view::narration::narration;
+use raftwerk::view::protocol::mirror::Mirror;
+use raftwerk::view::protocol::narration::last_event;
+use raftwerk::view::{Sieve, events, export, needs, say};
+
+fn branches(session: &Session) -> Vec<Run> {
+    session.branches().iter().map(|it| session.beside(it.id).as_ref().unwrap_or(session).run()).collect()
+}
+
+#[test]
+fn r12_a_saved_run_keeps_its_extensions_in_every_branch() {
+    for family in Family::ALL {
+        let mut tab = Tab::at(&Origin::default(), &lost_write(family).run().to_link());
+        let session = tab.page.runs.session_mut().unwrap();
+        session.seek(20);
+        session.perform(set_interval(2, 77)).unwrap();
+        tab.send(Msg::Futures(FuturesMsg::Name(1, "short".into())));
+        let expected = branches(tab.session());
+        assert_eq!((expected.len(), expected[1].commands.last().unwrap().command), (2, set_interval(2, 77)));
+        tab.reload();
+        assert_eq!(branches(tab.session()), expected);
+
+        let backup = store::export(&tab.saved()[0].id, &tab.browser).unwrap();
+        assert!(backup.contains("set_sync_interval"), "the branch began with that action");
+        let mut other = Tab::new(&Origin::default());
+        other.paste(&backup);
+        other.settle();
+        assert_eq!(branches(other.session()), expected);
+        other.paste(&expected[0].to_json());
+        assert_eq!(other.session().run(), expected[0]);
+    }
+}
+
+#[test]
+fn r12_the_other_protocol_a_state_table_and_a_walkthrough_keep_the_setting() {
+    for family in Family::ALL {
+        let session = lost_write(family);
+        assert_eq!(Step::at(&session).open().unwrap().digests(), session.digests());
+        let table = Table::at_moment(&elected(family, 5_000));
+        assert_eq!(evaluate(&table).run.unwrap().extensions.disk.sync_interval_us, 5_000);
+        let mut tab = Tab::at(&Origin::default(), &session.run().to_link());
+        tab.send(Msg::SwitchProtocol(family.other()));
+        let base = tab.session().base();
+        assert_eq!((base.protocol.family(), &base.extensions), (family.other(), &session.base().extensions));
+    }
+}
+
+#[test]
+fn r12_an_action_and_a_note_are_described_wherever_steps_are() {
+    for (family, entries) in [(Family::Classic, "2 entries"), (Family::KRaft, "2 records")] {
+        let mut session = elected(family, 0);
+        let time = say::language().time(session.playhead_us());
+        session.perform(set_interval(1, 60_000_000)).unwrap();
+        let action = session.position();
+        commit(&mut session, 2);
+        session.act(crash(1)).unwrap();
+        let note = session.position();
+        wait(&mut session, 500_000);
+        for (step, expected) in [
+            (action, "Node 2 now acknowledges writes at once, and syncs its disk only every 60.000 s.".to_owned()),
+            (note, format!("Node 2 loses what it wrote after its last sync at {time}, including {entries}.")),
+        ] {
+            session.seek(step);
+            let listed = events(&session, &Sieve { kind: 6, ..Sieve::default() }, 1, 0).remove(0).text;
+            let exported = export::lines(&session, step, step).remove(0).text;
+            let shown = [narration(&session, true).full, last_event(&session)].map(|it| say::plain(&session, &it));
+            for text in shown.into_iter().chain([listed, exported]) {
+                assert!(text.ends_with(&expected), "{text}");
+            }
+        }
+        assert!(export::mermaid(&session, action, action).contains("Note over n2: Node 2 now acknowledges"));
+        assert!(needs(&session).iter().any(|need| need.act.starts_with("Node 2 now acknowledges")));
+    }
+}
+
+#[test]
+fn the_protocol_view_follows_a_run_with_extensions_in_both_executor_modes() {
+    for family in Family::ALL {
+        let mut session = lost_write(family);
+        let mut tab = Tab::at(&Origin::default(), &session.run().to_link());
+        tab.send(Msg::Look(LookMsg::Closer));
+        let mut mirror = Mirror::new(&session);
+        for step in 0..=session.position() {
+            session.seek(step);
+            assert!(!mirror.compare(&session).unwrap().has_diverged, "{family:?}, step {step}");
+            tab.page.runs.session_mut().unwrap().seek(step);
+            assert!(tab.page.panels(40.0).is_some());
+        }
+    }
+}

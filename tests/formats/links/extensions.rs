@@ -1,0 +1,83 @@
+//! Links and files of runs that use extensions. `tests/golden/extensions.txt` has the format of `links.txt`.
+
+use crate::unsynced::{elected, lost_write, set_interval};
+use raftwerk::raft::Family;
+use raftwerk::scenario::link::{self, LinkError};
+use raftwerk::scenario::{Code, Run, command_from_json, from_json, v1};
+use raftwerk::session::Session;
+use raftwerk::sim::Plan;
+use serde_json::json;
+
+const LIST: &str = "tests/golden/extensions.txt";
+
+fn line(name: &str, session: &Session) -> String {
+    let digests = session.digests();
+    format!("{name} {} {:016x} {:016x} {:016x}", session.run().to_link(), digests.state, digests.protocol, digests.run)
+}
+
+/// The golden runs, each with its line.
+pub fn golden() -> Vec<(String, Run)> {
+    let open = |line: &str| (line.to_owned(), Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap());
+    std::fs::read_to_string(LIST).unwrap().lines().map(open).collect()
+}
+
+#[test]
+fn golden_links_give_the_same_runs_and_the_same_links() {
+    let mut text = std::fs::read_to_string(LIST).unwrap();
+    for (name, family) in [("lost-write-classic", Family::Classic), ("lost-write-kraft", Family::KRaft)] {
+        if !text.contains(name) {
+            assert!(raftwerk_course::files::is_updating(), "`cargo xtask fix` adds {name}");
+            text += &(line(name, &lost_write(family)) + "\n");
+            std::fs::write(LIST, &text).unwrap();
+        }
+    }
+    for (expected, run) in golden() {
+        assert_eq!(Run::from_json(&run.to_json()).as_ref(), Ok(&run));
+        let session = Session::from_run(run).unwrap();
+        assert_eq!(line(expected.split(' ').next().unwrap(), &session), expected);
+    }
+}
+
+#[test]
+fn r12_the_released_decoders_reject_each_kind_of_extension() {
+    for family in Family::ALL {
+        let (setting, mut action, mut scheduled) = (elected(family, 1), elected(family, 0), elected(family, 0));
+        action.perform(set_interval(0, 1)).unwrap();
+        scheduled.schedule(Plan { at_us: 60_000_000, command: set_interval(0, 1) }).unwrap();
+        for (session, path) in [(setting, "disk"), (action, "commands[1].command"), (scheduled, "plans[0].command")] {
+            let run = session.run();
+            assert_eq!(Run::from_link(&run.to_link()), Ok(Some(run.clone())));
+            let error = from_json(&run.to_json()).unwrap_err();
+            assert_eq!((error.code, error.path.as_str()), (Code::Version, path));
+            assert_eq!(link::decode(&run.to_link()), Err(LinkError::Invalid(error)));
+            assert!(serde_json::from_str::<v1::Scenario>(&run.to_json()).is_err());
+        }
+    }
+    let action = json!({ "set_sync_interval": { "replica": 1, "interval_us": 1 } }).to_string();
+    assert_eq!(command_from_json(&action).unwrap_err().code, Code::Version);
+}
+
+#[test]
+fn a_record_that_lacks_an_extension_does_not_pass_for_the_run() {
+    for family in Family::ALL {
+        for session in [elected(family, 1), lost_write(family)] {
+            assert!(!Session::open(session.record()).is_ok_and(|opened| opened.difference().is_none()));
+        }
+    }
+}
+
+#[test]
+fn an_invalid_extension_names_its_field() {
+    let plan = |replica, interval_us| json!([{ "at_us": "1", "command": { "set_sync_interval": { "replica": replica, "interval_us": interval_us } } }]);
+    for (field, value, path) in [
+        ("disk", json!({ "sync_interval_us": 3_600_000_001_u32 }), "disk.sync_interval_us"),
+        ("disk", json!({ "sync_interval_us": -1 }), "disk.sync_interval_us"),
+        ("disk", json!({ "sync_ms": 1 }), "disk.sync_ms"),
+        ("plans", plan(1, 3_600_000_001_u32), "plans[0].command.interval_us"),
+        ("plans", plan(6, 1), "plans[0].command.replica"),
+        ("plans", plan(0, 1), "plans[0].command.replica"),
+    ] {
+        let file = json!({ "format": 1, "protocol": { "kraft": {} }, field: value });
+        assert_eq!(Run::from_json(&file.to_string()).unwrap_err().path, path);
+    }
+}

@@ -56,3 +56,14 @@ test("the lesson search finds a variable of the paper", async (t) => {
   await page.getByRole("link", { name: /Why must a vote be persisted/ }).waitFor();
   assert.equal(await page.getByRole("link", { name: /How is a leader elected/ }).count(), 0);
 });
+
+test("R13 a counterexample is in the language of the page", async (t) => {
+  const page = await visit(t);
+  await switchToChinese(page);
+  await button(page, "菜单").click();
+  await button(page, /^如果/).click();
+  await page.getByRole("combobox").first().selectOption({ label: "投票时只比较日志长度" });
+  await button(page, "查看结果").click();
+  await page.locator(".needs li").first().waitFor({ timeout: 90_000 });
+  assert.doesNotMatch(await page.locator("main").textContent(), /\b(the|node|violated)\b/i);
+});

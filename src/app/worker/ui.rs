@@ -1,6 +1,8 @@
 //! The entry point of the worker, which `www/hunter.js` calls.
 
+use super::model::protocol::Task;
 use super::model::work::work;
+use crate::app::common::view::wording::speak;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
@@ -10,7 +12,8 @@ use wasm_bindgen::prelude::*;
 /// If the task is invalid.
 pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
     let invalid = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
-    let task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
+    let task: Task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
+    speak(&task.language);
     work(&task, &mut |it| {
         let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&it).unwrap_or_default().into());
     })

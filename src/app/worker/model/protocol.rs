@@ -1,6 +1,7 @@
 //! The page sends the worker one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the
 //! worker.
 
+use crate::app::common::view::wording::language;
 use crate::app::find_violation::view::Need;
 use crate::experiment::{Design, Trial};
 use crate::scenario::Run;
@@ -13,6 +14,9 @@ pub struct Task {
     /// The current run, as the fragment of a link.
     pub(super) run: String,
     pub(super) job: Job,
+    /// The code of the language of the sentences in the reports.
+    #[serde(default)]
+    pub(crate) language: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,7 +42,7 @@ pub(crate) enum Job {
 
 impl Task {
     pub(crate) fn new(run: &Run, job: Job) -> Self {
-        Self { run: run.to_link(), job }
+        Self { run: run.to_link(), job, language: language().code().to_owned() }
     }
 
     pub(crate) fn to_json(&self) -> String {

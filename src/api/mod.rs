@@ -348,12 +348,11 @@ impl Simulation {
         let mut said = None;
         if (1..=self.0.length()).contains(&step) {
             self.0.visit_traces(step, step, &mut |_, trace| {
-                let explanation = explain_step(trace, false);
                 let sentence = wording::describe(&self.0, trace, false);
                 said = Some(Said {
                     text: wording::plain(&self.0, &sentence),
                     reference: sentence.reference,
-                    rule: language().rule(&explanation),
+                    rule: wording::rule(&self.0, trace),
                     notes: notes(&self.0, trace),
                 });
             });
@@ -497,8 +496,10 @@ impl Simulation {
         let mut kinds = Vec::new();
         self.0.visit_traces(first, last, &mut |_, trace| kinds.push((export::step_kind(trace), notes(&self.0, trace))));
         let lines = export::lines(&self.0, first, last);
+        // A run with changed rules starts with a notice, which is not a step.
         lines
             .into_iter()
+            .filter(|line| line.step > 0)
             .zip(kinds)
             .map(|(line, (kind, notes))| Line {
                 step: v1::Big(line.step),

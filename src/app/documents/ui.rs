@@ -11,8 +11,7 @@ use yew::prelude::*;
 
 /// A disabled button stays focusable, so that undoing the last step keeps the focus.
 fn button(text: String, msg: DocumentMsg, is_enabled: bool, on: &Callback<RootMsg>) -> Html {
-    let onclick =
-        is_enabled.then(|| on.reform(move |_: MouseEvent| RootMsg::Page(PageMsg::Document(msg.clone()))));
+    let onclick = is_enabled.then(|| on.reform(move |_: MouseEvent| RootMsg::Page(PageMsg::Document(msg.clone()))));
     html! { <button type="button" aria-disabled={(!is_enabled).then_some("true")} {onclick}>{ text }</button> }
 }
 

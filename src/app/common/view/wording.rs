@@ -105,6 +105,13 @@ pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
 }
 
+/// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has none.
+pub(crate) fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
+    let protocol = &session.base().protocol;
+    let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
+    language().rule(&explain_step(trace, false)).filter(|_| is_standard)
+}
+
 pub(crate) fn phrases(session: &Session) -> Phrases<'static> {
     Phrases(language(), words(session))
 }

@@ -3,7 +3,7 @@
 use super::brief::brief;
 use super::headline::{Summary, summary};
 use crate::app::common::view::wording;
-use crate::explain::{Change, change, explain_step};
+use crate::explain::{Change, change};
 use crate::session::Session;
 use crate::sim::{Marked, TraceEvent};
 use crate::text::Sentence;
@@ -58,7 +58,6 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
     let is_open = is_single && session.is_open();
-    let explanation = trace.map(|trace| explain_step(trace, is_open));
     let sentence = trace.map(|trace| wording::describe(session, trace, is_open));
     let brief = match last {
         _ if is_single => Sentence::default(),
@@ -66,8 +65,6 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),
     };
-    let protocol = &session.base().protocol;
-    let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
     Narration {
         headline: wording::with_quorums(session, headline),
         lesson,
@@ -75,6 +72,6 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
         is_at_break: broken == Some(session.position()),
         brief: wording::with_quorums(session, brief),
         full: sentence.unwrap_or_default(),
-        rule: explanation.filter(|_| is_standard).and_then(|explanation| language.rule(&explanation)),
+        rule: trace.and_then(|trace| wording::rule(session, trace)),
     }
 }

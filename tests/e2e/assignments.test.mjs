@@ -216,3 +216,11 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     await done();
   });
 }
+
+test("F10 a title may contain what looks like the start of a link", async () => {
+  for (const title of ["Homework #1. Elections", "#1.AAEBAQECyAEBAAEDrAID"]) {
+    const { page, done } = await start(`?title=${encodeURIComponent(title)}&assignment=${BOND.code}`);
+    await page.getByRole("heading", { name: title }).waitFor();
+    await done();
+  }
+});

@@ -24,7 +24,7 @@ editor-copy = Copy link to table
 editor-share = Share this table
 editor-link = Link to this table
 editor-return = Edit table
-editor-resumed = This is the table that you had open earlier. “Load current state” replaces it with the state of the run.
+editor-resumed = This is the table that you had open earlier. “Load current state” shows the state of the run, and keeps this table as a draft.
 editor-unsaved = The browser could not save this table. Copy the link to the table to keep your work.
 editor-draft-name = “{ $title }” ({ $count ->
         [one] 1 node

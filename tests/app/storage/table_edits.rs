@@ -113,7 +113,7 @@ fn typed_cells_follow_unnamed_lines_and_added_rows_stay() {
 
 #[test]
 fn replacing_the_table_is_one_step() {
-    let edits = [EditorMsg::Paste("1\n2".into()), EditorMsg::Clear, EditorMsg::LoadMoment, EditorMsg::LoadStart];
+    let edits = [EditorMsg::Paste("1\n2".into()), EditorMsg::Clear];
     for edit in edits {
         let mut tab = table(LOGS);
         let before = tab.editor().clone();
@@ -136,12 +136,23 @@ fn only_an_unedited_or_started_table_follows_the_run() {
     tab.show(Panel::Situation);
     assert_eq!(tab.editor(), &typed);
     tab.edit_table(EditorMsg::Start);
-    assert_eq!(tab.drafts("table"), []);
     tab.step(20);
     tab.show(Panel::Situation);
     assert_eq!(tab.editor().table, raftwerk::setup::Table::at_moment(tab.session()));
-    tab.undo();
-    assert_eq!(tab.editor(), &typed);
+}
+
+#[test]
+fn f12_loading_a_state_or_starting_a_run_keeps_the_draft() {
+    for edit in [EditorMsg::LoadMoment, EditorMsg::LoadStart, EditorMsg::Start] {
+        let mut tab = table(LOGS);
+        let (typed, drafts) = (tab.editor().clone(), tab.drafts("table"));
+        tab.edit_table(edit);
+        let mut later = Tab::new(&tab.browser.origin);
+        later.show(Panel::Situation);
+        assert_ne!(later.editor().table, typed.table);
+        later.document(DocumentMsg::Open(drafts[0].0));
+        assert_eq!(later.editor(), &typed);
+    }
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! Applies edits to the state table. An edited or received table stays in the editor until a run is started from it or
-//! the user replaces it.
+//! the user opens another one.
 
 use super::cells;
 use super::draft::{Editor, EditorMsg};
@@ -91,21 +91,21 @@ impl Page {
             EditorMsg::Set(table) => self.change_sheet(|sheet| sheet.set_table(table), outside),
             EditorMsg::Paste(text) => self.paste_logs(text, outside),
             EditorMsg::Settings(form) => self.change_sheet(|sheet| sheet.set_settings(form), outside),
-            EditorMsg::LoadMoment => self.replace_sheet(Sheet::at_moment(session), outside),
-            EditorMsg::LoadStart => self.replace_sheet(Sheet::new(Table::at_start(session)), outside),
+            EditorMsg::LoadMoment => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),
+            EditorMsg::LoadStart => self.switch_table(Target::Content(Sheet::new(Table::at_start(session))), outside),
             EditorMsg::Clear => self.replace_sheet(Sheet::new(Table::empty(&editor.table.settings())), outside),
             EditorMsg::Start => return self.start_from_table(outside),
         }
         self.show_sheet(outside);
     }
 
-    /// The saved run takes the place of the draft. The typed table is one undo step away.
+    /// The table stays among the drafts, and the editor follows the new run.
     fn start_from_table(&mut self, outside: &mut dyn Outside) {
         let editor = self.editor.as_ref().filter(|editor| editor.settings.error.is_none());
         let Some(run) = editor.and_then(|editor| editor.outcome.run.clone()) else { return };
         self.begin_run(run, outside);
         if let Some(current) = self.session().filter(|_| self.runs.warning().is_none()).map(Sheet::at_moment) {
-            self.replace_sheet(current, outside);
+            self.switch_table(Target::Content(current), outside);
         }
         self.look.is_close = true;
         if self.protocol.pane == Pane::Next && self.session().is_some_and(|run| run.leader().is_none()) {

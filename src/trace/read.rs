@@ -79,6 +79,10 @@ impl Importer {
                 Unwrapped::Line(text) => self.add_line(start, &Line { text, ..line }, start == first)?,
                 Unwrapped::Batch(entries) => self.add_batch(start, entries)?,
                 Unwrapped::Incomplete => record_start = Some(start),
+                Unwrapped::Invalid(error) => {
+                    let line = self.line + 1 - first;
+                    return Err(FileProblem::Unreadable(format!("the export in line {line} is invalid JSON {error}")));
+                }
             }
             Limit::Lines.check(self.line as usize)?;
             Limit::Bytes.check(self.bytes + lines.bytes)?;

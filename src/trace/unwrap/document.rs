@@ -23,7 +23,9 @@ impl Document {
         self.lines.push(line.to_owned());
         self.bytes += line.len() + 1;
         let is_last = matches!(line.trim_end(), "]" | "}");
-        if let Some(records) = is_last.then(|| of_export(&self.lines.concat())).flatten() {
+        if let Some(records) = is_last.then(|| of_export(&self.lines.concat())).flatten()
+            && !matches!(records, Unwrapped::Invalid(_))
+        {
             *self = Self::default();
             return Some(records);
         }

@@ -14,6 +14,8 @@ pub(in crate::trace) enum Unwrapped<'a> {
     Batch(Vec<String>),
     /// The start of a record that continues in the next line.
     Incomplete,
+    /// An export of several records that is not valid JSON, with the error.
+    Invalid(String),
 }
 
 /// Fields that hold nothing but a program's line.
@@ -140,7 +142,10 @@ pub(super) fn of_export(line: &str) -> Option<Unwrapped<'static>> {
     }
     // An array may have one record per line.
     let text = line.trim_end().trim_end_matches(',');
-    let value: Value = FIELD.is_match(line).then(|| serde_json::from_str(text).ok()).flatten()?;
+    let value: Value = match FIELD.is_match(line).then(|| serde_json::from_str(text))? {
+        Ok(value) => value,
+        Err(error) => return has_several_records(text).then(|| Unwrapped::Invalid(describe(&error))),
+    };
     let hit = |hit: &Value, raw| open(hit.get("_source").unwrap_or(hit), raw);
     if let Some(streams) = value["data"]["result"].as_array() {
         return Some(Unwrapped::Batch(streams.iter().filter_map(of_stream).flatten().collect()));
@@ -149,6 +154,17 @@ pub(super) fn of_export(line: &str) -> Option<Unwrapped<'static>> {
         Some(hits) => hits.iter().map(|it| hit(it, None)).collect::<Option<_>>().map(Unwrapped::Batch),
         None => hit(&value, value.get("_source").is_none().then_some(line)).map(|line| Unwrapped::Line(line.into())),
     }
+}
+
+/// Whether a text is an array or a search response. Read as one line, all but one of its records would be lost.
+fn has_several_records(text: &str) -> bool {
+    static EXPORT: Expression = Expression::new(r#"^\[\s*\{\s*".*\}\s*,?\s*\{\s*"|^\{.*"(?:hits|values)": ?\["#);
+    EXPORT.is_match(text)
+}
+
+fn describe(error: &serde_json::Error) -> String {
+    let text = error.to_string();
+    format!("at column {}: {}", error.column(), text.rsplit_once(" at line ").map_or(&*text, |(cause, _)| cause))
 }
 
 /// The lines of one stream in a response of Loki's API.

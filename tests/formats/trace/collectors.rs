@@ -184,3 +184,20 @@ fn traces_and_patterns_see_their_own_fields() {
     let csv = [("", "time,node,message\n1,a,leads 2\n2,b,leads 2\n")];
     assert_eq!(fault_lines(&try_import(&csv, "{time},{node},leads {term} => leader").expect("a log")), [3]);
 }
+
+#[test]
+fn l29_an_export_on_one_line_with_an_invalid_record_is_refused_with_its_position() {
+    let array = case("L29-one-invalid-record.json");
+    let repaired = array.replace(r#""n2" "message""#, r#""n2","message""#);
+    assert_eq!(text(&repaired).understood, 5);
+    let response = format!("\n{{\"hits\":{{\"hits\":{}}}}}", array.trim());
+    let column = array.find(r#" "message""#).unwrap() + 2;
+    for (export, expected) in [
+        (array.as_str(), format!("line 1 is invalid JSON at column {column}: expected `,` or `}}`")),
+        (&response, format!("line 2 is invalid JSON at column {}:", column + 16)),
+        (&repaired[..300], "line 1 is invalid JSON at column 300: EOF".to_owned()),
+    ] {
+        let error = try_import(&[("export.json", export)], "").unwrap_err().to_string();
+        assert!(error.starts_with("export.json: ") && error.contains(&expected), "{error}");
+    }
+}

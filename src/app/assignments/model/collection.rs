@@ -4,7 +4,7 @@
 //! time.
 
 use super::assignment::{Assignment, problem};
-use super::scan::scan;
+use super::scan::{mails_without_result, scan};
 use super::student_id::StudentId;
 use super::submission::{Submission, Unreadable, id_in};
 use crate::app::common::model::environment::Outside;
@@ -142,6 +142,8 @@ impl Collection {
             found += finds.len();
             if finds.is_empty() && !name.is_empty() {
                 finds.push((0, if text.is_some() { NO_RESULT } else { UNREADABLE }.to_owned()));
+            } else if let Some(text) = text.as_deref().filter(|_| !finds.is_empty()) {
+                finds.extend(mails_without_result(text, &finds).into_iter().map(|line| (line, NO_RESULT.to_owned())));
             }
             let name = plain(name, NAME_MAX);
             received.extend(finds.into_iter().map(|(line, symbols)| (name.clone(), line, symbols)));

@@ -164,3 +164,33 @@ fn a_spreadsheet_gets_ids_as_string_constants() {
     ];
     assert_eq!(Table { columns: vec!["id".into(), "File a;=1".into()], rows }.to_csv(), expected.join("\r\n"));
 }
+
+#[test]
+fn f13_a_result_is_read_through_each_layer_of_a_mail_or_an_export() {
+    use base64::Engine;
+    let result = solved(small(), "ann").encode();
+    let (start, end) = result.split_at(result.len() / 2);
+    let base64 = base64::engine::general_purpose::STANDARD.encode(&result);
+    for (text, line) in [
+        (format!("Subject: x\r\nContent-Transfer-Encoding:base64\r\n\r\n{base64}\r\n"), 2),
+        (format!("<p>Dear=\r\n all: {start}<w=\r\nbr>{end}</p>"), 2),
+        (format!("Subject: =?utf-8?q?{start}?=\r\n =?UTF-8?Q?{end}?=\r\n"), 1),
+        (format!(r#"{{"text":"{start}\u003cbr\u003e\u00a0{end}"}}"#), 1),
+    ] {
+        let storage = &mut Storage::default();
+        let mut collection = Collection::open(small(), storage);
+        assert_eq!(paste(&mut collection, &text, storage), Ok(1), "{text}");
+        assert_eq!((collection.entries[0].status, collection.entries[0].received.1), (Status::Counted, line), "{text}");
+    }
+}
+
+#[test]
+fn f13_each_mail_without_a_result_is_listed() {
+    let mail = |body: &str| format!("From a@example.org Mon Jan  5 10:00:00 2026\nSubject: Homework\n\n{body}\n\n");
+    let bodies = ["See the attachment.", &solved(small(), "ann").encode(), "From me too\nwith thanks"];
+    let storage = &mut Storage::default();
+    let mut collection = Collection::open(small(), storage);
+    assert_eq!(collection.add(&[("inbox.mbox".to_owned(), Some(bodies.map(mail).concat()))], storage), Ok(1));
+    let listed: Vec<_> = collection.entries.iter().map(|entry| (entry.status, entry.received.1)).collect();
+    assert_eq!(listed, [(Status::Counted, 9), (Status::NoResult, 1), (Status::NoResult, 11)]);
+}

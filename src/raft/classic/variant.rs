@@ -10,9 +10,11 @@ use crate::raft::checks::ProtocolRule;
 #[non_exhaustive]
 pub enum Impact {
     Safe,
-    /// It is safe, but delays or prevents progress.
+    /// It is safe, but delays progress.
     Slower,
     Unsafe,
+    /// It is safe, but a cluster can stay without a leader forever.
+    NoProgress,
 }
 
 /// The numbers of nodes that elect a leader and that commit an entry, in place of majorities.
@@ -83,11 +85,11 @@ variants! {
     PersistentCommit = "persistent_commit", Safe, replaces RESTART;
     LongestLogWins = "longest_log_wins", Unsafe, replaces UP_TO_DATE;
     LastTermOnly = "last_term_only", Unsafe, replaces UP_TO_DATE;
-    StrictlyNewerLog = "strictly_newer_log", Slower, replaces UP_TO_DATE;
+    StrictlyNewerLog = "strictly_newer_log", NoProgress, replaces UP_TO_DATE;
     ResetOnAnyVoteRequest = "reset_on_any_vote_request", Slower, extends GRANT_VOTE;
     NoResetOnVote = "no_reset_on_vote", Slower, replaces GRANT_VOTE;
     ResetOnHigherTerm = "reset_on_higher_term", Slower, replaces HIGHER_TERM;
-    KeepVoteAcrossTerms = "keep_vote_across_terms", Slower, replaces HIGHER_TERM;
+    KeepVoteAcrossTerms = "keep_vote_across_terms", NoProgress, replaces HIGHER_TERM;
     ClearVoteOnAppend = "clear_vote_on_append", Unsafe, replaces FOLLOW_LEADER;
     CommitToLogEnd = "commit_to_log_end", Unsafe, replaces FOLLOWER_COMMIT;
     CommitBeforeCheck = "commit_before_check", Unsafe, extends FOLLOWER_COMMIT;

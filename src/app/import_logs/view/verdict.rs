@@ -91,7 +91,8 @@ impl Proof {
         let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
         let counterexample = changed_rule(finding.code, finding.after_restart);
-        let counterexample = counterexample.and_then(|name| Some((name, counterexample::stored(name)?.run.to_link())));
+        let counterexample = counterexample
+            .and_then(|name| Some((name, counterexample::stored(crate::raft::Family::PAPER, name)?.run.to_link())));
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
     }
 }
@@ -109,7 +110,7 @@ mod tests {
         let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
         assert_eq!(changes.len(), 12);
         for change in changes {
-            let link = counterexample::stored(change).expect(change).run.to_link();
+            let link = counterexample::stored(crate::raft::Family::PAPER, change).expect(change).run.to_link();
             let run = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
             assert!(run.base().protocol.changes().contains(&change) && !run.sim().violations().is_empty(), "{change}");
         }

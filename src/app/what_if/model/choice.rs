@@ -1,11 +1,12 @@
 //! The change that the user asks about, and what is known about it.
 
+use crate::app::new_cluster::model::keeps;
 use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
 use crate::hunt::{Hunt, Wanted};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
 use crate::scenario::{InputError, Run};
 
-/// The number of events that are searched when the answer is known in advance, and when it is not.
+/// The number of events that are searched usually, and for unsafe quorum sizes, which have no stored counterexample.
 const CONFIRMING_EVENTS: u64 = 2_000_000;
 const SEARCHING_EVENTS: u64 = 20_000_000;
 
@@ -34,12 +35,19 @@ impl Choice {
         if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
     }
 
-    /// Its impact, if an argument establishes that it is safe.
-    pub fn argued_impact(self) -> Option<Impact> {
+    /// Its impact, which an argument or a stored counterexample establishes.
+    pub fn impact(self) -> Impact {
         match self.variant() {
-            Some(variant) => Some(variant.impact()).filter(|&impact| impact != Impact::Unsafe),
-            None => (self.name == QUORUM && self.quorum.intersects(self.nodes)).then_some(Impact::Safe),
+            Some(variant) => variant.impact(),
+            None if self.name == QUORUM && self.quorum.intersects(self.nodes) => Impact::Safe,
+            None if self.name == QUORUM || keeps(self.name).is_some() => Impact::Unsafe,
+            None => Impact::Slower,
         }
+    }
+
+    /// Whether an experiment can show its effect. No preset reaches the rules that can be disabled safely.
+    pub fn has_comparison(self) -> bool {
+        self.impact() != Impact::Unsafe && (self.name == QUORUM || self.variant().is_some())
     }
 
     /// A cluster with this change, in addition to those that it has.
@@ -64,14 +72,8 @@ impl Choice {
         } else {
             Hunt::new(Wanted { family: Some(family), off: Some(self.name.to_owned()), ..Wanted::default() }, 0)
         };
-        Ok((
-            hunt,
-            if self.argued_impact().is_some() || self.variant().is_some() {
-                CONFIRMING_EVENTS
-            } else {
-                SEARCHING_EVENTS
-            },
-        ))
+        let needs_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
+        Ok((hunt, if needs_search { SEARCHING_EVENTS } else { CONFIRMING_EVENTS }))
     }
 
     /// An experiment that compares the change with the standard rules where it matters, and the quantity to look at.

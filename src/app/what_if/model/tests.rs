@@ -1,10 +1,13 @@
 use super::choice::Choice;
 use super::form::{Form, Row};
+use crate::app::what_if::view::counterexample::stored;
+use crate::app::what_if::view::wording::argument;
 use crate::app::worker::model::protocol::{self, Job, Task};
 use crate::app::worker::model::work::work;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
-use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
+use crate::raft::{Family, Impact, ProtocolSettings, QUORUM, Quorum, Variant};
 use crate::scenario::Run;
+use crate::session::Session;
 
 #[test]
 fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
@@ -37,14 +40,14 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
             let found = hunt.search(if is_safe { 100_000 } else { limit });
             let shrunk = found.clone().filter(|_| election == 2).map(|it| it.shrunk().run.replicas);
             assert!(shrunk.is_none_or(|it| it == nodes), "{choice:?}");
-            assert_eq!((choice.argued_impact().is_some(), found.is_none()), (is_safe, is_safe), "{choice:?}");
+            assert_eq!((choice.impact() == Impact::Safe, found.is_none()), (is_safe, is_safe), "{choice:?}");
         }
     }
 }
 
 #[test]
 fn each_slower_variant_shows_its_harm_in_its_experiment() {
-    for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Slower) {
+    for variant in Variant::ALL.iter().filter(|it| matches!(it.impact(), Impact::Slower | Impact::NoProgress)) {
         let (mut design, measure) = Choice { name: variant.name(), ..Choice::default() }.comparison();
         design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
         let mut report = Report::new(Study::of(&Run::of(Family::PAPER).into_new_run(), design).unwrap());
@@ -55,6 +58,7 @@ fn each_slower_variant_shows_its_harm_in_its_experiment() {
         };
         let means: Vec<f64> = report.settings().map(mean).collect();
         assert!(means[1] > 1.1 * means[0], "{variant:?}: {means:?}");
+        assert_eq!(means[1].is_infinite(), variant.impact() == Impact::NoProgress, "{variant:?}: {means:?}");
     }
 }
 
@@ -71,4 +75,25 @@ fn the_form_reads_ranges_as_people_type_them_and_names_a_bad_field() {
     assert_eq!(design("1.5").unwrap_err().path, "settings[1].election_timeout_ms");
     let figure = Form::default().with_preset(Preset::Figure16);
     assert_eq!(figure.design().unwrap().settings, Preset::Figure16.settings());
+}
+
+#[test]
+fn c10_every_listed_change_has_a_counterexample_that_can_be_shrunk_or_else_an_argument() {
+    for family in Family::ALL {
+        for name in ProtocolSettings::possible_changes(family) {
+            let (choice, found) = (Choice { name, ..Choice::default() }, stored(family, name));
+            assert_eq!(found.is_some(), choice.impact() == Impact::Unsafe, "{family:?} {name}");
+            match found {
+                Some(found) => {
+                    let session = Session::from_run(found.shrunk().run).unwrap();
+                    assert_eq!(
+                        (session.base().protocol.family(), session.sim().violations().is_empty()),
+                        (family, false)
+                    );
+                    assert!(session.base().protocol.changes().contains(&name), "{family:?} {name}");
+                }
+                None => assert!(argument(name).contains(' '), "{name}"),
+            }
+        }
+    }
 }

@@ -119,6 +119,9 @@ impl Page {
     /// Without a counterexample, an experiment shows what the change costs.
     fn compare_with_standard(&mut self, outside: &mut dyn Outside) {
         let Some(current) = self.runs.session().map(|session| session.base().protocol.family()) else { return };
+        if !self.what_if.choice.has_comparison() {
+            return;
+        }
         let (design, measure) = self.what_if.choice.comparison();
         let base = Run::of(self.what_if.choice.family(current)).into_new_run();
         let shown = std::mem::replace(&mut self.what_if.tab, Tab::Rule);

@@ -24,6 +24,7 @@ fn impact_name(impact: Impact) -> String {
     match impact {
         Impact::Safe => label!("what-if-safe"),
         Impact::Slower => label!("what-if-slower"),
+        Impact::NoProgress => label!("what-if-no-progress"),
         _ => label!("what-if-unsafe"),
     }
 }
@@ -59,27 +60,28 @@ fn quorum_fields(choice: Choice, send: &Callback<WhatIfMsg>) -> Html {
 fn safety_argument(choice: Choice) -> String {
     let Choice { nodes, quorum, name } = choice;
     if name == QUORUM {
-        label!("what-if-quorums-intersect", nodes = nodes, election = quorum.election, commit = quorum.commit)
+        let message = if quorum.intersects(nodes) { "what-if-quorums-intersect" } else { "what-if-quorums-disjoint" };
+        label!(message, nodes = nodes, election = quorum.election, commit = quorum.commit)
     } else {
         argument(name)
     }
 }
 
 fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
-    let heading = |impact: Option<Impact>| {
+    let heading = |impact: Impact| {
         let guess = state.guess.map(|guess| label!("what-if-your-guess", guess = impact_name(guess)));
-        html! { <><h2 class="verdict">{ impact.map_or_else(|| label!("what-if-undecided"), impact_name) }</h2><p class="note">{ guess }</p></> }
+        html! { <><h2 class="verdict">{ impact_name(impact) }</h2><p class="note">{ guess }</p></> }
     };
     match &state.finding {
         None => Html::default(),
         Some(Finding::Counterexample(catch)) => {
-            html! { <>{ heading(Some(Impact::Unsafe)) }{ found(catch, state.activity != Activity::Searching, on_open) }</> }
+            html! { <>{ heading(Impact::Unsafe) }{ found(catch, state.activity != Activity::Searching, on_open) }</> }
         }
         Some(Finding::Nothing { events, runs }) => html! {
             <>
                 if state.is_search_complete {
-                    { heading(state.choice.argued_impact()) }
-                    <p>{ if state.choice.argued_impact().is_some() { safety_argument(state.choice) } else { label!("what-if-no-argument") } }</p>
+                    { heading(state.choice.impact()) }
+                    <p>{ safety_argument(state.choice) }</p>
                 }
                 <p class="note" aria-live="off">
                     { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = format!("{:.1}", *events as f64 / 1e6), runs = *runs) } }
@@ -140,7 +142,7 @@ pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
                 }
                 <fieldset class="field">
                     <legend>{ label!("what-if-guess") }</legend>
-                    <div class="pick">{ for [Impact::Safe, Impact::Slower, Impact::Unsafe].map(guess) }</div>
+                    <div class="pick">{ for [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe].map(guess) }</div>
                 </fieldset>
                 <p class="do"><button class="solid" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button></p>
                 { run_buttons(context, send, &on_open) }

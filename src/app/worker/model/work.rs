@@ -59,7 +59,7 @@ fn search(hunt: &mut Hunt, limit: u64, report: &mut dyn FnMut(Report)) -> Option
 fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
     let (mut hunt, limit) = choice.search(family)?;
     // Some violations need a schedule that random faults almost never produce.
-    let stored = || choice.variant().and_then(|_| counterexample::stored(choice.name));
+    let stored = || counterexample::stored(choice.family(family), choice.name);
     match search(&mut hunt, limit, report).or_else(stored) {
         Some(found) => shrink(found, report),
         None => report(Report::NotFound { events: hunt.events(), runs: hunt.runs() }),

@@ -1,4 +1,4 @@
-//! The state machine behind a replica, and what it is told (spec 5.6; the paper's lastApplied).
+//! The state machine behind a replica, and what it is told (spec 3.6; the paper's lastApplied).
 //!
 //! A listener is fed every committed record once, in order, and keeps a small map of keys to values; a wrong commit so
 //! shows as a different map. It is told who leads at most twice an epoch: that nobody is known, then who. The leader

@@ -1,7 +1,7 @@
 //! The replicated log.
 //!
 //! The unit of appending, reading and truncating is the *batch*: consecutive entries of one epoch that were appended
-//! together (spec 5.1). Batches live in segments of at most [`SEGMENT_ENTRIES`] entries that are shared by `Arc`, and older
+//! together (spec 3.1). Batches live in segments of at most [`SEGMENT_ENTRIES`] entries that are shared by `Arc`, and older
 //! segments in groups that are shared too: a clone of a long log copies a short list of pointers, and the first append to a
 //! clone copies at most the last segment. A run keeps a thousand such clones. Offsets
 //! count from 0; the *end offset* is one past the last entry. A log may *start* later, when what was before is known to be
@@ -370,7 +370,7 @@ impl Log {
         Some(Records { base: offset, entries: entries[..entries.len().min(most.into())].into() })
     }
 
-    /// The largest epoch of the log that is not above `epoch`, and where it ends (spec 5.2).
+    /// The largest epoch of the log that is not above `epoch`, and where it ends (spec 3.2).
     #[must_use]
     #[inline]
     pub fn end_offset_for_epoch(&self, epoch: u32) -> EpochEnd {
@@ -385,7 +385,7 @@ impl Log {
         EpochEnd { epoch: self.epochs[above - 1].0, end_offset }
     }
 
-    /// `None` if a log that ends at (`offset`, `epoch`) is a prefix of this one, else where to look next (spec 5.2).
+    /// `None` if a log that ends at (`offset`, `epoch`) is a prefix of this one, else where to look next (spec 3.2).
     #[must_use]
     #[inline]
     pub fn diverges(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
@@ -396,7 +396,7 @@ impl Log {
         (known.epoch != epoch || known.end_offset < offset).then_some(known)
     }
 
-    /// Where to truncate to after an answer that said `known` (spec 5.3).
+    /// Where to truncate to after an answer that said `known` (spec 3.3).
     #[must_use]
     #[inline]
     pub fn truncation_point(&self, known: EpochEnd) -> u64 {

@@ -252,7 +252,7 @@ pub enum AppendError {
     Full,
 }
 
-/// Why the voters were not changed. KRaft answers some of these with the same code (spec 4.6).
+/// Why the voters were not changed. KRaft answers some of these with the same code (spec 2.6).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeError {

@@ -1,4 +1,4 @@
-//! What clients have appended at a leader and what waits to be written (spec 5.6).
+//! What clients have appended at a leader and what waits to be written (spec 3.6).
 //!
 //! The records of one call share a batch; calls share one too while it has room. The first append after a drain starts
 //! the linger timer, and when it ends everything is drained. A batch that is complete does not wait for it.

@@ -10,7 +10,7 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::AppendError;
 
 impl KRaftReplica {
-    /// Takes records of a client (spec 5.6, `prepareAppend` and `schedulePreparedAppend` in one); gives the last one's offset.
+    /// Takes records of a client (spec 3.6, `prepareAppend` and `schedulePreparedAppend` in one); gives the last one's offset.
     pub(super) fn prepare_append(
         &mut self,
         epoch: u32,
@@ -91,7 +91,7 @@ impl KRaftReplica {
         {
             (own.end_offset, own.directory) = (Some(end_offset), directory);
         }
-        // Before the flush, as in Kafka (spec 4.4).
+        // Before the flush, as in Kafka (spec 2.4).
         self.update_high_watermark(cx);
         self.flushed = self.log.end_offset();
         self.complete_parked(cx);

@@ -1,4 +1,4 @@
-//! Snapshots: written, sent to a follower that lacks older records, and loaded there (spec 4.5 and 5.5).
+//! Snapshots: written, sent to a follower that lacks older records, and loaded there (spec 2.5 and 3.5).
 //!
 //! A replica keeps its newest snapshot and, unless it was asked by hand to forget all it can, the one before, where its log then
 //! begins; so a follower that is only a little behind still gets records.
@@ -7,8 +7,10 @@ use super::message::{Answer, Body, ErrorCode};
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica};
 use super::rulebook;
+use super::settings::Behaviour;
 use super::snapshot::{Download, PIECE, Snapshot};
 use super::state::Role;
+use super::voter_set::Membership;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
@@ -47,10 +49,17 @@ impl KRaftReplica {
         Ok(end_offset)
     }
 
-    /// The snapshot that a follower needs whose log ends at (`offset`, `epoch`), if it needs one (spec 4.4 and 5.2).
+    /// The snapshot to offer to a follower whose log ends at (`offset`, `epoch`), if it needs one (spec 2.4 and 3.2).
     pub(super) fn needed_snapshot(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
-        let (first, latest) = (self.snapshots.first()?.id, self.snapshots.last()?.id);
+        let (mut first, latest) = (self.snapshots.first()?.id, self.snapshots.last()?.id);
         let start = self.log.start().end_offset;
+        // The bootstrap checkpoint is the oldest snapshot until the log start advances.
+        if start == 0
+            && self.behaviour >= Behaviour::V4
+            && self.membership.as_ref().is_some_and(Membership::has_bootstrap_checkpoint)
+        {
+            first = EpochEnd { epoch: 0, end_offset: 0 };
+        }
         let is_before = offset < start || (offset == start && epoch != first.epoch) || epoch < first.epoch;
         let is_in_log = check!(
             rulebook::IN_LOG,
@@ -90,8 +99,8 @@ impl KRaftReplica {
         if found.is_ok() {
             applied!(rulebook::SERVE_SNAPSHOT, ["endOffset" = id.end_offset], ["position" = position]);
             cx.note(Note::SnapshotServed { to: from, end_offset: id.end_offset });
-            // It counts as a sign of life, and says nothing of how far the follower is.
-            self.note_contact(from, directory, cx);
+            // The request counts for check-quorum, but acknowledges no records.
+            self.record_contact(from, directory, cx);
         }
         let answer = self.answer(found.as_ref().err().copied().unwrap_or(ErrorCode::None));
         Body::FetchSnapshotResponse { answer, position, snapshot: found.ok() }
@@ -173,7 +182,7 @@ impl KRaftReplica {
         self.listener.load(id.end_offset, &snapshot.map, &[]);
         if let Some(membership) = &mut self.membership {
             membership.load(snapshot.voters.as_ref());
-            self.go_by_latest_voters(cx);
+            self.use_latest_voters(cx);
         }
         self.snapshots = vec![snapshot];
         cx.notify();

@@ -1,16 +1,17 @@
-//! Changes of the voters: AddRaftVoter, RemoveRaftVoter, UpdateRaftVoter, and the step to kraft.version 1 (KIP-853; spec 4.6).
+//! The leader's handling of AddRaftVoter, RemoveRaftVoter, UpdateRaftVoter and the upgrade to kraft.version 1 (KIP-853;
+//! spec 2.6).
 //!
-//! A leader works on one change at a time. It writes a record, which counts as soon as it stands in a log, and answers when a
-//! majority of the *new* voters holds it. If that takes too long the answer is that it timed out, but the record stays.
+//! A leader handles one change at a time. The record takes effect when it is appended, and the leader responds once a
+//! majority of the *new* voters has it. If the request times out first, the record stays in the log.
 
-use super::message::{Address, Answer, Body, Change, ChangeKind, ErrorCode, KRaftMessage};
+use super::message::{Address, Body, Change, ChangeKind, ErrorCode, KRaftMessage};
 use super::note::Note;
 use super::pending::{Pending, Stage};
-use super::replica::{Cx, KRaftReplica, UPDATE_VOTER, VOTER_CHANGE};
+use super::replica::{Cx, KRaftReplica, VOTER_CHANGE};
 use super::rulebook;
 use super::settings::Behaviour;
 use super::state::Role;
-use super::voter_set::{Membership, VoterInfo};
+use super::voter_set::{Membership, SUPPORTED_VERSION, VoterInfo};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{ProtocolRule, applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -18,8 +19,6 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::{ChangeError, RequestError};
 use crate::raft::voters::Voters;
 
-/// The highest kraft.version of these replicas.
-const SUPPORTED: u8 = 1;
 /// How long ago a new voter may have last fetched, at most.
 const CAUGHT_UP_US: u64 = 3_600_000 * MICROS_PER_MILLI;
 
@@ -87,7 +86,7 @@ impl KRaftReplica {
         if let Some(membership) = &mut self.membership
             && membership.read(&self.log, from)
         {
-            self.go_by_latest_voters(cx);
+            self.use_latest_voters(cx);
         }
     }
 
@@ -96,11 +95,11 @@ impl KRaftReplica {
         if let Some(membership) = &mut self.membership
             && membership.truncate(end)
         {
-            self.go_by_latest_voters(cx);
+            self.use_latest_voters(cx);
         }
     }
 
-    pub(super) fn go_by_latest_voters(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn use_latest_voters(&mut self, cx: &mut Cx<'_>) {
         let Some(membership) = &self.membership else { return };
         let voters = membership.latest().ids();
         if voters != self.voters.all() {
@@ -110,6 +109,7 @@ impl KRaftReplica {
             cx.note(Note::VotersChanged { added, removed });
             self.update_check_quorum(cx);
         }
+        self.select_disks();
     }
 
     /// The records with which a leader's epoch begins.
@@ -139,7 +139,7 @@ impl KRaftReplica {
         self.prepare_control(&[Payload::Voters { members, changed, directory, listeners }])
     }
 
-    /// Whether only a leader may answer a request, and this one may not (spec 4.0).
+    /// Whether only a leader may answer a request, and this one may not (spec 2.1).
     pub(super) fn check_leader_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<(), ErrorCode> {
         if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
             cx.note(Note::Fenced { from, epoch: u32::try_from(epoch).unwrap_or(0) });
@@ -179,15 +179,16 @@ impl KRaftReplica {
         Some(Body::ChangeResponse { kind, answer: self.answer(error) })
     }
 
-    /// The same, asked by hand: the leader looks up the directory id.
+    /// Handles a user's request to add or remove a voter. The leader looks up the directory id.
     pub(super) fn change_voter(
         &mut self,
         voter: ReplicaId,
         is_added: bool,
         cx: &mut Cx<'_>,
     ) -> Result<(), RequestError> {
-        self.check_leading(self.signed_epoch());
-        let Role::Leader { followers, .. } = &self.role else { return Err(ChangeError::NotLeader.into()) };
+        if !self.check_leading(self.signed_epoch()) {
+            return Err(ChangeError::NotLeader.into());
+        }
         if self.is_shutting_down() {
             return Err(ChangeError::ShuttingDown.into());
         }
@@ -198,9 +199,9 @@ impl KRaftReplica {
             return Err(ChangeError::DoesNotFlush.into());
         }
         let change = if is_added {
-            // A node that never fetched has no directory id here, and is told that it has not caught up.
-            let known = followers.get(voter).map_or(0, |follower| follower.directory);
-            Change::Add { voter, directory: known.max(1), has_listener: true, acks_when_committed: true }
+            // A node that has not fetched has no known directory id, and is rejected because it has not caught up.
+            let directory = self.newest_directory(voter).max(1);
+            Change::Add { voter, directory, has_listener: true, acks_when_committed: true }
         } else {
             let info = self.membership.as_ref().and_then(|membership| membership.latest().get(voter));
             Change::Remove { voter, directory: info.map_or(1, |info| info.directory.max(1)) }
@@ -209,7 +210,7 @@ impl KRaftReplica {
         Ok(())
     }
 
-    /// Checks a change, in Kafka's order, and begins to work on it. True: it is answered at once.
+    /// Validates a change in Kafka's order and starts it. Returns true if the leader can respond immediately.
     fn begin_change(
         &mut self,
         asked_by: Option<(ReplicaId, u32)>,
@@ -237,8 +238,12 @@ impl KRaftReplica {
         {
             let voters = self.voters.all();
             check!(rulebook::KNOWN_VOTER, voters.contains(voter), ["voterId" = voter], ["voters" = voters]);
-            *membership.configured_info(voter).ok_or(ChangeError::NoSuchVoter)? = VoterInfo { directory, listeners };
+            let reported = membership.reported_info(voter, self.behaviour).ok_or(ChangeError::NoSuchVoter)?;
+            *reported = VoterInfo { directory, listeners };
             applied!(rulebook::UPDATE_VOTER, ["voterId" = voter]);
+            if self.behaviour >= Behaviour::V4 {
+                self.record_contact(voter, directory, cx);
+            }
             return Ok(true);
         }
         check!(rulebook::DYNAMIC_QUORUM, is_dynamic, ["kraft.version" = u8::from(is_dynamic)]);
@@ -257,7 +262,10 @@ impl KRaftReplica {
                 if !check!(rulebook::NEW_VOTER, known.is_none(), ["voterId" = voter], ["voters" = members]) {
                     return Err(ChangeError::IsVoter);
                 }
-                let is_free = self.connections.is_ready(voter) && voter != self.id;
+                if self.behaviour >= Behaviour::V4 {
+                    self.release_connection(voter, cx);
+                }
+                let is_free = self.connections.is_ready(voter) && (voter != self.id || self.behaviour >= Behaviour::V4);
                 if !check!(rulebook::CONNECTION, is_free, ["voterId" = voter], ["free" = is_free]) {
                     return Err(ChangeError::Unreachable);
                 }
@@ -275,7 +283,7 @@ impl KRaftReplica {
                 let stage = Stage::Written { offset };
                 self.change = Some(Pending { asked_by, kind: ChangeKind::Remove, voter, stage });
             }
-            Change::Update { supports, .. } if supports < SUPPORTED => return Err(ChangeError::NotSupported),
+            Change::Update { supports, .. } if supports < SUPPORTED_VERSION => return Err(ChangeError::NotSupported),
             Change::Update { listeners, .. } => {
                 if !self.check_voter(&rulebook::KNOWN_VOTER, "voterId", voter, directory) {
                     return Err(ChangeError::NoSuchVoter);
@@ -283,8 +291,8 @@ impl KRaftReplica {
                 applied!(rulebook::UPDATE_VOTER, ["voterId" = voter]);
                 let listeners = listeners.unwrap_or(0);
                 self.prepare_voter(members, voter, VoterInfo { directory, listeners });
-                // It is answered before it is committed, and counts as a sign of life.
-                self.note_contact(voter, directory, cx);
+                // The leader responds without waiting for the commit.
+                self.record_contact(voter, directory, cx);
                 return Ok(true);
             }
         }
@@ -293,8 +301,8 @@ impl KRaftReplica {
         Ok(false)
     }
 
-    /// A new voter has said what it supports. True: the connection is ready.
-    pub(super) fn on_versions_answer(
+    /// Handles a new voter's ApiVersions response. Returns false if the connection must back off.
+    pub(super) fn on_versions_response(
         &mut self,
         from: ReplicaId,
         error: ErrorCode,
@@ -303,20 +311,20 @@ impl KRaftReplica {
     ) -> bool {
         let Some(pending) = self.change.filter(|pending| pending.voter == from) else { return true };
         let Stage::Asked { directory, acks_when_committed } = pending.stage else { return true };
-        let Role::Leader { followers, .. } = &self.role else { return true };
-        let is_caught_up = followers.get(from).is_some_and(|follower| {
-            let seen_us = match self.behaviour {
-                Behaviour::Preview | Behaviour::V1 => follower.caught_up_us,
-                Behaviour::V2 | Behaviour::Unspecified => follower.caught_up_us.and(follower.last_fetch_us),
+        let is_caught_up = self.disks_of(from).any(|replica| {
+            let seen_us = if self.behaviour < Behaviour::V2 {
+                replica.caught_up_us
+            } else {
+                replica.caught_up_us.and(replica.last_fetch_us)
             };
-            follower.directory == directory
+            replica.directory == directory
                 && seen_us.is_some_and(|at_us| cx.now_us.saturating_sub(at_us) <= CAUGHT_UP_US)
         });
         if error != ErrorCode::None {
             self.end_change(Err(ChangeError::Unreachable), cx);
             return false;
         }
-        if supports < SUPPORTED {
+        if supports < SUPPORTED_VERSION {
             self.end_change(Err(ChangeError::NotSupported), cx);
         } else if !check!(rulebook::CAUGHT_UP, is_caught_up, ["voterId" = from], ["caughtUp" = is_caught_up]) {
             self.end_change(Err(ChangeError::Behind), cx);
@@ -354,21 +362,21 @@ impl KRaftReplica {
         });
     }
 
-    /// The high watermark has moved, perhaps past the record of a change. A leader that has removed itself resigns then.
+    /// Completes the pending change if its record is committed. After a removal, a leader that is no longer a voter resigns.
     pub(super) fn commit_change(&mut self, high_watermark: u64, cx: &mut Cx<'_>) {
         let is_committed =
             |pending: &Pending| matches!(pending.stage, Stage::Written { offset } if offset < high_watermark);
-        if self.change.as_ref().is_some_and(is_committed) {
+        if let Some(Pending { kind, .. }) = self.change.filter(is_committed) {
             applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);
-            let is_voter = self.is_voter();
+            let is_removed = !self.is_voter() && (kind == ChangeKind::Remove || self.behaviour < Behaviour::V4);
             if let Role::Leader { must_resign, .. } = &mut self.role {
-                *must_resign |= !is_voter;
+                *must_resign |= is_removed;
             }
         }
     }
 
-    /// Writes kraft.version 1 and all voters with their keys; `None` if that is so already.
+    /// Appends kraft.version 1 and the voters with their keys. Returns `None` if the quorum is already dynamic.
     pub(super) fn upgrade(&mut self, epoch: u32) -> Result<Option<u64>, RequestError> {
         if epoch > self.epoch {
             return Err(ChangeError::Invalid.into());
@@ -382,10 +390,10 @@ impl KRaftReplica {
         if membership.is_in_log() || self.has_upgraded {
             return Ok(None);
         }
-        if let Some(own) = membership.configured_info(me) {
+        if let Some(own) = membership.reported_info(me, self.behaviour) {
             *own = info;
         }
-        let voters = membership.latest().clone();
+        let voters = membership.reported().clone();
         let is_unknown = |id: &ReplicaId| voters.get(*id).is_none_or(|info| info.directory == 0);
         let unknown: ReplicaSet = voters.ids().iter().filter(is_unknown).collect();
         if !check!(rulebook::KNOWN_DIRECTORIES, unknown.is_empty(), ["unknown" = unknown]) {
@@ -395,89 +403,5 @@ impl KRaftReplica {
         records.extend(voters.records());
         self.has_upgraded = true;
         Ok(Some(self.prepare_control(&records)))
-    }
-
-    /// What a follower or observer has to say to its leader about the set of voters, if anything.
-    fn own_change(&self, cx: &Cx<'_>) -> Option<Change> {
-        let membership = self.membership.as_ref()?;
-        let (voter, directory) = (self.id, self.directory);
-        let update = Change::Update {
-            epoch: self.signed_epoch(),
-            voter,
-            directory,
-            listeners: Some(self.listeners),
-            supports: SUPPORTED,
-        };
-        let known = membership.latest().get(voter);
-        if !membership.is_in_log() {
-            let is_told = membership.told_in == Some(self.epoch);
-            return (self.is_voter() && !is_told).then_some(update);
-        }
-        if self.is_voter() {
-            return known.filter(|info| info.listeners != self.listeners).map(|_| update);
-        }
-        if !cx.settings.auto_join || !cx.settings.observers_flush {
-            return None;
-        }
-        // It first removes what it was before it lost its disk.
-        Some(match known {
-            Some(before) => Change::Remove { voter, directory: before.directory },
-            None => Change::Add { voter, directory, has_listener: true, acks_when_committed: false },
-        })
-    }
-
-    /// Takes note that it is time to look at the set of voters. The request may have to wait for the connection, and a timer whose
-    /// time is over would keep the client busy until then (KAFKA-17751).
-    pub(super) fn note_update_due(&mut self, cx: &mut Cx<'_>) {
-        if self.timers.is_expired(UPDATE_VOTER, cx.now_us)
-            && let Some(membership) = &mut self.membership
-        {
-            membership.is_update_due = true;
-            cx.disarm(&mut self.timers, UPDATE_VOTER);
-        }
-    }
-
-    fn restart_update_period(&mut self, cx: &mut Cx<'_>) {
-        if let Some(membership) = &mut self.membership {
-            membership.is_update_due = false;
-            applied!(rulebook::UPDATE_PERIOD);
-            cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us().max(MICROS_PER_MILLI));
-        }
-    }
-
-    /// Tells the leader once in a while what the set of voters should say. True: that was sent, and no fetch goes with it.
-    pub(super) fn update_voter(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
-        if !self.membership.as_ref().is_some_and(|membership| membership.is_update_due) {
-            return false;
-        }
-        self.restart_update_period(cx);
-        let change = self.own_change(cx);
-        if let Some(change) = change {
-            applied!(rulebook::REQUEST_CHANGE, ["leaderId" = leader]);
-            self.send_request(leader, Body::ChangeRequest(change), cx);
-        }
-        change.is_some()
-    }
-
-    /// The leader has answered. True: the connection is ready.
-    pub(super) fn on_change_answer(&mut self, kind: ChangeKind, answer: Answer, cx: &mut Cx<'_>) -> bool {
-        cx.note(Note::ChangeAnswered { kind, is_done: answer.error == ErrorCode::None });
-        if kind != ChangeKind::Update {
-            let is_usual =
-                [ErrorCode::None, ErrorCode::RequestTimedOut, ErrorCode::DuplicateVoter, ErrorCode::VoterNotFound];
-            let is_handled = is_usual.contains(&answer.error);
-            if is_handled && self.behaviour >= Behaviour::V2 && matches!(self.role, Role::Follower { .. }) {
-                self.restart_update_period(cx);
-            }
-            return is_handled;
-        }
-        if matches!(answer.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
-            let epoch = self.epoch;
-            if let Some(membership) = &mut self.membership {
-                membership.told_in = Some(epoch);
-            }
-            self.reset_fetch_timer(cx);
-        }
-        true
     }
 }

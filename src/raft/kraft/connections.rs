@@ -1,4 +1,4 @@
-//! Which peer may be asked now (spec 3.5, `RequestManager`).
+//! Which peer may be asked now (spec 1.5, `RequestManager`).
 //!
 //! One request at a time is in flight to a peer. A good answer makes the connection ready, a bad one makes it back
 //! off, and one that does not come within the request timeout makes it ready again. An answer is taken only if its

@@ -33,6 +33,7 @@ impl Replica for KRaftReplica {
 
     fn handle(&mut self, from: ReplicaId, message: KRaftMessage, cx: &mut Cx<'_>) {
         let KRaftMessage { address, correlation, body } = message;
+        self.notice_update_period();
         if address.cluster == ClusterId::Other
             && let Some(body) = self.refuse_foreign(&body)
         {
@@ -84,32 +85,7 @@ impl Replica for KRaftReplica {
     }
 
     fn poll_listeners(&mut self, cx: &mut Cx<'_>) {
-        if let Some(high_watermark) = self.high_watermark {
-            let applied = self.listener.next_offset();
-            if applied < high_watermark {
-                applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied]);
-            }
-            // After a restart it begins with a snapshot, if there is one.
-            if let Some(snapshot) = self.snapshots.last().filter(|it| it.id.end_offset <= high_watermark) {
-                self.listener.load(snapshot.id.end_offset, &snapshot.map, &[]);
-            }
-            self.listener.feed(&self.log, high_watermark);
-            let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
-            let every = u64::from(cx.settings.snapshot_every);
-            if every > 0 && self.listener.next_offset() >= newest + every {
-                // Within a batch there is none; then the next record brings it.
-                let _ = self.take_snapshot(true, cx);
-            }
-        }
-        let is_told = match &self.role {
-            // It must have been fed its own first record.
-            Role::Leader { epoch_start, .. } => self.listener.next_offset() > *epoch_start,
-            Role::Resigned { .. } => false,
-            Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => true,
-        };
-        if is_told && self.listener.tell(self.epoch, self.leader()) {
-            cx.note(Note::Told { epoch: self.epoch, leader: self.leader() });
-        }
+        self.update_listener(cx);
     }
 
     fn fire(&mut self, timer: Timer, cx: &mut Cx<'_>) -> bool {
@@ -287,6 +263,12 @@ impl Replica for KRaftReplica {
             change.encode(out);
         }
         out.later(1, self.lacks_leader_endpoints().into(), 0);
+        out.later(2, self.sole_voter_deadline_us, NEVER);
+        out.later(3, self.other_disks.len() as u64, 0);
+        for (id, disk) in &self.other_disks {
+            out.u8(id.0);
+            disk.encode(out);
+        }
     }
 
     fn encode_persisted(&self, out: &mut Encoder) {

@@ -1,4 +1,4 @@
-//! Fetch: how followers get records and how a leader learns how far they are (spec 4.4).
+//! Fetch: how followers get records and how a leader learns how far they are (spec 2.4).
 //!
 //! A fetch with nothing to bring is *parked* at the leader until records come, the high watermark moves, leadership
 //! ends, or its wait is over; in the last case the answer computed at its arrival is sent (KAFKA-15100).
@@ -8,11 +8,10 @@ use super::note::Note;
 use super::parked::ParkedFetch;
 use super::replica::{Cx, KRaftReplica, LONG_POLL};
 use super::rulebook;
-use super::settings::Behaviour;
-use super::state::{Follower, Role};
+use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check, reevaluate};
-use crate::raft::ids::{ReplicaId, ReplicaSet};
+use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
 use crate::raft::voters::reached_by;
@@ -111,8 +110,8 @@ impl KRaftReplica {
             };
         }
         let records = self.log.read(offset);
-        // A read begins with a whole batch, and that is the position it tells of (spec 4.4).
-        self.note_fetch(fetch.from, fetch.directory, self.log.batch_start(offset), cx);
+        // A read starts at a batch boundary, and the leader records that offset (spec 2.4).
+        self.record_fetch(fetch.from, fetch.directory, self.log.batch_start(offset), cx);
         let count = records.as_ref().map_or(0, |records| records.entries().len());
         if count > 0 {
             let records = u8::try_from(count).unwrap_or(u8::MAX);
@@ -122,58 +121,6 @@ impl KRaftReplica {
             answer: self.answer(ErrorCode::None),
             high_watermark: self.high_watermark.map_or(-1, signed),
             outcome: FetchOutcome::Records(records),
-        }
-    }
-
-    /// What a valid fetch tells the leader of its sender.
-    fn note_fetch(&mut self, from: ReplicaId, directory: u16, offset: u64, cx: &mut Cx<'_>) {
-        let (me, leader_end) = (self.id, self.log.end_offset());
-        let Role::Leader { followers, .. } = &mut self.role else {
-            return;
-        };
-        if from == me {
-            return;
-        }
-        let Some(follower) = followers.get_mut(from) else {
-            return;
-        };
-        if follower.directory != directory {
-            // It has a new disk, so nothing that is known of it holds any more.
-            *follower = Follower { directory, ..Follower::default() };
-        }
-        if let Some(before) = follower.end_offset.filter(|&before| offset < before) {
-            cx.note(Note::FellBack { from, before, now: offset });
-        }
-        if follower.end_offset != Some(offset) {
-            applied!(rulebook::FETCH_OFFSET, ["replicaId" = from], ["fetchOffset" = offset]);
-        }
-        follower.end_offset = Some(offset);
-        if offset >= leader_end {
-            follower.caught_up_us = Some(cx.now_us);
-        } else if follower.leader_end > 0 && offset >= follower.leader_end {
-            follower.caught_up_us = follower.last_fetch_us;
-        }
-        follower.last_fetch_us = Some(cx.now_us);
-        follower.leader_end = leader_end;
-        if self.check_voter(&rulebook::ONLY_VOTERS, "replicaId", from, directory) || !cx.settings.rules.only_voters {
-            self.note_contact(from, directory, cx);
-            self.update_high_watermark(cx);
-        }
-    }
-
-    /// A voter has shown that it still listens to this leader; with a majority of them check-quorum begins anew.
-    pub(super) fn note_contact(&mut self, from: ReplicaId, directory: u16, cx: &mut Cx<'_>) {
-        let (me, voters, counts) = (self.id, self.voters, self.is_voter_key(from, directory));
-        let Role::Leader { fetched, .. } = &mut self.role else { return };
-        if !counts {
-            return;
-        }
-        fetched.insert(from);
-        if voters.is_majority(fetched.union(ReplicaSet::only(me))) {
-            *fetched = ReplicaSet::default();
-            if cx.settings.rules.check_quorum && (voters.all().len() > 1 || self.behaviour < Behaviour::V2) {
-                self.arm_check_quorum(cx);
-            }
         }
     }
 

@@ -1,4 +1,4 @@
-//! Startup from disk, resignation, graceful shutdown and crashes (spec 3.2 and 3.5).
+//! Startup from disk, resignation, graceful shutdown and crashes (spec 1.2 and 1.5).
 
 use super::accumulator::Accumulator;
 use super::connections::Connections;
@@ -9,6 +9,7 @@ use super::rulebook;
 use super::settings::{Behaviour, VoterSource};
 use super::state::{Disk, Role, Tally};
 use super::voter_set::Membership;
+use crate::executor::NEVER;
 use crate::raft::checks::applied;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Listener;
@@ -56,6 +57,8 @@ impl KRaftReplica {
             shutdown: None,
             behaviour: cx.settings.behaviour,
             was_unattached: false,
+            other_disks: Vec::new(),
+            sole_voter_deadline_us: NEVER,
         };
         if let Some(membership) = &mut me.membership {
             if let Some(snapshot) = me.snapshots.last().filter(|_| me.log.start().end_offset > 0) {
@@ -66,7 +69,7 @@ impl KRaftReplica {
         }
         let voters = me.voters;
         applied!(rulebook::RESTART, ["epoch" = quorum.epoch], ["votedId" = quorum.voted], ["leaderId" = quorum.leader]);
-        // Spec 3.2, in this order.
+        // Spec 1.2, in this order.
         if quorum.epoch < me.log.last_epoch() {
             me.epoch = me.log.last_epoch();
             me.voted = None;
@@ -130,7 +133,7 @@ impl KRaftReplica {
         Ok(())
     }
 
-    /// Whether the graceful shutdown is over: by its time, or because nobody needs this replica (spec 3.5): somebody
+    /// Whether the graceful shutdown is over: by its time, or because nobody needs this replica (spec 1.5): somebody
     /// else leads, it is an observer, or there is nobody else.
     pub(super) fn end_shutdown(&mut self, cx: &mut Cx<'_>) -> bool {
         if matches!(self.shutdown, Some(Shutdown::Ended(_))) {
@@ -157,7 +160,7 @@ impl KRaftReplica {
     pub(super) fn into_disk(mut self, keep_unflushed: bool) -> Disk {
         let durable = if keep_unflushed { self.log.end_offset() } else { self.flushed };
         let may_reset = self.behaviour >= Behaviour::V2 || durable < self.log.start().end_offset;
-        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end (spec 5.5).
+        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end (spec 3.5).
         match self.snapshots.pop_if(|newest| may_reset && durable < newest.id.end_offset) {
             Some(newest) => (self.log, self.snapshots) = (Log::after(newest.id), vec![newest]),
             None => self.log.truncate(durable),

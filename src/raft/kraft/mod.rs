@@ -1,32 +1,32 @@
-//! KRaft: Kafka's Raft, in which followers pull.
+//! KRaft: Kafka's variant of Raft, in which followers fetch records from the leader.
 //!
-//! A leader does not push entries; followers *fetch* them, and the offset a follower fetches from tells the leader how
-//! far it has come. Kafka's words are used throughout: *epoch* for term, *high watermark* for commit index (exclusive),
-//! *end offset* for one past the last record. Sources: KIP-595 (the protocol), KIP-853 (voter identities), KIP-996
-//! (PreVote), and Kafka 4.2's `raft` module for what they leave open. Section numbers in this folder's comments are
-//! those KIPs' or, as "spec", those of `docs/kraft.md`.
+//! The offset of a Fetch acknowledges all earlier records. Kafka's terms are used throughout: *epoch* for term, *high
+//! watermark* for commit index (exclusive), and *end offset* for one past the last record. The sources are KIP-595 (the
+//! protocol), KIP-853 (dynamic quorums), KIP-996 (PreVote), and Kafka 4.2's `raft` module. "Spec 1.5" in a comment refers
+//! to that section of `docs/kraft.md`, which also lists the differences from Kafka.
 //!
-//! | file | holds |
+//! | File | Content |
 //! | --- | --- |
-//! | `settings` | timeouts and rule flags |
-//! | `message` | requests and answers |
-//! | `state` | roles, the transition table, the persisted record |
-//! | `connections` | which peer may be asked now |
-//! | `accumulator` | what clients appended and waits to be written |
-//! | `replica`, `dispatch` | the replica's state, and its implementation of `Replica` |
-//! | `lifecycle`, `transitions`, `poll` | startup and shutdown, role transitions, and each role's due work |
-//! | `append`, `outbound` | the leader's write path, and outbound requests |
-//! | `vote`, `quorum`, `fetch` | what it does with each message |
-//! | `voter_set`, `change` | who votes by the log, and how that is changed |
-//! | `snapshot`, `catch_up` | what stands in the place of old records, and how a follower gets it |
-//! | `note`, `fields` | reason codes, and what is shown of it |
-//!
-//! What is simpler here than in Kafka, and why, stands in `docs/kraft.md`.
+//! | `settings` | Timeouts, rule switches and behaviours |
+//! | `message` | Requests and responses |
+//! | `state` | Roles, the transition table and the persistent state |
+//! | `replica`, `dispatch` | The replica's state, and its implementation of `Replica` |
+//! | `lifecycle`, `transitions`, `poll` | Startup and shutdown, role transitions, and each role's due work |
+//! | `connections`, `outbound` | Connection states and outbound requests |
+//! | `accumulator`, `append`, `apply` | The leader's write path, and updates of the state machine |
+//! | `vote`, `quorum`, `fetch`, `parked` | The message handlers |
+//! | `progress`, `check_quorum` | The leader's record of each replica, and its check-quorum timer |
+//! | `voter_set`, `change`, `pending` | The voter set, and the leader's handling of changes |
+//! | `update_voter` | A follower's UpdateRaftVoter and auto-join requests |
+//! | `snapshot`, `catch_up` | Snapshots and their transfer |
+//! | `note`, `fields`, `rulebook` | Reason codes, displayed fields and displayed rules |
 
 mod accumulator;
 mod append;
+mod apply;
 mod catch_up;
 mod change;
+mod check_quorum;
 mod connections;
 mod dispatch;
 mod fetch;
@@ -38,6 +38,7 @@ mod outbound;
 mod parked;
 mod pending;
 mod poll;
+mod progress;
 mod quorum;
 mod replica;
 pub(super) mod rulebook;
@@ -47,6 +48,7 @@ mod state;
 #[cfg(test)]
 mod transition_tests;
 mod transitions;
+mod update_voter;
 mod vote;
 mod voter_set;
 

@@ -135,7 +135,7 @@ impl KRaftReplica {
 
     fn poll_follower(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.timers.is_expired(FETCH, cx.now_us) && !self.is_voter() {
-            // An observer has nothing to campaign for; it goes on asking (KAFKA-19354).
+            // An observer starts no election and keeps fetching (KAFKA-19354).
             cx.disarm(&mut self.timers, FETCH);
         }
         if self.timers.is_expired(FETCH, cx.now_us) {
@@ -143,7 +143,10 @@ impl KRaftReplica {
             self.become_prospective(if is_successor { Cause::NamedSuccessor } else { Cause::FetchTimeout }, cx);
             return true;
         }
-        self.note_update_due(cx);
+        self.expire_update_period(cx);
+        if self.poll_voter_update(leader, cx) {
+            return false;
+        }
         let leader_timed_out = self.connections.waiting.contains(leader)
             && self.timers.is_expired(Timer::of(TimerKind::Request, leader), cx.now_us);
         let leader_backs_off = self.connections.backing_off.contains(leader)
@@ -152,7 +155,7 @@ impl KRaftReplica {
         if (leader_timed_out || leader_backs_off) && cx.settings.bootstrap != Bootstrap::Nobody {
             self.fetch_from_bootstrap(cx);
         } else if self.connections.waiting.is_empty() && self.connections.is_ready(leader) {
-            if self.update_voter(leader, cx) {
+            if self.update_voter_before_fetch(leader, cx) {
                 return false;
             }
             match self.role {

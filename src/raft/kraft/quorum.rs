@@ -1,4 +1,4 @@
-//! BeginQuorumEpoch and EndQuorumEpoch (spec 4.2 and 4.3), and what all answers have in common (spec 4.0).
+//! BeginQuorumEpoch and EndQuorumEpoch (spec 2.2 and 2.3), and what all answers have in common (spec 2.1).
 
 use super::message::{Address, Answer, Body, ChangeKind, ErrorCode, Successors};
 use super::note::{Cause, Note};
@@ -71,7 +71,7 @@ impl KRaftReplica {
             Ok(epoch) => {
                 self.adopt(epoch, Some(leader), cx);
                 cx.note(Note::HeardLeader { leader, epoch });
-                // After having followed (spec 4.2).
+                // After having followed (spec 2.2).
                 if self.is_meant(address) { ErrorCode::None } else { ErrorCode::InvalidVoterKey }
             }
             Err(error) => error,
@@ -156,7 +156,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Takes an answer if its request is in flight (spec 4.0; first match wins).
+    /// Takes an answer if its request is in flight (spec 2.1; first match wins).
     pub(super) fn on_answer(&mut self, from: ReplicaId, correlation: u32, body: Body, cx: &mut Cx<'_>) {
         if !check!(
             rulebook::EXPECTED_RESPONSE,
@@ -220,8 +220,8 @@ impl KRaftReplica {
                 Body::FetchSnapshotResponse { answer, position, snapshot } => {
                     self.on_snapshot_answer(from, answer, position, snapshot, cx)
                 }
-                Body::ChangeResponse { kind, answer } => self.on_change_answer(kind, answer, cx),
-                Body::ApiVersionsResponse { error, supports } => self.on_versions_answer(from, error, supports, cx),
+                Body::ChangeResponse { kind, answer } => self.on_change_response(kind, answer, cx),
+                Body::ApiVersionsResponse { error, supports } => self.on_versions_response(from, error, supports, cx),
                 Body::VoteRequest { .. }
                 | Body::BeginQuorumEpochRequest { .. }
                 | Body::EndQuorumEpochRequest { .. }
@@ -291,7 +291,7 @@ pub struct ReplicaDescription {
     pub last_caught_up_us: Option<u64>,
 }
 
-/// What DescribeQuorum answers (spec 4.7).
+/// What DescribeQuorum answers (spec 2.7).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumDescription {
     pub leader: ReplicaId,
@@ -334,11 +334,20 @@ impl KRaftReplica {
             };
             if is_voter { description.voters.push(line) } else { description.observers.push(line) }
         }
+        self.other_disks.retain(|(_, disk)| {
+            disk.last_fetch_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < OBSERVER_SESSION_US)
+        });
+        description.observers.extend(self.other_disks.iter().map(|&(id, disk)| ReplicaDescription {
+            id,
+            log_end_offset: disk.end_offset,
+            last_fetch_us: disk.last_fetch_us,
+            last_caught_up_us: disk.caught_up_us,
+        }));
         Ok(description)
     }
 }
 
-/// How long a follower waits before it may seek votes after its leader resigned (spec 4.3).
+/// How long a follower waits before it may seek votes after its leader resigned (spec 2.3).
 ///
 /// The first successor, and anyone when the list is empty, does not wait; one that is not named waits longest.
 fn successor_wait_ms(max_ms: u32, me: ReplicaId, successors: &Successors) -> u32 {
@@ -362,7 +371,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn successor_wait_gives_the_table_of_4_3() {
+    fn successors_back_off_exponentially() {
         let wait = |n: u8, p: u8| {
             let list = Successors::new((0..n).map(|i| ReplicaId(if i == p { 20 } else { i })));
             successor_wait_ms(1000, ReplicaId(20), &list)

@@ -7,7 +7,7 @@ use super::parked::ParkedFetch;
 use super::pending::Pending;
 use super::settings::{Behaviour, KRaftSettings};
 use super::snapshot::Snapshot;
-use super::state::{QuorumRecord, Role};
+use super::state::{Follower, QuorumRecord, Role};
 use super::voter_set::Membership;
 use crate::raft::context::Context;
 use crate::raft::ids::ReplicaId;
@@ -67,6 +67,10 @@ pub struct KRaftReplica {
     pub(super) behaviour: Behaviour,
     /// Whether it became Prospective from Unattached, a state that keeps the leader's id but not its endpoints.
     pub(super) was_unattached: bool,
+    /// A leader's records of the replicas that are not in its role's `followers`; see `progress`.
+    pub(super) other_disks: Vec<(ReplicaId, Follower)>,
+    /// A leader's check-quorum deadline while it is the only voter, and otherwise `NEVER`; see `check_quorum`.
+    pub(super) sole_voter_deadline_us: u64,
 }
 
 /// How far a graceful shutdown is.
@@ -128,7 +132,7 @@ impl KRaftReplica {
         self.is_voter_key(self.id, self.directory)
     }
 
-    /// Whether it knows who leads but not how to reach that node (spec 3.3).
+    /// Whether it knows who leads but not how to reach that node (spec 1.3).
     pub(super) fn lacks_leader_endpoints(&self) -> bool {
         self.behaviour >= Behaviour::V2
             && match self.role {

@@ -1,4 +1,4 @@
-//! KRaft's settings, with Kafka's names and defaults (spec 3.4).
+//! KRaft's settings, with Kafka's names and defaults (spec 1.4).
 
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
@@ -32,11 +32,13 @@ pub enum Behaviour {
     /// `V1` with the task numbers of the preview release. It is used only while a record is migrated, and is never stored.
     #[doc(hidden)]
     Preview = 0,
-    /// The rules of release 1.0. `docs/kraft.md` lists where they differ from Kafka.
+    /// The rules of release 1.0. `docs/kraft.md` lists how the older rules differ.
     V1 = 1,
-    /// The current rules.
+    /// The rules of releases 1.1 and 1.2.
     #[default]
     V2 = 2,
+    /// The current rules, which agree with recordings of Kafka 4.2.1. Behaviour 3 changed only Raft.
+    V4 = 4,
     /// The revision of a recorded run whose file names none. Opening the run replaces it with the newest revision that
     /// reproduces the recording. Everywhere else it means the current rules, and it is never stored.
     Unspecified = 255,

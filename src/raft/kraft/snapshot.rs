@@ -1,4 +1,4 @@
-//! What a state machine held at some offset, in the place of the records that led there (spec 4.5 and 5.5).
+//! What a state machine held at some offset, in the place of the records that led there (spec 2.5 and 3.5).
 
 use super::voter_set::VoterSet;
 use crate::raft::digest::Encoder;

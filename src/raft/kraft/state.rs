@@ -1,4 +1,4 @@
-//! Roles and what is kept across a restart (spec 3.1 to 3.3).
+//! Roles and what is kept across a restart (spec 1.1 to 1.3).
 //!
 //! | from | to | when | epoch |
 //! | --- | --- | --- | --- |
@@ -36,6 +36,18 @@ pub struct Follower {
     pub leader_end: u64,
     /// The directory id of its disk, as its last request said; 0 with kraft.version 0.
     pub directory: u16,
+}
+
+impl Follower {
+    pub(super) fn encode(&self, out: &mut Encoder) {
+        out.option(self.end_offset);
+        out.option(self.last_fetch_us);
+        out.option(self.caught_up_us);
+        out.u64(self.leader_end);
+        if self.directory > 0 {
+            out.u32(self.directory.into());
+        }
+    }
 }
 
 /// Votes gathered and refused.
@@ -145,13 +157,7 @@ impl Role {
                     if !out.is_preview {
                         out.u8(id.0);
                     }
-                    out.option(follower.end_offset);
-                    out.option(follower.last_fetch_us);
-                    out.option(follower.caught_up_us);
-                    out.u64(follower.leader_end);
-                    if follower.directory > 0 {
-                        out.u32(follower.directory.into());
-                    }
+                    follower.encode(out);
                 }
             }
             Self::Follower { leader, has_fetched, leader_resigned, download } => {

@@ -1,4 +1,4 @@
-//! Transitions that must not happen (spec 3.3 and 7.5): each is an assertion that fires.
+//! Transitions that must not happen (spec 1.3): each is an assertion that fires.
 
 use super::replica::KRaftReplica;
 use super::{Cause, Disk, KRaftSettings, QuorumRecord};

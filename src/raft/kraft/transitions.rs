@@ -1,4 +1,4 @@
-//! Role transitions, and the timers and persistent state that change with them (spec 3.3).
+//! Role transitions, and the timers and persistent state that change with them (spec 1.3).
 //!
 //! Each transition asserts its preconditions. `state` has the table of legal transitions.
 
@@ -8,6 +8,7 @@ use super::replica::{BEGIN_QUORUM, CHECK_QUORUM, Cx, ELECTION, FETCH, KRaftRepli
 use super::rulebook;
 use super::settings::Behaviour;
 use super::state::{Follower, QuorumRecord, Role, Tally};
+use super::voter_set::UpdatePeriod;
 use crate::executor::{MICROS_PER_MILLI, NEVER, in_order};
 use crate::raft::checks::{applied, check_votes};
 use crate::raft::context::Purpose;
@@ -18,7 +19,7 @@ use crate::raft::request::{ChangeError, Fault};
 impl KRaftReplica {
     pub(super) fn persist(&mut self, cx: &mut Cx<'_>) {
         let leader = self.leader();
-        // A leader's own vote is not kept (spec 3.1; KAFKA-18389 would keep it).
+        // A leader's own vote is not kept (spec 1.1; KAFKA-18389 would keep it).
         let is_kept = leader != Some(self.id) && cx.settings.rules.vote_on_disk;
         let voted = self.voted.filter(|_| is_kept);
         let voted_directory = if voted.is_some() { self.voted_directory } else { 0 };
@@ -38,7 +39,7 @@ impl KRaftReplica {
     }
 
     /// A new random election timeout: uniform in [T, 2T - 1] milliseconds. None while shutting down: it would be
-    /// ignored (spec 3.5).
+    /// ignored (spec 1.5).
     pub(super) fn arm_election(&mut self, cx: &mut Cx<'_>) {
         if self.is_shutting_down() {
             cx.disarm(&mut self.timers, ELECTION);
@@ -49,20 +50,20 @@ impl KRaftReplica {
         cx.arm(&mut self.timers, ELECTION, timeout_ms * MICROS_PER_MILLI);
     }
 
-    /// What ends with leadership: its timers, and what clients had appended and was not written (spec 3.3).
+    /// Discards a leader's timers, pending requests and volatile state (spec 1.3).
     fn leave_leadership(&mut self, cx: &mut Cx<'_>) {
         applied!(rulebook::ABORT_REQUESTS);
         self.accumulator.clear();
         self.has_upgraded = false;
+        self.other_disks.clear();
+        self.sole_voter_deadline_us = NEVER;
+        if let Some(membership) = &mut self.membership {
+            membership.forget_reports();
+        }
         self.end_change(Err(ChangeError::NotLeader), cx);
         cx.disarm(&mut self.timers, LINGER);
         cx.disarm(&mut self.timers, CHECK_QUORUM);
         cx.disarm(&mut self.timers, BEGIN_QUORUM);
-    }
-
-    pub(super) fn arm_check_quorum(&mut self, cx: &mut Cx<'_>) {
-        applied!(rulebook::QUORUM_TIMER, ["timeoutMs" = cx.settings.check_quorum_us() / MICROS_PER_MILLI]);
-        cx.arm(&mut self.timers, CHECK_QUORUM, cx.settings.check_quorum_us());
     }
 
     /// The leader has sent a valid response.
@@ -74,33 +75,16 @@ impl KRaftReplica {
         }
     }
 
-    /// Starts or stops a leader's check-quorum timer after the voters changed. It never expires with one voter (KAFKA-16144).
-    pub(super) fn update_check_quorum(&mut self, cx: &mut Cx<'_>) {
-        if self.behaviour < Behaviour::V2 || !matches!(self.role, Role::Leader { .. }) {
-            return;
-        }
-        if self.voters.all().len() == 1 {
-            cx.disarm(&mut self.timers, CHECK_QUORUM);
-        } else if cx.settings.rules.check_quorum && self.timers.deadline_us(CHECK_QUORUM) == NEVER {
-            self.arm_check_quorum(cx);
-        }
-    }
-
-    /// Begins to follow: the timers of a follower.
+    /// Starts a new follower's timers.
     pub(super) fn arm_following(&mut self, cx: &mut Cx<'_>) {
         cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
-        if self.membership.is_some() {
-            applied!(rulebook::UPDATE_PERIOD);
-            cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us());
-        }
+        self.start_update_period(cx);
     }
 
     fn disarm_following(&mut self, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, FETCH);
         cx.disarm(&mut self.timers, UPDATE_VOTER);
-        if let Some(membership) = &mut self.membership {
-            membership.is_update_due = false;
-        }
+        self.set_update_period(UpdatePeriod::Running);
     }
 
     pub(super) fn become_unattached(&mut self, epoch: u32, cause: Cause, cx: &mut Cx<'_>) {
@@ -216,9 +200,7 @@ impl KRaftReplica {
         };
         self.high_watermark = None;
         cx.disarm(&mut self.timers, ELECTION);
-        if self.voters.all().len() > 1 && cx.settings.rules.check_quorum {
-            self.arm_check_quorum(cx);
-        }
+        self.restart_check_quorum(cx);
         cx.arm(&mut self.timers, BEGIN_QUORUM, 0);
         self.reset_connections(cx);
         self.persist(cx);
@@ -226,12 +208,16 @@ impl KRaftReplica {
     }
 
     pub(super) fn become_resigned(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        if self.behaviour >= Behaviour::V4 {
+            // The listener task runs too late for the last commit, because a resigned leader has no high watermark.
+            self.update_listener(cx);
+        }
         let from = self.role.kind();
         let Role::Leader { followers, .. } = &self.role else {
             panic!("Resigned from {from:?}");
         };
         let others = self.voters.others(self.id).iter().collect();
-        // Furthest first, unknown last, ties by ascending id (spec 4.3).
+        // Furthest first, unknown last, ties by ascending id (spec 2.3).
         let others = in_order(others, |id: &ReplicaId| {
             let known = followers.get(*id).and_then(|follower| follower.end_offset);
             [u64::from(known.is_none()), known.map_or(0, |end| u64::MAX - end), id.0.into()]
@@ -272,12 +258,12 @@ impl KRaftReplica {
         self.fail_parked(cx);
     }
 
-    /// A Prospective that cannot win goes back to what it knows (spec 3.3).
+    /// A Prospective that cannot win goes back to what it knows (spec 1.3).
     pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         applied!(rulebook::PRE_VOTE_FAILED);
         let is_reachable = |leader| match self.behaviour {
             Behaviour::Preview | Behaviour::V1 => self.voters.contains(leader),
-            Behaviour::V2 | Behaviour::Unspecified => !self.lacks_leader_endpoints(),
+            Behaviour::V2 | Behaviour::V4 | Behaviour::Unspecified => !self.lacks_leader_endpoints(),
         };
         match self.leader() {
             Some(leader) if leader != self.id && is_reachable(leader) => {
@@ -287,7 +273,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Takes over what a message says of epoch and leader, which may change the role (spec 4.0, `maybeTransition`).
+    /// Takes over what a message says of epoch and leader, which may change the role (spec 2.1, `maybeTransition`).
     pub(super) fn adopt(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {
         let contradicts = match leader {
             Some(leader) if leader == self.id => {

@@ -1,4 +1,4 @@
-//! Vote and PreVote (spec 3.6 and 4.1; KIP-595, KIP-996).
+//! Vote and PreVote (spec 1.6; KIP-595, KIP-996).
 
 use super::message::{Address, Body, ErrorCode};
 use super::note::{Cause, Note, Refusal};
@@ -36,7 +36,7 @@ impl KRaftReplica {
             return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if asked_epoch > self.epoch {
-            // Vote and PreVote requests always count as naming no leader (spec 3.3).
+            // Vote and PreVote requests always count as naming no leader (spec 1.3).
             self.adopt(asked_epoch, None, cx);
         }
         if !self.is_meant(address) {
@@ -62,7 +62,7 @@ impl KRaftReplica {
         Body::VoteResponse { answer: self.answer(ErrorCode::None), granted: true }
     }
 
-    /// Why a vote in our own epoch is refused, if it is (spec 3.6).
+    /// Why a vote in our own epoch is refused, if it is (spec 1.6).
     fn refusal(&self, from: ReplicaId, directory: u16, theirs: LogEnd, pre_vote: bool, cx: &Cx<'_>) -> Option<Refusal> {
         let is_same_disk = self.voted_directory == 0 || self.voted_directory == directory;
         let rules = &cx.settings.rules;

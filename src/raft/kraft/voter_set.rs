@@ -1,4 +1,4 @@
-//! Voters as records of the log (KIP-853; spec 3.1 and 5.4).
+//! Voters as records of the log (KIP-853; spec 1.1 and 3.4).
 //!
 //! With kraft.version 0 the voters are configured: the same on every node, for ever. With version 1 a change of the voters is
 //! a record, and a replica goes by the latest one in its log, committed or not. A voter is then a node together with the
@@ -7,9 +7,13 @@
 //! Kafka writes the whole set into each record. Here a record names its members and the key of the one that changed, which
 //! keeps an entry small; the keys of the others follow from the records before it.
 
+use super::settings::Behaviour;
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::log::{Log, Payload};
+
+/// The highest kraft.version that these replicas support.
+pub(super) const SUPPORTED_VERSION: u8 = 1;
 
 /// What the set of voters says of one of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,13 +86,24 @@ pub(super) struct Membership {
     origin: Origin,
     /// The offset of each record and the voters from there on.
     changes: Vec<(u64, VoterSet)>,
-    /// The epoch in which the leader of a cluster with kraft.version 0 was last told this replica's key.
-    pub(super) told_in: Option<u32>,
-    /// Whether it is time to look whether the voters say of this replica what is true.
-    pub(super) is_update_due: bool,
+    /// With kraft.version 0: the voters with the keys that they have reported to this leader, once one has.
+    reported: Option<VoterSet>,
+    /// With kraft.version 0: the epoch in which the leader accepted this replica's UpdateRaftVoter.
+    pub(super) updated_epoch: Option<u32>,
+    pub(super) period: UpdatePeriod,
 }
 
-/// Where a replica knows its first voters from.
+/// The state of the period after which a follower checks its own entry in the voter set.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum UpdatePeriod {
+    #[default]
+    Running = 0,
+    Expired = 1,
+    /// It has expired, and the follower has woken since. Used from behaviour 4 on.
+    Noticed = 2,
+}
+
+/// The source of the first voter set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Origin {
     /// The configuration: kraft.version 0, until a record says otherwise.
@@ -135,9 +150,29 @@ impl Membership {
         self.changes.last().map_or(&self.base, |(_, voters)| voters)
     }
 
-    /// The latest voters, while they are only configured, for what their leader learns of them.
-    pub(super) fn configured_info(&mut self, id: ReplicaId) -> Option<&mut VoterInfo> {
-        self.base.0.get_mut(id)
+    /// The entry in which the leader of a static quorum stores a voter's key for the upgrade.
+    ///
+    /// Before behaviour 4, this is the voter set in use, so a reported key also excludes the node's later disks.
+    pub(super) fn reported_info(&mut self, id: ReplicaId, behaviour: Behaviour) -> Option<&mut VoterInfo> {
+        if behaviour < Behaviour::V4 {
+            return self.base.0.get_mut(id);
+        }
+        self.reported.get_or_insert_with(|| self.base.clone()).0.get_mut(id)
+    }
+
+    /// The voters of a static quorum, with the keys that they have reported.
+    pub(super) fn reported(&self) -> &VoterSet {
+        self.reported.as_ref().unwrap_or(&self.base)
+    }
+
+    /// Reports last only as long as the leadership.
+    pub(super) fn forget_reports(&mut self) {
+        self.reported = None;
+    }
+
+    /// Whether the disk was formatted with the initial voters, which Kafka stores in a snapshot at offset 0.
+    pub(super) fn has_bootstrap_checkpoint(&self) -> bool {
+        self.origin == Origin::Formatted && !self.base.ids().is_empty()
     }
 
     /// The voters before `offset`, if they stand in the log.
@@ -182,8 +217,12 @@ impl Membership {
             out.u64(*offset);
             voters.encode(out);
         }
-        out.option(self.told_in.map(u64::from));
-        out.bool(self.is_update_due);
+        out.option(self.updated_epoch.map(u64::from));
+        out.u8(self.period as u8);
+        out.later(1, self.reported.is_some().into(), 0);
+        if let Some(reported) = &self.reported {
+            reported.encode(out);
+        }
     }
 }
 

@@ -1,0 +1,80 @@
+//! The check-quorum timer: a leader resigns unless a majority of the voters stays in contact (spec 1.4).
+//!
+//! The timer never expires for a sole voter (KAFKA-16144). From behaviour 4 on, its deadline is still maintained in
+//! `sole_voter_deadline_us`, and applies when a second voter is added.
+
+use super::replica::{CHECK_QUORUM, Cx, KRaftReplica};
+use super::rulebook;
+use super::settings::Behaviour;
+use super::state::Role;
+use crate::executor::{MICROS_PER_MILLI, NEVER};
+use crate::raft::checks::applied;
+use crate::raft::ids::{ReplicaId, ReplicaSet};
+
+impl KRaftReplica {
+    /// Records a successful Fetch, FetchSnapshot or UpdateRaftVoter. Contact with a majority restarts the timer.
+    pub(super) fn record_contact(&mut self, from: ReplicaId, directory: u16, cx: &mut Cx<'_>) {
+        let (me, voters, is_voter) = (self.id, self.voters, self.is_voter_key(from, directory));
+        let Role::Leader { fetched, .. } = &mut self.role else { return };
+        if is_voter {
+            fetched.insert(from);
+        }
+        let has_majority = if self.behaviour >= Behaviour::V4 {
+            // Voters that were removed since their Fetch still count, and an observer's Fetch also triggers the test.
+            fetched.len() + u32::from(voters.contains(me)) >= voters.majority()
+        } else {
+            is_voter && voters.is_majority(fetched.union(ReplicaSet::only(me)))
+        };
+        if !has_majority {
+            return;
+        }
+        *fetched = ReplicaSet::default();
+        if self.behaviour < Behaviour::V2 {
+            self.arm_check_quorum(cx.settings.check_quorum_us(), cx);
+        } else {
+            self.restart_check_quorum(cx);
+        }
+    }
+
+    /// Starts a full period.
+    pub(super) fn restart_check_quorum(&mut self, cx: &mut Cx<'_>) {
+        let timeout_us = cx.settings.check_quorum_us();
+        if self.voters.all().len() > 1 {
+            self.arm_check_quorum(timeout_us, cx);
+        } else {
+            self.keep_deadline(cx.now_us.saturating_add(timeout_us));
+        }
+    }
+
+    /// Arms or disarms a leader's timer after the voter set has changed.
+    pub(super) fn update_check_quorum(&mut self, cx: &mut Cx<'_>) {
+        if self.behaviour < Behaviour::V2 || !matches!(self.role, Role::Leader { .. }) {
+            return;
+        }
+        let deadline_us = self.timers.deadline_us(CHECK_QUORUM);
+        if self.voters.all().len() == 1 {
+            self.keep_deadline(deadline_us);
+            cx.disarm(&mut self.timers, CHECK_QUORUM);
+        } else if deadline_us == NEVER {
+            let remaining_us = match std::mem::replace(&mut self.sole_voter_deadline_us, NEVER) {
+                NEVER => cx.settings.check_quorum_us(),
+                kept_us => kept_us.saturating_sub(cx.now_us),
+            };
+            self.arm_check_quorum(remaining_us, cx);
+        }
+    }
+
+    fn keep_deadline(&mut self, deadline_us: u64) {
+        // A quorum that cannot be upgraded never gets a second voter.
+        if self.behaviour >= Behaviour::V4 && self.membership.is_some() {
+            self.sole_voter_deadline_us = deadline_us;
+        }
+    }
+
+    fn arm_check_quorum(&mut self, timeout_us: u64, cx: &mut Cx<'_>) {
+        if cx.settings.rules.check_quorum {
+            applied!(rulebook::QUORUM_TIMER, ["timeoutMs" = timeout_us / MICROS_PER_MILLI]);
+            cx.arm(&mut self.timers, CHECK_QUORUM, timeout_us);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! A follower's periodic check of its own entry in the voter set: UpdateRaftVoter and auto-join (KIP-853; spec 2.6).
+//!
+//! In Kafka, the end of the period does not wake the client, which notices it at its next poll. A replica here is polled
+//! more often, so from behaviour 4 on it postpones the check until an event that would wake Kafka's client.
+
+use super::message::{Answer, Body, Change, ChangeKind, ErrorCode};
+use super::note::Note;
+use super::replica::{Cx, FETCH, KRaftReplica, UPDATE_VOTER};
+use super::rulebook;
+use super::settings::{Behaviour, Bootstrap, VoterSource};
+use super::state::Role;
+use super::voter_set::{SUPPORTED_VERSION, UpdatePeriod};
+use crate::executor::{MICROS_PER_MILLI, NEVER};
+use crate::raft::checks::applied;
+use crate::raft::ids::{ReplicaId, ReplicaSet};
+use crate::raft::timers::{Timer, TimerKind};
+
+impl KRaftReplica {
+    /// Starts the period of a new follower.
+    pub(super) fn start_update_period(&mut self, cx: &mut Cx<'_>) {
+        let Some(membership) = &mut self.membership else { return };
+        if self.behaviour >= Behaviour::V4 {
+            (membership.period, membership.updated_epoch) = (UpdatePeriod::Running, None);
+        }
+        applied!(rulebook::UPDATE_PERIOD);
+        cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us());
+    }
+
+    /// Records the end of the period. The request may have to wait for the connection, and an expired timer would keep the
+    /// client busy until then (KAFKA-17751).
+    pub(super) fn expire_update_period(&mut self, cx: &mut Cx<'_>) {
+        if self.timers.is_expired(UPDATE_VOTER, cx.now_us)
+            && let Some(membership) = &mut self.membership
+        {
+            membership.period = UpdatePeriod::Expired;
+            cx.disarm(&mut self.timers, UPDATE_VOTER);
+        }
+    }
+
+    /// Makes the check due if the period has ended. Every inbound message does this.
+    #[inline]
+    pub(super) fn notice_update_period(&mut self) {
+        if self.update_period() == UpdatePeriod::Expired && self.behaviour >= Behaviour::V4 {
+            self.set_update_period(UpdatePeriod::Noticed);
+        }
+    }
+
+    /// Makes the check if it is due. Returns true if a request was sent or is waiting for the leader's connection, in
+    /// which case the follower does not fetch.
+    #[inline]
+    pub(super) fn poll_voter_update(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
+        match self.update_period() {
+            UpdatePeriod::Running => return false,
+            UpdatePeriod::Expired if self.behaviour < Behaviour::V4 || !self.is_woken_by_timer(cx) => return false,
+            UpdatePeriod::Expired | UpdatePeriod::Noticed => {}
+        }
+        let Some(change) = self.needed_change(cx) else {
+            if self.is_voter() {
+                self.restart_update_period(cx);
+            } else {
+                // An observer's period stays expired until it has a request to send or becomes a voter.
+                self.set_update_period(UpdatePeriod::Expired);
+            }
+            return false;
+        };
+        self.sweep_connections(cx);
+        if self.connections.is_ready(leader) {
+            self.restart_update_period(cx);
+            self.request_change(leader, change, cx);
+        } else {
+            self.set_update_period(UpdatePeriod::Noticed);
+        }
+        true
+    }
+
+    /// The check before behaviour 4, which is made just before a Fetch to the leader. Returns true if a request was sent.
+    pub(super) fn update_voter_before_fetch(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
+        if self.behaviour >= Behaviour::V4 || self.update_period() == UpdatePeriod::Running {
+            return false;
+        }
+        self.restart_update_period(cx);
+        self.needed_change(cx).map(|change| self.request_change(leader, change, cx)).is_some()
+    }
+
+    /// Handles the leader's response. Returns false if the connection must back off.
+    pub(super) fn on_change_response(&mut self, kind: ChangeKind, response: Answer, cx: &mut Cx<'_>) -> bool {
+        cx.note(Note::ChangeAnswered { kind, is_done: response.error == ErrorCode::None });
+        if kind != ChangeKind::Update {
+            let expected =
+                [ErrorCode::None, ErrorCode::RequestTimedOut, ErrorCode::DuplicateVoter, ErrorCode::VoterNotFound];
+            let is_handled = expected.contains(&response.error);
+            if is_handled && self.behaviour >= Behaviour::V2 && matches!(self.role, Role::Follower { .. }) {
+                self.restart_update_period(cx);
+            }
+            return is_handled;
+        }
+        if !matches!(response.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
+            // Kafka backs off and fetches from a random bootstrap server. If the leader can be that server, it is selected.
+            return self.behaviour < Behaviour::V4 || self.has_bootstrap_connection_to_leader(cx);
+        }
+        if let Some(membership) = &mut self.membership {
+            membership.updated_epoch = Some(self.epoch);
+        }
+        self.reset_fetch_timer(cx);
+        true
+    }
+
+    /// Whether Kafka would have a second connection to the leader, as it has to each bootstrap server of a dynamic quorum.
+    fn has_bootstrap_connection_to_leader(&self, cx: &Cx<'_>) -> bool {
+        let servers = cx.settings.voters(self.connections.len());
+        cx.settings.voters_from == VoterSource::Log
+            && cx.settings.bootstrap == Bootstrap::Voters
+            && self.leader().is_some_and(|leader| servers.contains(leader))
+    }
+
+    /// Whether one of the timers that Kafka's follower waits for has expired.
+    fn is_woken_by_timer(&self, cx: &Cx<'_>) -> bool {
+        let any_expired =
+            |kind, peers: ReplicaSet| peers.iter().any(|peer| self.timers.is_expired(Timer::of(kind, peer), cx.now_us));
+        let in_flight = self.connections.waiting;
+        // An observer whose fetch timeout has expired polls continuously.
+        self.timers.deadline_us(FETCH) == NEVER
+            || any_expired(TimerKind::Request, in_flight)
+            || (in_flight.is_empty() && any_expired(TimerKind::RetryBackoff, self.connections.backing_off))
+    }
+
+    /// The request that would correct this replica's entry in the voter set.
+    fn needed_change(&self, cx: &Cx<'_>) -> Option<Change> {
+        let membership = self.membership.as_ref()?;
+        let (voter, directory) = (self.id, self.directory);
+        let update = Change::Update {
+            epoch: self.signed_epoch(),
+            voter,
+            directory,
+            listeners: Some(self.listeners),
+            supports: SUPPORTED_VERSION,
+        };
+        let listed = membership.latest().get(voter);
+        if !membership.is_in_log() {
+            let has_updated_leader = membership.updated_epoch == Some(self.epoch);
+            return (self.is_voter() && !has_updated_leader).then_some(update);
+        }
+        if self.is_voter() {
+            return listed.filter(|info| info.listeners != self.listeners).map(|_| update);
+        }
+        // A node that was formatted without voters learns kraft.version together with the first voter set.
+        let knows_version = self.behaviour < Behaviour::V4 || !self.voters.all().is_empty();
+        if !cx.settings.auto_join || !cx.settings.observers_flush || !knows_version {
+            return None;
+        }
+        Some(match listed {
+            Some(old_disk) => Change::Remove { voter, directory: old_disk.directory },
+            None => Change::Add { voter, directory, has_listener: true, acks_when_committed: false },
+        })
+    }
+
+    fn request_change(&mut self, leader: ReplicaId, change: Change, cx: &mut Cx<'_>) {
+        applied!(rulebook::REQUEST_CHANGE, ["leaderId" = leader]);
+        self.send_request(leader, Body::ChangeRequest(change), cx);
+    }
+
+    fn restart_update_period(&mut self, cx: &mut Cx<'_>) {
+        if let Some(membership) = &mut self.membership {
+            membership.period = UpdatePeriod::Running;
+            applied!(rulebook::UPDATE_PERIOD);
+            cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us().max(MICROS_PER_MILLI));
+        }
+    }
+
+    #[inline]
+    fn update_period(&self) -> UpdatePeriod {
+        self.membership.as_ref().map_or(UpdatePeriod::Running, |membership| membership.period)
+    }
+
+    pub(super) fn set_update_period(&mut self, period: UpdatePeriod) {
+        if let Some(membership) = &mut self.membership {
+            membership.period = period;
+        }
+    }
+}

@@ -142,19 +142,23 @@ impl Run {
         self.with_behaviour(kraft, raft)
     }
 
-    /// The record to replay first and, if its revision is unspecified, the one to try if that replay does not match.
-    pub(crate) fn into_candidates(self) -> (Self, Option<Self>) {
-        let is_ambiguous = match &self.protocol {
-            ProtocolSettings::KRaft(settings) => settings.behaviour == Behaviour::Unspecified,
-            ProtocolSettings::Classic(settings) => {
-                settings.off.revision() == Revision::Unspecified && self.is_recorded() && self.can_lose_entries()
+    /// The record to replay first and, if its revision is unspecified, those to try next, newest first.
+    pub(crate) fn into_candidates(self) -> (Self, Vec<Self>) {
+        let older: &[Behaviour] = match &self.protocol {
+            ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
+                &[Behaviour::V2, Behaviour::V1]
             }
+            ProtocolSettings::Classic(settings)
+                if settings.off.revision() == Revision::Unspecified
+                    && self.is_recorded()
+                    && self.can_lose_entries() =>
+            {
+                &[Behaviour::V1]
+            }
+            _ => return (self, Vec::new()),
         };
-        if is_ambiguous {
-            (self.clone().with_latest_behaviour(), Some(self.with_behaviour(Behaviour::V1, Revision::Original)))
-        } else {
-            (self, None)
-        }
+        let older = older.iter().map(|&kraft| self.clone().with_behaviour(kraft, Revision::Original)).collect();
+        (self.with_latest_behaviour(), older)
     }
 
     fn with_behaviour(mut self, kraft: Behaviour, raft: Revision) -> Self {

@@ -3,7 +3,7 @@
 //! All commands are carried out once, also those after the moment at which the record opens. The digests in the record
 //! are compared with those of the replay: one byte after each command, and half of the state's digest at the moment.
 //! A record that fails this comparison may come from the preview release, and is then migrated and replayed again.
-//! If its file omits `behaviour`, it is replayed under the older rules too, and the better match is opened.
+//! If its file omits `behaviour`, it is replayed under the older rules too, and the best match is opened.
 
 use super::preview::Migration;
 use super::{Session, sim_settings, start};
@@ -28,8 +28,8 @@ pub struct Opening {
     /// The position after the last command.
     last: u64,
     phase: Phase,
-    /// The same record under the older rules, if its file omits `behaviour`.
-    fallback: Option<Box<Run>>,
+    /// The same record under each older revision of the rules, newest first, if its file omits `behaviour`.
+    fallbacks: Vec<Run>,
 }
 
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ enum Phase {
     Replaying,
     /// That replay ended with this difference or error.
     Migrating(Box<Migration>, Result<Difference, InputError>),
-    /// The first replay ended with this difference or error, and the fallback is being replayed.
+    /// The first replay ended with this difference or error, and the fallbacks are being replayed.
     Retrying(Box<Opening>, Result<Difference, InputError>),
     /// The migrated record is replayed.
     Migrated(Option<Difference>),
@@ -53,10 +53,10 @@ impl Opening {
     /// [`InputError`] if the record is invalid.
     pub fn of(record: Run) -> Result<Self, InputError> {
         record.validate()?;
-        let (record, fallback) = record.into_candidates();
+        let (record, fallbacks) = record.into_candidates();
         let history = start(&record);
         let last = record.commands.last().map_or(0, |placed| placed.step + 1);
-        Ok(Self { record, history, last, phase: Phase::Replaying, fallback: fallback.map(Box::new) })
+        Ok(Self { record, history, last, phase: Phase::Replaying, fallbacks })
     }
 
     /// Also replays the future that was known, up to the position `length`.
@@ -119,8 +119,10 @@ impl Opening {
 
     /// The phase that follows a first replay with a difference or an error.
     fn after_mismatch(&mut self, outcome: Result<Difference, InputError>) -> Result<Phase, InputError> {
-        if let Some(older) = self.fallback.take() {
-            return Ok(Phase::Retrying(Box::new(Self::of(*older)?.through(self.last)), outcome));
+        let mut fallbacks = std::mem::take(&mut self.fallbacks).into_iter();
+        if let Some(older) = fallbacks.next() {
+            let older = Self { fallbacks: fallbacks.collect(), ..Self::of(older)?.through(self.last) };
+            return Ok(Phase::Retrying(Box::new(older), outcome));
         }
         Ok(match Migration::new(&self.record, sim_settings(&self.record)) {
             Some(migration) => Phase::Migrating(Box::new(migration), outcome),

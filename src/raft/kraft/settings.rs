@@ -35,9 +35,9 @@ pub enum Behaviour {
     /// The rules of release 1.0. `docs/kraft.md` lists how the older rules differ.
     V1 = 1,
     /// The rules of releases 1.1 and 1.2.
-    #[default]
     V2 = 2,
     /// The current rules, which agree with recordings of Kafka 4.2.1. Behaviour 3 changed only Raft.
+    #[default]
     V4 = 4,
     /// The revision of a recorded run whose file names none. Opening the run replaces it with the newest revision that
     /// reproduces the recording. Everywhere else it means the current rules, and it is never stored.

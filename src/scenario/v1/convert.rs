@@ -615,7 +615,11 @@ fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
 fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSettings, InputError> {
     Ok(match protocol {
         wire::Protocol::Kraft(k) => ProtocolSettings::KRaft(KRaftSettings {
-            behaviour: if behaviour == 1 { Behaviour::V1 } else { Behaviour::V2 },
+            behaviour: match behaviour {
+                1 => Behaviour::V1,
+                2 | 3 => Behaviour::V2,
+                _ => Behaviour::V4,
+            },
             election_timeout_ms: k.election_timeout_ms,
             fetch_timeout_ms: k.fetch_timeout_ms,
             election_backoff_max_ms: k.election_backoff_max_ms,
@@ -753,7 +757,7 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
 
 /// Whether this module knows what these numbers mean.
 pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
-    format == FORMAT && matches!(behaviour, 1..=3)
+    format == FORMAT && matches!(behaviour, 1..=4)
 }
 
 pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputError> {

@@ -983,7 +983,7 @@ pub struct View {
 pub struct Scenario {
     /// The format version: 1.
     pub format: u16,
-    /// The revision of the simulated rules: 1 to 3. The second changed KRaft, and the third changed Raft.
+    /// The revision of the simulated rules: 1 to 4. The second and fourth changed KRaft, and the third changed Raft.
     #[serde(default = "behaviour")]
     pub behaviour: u16,
     /// The title, as plain text.

@@ -163,7 +163,7 @@ fn little_that_asks_for_much_is_refused_or_done_in_time() {
     let once = unpacked(&link);
     let mut many = once.clone();
     // format, behaviour, protocol with two empty lists, replicas, seed, one section.
-    assert_eq!(many[..7], [1, 2, 0, 0, 0, 5, 1]);
+    assert_eq!(many[..7], [1, 4, 0, 0, 0, 5, 1]);
     many[7] = 20;
     for _ in 1..20 {
         many.extend_from_slice(&once[8..]);

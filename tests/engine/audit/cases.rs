@@ -2,10 +2,11 @@
 
 use super::facts::id;
 use crate::properties::script::{Script, kraft, open, open_link, raft};
-use raftwerk::raft::StateEdit;
+use raftwerk::raft::kraft::{ChangeKind, MessageKind};
+use raftwerk::raft::{Either, StateEdit};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
-use raftwerk::sim::{ClientOptions, Command, client_id};
+use raftwerk::sim::{ClientOptions, Command, TraceEvent, What, client_id};
 use serde_json::{Value, json};
 
 fn led(replicas: u8, settings: Value) -> Session {
@@ -23,9 +24,7 @@ fn until(mut run: Session, is_reached: impl Fn(&Session) -> bool) -> Session {
 }
 
 fn has_noted(run: &Session, code: &str) -> bool {
-    run.last_step()
-        .iter()
-        .any(|event| matches!(event.what, raftwerk::sim::What::Note(note) if json!(note).to_string().contains(code)))
+    run.last_step().iter().any(|event| matches!(event.what, What::Note(note) if json!(note).to_string().contains(code)))
 }
 
 fn time_out(run: &mut Session, node: u8) {
@@ -94,6 +93,30 @@ pub fn kraft_lagging_voter() -> Session {
     run.apply(json!("heal"));
     run.change(run.leader().expect("a leader").0.0 + 1, "add", &[4]);
     until(run, |run| has_noted(run, "change_refused"))
+}
+
+/// The leader is asked to add a node that has not yet answered its BeginQuorumEpoch.
+fn kraft_busy_connection() -> Session {
+    let mut run = kraft(4, 3, json!({}));
+    run.crash(1);
+    let mut run = until(run, |run| has_noted(run, r#"{"told":1}"#));
+    run.change(2, "remove", &[1]);
+    run.run_ms(1_000);
+    run.change(2, "add", &[1]);
+    run
+}
+
+/// The leader resigns while an auto-join request is in flight, so the observer backs off.
+fn kraft_backoff() -> Session {
+    let mut run = kraft(4, 3, json!({"auto_join": true}));
+    run.reboot(3, true);
+    let kind = Either::KRaft(MessageKind::ChangeVoters(ChangeKind::Remove));
+    let is_request = |it: &TraceEvent| matches!(it.what, What::Sent { summary, .. } if summary.kind == kind);
+    let mut run = until(run, |run| run.last_step().iter().any(is_request));
+    // Otherwise EndQuorumEpoch would start an election, which abandons the request.
+    run.apply(json!({"set_cut": {"from": 2, "to": 1, "is_cut": true}}));
+    run.apply(json!({"resign": {"replica": 2}}));
+    until(run, |run| has_noted(run, "change_answered"))
 }
 
 pub fn lease_read() -> Session {
@@ -241,6 +264,8 @@ pub fn records() -> impl Iterator<Item = Record> {
         kraft_shutdown(),
         kraft_batch(),
         kraft_lagging_voter(),
+        kraft_busy_connection(),
+        kraft_backoff(),
         lease_read(),
         joint_write(),
         deposed_leader(),

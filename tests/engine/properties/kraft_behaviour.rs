@@ -1,4 +1,4 @@
-//! The KRaft rules that differ between behaviours 1 and 2. Each test checks both, because stored runs keep the first.
+//! KRaft rules that differ between behaviours, in whole clusters. Each test also checks the older rule, which stored runs keep.
 
 use crate::properties::script::{Script, id, kraft, open, open_link};
 use raftwerk::raft::kraft::{Behaviour, Note};
@@ -17,7 +17,8 @@ fn both<T>(replicas: u8, settings: Value, run: impl Fn(&mut Session) -> T) -> [T
 fn the_behaviour_defaults_to_the_latest_and_survives_sharing() {
     let shared = |run: &mut Session| to_wire(&open_link(&link::encode(&run.record())).record()).behaviour;
     assert_eq!(both(3, json!({}), shared), [1, 2]);
-    assert_eq!(shared(&mut open(json!({"format": 1, "protocol": {"kraft": {}}}))), 2);
+    assert_eq!(shared(&mut open(json!({"format": 1, "protocol": {"kraft": {}}}))), 4);
+    assert_eq!([3, 4].map(|behaviour| shared(&mut kraft(behaviour, 3, json!({})))), [2, 4]);
 }
 
 #[test]
@@ -137,6 +138,23 @@ fn e11_a_new_voter_must_have_caught_up_once_and_fetched_within_an_hour() {
         run.change(2, "add", &[4]);
         run.run_ms(1_000);
         run.sim().voters().contains(id(4))
+    });
+    assert_eq!(is_added, [false, true]);
+}
+
+#[test]
+fn k01_a_failed_voter_can_be_added_again() {
+    let is_added = [2, 4].map(|behaviour| {
+        let mut run = kraft(behaviour, 3, json!({}));
+        run.crash(1);
+        run.run_ms(3_000);
+        run.change(2, "remove", &[1]);
+        run.run_ms(1_000);
+        run.apply(json!({"restart": {"replica": 1, "is_wiped": true}}));
+        run.run_ms(6_000);
+        run.change(2, "add", &[1]);
+        run.run_ms(2_000);
+        run.sim().is_voter(id(1))
     });
     assert_eq!(is_added, [false, true]);
 }

@@ -32,6 +32,8 @@ fn outcome(file: &Value) -> (u16, Option<Difference>) {
 /// The same cluster after 1,000 events without commands, so that only the digest identifies the behaviour.
 fn without_commands(behaviour: u16) -> Value {
     let file = with(with(old_file(), "commands", json!([])), "view", json!({ "position": "1000" }));
+    // Without loss, behaviours 2 and 4 give the same run.
+    let file = with(file, "links", json!({ "loss_ppm": 100_000 }));
     without_behaviour(&to_json(&open(&with(file, "behaviour", behaviour.into())).unwrap().record()))
 }
 
@@ -40,6 +42,17 @@ fn a_file_of_the_first_release_opens_as_the_same_run() {
     assert_eq!(outcome(&old_file()), (1, None));
     let explicit = open(&with(old_file(), "behaviour", 1.into())).unwrap();
     assert_eq!(open(&old_file()).unwrap().record(), explicit.record());
+}
+
+#[test]
+fn a_file_of_release_1_2_opens_as_the_same_run() {
+    let text = include_str!("../../golden/kraft-1.2-without-behaviour.json");
+    let file: Value = serde_json::from_str(text).unwrap();
+    assert_eq!(outcome(&file), (2, None));
+    for other in [1, 4] {
+        let session = open(&with(file.clone(), "behaviour", other.into()));
+        assert!(session.is_err() || session.is_ok_and(|it| it.difference().is_some()), "behaviour {other}");
+    }
 }
 
 #[test]
@@ -57,29 +70,29 @@ fn commands_alone_select_the_behaviour() {
 
 #[test]
 fn a_digest_alone_selects_the_behaviour() {
-    for behaviour in [1, 2] {
+    for behaviour in [1, 2, 4] {
         assert_eq!(outcome(&without_commands(behaviour)), (behaviour, None));
     }
 }
 
 #[test]
-fn a_file_that_fits_both_behaviours_gets_the_newest() {
+fn a_file_that_fits_every_behaviour_gets_the_newest() {
     let plans = json!([{ "at_us": "1000000", "command": { "crash": { "replica": 1 } } }]);
     for view in [json!({}), json!({ "position": "1000" })] {
         let file = with(with(without_commands(1), "view", view), "plans", plans.clone());
-        assert_eq!(outcome(&file), (2, None));
+        assert_eq!(outcome(&file), (4, None));
         let shared = link::decode(&link::encode(&from_json(&file.to_string()).unwrap())).unwrap().unwrap();
-        assert_eq!(to_wire(&shared).behaviour, 2);
+        assert_eq!(to_wire(&shared).behaviour, 4);
     }
 }
 
 #[test]
-fn a_file_that_fits_neither_behaviour_gets_the_closer_one() {
+fn a_file_that_fits_no_behaviour_gets_the_closest_one() {
     // Under behaviour 2, the longest prefix that opens has a wrong check byte.
     let prefix = |count| with(old_file(), "commands", old_file()["commands"].as_array().unwrap()[..count].into());
     let opens = |file: &Value| open(&with(file.clone(), "behaviour", 2.into())).is_ok();
     let shortened = (0..14).map(prefix).rfind(opens).unwrap();
-    for (mut file, behaviour) in [(old_file(), 1), (shortened, 1), (without_commands(1), 2)] {
+    for (mut file, behaviour) in [(old_file(), 1), (shortened, 1), (without_commands(1), 4)] {
         file["view"]["digest"] = 1.into();
         assert_eq!(outcome(&file), (behaviour, Some(Difference::Moment)));
     }
@@ -89,8 +102,8 @@ fn a_file_that_fits_neither_behaviour_gets_the_closer_one() {
 }
 
 #[test]
-fn both_replays_respect_the_step_budget() {
-    for (behaviour, expected) in [(2, 9), (1, 18)] {
+fn all_replays_respect_the_step_budget() {
+    for (behaviour, expected) in [(4, 9), (2, 18), (1, 27)] {
         let mut opening = Opening::new(from_json(&without_commands(behaviour).to_string()).unwrap()).unwrap();
         let mut pauses = 0;
         while !opening.go_on(100).unwrap() {

@@ -162,6 +162,20 @@ fn wanted() -> Vec<(String, Record)> {
     ];
     edited.act_all(&setup).unwrap();
     all.push(("edited-state".into(), played(edited.record()).record()));
+    // Behaviour 4 has more state: a leader that tracks two disks of one node, and a sole voter's check-quorum deadline.
+    for (name, kraft) in [
+        ("second-disk", json!({ "voters_from": "log", "auto_join": true })),
+        ("sole-voter", json!({ "voters_from": "upgradable", "observers": [1, 3] })),
+        ("reported-keys", json!({ "voters_from": "upgradable" })),
+    ] {
+        let plans = json!([{ "at_us": "5000000", "command": { "crash": { "replica": 1 } } },
+            { "at_us": "6000000", "command": { "restart": { "replica": 1, "is_wiped": true } } }]);
+        let file =
+            json!({ "format": 1, "behaviour": 4, "protocol": { "kraft": kraft }, "replicas": 3, "plans": plans });
+        let mut session = Session::open(of(file)).expect("it opens");
+        while session.playhead_us() < 7_500_000 && session.step() {}
+        all.push((format!("behaviour-4-{name}"), session.record()));
+    }
     // Long runs with faults of every kind.
     all.extend((1_000..1_030).map(|seed| (format!("run-{seed}"), common::faulty_run(seed, 500).record())));
     all

@@ -71,6 +71,7 @@ pub fn disk(epoch: u32, leader: Option<u8>, voted: Option<u8>) -> Disk {
 }
 
 /// What a client starts from.
+#[derive(Clone)]
 pub struct Given {
     id: u8,
     replicas: u8,

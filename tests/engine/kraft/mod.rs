@@ -6,6 +6,7 @@
 //! offset that decreases.
 
 mod audit;
+mod behaviour_4;
 mod bugs;
 mod elections;
 mod garbage;
@@ -15,6 +16,7 @@ mod peers;
 mod pre_vote;
 mod quorum_state;
 mod reconfig;
+mod recorded;
 mod replication;
 mod resignation;
 mod snapshots;

@@ -10,7 +10,7 @@ const setSyncInterval = (replica, interval) => ({ set_sync_interval: { replica, 
 for (const protocol of ["classic", "kraft"]) {
   const scenario = { format: 1, protocol: { [protocol]: {} }, replicas: 3, disk: { sync_interval_us: 1_000 } };
 
-  test(`${protocol}: a lost write survives links, scenarios and shrinking`, async () => {
+  test(`${protocol}: a lost write survives links, scenarios and shrinking [quick]`, async () => {
     const run = new Simulation(scenario);
     run.elect(1);
     run.run({ until: run.now() + 1_000_000n });

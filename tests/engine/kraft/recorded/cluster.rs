@@ -95,7 +95,7 @@ impl Cluster {
             Action::Restart { node } => self.apply(Command::Restart { replica: id(node), is_wiped: false }),
             Action::Wipe { node } => self.apply(Command::Restart { replica: id(node), is_wiped: true }),
             Action::Shutdown { node, timeout } => {
-                self.apply(Command::Shutdown { replica: id(node), timeout_ms: timeout })
+                self.apply(Command::Shutdown { replica: id(node), timeout_ms: timeout });
             }
             Action::Write { node, count } => self.apply(Command::Append { replica: id(node), key: 0, value: 1, count }),
             Action::Resign { node } => self.apply(Command::Resign { replica: id(node) }),

@@ -61,7 +61,7 @@ fn assert_table_is_whole(tab: &Tab) {
         [["Leader", "S2", "S3"], ["1 1 3", "1 1 2", "1"], ["", "3", ""], ["", "", "150"]]
     );
     assert_eq!(tab.editor().table.rows[0].role, Role::Leader);
-    assert_eq!(changed_options(&tab.editor().table.settings())["backtracking"], "term_hint");
+    assert_eq!(changed_options(&tab.editor().table.settings().try_into().unwrap())["backtracking"], "term_hint");
 }
 
 fn assert_walkthrough_is_whole(tab: &Tab) {

@@ -105,7 +105,9 @@ fn quick_tier(options: &Options) -> Result<()> {
 /// Everything that the quick tier leaves out.
 fn full_tier(options: &Options) -> Result<()> {
     set_up_other_engines()?;
-    let mut node = browser_tests(Some(&format!("^(?![^]*{QUICK_TESTS})")), !options.release)?;
+    // Node.js also tries the pattern on a test's root, as `<root>` and as an empty name. A match would select every test.
+    let others = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
+    let mut node = browser_tests(Some(&others), !options.release)?;
     node.args(options.paths()?);
     CHROMEDRIVER.require()?;
     GO.require()?;

@@ -142,11 +142,12 @@ impl Run {
         self.with_behaviour(kraft, raft)
     }
 
-    /// The record to replay first and, if its revision is unspecified, those to try next, newest first.
+    /// The run to replay first and, if its revision is unspecified, those to try next. The candidate that version 1.2
+    /// preferred comes first, so that a file keeps its future even if later rules reproduce its past.
     pub(crate) fn into_candidates(self) -> (Self, Vec<Self>) {
-        let older: &[Behaviour] = match &self.protocol {
+        let others: &[Behaviour] = match &self.protocol {
             ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
-                &[Behaviour::V2, Behaviour::V1]
+                &[Behaviour::V4, Behaviour::V1]
             }
             ProtocolSettings::Classic(settings)
                 if settings.off.revision() == Revision::Unspecified
@@ -157,8 +158,8 @@ impl Run {
             }
             _ => return (self, Vec::new()),
         };
-        let older = older.iter().map(|&kraft| self.clone().with_behaviour(kraft, Revision::Original)).collect();
-        (self.with_latest_behaviour(), older)
+        let others = others.iter().map(|&kraft| self.clone().with_behaviour(kraft, Revision::Original)).collect();
+        (self.with_behaviour(Behaviour::V2, Revision::Repairing), others)
     }
 
     fn with_behaviour(mut self, kraft: Behaviour, raft: Revision) -> Self {

@@ -3,7 +3,7 @@
 //! All commands are carried out once, also those after the moment at which the record opens. The digests in the record
 //! are compared with those of the replay: one byte after each command, and half of the state's digest at the moment.
 //! A record that fails this comparison may come from the preview release, and is then migrated and replayed again.
-//! If its file omits `behaviour`, it is replayed under the older rules too, and the best match is opened.
+//! If its file omits `behaviour`, it is replayed under the other rules too, and the best match is opened.
 
 use super::preview::Migration;
 use super::{Session, sim_settings, start};
@@ -28,7 +28,7 @@ pub struct Opening {
     /// The position after the last command.
     last: u64,
     phase: Phase,
-    /// The same record under each older revision of the rules, newest first, if its file omits `behaviour`.
+    /// The same record under each other revision of the rules, if its file omits `behaviour`.
     fallbacks: Vec<Run>,
 }
 

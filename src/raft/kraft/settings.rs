@@ -39,8 +39,8 @@ pub enum Behaviour {
     /// The current rules, which agree with recordings of Kafka 4.2.1. Behaviour 3 changed only Raft.
     #[default]
     V4 = 4,
-    /// The revision of a recorded run whose file names none. Opening the run replaces it with the newest revision that
-    /// reproduces the recording. Everywhere else it means the current rules, and it is never stored.
+    /// The revision of a recorded run whose file names none. Opening the run replaces it with a revision that
+    /// reproduces the recording. A replica treats it as the current rules, and it is stored as `V2`.
     Unspecified = 255,
 }
 

@@ -725,7 +725,8 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
     wire::Scenario {
         format: FORMAT,
         behaviour: match protocol {
-            ProtocolSettings::KRaft(settings) => settings.behaviour.min(Behaviour::default()) as u16,
+            ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => Behaviour::V2 as u16,
+            ProtocolSettings::KRaft(settings) => settings.behaviour as u16,
             ProtocolSettings::Classic(settings) => match settings.off.revision() {
                 Revision::Original => 1,
                 // Every release reads the first.

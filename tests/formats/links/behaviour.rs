@@ -76,13 +76,13 @@ fn a_digest_alone_selects_the_behaviour() {
 }
 
 #[test]
-fn a_file_that_fits_every_behaviour_gets_the_newest() {
+fn a_file_that_fits_every_behaviour_gets_the_newest_only_without_a_recorded_run() {
     let plans = json!([{ "at_us": "1000000", "command": { "crash": { "replica": 1 } } }]);
-    for view in [json!({}), json!({ "position": "1000" })] {
+    for (view, behaviour) in [(json!({}), 4), (json!({ "position": "1000" }), 2)] {
         let file = with(with(without_commands(1), "view", view), "plans", plans.clone());
-        assert_eq!(outcome(&file), (4, None));
+        assert_eq!(outcome(&file), (behaviour, None));
         let shared = link::decode(&link::encode(&from_json(&file.to_string()).unwrap())).unwrap().unwrap();
-        assert_eq!(to_wire(&shared).behaviour, 4);
+        assert_eq!(to_wire(&shared).behaviour, behaviour);
     }
 }
 
@@ -92,7 +92,7 @@ fn a_file_that_fits_no_behaviour_gets_the_closest_one() {
     let prefix = |count| with(old_file(), "commands", old_file()["commands"].as_array().unwrap()[..count].into());
     let opens = |file: &Value| open(&with(file.clone(), "behaviour", 2.into())).is_ok();
     let shortened = (0..14).map(prefix).rfind(opens).unwrap();
-    for (mut file, behaviour) in [(old_file(), 1), (shortened, 1), (without_commands(1), 4)] {
+    for (mut file, behaviour) in [(old_file(), 1), (shortened, 1), (without_commands(1), 2)] {
         file["view"]["digest"] = 1.into();
         assert_eq!(outcome(&file), (behaviour, Some(Difference::Moment)));
     }
@@ -103,7 +103,7 @@ fn a_file_that_fits_no_behaviour_gets_the_closest_one() {
 
 #[test]
 fn all_replays_respect_the_step_budget() {
-    for (behaviour, expected) in [(4, 9), (2, 18), (1, 27)] {
+    for (behaviour, expected) in [(2, 9), (4, 18), (1, 27)] {
         let mut opening = Opening::new(from_json(&without_commands(behaviour).to_string()).unwrap()).unwrap();
         let mut pauses = 0;
         while !opening.go_on(100).unwrap() {

@@ -6,7 +6,7 @@ use crate::seeds::{cases, is_quick, seeds};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::{Record, from_json, link, to_json};
+use raftwerk::scenario::{Record, Run, from_json, link, to_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
 
@@ -17,24 +17,24 @@ proptest! {
     #[test]
     fn b14_any_scenario_comes_back_as_it_was(seed: u64) {
         let text = schema::anything(seed).to_string();
-        let record = from_json(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let fragment = link::encode(&record);
-        prop_assert_eq!(link::decode(&fragment), Ok(Some(record.clone())));
-        let again = from_json(&to_json(&record));
+        let record = Run::from_json(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let fragment = record.to_link();
+        prop_assert_eq!(Run::from_link(&fragment), Ok(Some(record.clone())));
+        let again = Run::from_json(&record.to_json());
         prop_assert_eq!(again.as_ref(), Ok(&record));
-        prop_assert_eq!(link::encode(&record), fragment);
+        prop_assert_eq!(record.to_link(), fragment);
     }
 
     /// B03: nothing in a link needs escaping, and what escapes it anyway does no harm. B05: it ends in a letter or digit.
     #[test]
     fn b03_b05_a_link_is_made_of_letters_that_nothing_eats(seed: u64) {
-        let record = from_json(&schema::anything(seed).to_string()).expect("a good scenario");
-        let fragment = link::encode(&record);
+        let record = Run::from_json(&schema::anything(seed).to_string()).expect("a good scenario");
+        let fragment = record.to_link();
         prop_assert!(fragment.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter)));
         prop_assert!(fragment.ends_with(|letter: char| letter.is_ascii_alphanumeric()));
         let escape = |letter: char| if letter.is_ascii_alphanumeric() { letter.to_string() } else { format!("%{:02X}", u32::from(letter)) };
         let escaped: String = fragment.chars().map(escape).collect();
-        prop_assert_eq!(link::decode(&escaped), Ok(Some(record)));
+        prop_assert_eq!(Run::from_link(&escaped), Ok(Some(record)));
     }
 }
 

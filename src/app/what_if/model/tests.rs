@@ -97,3 +97,13 @@ fn c10_every_listed_change_has_a_counterexample_that_can_be_shrunk_or_else_an_ar
         }
     }
 }
+
+/// Figure 8, in which S5 is a joining node that the leader's configuration lacks.
+#[test]
+fn commit_if_on_all_loses_a_committed_entry_to_a_joining_node_as_its_argument_says() {
+    let link = "1.AAEDAQIGAQQQAQ4ABAsCBQkFEQEaATQBPAEJyv5nwM8kAPynWgD8_J4CAJiTgwIACQwBAAEBFwECAQQcAQABBBcBAQIMAgACARcBAQQMBAADAQACABgAAAAJO5V5x9r6xJVXCN8BAK7f2wcBw5z7Qw3Qecrg";
+    let session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
+    assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.name()]);
+    assert!(!session.sim().violations().is_empty());
+    assert!(argument(Variant::CommitIfOnAll.name()).contains("With membership changes it is unsafe"));
+}

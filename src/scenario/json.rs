@@ -57,7 +57,7 @@ fn omits_behaviour(text: &str) -> bool {
 /// Reads anything that has a JSON form. Errors that are of no field carry the name `what`.
 ///
 /// # Errors
-/// As with [`from_json`].
+/// As with [`from_json`](super::from_json).
 pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, InputError> {
     if text.len() > TEXT_MAX {
         return Err(InputError::new(Code::TooMuch, what, format!("the text is longer than {TEXT_MAX} bytes")));

@@ -155,7 +155,7 @@ test("a dropped folder is read, its faulty results are named, and a removal can 
     await cdp.send("Input.dispatchDragEvent", { type, x: 200, y: 100, data: { items: [], files: [folder], dragOperationsMask: 1 } });
   }
   const notices = async () => (await rows(page, "Results to check")).map(([id, note]) => `${id} ${note.split(/[:.]/)[0]}`);
-  const expected = [" No result was found in this file", "Zoë Weiß Other assignment", "张伟 Damaged", "007 Duplicate"];
+  const expected = [" No result was found in this file or mail", "Zoë Weiß Other assignment", "张伟 Damaged", "007 Duplicate"];
   assert.deepEqual(await notices(), expected);
   await button(page, "Remove").nth(1).click();
   assert.deepEqual(await notices(), expected.toSpliced(1, 1));

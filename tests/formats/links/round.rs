@@ -42,7 +42,7 @@ proptest! {
 #[test]
 fn any_scenario_is_any() {
     let mut said = std::collections::BTreeSet::new();
-    for seed in seeds(600) {
+    for seed in seeds(2_000) {
         said.extend(schema::said(&schema::anything(seed)));
     }
     let missing: Vec<String> = schema::all().difference(&said).cloned().collect();

@@ -8,6 +8,8 @@ import { onData, onText, send } from "./events.js";
 /** @import { DataFromPage } from "./protocol.js" */
 
 const MIN_LONG_SIDE = 1920;
+/** A video has the shape of a slide, whatever the shape of its first frame. */
+const VIDEO_SIZE = { width: 1920, height: 1080 };
 const LAST_FRAME_MS = 1500;
 const VIDEO_TYPES = ["video/webm;codecs=vp8", "video/webm", "video/mp4"];
 
@@ -15,15 +17,12 @@ const VIDEO_TYPES = ["video/webm;codecs=vp8", "video/webm", "video/mp4"];
 const toBlob = ({ text }) => new Blob([text], { type: "image/svg+xml" });
 
 /**
- * A canvas that is large enough for a projector. Video encoders need even dimensions.
+ * A canvas that is large enough for a projector.
  * @param {Drawing} drawing
- * @param {number} minScale
  */
-function createCanvas({ width, height }, minScale) {
-  const scale = Math.max(minScale, MIN_LONG_SIDE / Math.max(width, height));
-  /** @param {number} length */
-  const even = (length) => 2 * Math.round(length * scale / 2);
-  return Object.assign(document.createElement("canvas"), { width: even(width), height: even(height) });
+function createCanvas({ width, height }) {
+  const scale = Math.max(2, MIN_LONG_SIDE / Math.max(width, height));
+  return Object.assign(document.createElement("canvas"), { width: Math.round(width * scale), height: Math.round(height * scale) });
 }
 
 /**
@@ -37,11 +36,11 @@ async function paint(canvas, drawing) {
     await image.decode();
     const context = canvas.getContext("2d");
     if (!context) return;
-    // The frames of a video change shape when the node table appears.
     const scale = Math.min(canvas.width / drawing.width, canvas.height / drawing.height);
     context.fillStyle = drawing.background;
     context.fillRect(0, 0, canvas.width, canvas.height);
-    context.drawImage(image, (canvas.width - scale * drawing.width) / 2, 0, scale * drawing.width, scale * drawing.height);
+    const [width, height] = [scale * drawing.width, scale * drawing.height];
+    context.drawImage(image, (canvas.width - width) / 2, (canvas.height - height) / 2, width, height);
   } finally {
     URL.revokeObjectURL(image.src);
   }
@@ -55,7 +54,7 @@ async function savePicture({ name, format, title, caption }) {
     download(`${name}.svg`, toBlob(drawing));
     return;
   }
-  const canvas = createCanvas(drawing, 2);
+  const canvas = createCanvas(drawing);
   await paint(canvas, drawing);
   /** @type {Blob | null} */
   const png = await new Promise((resolve) => { canvas.toBlob(resolve, "image/png"); });
@@ -78,7 +77,7 @@ async function saveVideo({ name, title }, isPlaying) {
   const drawFrame = () => draw(styles, title, document.querySelector(".headline")?.textContent ?? "");
   let frame = drawFrame();
   if (!frame) throw new Error("no cluster view");
-  const canvas = createCanvas(frame, 1);
+  const canvas = Object.assign(document.createElement("canvas"), VIDEO_SIZE);
   await paint(canvas, frame);
   /** @type {Blob[]} */
   const chunks = [];

@@ -66,9 +66,12 @@ impl Page {
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
         let course = self.school.lesson()?;
-        let words = ALL.get(course.name()).and_then(|chapters| chapters.get(course.place().0));
+        let chapters = ALL.get(course.name()).map_or(&["log"][..], Vec::as_slice);
+        let own = References::parse(chapters.get(course.place().0).copied().unwrap_or("log"));
+        // A panel that any chapter needs is there from the start, so that the cluster does not move.
+        let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
         let nodes = course.looks_at().iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect();
-        Some(References { nodes, ..References::parse(words.copied().unwrap_or("log")) })
+        Some(References { pane, nodes, ..own })
     }
 }
 

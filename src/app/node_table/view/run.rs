@@ -33,11 +33,6 @@ pub struct Request<'a> {
     pub message: Option<FlightName>,
 }
 
-/// Whether the run has anything that only the table shows.
-pub fn has_content(sim: &Sim) -> bool {
-    sim.ids().filter_map(|id| stored_log(sim, id)).any(|log| log.end_offset() > 0)
-}
-
 /// The entries that the last event appended, replaced or removed.
 pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)> {
     // Numbering the initial entries is not a change to the logs.

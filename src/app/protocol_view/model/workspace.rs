@@ -2,7 +2,6 @@
 
 use super::options::Pane;
 use crate::app::Page;
-use crate::app::node_table::view::run::has_content;
 use crate::app::shell::model::view_state::Panel;
 
 /// The smallest screen that shows the panels together, and the height from which the sequence diagram has its own.
@@ -30,10 +29,6 @@ impl Arrangement {
             }
         }
     }
-
-    pub const fn is_workspace(self) -> bool {
-        matches!(self, Self::Workspace { .. })
-    }
 }
 
 impl Page {
@@ -43,12 +38,10 @@ impl Page {
             return Arrangement::Simple(None);
         }
         if !self.look.is_close {
-            let has_logs = match &self.traced {
-                Some(traced) => traced.has_logs(),
-                None => self.session().is_some_and(|session| has_content(session.sim())),
-            };
-            let lesson = self.references().filter(|_| self.traced.is_none()).map(|references| references.pane);
-            return Arrangement::Simple(lesson.unwrap_or(has_logs.then_some(Pane::State)));
+            return Arrangement::Simple(match &self.traced {
+                Some(traced) => traced.has_logs().then_some(Pane::State),
+                None => self.references().map_or(Some(Pane::State), |references| references.pane),
+            });
         }
         // An imported log has only the table and the sequence diagram.
         let pane = match self.protocol.pane {

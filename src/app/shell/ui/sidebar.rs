@@ -32,14 +32,7 @@ pub fn has_drawer(page: &Page) -> bool {
         && page.runs.progress().is_none()
 }
 
-/// `has_room` says whether the narration stays while the drawer is open.
-pub fn sidebar(
-    page: &Page,
-    narration: &Rc<Narration>,
-    has_room: bool,
-    on: &Callback<RootMsg>,
-    send: &Callback<PageMsg>,
-) -> Html {
+pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callback<RootMsg>, send: &Callback<PageMsg>) -> Html {
     let (id, on_runs) = (page.look.panel_id(), send.reform(PageMsg::Runs));
     let context = |session| PanelContext { page, session, narration, on, send };
     let panel =
@@ -54,9 +47,6 @@ pub fn sidebar(
         ),
         form => (Html::default(), form, notice),
     };
-    if has_drawer(page) && !has_room {
-        return html! { <><>{ drawer }</><></></> };
-    }
     let key = if form.is_some() { key } else { String::new() };
     let content = match (page.runs.progress(), page.runs.run()) {
         (Some(progress), _) => opening(progress, &on_runs),

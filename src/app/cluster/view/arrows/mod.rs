@@ -22,7 +22,7 @@ use std::rc::Rc;
 /// The number of parallel arrows in each direction of a link. Further messages are counted.
 const LANES: u8 = 3;
 /// With more nodes than this, arrows cross other nodes, and a train of entries would cover them.
-const CROWDED: usize = 12;
+pub(crate) const CROWDED: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrows {

@@ -32,7 +32,7 @@ impl Root {
             _ => html! { <svg class="stage" ref={self.main.motion.stage()} /> },
         };
         html! {
-            <main class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows()}>
+            <main class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
                 { header(&self.page, Html::default(), &self.on_page) }
                 { sidebar::traced(traced, replay, &self.narration, notice, &on_trace) }
                 { stage }

@@ -345,9 +345,9 @@ impl Root {
         });
         html! {
             // Components cache their text, so a new language remounts them.
-            <main key={language().code()} {class} data-rows={self.rows()} onclick={on_aside}>
+            <main key={language().code()} {class} data-rows={self.rows().to_string()} onclick={on_aside}>
                 { header(&self.page, self.nav(ctx), &self.on_page) }
-                { sidebar(&self.page, &self.narration, self.has_room_for_drawer(), &self.on_action, &self.on_page) }
+                { sidebar(&self.page, &self.narration, &self.on_action, &self.on_page) }
                 { self.stage(ctx) }
                 if let Some(session) = self.page.session().filter(|_| !self.page.look.panel.is_new()) {
                     { self.time(session) }

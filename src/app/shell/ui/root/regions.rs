@@ -5,6 +5,7 @@ use crate::app::branches::ui::comparison;
 use crate::app::cluster::model::actions::{Chosen, menu};
 use crate::app::cluster::ui::context_menu::ContextMenu;
 use crate::app::cluster::ui::drawing::Stage;
+use crate::app::cluster::view::arrows::CROWDED;
 use crate::app::cluster::view::placement::Point;
 use crate::app::common::ui::local_link::local_note;
 use crate::app::common::ui::{address, browser};
@@ -33,8 +34,8 @@ use yew::prelude::*;
 
 /// The width of the node table on paper.
 const PRINT_REM: f64 = 42.0;
-/// The smallest screen on which the narration stays beside an open panel.
-const DRAWER_FROM_REM: (f64, f64) = (76.0, 35.0);
+/// A table with at most this many rows has room for larger ones.
+const FEW_ROWS: usize = 3;
 
 impl Root {
     pub(super) fn nav(&self, ctx: &Context<Self>) -> Html {
@@ -136,25 +137,20 @@ impl Root {
     }
 
     /// The classes that select the page's grid.
-    pub(super) fn layout_classes(&self) -> &'static str {
-        match self.arrangement {
+    pub(super) fn layout_classes(&self) -> Classes {
+        let arrangement = match self.arrangement {
             Arrangement::Simple(None) => "",
-            Arrangement::Simple(Some(Pane::Executor | Pane::Modes)) => "docked tall-dock",
-            Arrangement::Simple(Some(_)) => "docked",
+            Arrangement::Simple(Some(Pane::State)) => "docked",
+            Arrangement::Simple(Some(_)) => "docked wide-dock",
             Arrangement::Tabs(_) => "protocol docked tabbed",
             Arrangement::Workspace { .. } => "protocol workspace",
-        }
+        };
+        classes!(arrangement, (self.rows() <= FEW_ROWS).then_some("few"), (self.rows() > CROWDED).then_some("dense"))
     }
 
     /// The number of table rows for which the styles reserve room.
-    pub(super) fn rows(&self) -> String {
-        self.page.scene.as_ref().map_or(0, |scene| scene.nodes.len()).clamp(3, 9).to_string()
-    }
-
-    pub(super) fn has_room_for_drawer(&self) -> bool {
-        let (width, height) = self.sizes.screen_rem();
-        self.arrangement.is_workspace()
-            || width >= DRAWER_FROM_REM.0 && height >= DRAWER_FROM_REM.1 && self.page.beside.is_none()
+    pub(super) fn rows(&self) -> usize {
+        self.page.scene.as_ref().map_or(0, |scene| scene.nodes.len())
     }
 
     /// What stands on paper below the picture: the time, all logs, and the link.

@@ -211,7 +211,7 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     const text = await page.locator("textarea").inputValue();
     await page.goto(`${server.address}${STUDENT}&collect&lang=${lang}`);
     await page.locator("textarea:not([readonly])").fill(`${text} ${BOND.result} RWCLOSE`);
-    await page.locator("button.solid").last().click();
+    await page.locator("button.primary").last().click();
     await check("table");
     await done();
   });

@@ -111,7 +111,7 @@ for (const [name, launch] of Object.entries(engines)) {
         await seen(page, words.second);
         await press(page, node(2));
         await seen(page, words.right);
-        await press(page, ".lesson .solid");
+        await press(page, ".lesson .primary");
         await seen(page, words.task);
         for (const id of [2, 3]) await crash(page, id, words.crash);
         await seen(page, words.did);

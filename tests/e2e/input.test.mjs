@@ -27,7 +27,7 @@ test("W12 three quick presses advance one chapter", async (t) => {
 test("W19 the focus stays in the lesson", async (t) => {
   const page = await visit(t, "?lesson=two-leaders");
   await button(page, "two").focus();
-  for (const next of [page.locator(".lesson .solid"), button(page, "Just show me")]) {
+  for (const next of [page.locator(".lesson .primary"), button(page, "Just show me")]) {
     await page.keyboard.press("Enter");
     await until(page, "the next control", () => next.count());
     assert.equal(await page.locator(".lesson:focus-within").count(), 1);

@@ -88,7 +88,7 @@ for (const lang of ["en", "zh"]) {
         }
         if (asks) {
           // The first press plays towards the answer, and the second skips to it.
-          for (let presses = 0; presses < 2 && (presses === 0 || await page.locator(".lesson .do .solid").count() === 0); presses += 1) {
+          for (let presses = 0; presses < 2 && (presses === 0 || await page.locator(".lesson .do .primary").count() === 0); presses += 1) {
             await page.keyboard.press("PageDown");
             await pass(page, 320);
           }

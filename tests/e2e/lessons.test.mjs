@@ -13,7 +13,7 @@ after(async () => { await browser?.close(); await server?.close(); });
 // The list has runs without chapters too.
 const lessons = JSON.parse(readFileSync(new URL("../../lessons/all.json", import.meta.url), "utf8")).filter((lesson) => lesson.chapters);
 const words = JSON.parse(readFileSync(new URL("../../lessons/en.json", import.meta.url), "utf8"));
-const solid = (page) => page.locator(".lesson .solid");
+const solid = (page) => page.locator(".lesson .primary");
 /** Lets time pass until the lesson waits for its reader. */
 const waits = (page) => until(page, "the lesson waits", async () => await solid(page).count() + await button(page, "Just show me").count() > 0 && await button(page, "Play").count() > 0);
 
@@ -197,7 +197,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   const last = await open(browser, `${server.address}?lesson=graceful-shutdown&chapter=3`, options);
   await last.page.locator(".executors .scheduled").getByText("shutdown timeout").waitFor();
   await button(last.page, "Advance the clock").click();
-  const next = last.page.locator(".lesson a.solid");
+  const next = last.page.locator(".lesson a.primary");
   await until(last.page, "the link to the next lesson", async () => await next.count() > 0);
   await next.click();
   await last.page.locator(".page:has(.node-table) .lesson").getByText(words["no-answer"].title).waitFor();

@@ -30,7 +30,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   const { page } = it;
   assert.equal(await headline(page), "There is no leader.");
   assert.equal(await page.locator(".node .fuse").count(), 5, "each follower shows its patience");
-  assert.equal(await page.locator(".solid, .play.next").count(), 1, "one black button");
+  assert.equal(await page.locator(".primary, .play.next").count(), 1, "one black button");
   await button(page, "Run the election").click();
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
   assert.match(await says(page), /election timeout expires/);

@@ -65,7 +65,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
     let rows = details.rows.iter().map(|row| {
         html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
     });
-    let buttons = |all: &[Button]| html! { <p class="acts">{ for all.iter().map(|it| button(it, send)) }</p> };
+    let buttons = |all: &[Button]| html! { <p class="buttons">{ for all.iter().map(|it| button(it, send)) }</p> };
     html! {
         <section class="details" aria-label={details.title.clone()}>
             { back(on) }

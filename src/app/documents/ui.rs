@@ -34,7 +34,7 @@ pub(crate) fn drafts<D: Document>(
     let has_content = !draft.content().is_blank();
     html! {
         <>
-            <p class="buttons">
+            <p class="buttons small">
                 { button(label!("draft-new"), DocumentMsg::New, has_content, on) }
                 { button(label!("draft-delete"), DocumentMsg::Delete, has_content, on) }
                 { extra }

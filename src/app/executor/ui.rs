@@ -133,7 +133,7 @@ pub fn ExecutorPanel(ExecutorProps { modes, compares, has_controls, referenced, 
     html! {
         <>
             if *has_controls {
-                <p class="buttons">
+                <p class="buttons small">
                     <button type="button" onclick={send(PageMsg::Time(TimeMsg::Task), on)}>{ label!("executor-step") }</button>
                     { tab(label!("executor-compare"), *compares, if *compares { Pane::Executor } else { Pane::Modes }, on) }
                 </p>

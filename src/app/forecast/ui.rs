@@ -14,7 +14,7 @@ pub fn forecasts(page: &Page, rows: Option<&[Forecast]>, on: &Callback<PageMsg>)
             <li>
                 <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
                 if let Some(demonstration) = *demonstration {
-                    <button type="button" aria-label={format!("{}: {subject}", label!("forecast-show"))}
+                    <button class="button small" type="button" aria-label={format!("{}: {subject}", label!("forecast-show"))}
                         onclick={send(PageMsg::Demonstrate(demonstration), on)}>{ label!("forecast-show") }</button>
                 }
             </li>

@@ -32,7 +32,7 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
         <>
             <h2>{ label!("members-joint") }</h2>
             <fieldset><legend>{ label!("members-new-voters") }</legend>{ for nodes.iter().map(checkbox) }</fieldset>
-            <p class="acts">
+            <p class="buttons">
                 <button type="button" disabled={chosen.is_empty() || chosen == *voters} onclick={on_change.reform(move |_| chosen)}>
                     { label!("members-start-joint") }
                 </button>
@@ -66,7 +66,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_
             let onclick = change.reform(move |_| (how, ReplicaSet::only(id)));
             html! { <button type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
         };
-        html! { <li class="buttons"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|it| it.0).map(button) }</li> }
+        html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|it| it.0).map(button) }</li> }
     };
     let commit = |offset| {
         let (on, leader) = (on.clone(), members.leader);
@@ -79,7 +79,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_
         <>
             if let Some(offset) = members.awaited_offset {
                 <p class="note">{ label!("members-needs-commit") }</p>
-                <p class="acts"><button type="button" onclick={commit(offset)}>{ label!("members-commit") }</button></p>
+                <p class="buttons"><button type="button" onclick={commit(offset)}>{ label!("members-commit") }</button></p>
             }
             if is_paper {
                 <JointChange nodes={nodes.clone()} voters={members.voters.all()} on_change={change.reform(|who| (MemberChange::Replace, who))} />
@@ -103,7 +103,7 @@ pub fn panel(&PanelContext { session, on: on_action, send: on, .. }: &PanelConte
                 { controls(session, &members, on, on_action) }
             } else {
                 <p class="note">{ label!("members-no-leader") }</p>
-                <p class="acts"><button type="button" onclick={elect}>{ label!("members-elect") }</button></p>
+                <p class="buttons"><button type="button" onclick={elect}>{ label!("members-elect") }</button></p>
             }
         </section>
     }

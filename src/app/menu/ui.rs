@@ -71,7 +71,7 @@ fn language_link(&Tongue { code, name, .. }: &Tongue, context: &PanelContext<'_>
             on.emit(RootMsg::Language(code));
         }
     };
-    html! { <a class="quiet" {href} lang={code} hreflang={code} {onclick}>{ name }</a> }
+    html! { <a class="text-button" {href} lang={code} hreflang={code} {onclick}>{ name }</a> }
 }
 
 pub fn panel(context: &PanelContext<'_>, panels: &[PanelEntry]) -> Html {

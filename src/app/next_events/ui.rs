@@ -31,11 +31,11 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
         let button = |(id, name): &(ReplicaId, String)| {
             html! { <button type="button" aria-label={format!("{text} {name}")} onclick={send(PageMsg::Bulk(bulk(*id)), on)}>{ name.clone() }</button> }
         };
-        html! { <p class="buttons"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
+        html! { <p class="buttons small"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
     };
     html! {
         <>
-            <p class="buttons">
+            <p class="buttons small">
                 <button type="button" onclick={send(PageMsg::Bulk(Bulk::Deliver(Scope::All)), on)}>{ label!("bulk-deliver") }</button>
                 <button type="button" title={label!("bulk-idle-hint")} onclick={send(PageMsg::Bulk(Bulk::DeliverUntilIdle), on)}>
                     { label!("bulk-idle") }
@@ -86,7 +86,7 @@ fn Row(RowProps { event, is_selected, is_expanded, on }: &RowProps) -> Html {
     let action = |&(id, command): &(&str, Option<Command>)| {
         let text = label!(id);
         html! {
-            <button type="button" aria-label={format!("{text}: {}", event.description)} disabled={command.is_none()}
+            <button class="button small" type="button" aria-label={format!("{text}: {}", event.description)} disabled={command.is_none()}
                 onclick={command.map(|command| emit(RootMsg::Page(PageMsg::perform([command]))))}>{ text.clone() }</button>
         }
     };
@@ -109,7 +109,7 @@ fn Row(RowProps { event, is_selected, is_expanded, on }: &RowProps) -> Html {
                 if is_message {
                     <p class="arguments"><b>{ event.description.clone() }</b><br />{ event.arguments.clone() }</p>
                 }
-                <p class="actions">
+                <p class="buttons small">
                     { for event.actions.iter().skip(1).map(action) }
                     <button type="button" onclick={emit(details)}>{ label!("action-all-details") }</button>
                 </p>

@@ -78,7 +78,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
         <li {class} tabindex={is_found.then_some("-1")} aria-current={(*shows_all && applied.is_some()).then_some("true")}>
             <details open={is_deciding || is_found}>
                 <summary>{ statement(rule, applied, is_disabled) }</summary>
-                <p class="actions">
+                <p class="buttons small">
                     <button type="button" onclick={send(PageMsg::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
                     if let Some(onclick) = open_without {
                         <button type="button" {onclick}>{ label!("rules-without") }</button>

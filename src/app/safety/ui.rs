@@ -12,7 +12,7 @@ pub fn panel(&PanelContext { session, on, send, .. }: &PanelContext<'_>) -> Html
     let (words, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {
         let onclick = send.reform(move |_| PageMsg::Time(TimeMsg::GoToStep(step)));
-        html! { <button class="quiet" type="button" {onclick}>{ text }</button> }
+        html! { <button class="button" type="button" {onclick}>{ text }</button> }
     };
     let item = |property: Property| {
         let (name, meaning) = language().property(words, property);
@@ -40,7 +40,7 @@ pub fn panel(&PanelContext { session, on, send, .. }: &PanelContext<'_>) -> Html
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("panel-safety") }</h1>
             if !violations.is_empty() {
-                <p class="do"><button class="solid" type="button" onclick={shrink}>{ label!("search-shrink") }</button></p>
+                <p class="do"><button class="button primary" type="button" onclick={shrink}>{ label!("search-shrink") }</button></p>
             }
             <dl class="promises">{ for Property::ALL.map(item) }</dl>
         </section>

@@ -126,7 +126,7 @@ pub fn tools(page: &Page, sequence: &Sequence, length: u64, on: &Callback<PageMs
             <input type="range" aria-label={label!("sequence-position")} min="0" max={length.to_string()}
                 value={sequence.here.to_string()} oninput={seek} />
             <span class="hint">{ label!("sequence-event", event = sequence.here) }</span>
-            <p class="toggles">
+            <p class="switch small">
                 { spacing(label!("sequence-by-event"), Spacing::ByEvent) }
                 { spacing(label!("sequence-by-time"), Spacing::ByTime) }
                 <button type="button" aria-label={label!("sequence-more")} onclick={zoom(true)}>{ "−" }</button>

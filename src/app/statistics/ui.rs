@@ -84,9 +84,9 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                 </tbody>
             </table>
             <p class="do">
-                <button class="quiet" type="button" onclick={count_from(to_us)}>{ label!("statistics-count-from-here") }</button>
+                <button class="button" type="button" onclick={count_from(to_us)}>{ label!("statistics-count-from-here") }</button>
                 if from_us > 0 {
-                    <button class="quiet" type="button" onclick={count_from(0)}>{ label!("statistics-count-from-the-start") }</button>
+                    <button class="button" type="button" onclick={count_from(0)}>{ label!("statistics-count-from-the-start") }</button>
                 }
             </p>
         </section>

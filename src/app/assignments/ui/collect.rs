@@ -140,13 +140,13 @@ impl Component for Collect {
                         <h2>{ label!("assignment-collect") }</h2>
                         <label class="field">{ label!("assignment-paste") }<textarea ref={self.field.clone()} rows="3" spellcheck="false" /></label>
                         <p class="do">
-                            { button("solid", label!("assignment-add"), on.reform(|_| Msg::AddTyped)) }
-                            { button("quiet", label!("assignment-choose"), Callback::from(|_| Bridge::Choose.send(""))) }
+                            { button("button primary", label!("assignment-add"), on.reform(|_| Msg::AddTyped)) }
+                            { button("button", label!("assignment-choose"), Callback::from(|_| Bridge::Choose.send(""))) }
                             if !self.collection.entries.is_empty() {
-                                { button("quiet", label!("assignment-remove-all"), on.reform(|_| Msg::Remove(None))) }
+                                { button("button", label!("assignment-remove-all"), on.reform(|_| Msg::Remove(None))) }
                             }
                             if self.collection.can_undo() {
-                                { button("quiet undo", label!("assignment-undo"), on.reform(|_| Msg::Undo)) }
+                                { button("button undo", label!("assignment-undo"), on.reform(|_| Msg::Undo)) }
                             }
                         </p>
                         <p role="status" class={if matches!(self.added, Some(Err(_))) { "note wrong" } else { "note" }}>

@@ -18,7 +18,7 @@ pub fn Copyable(CopyableProps { name, text, button, children }: &CopyableProps) 
     html! {
         <>
             <label class="field copyable">{ name.clone() }<textarea readonly=true value={text.clone()} /></label>
-            <div class="do"><CopyButton class="solid" label={button.clone()} text={text.clone()} {copied} />{ children.clone() }</div>
+            <div class="do"><CopyButton class="button primary" label={button.clone()} text={text.clone()} {copied} />{ children.clone() }</div>
         </>
     }
 }

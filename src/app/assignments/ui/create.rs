@@ -86,7 +86,7 @@ impl Component for Create {
                     if let Some(error) = Assignment::new(&self.counts, 0).err().filter(|_| self.shows_error) {
                         <p class="wrong" role="alert">{ error }</p>
                     }
-                    <p class="do"><button type="submit" class="solid">{ label!("assignment-create-link") }</button></p>
+                    <p class="do"><button type="submit" class="button primary">{ label!("assignment-create-link") }</button></p>
                 </form>
                 if !earlier.is_empty() {
                     <h2>{ label!("assignment-earlier") }</h2>

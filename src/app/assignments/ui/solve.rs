@@ -58,12 +58,12 @@ fn result(work: &Work, on: &Callback<Msg>) -> Html {
             <p>{ label!("assignment-score", correct = correct, answered = work.answered(), total = total) }</p>
             if let Some(index) = work.unanswered(0) {
                 <p class="do">
-                    <button type="button" class="quiet" onclick={on.reform(move |_| Msg::Show(Some(index)))}>{ label!("assignment-continue") }</button>
+                    <button type="button" class="button" onclick={on.reform(move |_| Msg::Show(Some(index)))}>{ label!("assignment-continue") }</button>
                 </p>
             }
             <p class="note">{ label!("assignment-hand-in") }</p>
             <Copyable name={label!("assignment-result-label")} {text} button={label!("assignment-copy-result")}>
-                <button type="button" class="quiet" onclick={move |_| download(&name, "text/plain", &file)}>{ label!("assignment-download") }</button>
+                <button type="button" class="button" onclick={move |_| download(&name, "text/plain", &file)}>{ label!("assignment-download") }</button>
             </Copyable>
         </main>
     }
@@ -100,7 +100,7 @@ impl Solve {
                     if let Some(error) = error {
                         <p class="wrong" role="alert">{ error }</p>
                     }
-                    <p class="do"><button type="submit" class="solid">{ label!("assignment-start") }</button></p>
+                    <p class="do"><button type="submit" class="button primary">{ label!("assignment-start") }</button></p>
                 </form>
                 <p class="note">{ label!("assignment-not-secure") }</p>
                 <p class="note">{ link(label!("assignment-for-lecturers"), &Route::Collect(*assignment, title.clone())) }</p>
@@ -129,9 +129,9 @@ impl Solve {
                 <p>
                     <b>{ title }</b>
                     <span>{ label!("assignment-student", id = work.id.shown()) }</span>
-                    <button type="button" class="quiet" onclick={on.reform(|_| Msg::ChangeStudent)}>{ label!("assignment-change-student") }</button>
+                    <button type="button" class="text-button" onclick={on.reform(|_| Msg::ChangeStudent)}>{ label!("assignment-change-student") }</button>
                 </p>
-                <div class="acts">
+                <div class="buttons">
                     { for work.attempts.iter().enumerate().map(problem) }
                     { button(None, label!("assignment-your-result"), None) }
                 </div>

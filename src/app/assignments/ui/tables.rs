@@ -33,7 +33,7 @@ fn section(title: String, file: String, table: &Table, action: Option<&dyn Fn(us
         <div class="assignment-table">
             <div class="do">
                 <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
-                <button type="button" class="quiet" aria-label={format!("{}: {title}", label!("experiment-csv"))}
+                <button type="button" class="button" aria-label={format!("{}: {title}", label!("experiment-csv"))}
                     onclick={move |_| download(&file, "text/csv", &csv)}>{ label!("experiment-csv") }</button>
             </div>
             <div role="region" aria-label={title} tabindex="0">
@@ -51,7 +51,7 @@ pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>) -> Html {
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |row: usize| {
         let index = report.noticed[row];
-        html! { <td><button type="button" class="quiet" onclick={remove.reform(move |_| index)}>{ label!("assignment-remove") }</button></td> }
+        html! { <td><button type="button" class="text-button" onclick={remove.reform(move |_| index)}>{ label!("assignment-remove") }</button></td> }
     };
     html! {
         <>

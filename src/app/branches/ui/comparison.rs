@@ -69,9 +69,9 @@ pub fn beside(
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>
                 }
                 if let Some(step) = difference {
-                    <button class="quiet" type="button" onclick={tell.reform(move |_: MouseEvent| PageMsg::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
+                    <button class="text-button" type="button" onclick={tell.reform(move |_: MouseEvent| PageMsg::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
                 }
-                <button class="quiet" type="button" onclick={put_away}>{ label!("panel-close") }</button>
+                <button class="text-button" type="button" onclick={put_away}>{ label!("panel-close") }</button>
             </p>
             { stage }
             if let Some(table) = table {

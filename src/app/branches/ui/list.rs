@@ -14,7 +14,7 @@ use crate::session::BranchView;
 use yew::prelude::*;
 fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<PageMsg>) -> Html {
     let onclick = send.reform(move |_| PageMsg::Futures(msg.clone()));
-    html! { <button class="quiet" type="button" aria-label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</button> }
+    html! { <button class="button" type="button" aria-label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</button> }
 }
 
 fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {

@@ -1,4 +1,4 @@
-//! Buttons and scrolling that the panels share.
+//! The controls that all features share. Their styles are in `controls.css`.
 
 use crate::app::protocol_view::model::options::{Pane, ProtocolMsg};
 use crate::app::shell::model::message::PageMsg;
@@ -10,6 +10,26 @@ pub fn send(msg: PageMsg, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
 
 pub fn toggle(text: String, is_on: bool, msg: PageMsg, on: &Callback<PageMsg>) -> Html {
     html! { <button type="button" aria-pressed={is_on.to_string()} onclick={send(msg, on)}>{ text }</button> }
+}
+
+/// A segmented control. Each option is its text, whether it is selected, and the value that selecting it emits.
+pub fn switch<T: Clone + 'static>(
+    label: String,
+    options: impl IntoIterator<Item = (String, bool, T)>,
+    on: &Callback<T>,
+) -> Html {
+    let segments = options.into_iter().map(|(text, is_on, value)| {
+        segment(text, is_on, (!is_on).then(|| on.reform(move |_: MouseEvent| value.clone())))
+    });
+    segmented(label, segments.collect())
+}
+
+fn segment(text: String, is_on: bool, onclick: Option<Callback<MouseEvent>>) -> Html {
+    html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ text }</button> }
+}
+
+fn segmented(label: String, segments: Html) -> Html {
+    html! { <div class="switch" role="group" aria-label={label}>{ segments }</div> }
 }
 
 pub fn tab(text: String, is_on: bool, pane: Pane, on: &Callback<PageMsg>) -> Html {

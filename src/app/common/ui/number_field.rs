@@ -51,7 +51,7 @@ pub fn Number(props: &NumberProps) -> Html {
                 <input type="text" inputmode="decimal" autocomplete="off" value={(*text).clone()} oninput={input} aria-invalid={error.is_some().to_string()} />
                 <span class="unit">{ *unit }</span>
             </label>
-            <button type="submit" aria-label={format!("{}: {label}", label!("details-set"))}>{ label!("details-set") }</button>
+            <button class="button" type="submit" aria-label={format!("{}: {label}", label!("details-set"))}>{ label!("details-set") }</button>
             if let Some(error) = &*error {
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }

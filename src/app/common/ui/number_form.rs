@@ -66,7 +66,7 @@ pub fn Numbers(props: &NumbersProps) -> Html {
             if let Some(error) = &*error {
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }
-            <p class="acts">{ for buttons.iter().enumerate().map(button) }</p>
+            <p class="buttons">{ for buttons.iter().enumerate().map(button) }</p>
         </div>
     }
 }

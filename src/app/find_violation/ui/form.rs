@@ -41,7 +41,7 @@ pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
             <h2>{ catch.says.clone() }</h2>
             <p class="says">{ language().made_small(catch.acts, catch.events, is_done) }</p>
             if is_done {
-                <p class="do"><button class="solid" type="button" onclick={open}>{ label!("search-show-me") }</button></p>
+                <p class="do"><button class="button primary" type="button" onclick={open}>{ label!("search-show-me") }</button></p>
                 <ol class="needs">{ for catch.needs.iter().map(need) }</ol>
             }
         </>
@@ -95,7 +95,7 @@ pub fn panel(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Ht
             { choice(label!("what-if-change"), &offs, off, is_going, &on_off) }
             { choice(label!("search-scope"), &scopes, usize::from(wish.is_here), is_going, &on_place) }
             <p class="do">
-                <button class={if state.catch.is_some() { "quiet" } else { "solid" }} type="button" onclick={press}>{ if is_going { label!("search-stop") } else { label!("search-start") } }</button>
+                <button class={if state.catch.is_some() { "button" } else { "button primary" }} type="button" onclick={press}>{ if is_going { label!("search-stop") } else { label!("search-start") } }</button>
             </p>
             <p class="note">{ if says.is_empty() { label!("search-help") } else { says } }</p>
         </section>

@@ -14,7 +14,7 @@ pub fn quote(traced: &Traced, line: u32, event: Option<usize>, on: &On) -> Html 
     html! {
         <li>
             if let Some(event) = event {
-                { button("quiet", traced.place(line), TraceMsg::Go(event + 1), on) }
+                { button("text-button", traced.place(line), TraceMsg::Go(event + 1), on) }
             } else {
                 <span>{ traced.place(line) }</span>
             }

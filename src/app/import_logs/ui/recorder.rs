@@ -36,7 +36,7 @@ pub(super) fn offer() -> Html {
             <ol>
                 <li>
                     { label!("trace-recorder-file") }{ " " }
-                    <button class="quiet" type="button" onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
+                    <button class="button" type="button" onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
                         { label!("trace-recorder-download") }
                     </button>
                 </li>

@@ -15,7 +15,7 @@ pub fn progress(percent: u8, on: &On) -> Html {
         <section class="log-progress" aria-label={label!("trace-reading")}>
             <span role="status">{ label!("trace-reading") }</span>
             <progress max="100" value={percent.to_string()} aria-label={label!("trace-reading")} />
-            { button("quiet", label!("trace-cancel"), TraceMsg::Cancel, on) }
+            { button("button", label!("trace-cancel"), TraceMsg::Cancel, on) }
         </section>
     }
 }
@@ -52,7 +52,7 @@ fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
         html! {
             <tr onclick={on.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
                 { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
-                <td><button class="quiet" type="button" aria-label={name}>{ row.at.to_string() }</button></td>
+                <td><button class="text-button" type="button" aria-label={name}>{ row.at.to_string() }</button></td>
             </tr>
         }
     };
@@ -65,9 +65,9 @@ fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
             </table>
             if count > ROWS {
                 <p class="do">
-                    { button("quiet", label!("trace-earlier"), TraceMsg::FirstRow(first.saturating_sub(ROWS)), on) }
+                    { button("button", label!("trace-earlier"), TraceMsg::FirstRow(first.saturating_sub(ROWS)), on) }
                     <span role="status">{ label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }</span>
-                    { button("quiet", label!("trace-later"), TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), on) }
+                    { button("button", label!("trace-later"), TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), on) }
                 </p>
             }
         </>
@@ -124,7 +124,7 @@ pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
         <section aria-label={label!("trace-title")}>
             <header>
                 <h1 class={classes!("headline", traced.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
-                { button("quiet", label!("trace-close"), TraceMsg::Close, on) }
+                { button("button", label!("trace-close"), TraceMsg::Close, on) }
             </header>
             <div>if traced.needs_patterns { { patterns(traced, on) } }</div>
             <div>
@@ -133,7 +133,7 @@ pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
                     { verdict(traced, replay, on) }
                     <h2>{ label!("trace-elections") }</h2>
                     { elections(traced, replay, on) }
-                    <p class="do">{ button(if traced.proof().is_some() { "quiet" } else { "solid" }, label!("trace-replay"), TraceMsg::Go(0), on) }</p>
+                    <p class="do">{ button(if traced.proof().is_some() { "button" } else { "button primary" }, label!("trace-replay"), TraceMsg::Go(0), on) }</p>
                     { list(label!("trace-rejected-lines"), traced.rejections()) }
                     { list(label!("trace-unchecked"), traced.unchecked()) }
                     { search(traced, on) }

@@ -23,8 +23,8 @@ pub fn panel(&PanelContext { on, send, .. }: &PanelContext<'_>) -> Html {
             <p class="says">{ label!("trace-about") }</p>
             <ul class="needs">{ for kinds.map(|kind| html! { <li>{ kind }</li> }) }</ul>
             <p class="do">
-                <button class="solid" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</button>
-                <button class="quiet" type="button" onclick={example}>{ label!("trace-example") }</button>
+                <button class="button primary" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</button>
+                <button class="button" type="button" onclick={example}>{ label!("trace-example") }</button>
             </p>
             { recorder::offer() }
         </section>
@@ -42,8 +42,8 @@ pub fn traced(traced: &Traced, replay: &Replay, narration: &Narration, notice: H
             <p class="says">{ brief }</p>
             <div>{ for faults }</div>
             <p class="do">
-                { button("solid", label!("trace-simulate"), TraceMsg::TakeOver, on) }
-                { button("quiet", label!("trace-report"), TraceMsg::Report, on) }
+                { button("button primary", label!("trace-simulate"), TraceMsg::TakeOver, on) }
+                { button("button", label!("trace-report"), TraceMsg::Report, on) }
             </p>
             if let Some(event) = replay.last() {
                 <p class="raw"><span>{ traced.place(event.line) }</span><code>{ traced.line(event.line) }</code></p>

@@ -52,7 +52,7 @@ fn arrows(proof: &Proof, finding: &Finding, on: &On) -> Html {
         };
         html! {
             <li class={classes!(side, (*at == finding.at).then_some("alarm"))}>
-                { button("quiet", at.to_string(), TraceMsg::Go(step.event + 1), on) }
+                { button("text-button", at.to_string(), TraceMsg::Go(step.event + 1), on) }
                 <div>
                     { lane(count, [from, to], step.is_response) }
                     <p>
@@ -86,9 +86,9 @@ fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on:
                 </dl>
                 <p class="do">
                     if let Some((change, link)) = &proof.counterexample {
-                        <a class="solid" href={format!("#{link}")} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</a>
+                        <a class="button primary" href={format!("#{link}")} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</a>
                     }
-                    { button("quiet", label!("trace-replay-violation"), TraceMsg::Go(finding.at.event + 1), on) }
+                    { button("button", label!("trace-replay-violation"), TraceMsg::Go(finding.at.event + 1), on) }
                 </p>
             </div>
             <div>

@@ -22,9 +22,9 @@ fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
 
 fn button(Button { style, text, msg }: &Button, on: &Callback<PageMsg>) -> Html {
     let class = match style {
-        Style::Primary => "solid",
-        Style::Secondary => "quiet",
-        Style::Back => "quiet back",
+        Style::Primary => "button primary",
+        Style::Secondary => "button",
+        Style::Back => "text-button back",
     };
     html! { <button {class} type="button" onclick={send(msg.clone(), on)}>{ text.clone() }</button> }
 }
@@ -67,7 +67,7 @@ pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext
             }
             <p class="do">
                 if let Some(next) = &card.next_lesson {
-                    <a class="solid" href={address::of_lesson(next)}>{ label!("lessons-next-lesson") }</a>
+                    <a class="button primary" href={address::of_lesson(next)}>{ label!("lessons-next-lesson") }</a>
                 }
                 if !others.is_empty() { { for others.iter().map(|it| button(it, context.send)) } }
                 if let Some(previous) = previous.first() { { button(previous, context.send) } }

@@ -12,7 +12,7 @@ pub fn notice(notice: &Notice, on: &Callback<RootMsg>) -> Html {
             { says }
             if let Some(offers) = offers {
                 { " " }
-                <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::FollowNotice)}>{ offers }</button>
+                <button class="text-button" type="button" onclick={on.reform(|_| RootMsg::FollowNotice)}>{ offers }</button>
             }
         </p>
     }

@@ -57,7 +57,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
             <p class="title">{ title.clone() }</p>
             <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
-                <p class="do"><button class="quiet" type="button" onclick={on.reform(move |_| RootMsg::Page(PageMsg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
+                <p class="do"><button class="button" type="button" onclick={on.reform(move |_| RootMsg::Page(PageMsg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
             }
             if narration.brief.is_empty() {
                 <p class="says" aria-live="polite">{ says(&narration.full) }</p>
@@ -67,7 +67,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
                     { says(&narration.brief) }
                     if !narration.full.is_empty() && !*is_going {
                         { " " }
-                        <button class="quiet more" type="button" aria-expanded={has_rule.to_string()} onclick={toggle}>{ label!("page-why") }</button>
+                        <button class="button" type="button" aria-expanded={has_rule.to_string()} onclick={toggle}>{ label!("page-why") }</button>
                     }
                 </p>
                 if *has_rule && !*is_going {
@@ -82,16 +82,16 @@ pub fn Narration(props: &NarrationProps) -> Html {
             }
             <p class="do">
                 if *is_start {
-                    <button class="solid" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
+                    <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
                 }
                 if let Some(undo) = undo {
-                    <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
-                    <a class="quiet" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
+                    <a class="button" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
                 }
                 if *has_lesson {
-                    <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
                 }
             </p>
         </>

@@ -35,7 +35,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                 { wording::plain(session, &says) }
                 if let Some(plan) = plan {
                     { " " }
-                    <button class="quiet" type="button" onclick={send.reform(move |_| PageMsg::Unplan(plan))}>{ label!("page-cancel") }</button>
+                    <button class="button" type="button" onclick={send.reform(move |_| PageMsg::Unplan(plan))}>{ label!("page-cancel") }</button>
                 }
             </li>
         }
@@ -65,11 +65,11 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             <h2>{ label!("panel-all-links") }</h2>
             { conditions(None, &session.base().links, &send.reform(PageMsg::perform)) }
             <h2>{ label!("panel-clients") }</h2>
-            <p class="acts">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
+            <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
             <Numbers fields={options} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />
             <h2>{ label!("panel-election-timers") }</h2>
             { number(Purpose::Apart, send) }
-            <p class="acts">
+            <p class="buttons">
                 <button type="button" onclick={do_it(Command::SpaceTimers { apart_us: 0 })}>{ label!("panel-align-timeouts") }</button>
                 <button type="button" onclick={send.reform(|_| PageMsg::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
             </p>
@@ -82,7 +82,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                 if let Some(at_us) = page.later_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
                     { " " }
-                    <button class="quiet" type="button" onclick={send.reform(|_| PageMsg::Later(None))}>{ label!("page-cancel") }</button>
+                    <button class="button" type="button" onclick={send.reform(|_| PageMsg::Later(None))}>{ label!("page-cancel") }</button>
                 }
             </p>
             <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>

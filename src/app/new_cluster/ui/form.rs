@@ -33,7 +33,7 @@ fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: O
             <button type="button" aria-pressed={is_on.to_string()} onclick={on.reform(move |_: MouseEvent| value)}>{ says.clone() }</button>
         }
     };
-    html! { <fieldset class="field"><legend>{ name }</legend><div class="pick">{ for all.iter().map(choice) }</div></fieldset> }
+    html! { <fieldset class="field"><legend>{ name }</legend><div class="switch">{ for all.iter().map(choice) }</div></fieldset> }
 }
 
 /// What matters first: the protocol, the number of nodes, and the network.
@@ -121,8 +121,8 @@ pub fn NewCluster(props: &NewClusterProps) -> Html {
             } else {
                 { first_choices(&chosen, &choose) }
                 <p class="do">
-                    <button class="solid" type="button" onclick={start}>{ label!("panel-start") }</button>
-                    <button class="quiet" type="button" onclick={open_all}>{ label!("page-all-settings") }</button>
+                    <button class="button primary" type="button" onclick={start}>{ label!("panel-start") }</button>
+                    <button class="button" type="button" onclick={open_all}>{ label!("page-all-settings") }</button>
                 </p>
             }
         </section>
@@ -155,7 +155,7 @@ fn Settings(props: &SettingsProps) -> Html {
     html! {
         <form aria-label={label!("page-all-settings")} onsubmit={submit}>
             { settings(&draft, true, &on_change) }
-            <p class="do"><button class="solid" type="submit">{ label!("panel-start") }</button></p>
+            <p class="do"><button class="button primary" type="submit">{ label!("panel-start") }</button></p>
         </form>
     }
 }

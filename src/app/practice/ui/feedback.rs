@@ -84,7 +84,7 @@ pub fn feedback(attempt: &Attempt, next: String, on: &Callback<AnswerMsg>) -> Ht
         <div class="feedback">
             <h2 tabindex="-1">{ if attempt.is_correct() { label!("practice-correct") } else { label!("practice-incorrect") } }</h2>
             { solution(&attempt.problem, given) }
-            <p class="do"><button type="button" class="solid" {onclick}>{ next }</button></p>
+            <p class="do"><button type="button" class="button primary" {onclick}>{ next }</button></p>
         </div>
     }
 }

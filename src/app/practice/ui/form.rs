@@ -58,8 +58,8 @@ pub fn form(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
             <h2>{ label!("practice-your-answer") }</h2>
             { for inputs(&attempt.problem).into_iter().enumerate().map(|(index, it)| input(attempt, index, it, on)) }
             <p class="do">
-                <button type="submit" class="solid">{ label!("practice-check") }</button>
-                <button type="button" class="quiet" onclick={on.reform(|_| AnswerMsg::Next)}>{ label!("practice-skip") }</button>
+                <button type="submit" class="button primary">{ label!("practice-check") }</button>
+                <button type="button" class="button" onclick={on.reform(|_| AnswerMsg::Next)}>{ label!("practice-skip") }</button>
             </p>
         </form>
     }

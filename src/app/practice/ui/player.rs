@@ -169,7 +169,7 @@ impl Component for Player {
         html! {
             <div class={classes!("playback", self.is_still.then_some("still"))}>
                 <h2>{ label!("practice-playback") }</h2>
-                <p class="pick">{ for demonstration_names(&ctx.props().problem).into_iter().enumerate().map(option) }</p>
+                <p class="switch">{ for demonstration_names(&ctx.props().problem).into_iter().enumerate().map(option) }</p>
                 // The caption and the rules say what the picture shows.
                 <div class="picture" aria-hidden="true" inert=true>
                     if let Some(floor) = &self.picture.floor {

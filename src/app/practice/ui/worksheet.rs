@@ -76,9 +76,9 @@ pub fn Worksheet(WorksheetProps { request, problems, on }: &WorksheetProps) -> H
             <form {onsubmit}>
                 { field(label!("practice-first"), &seed) }
                 { field(label!("practice-count"), &count) }
-                <button type="submit" class="quiet">{ label!("practice-update") }</button>
+                <button type="submit" class="button">{ label!("practice-update") }</button>
                 { link(title(!is_key), Request { is_key: !is_key, ..*request }, false, on) }
-                <button type="button" class="solid" onclick={|_| drop(window().print())}>{ label!("practice-print") }</button>
+                <button type="button" class="button primary" onclick={|_| drop(window().print())}>{ label!("practice-print") }</button>
                 if let Some(error) = (*error).clone() {
                     <p class="wrong" role="alert">{ error }</p>
                 }

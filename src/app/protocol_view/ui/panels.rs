@@ -88,7 +88,7 @@ impl Panels<'_> {
             <>
                 { self.legend() }
                 if self.page.session().is_some() && !browser::is_embedded() {
-                    <button class="quiet" type="button" onclick={edit}>{ label!("editor-open") }</button>
+                    <button class="text-button" type="button" onclick={edit}>{ label!("editor-open") }</button>
                 }
             </>
         };
@@ -108,7 +108,7 @@ impl Panels<'_> {
         let exists = |pane: Pane| self.page.traced.is_none() || matches!(pane, Pane::State | Pane::Sequence);
         let tabs = TABS.iter().filter(|(_, panes)| exists(panes[0]) && is_listed(panes[0]));
         html! {
-            <p class="toggles panel-tabs" role="group" aria-label={label!("panels")}>
+            <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
                 { for tabs.map(|(name, panes)| tab(label!(name), panes.contains(&current), panes[0], self.send)) }
             </p>
         }
@@ -138,7 +138,7 @@ impl Panels<'_> {
             <p class="legend browsing">
                 <input type="range" aria-label={label!("table-position")} min="0"
                     max={table.columns.last().map_or(0, |column| column.last).to_string()} value={offset.to_string()} {oninput} />
-                <button class="quiet" type="button" onclick={send(browse(None), self.send)}>{ label!("table-follow") }</button>
+                <button class="text-button" type="button" onclick={send(browse(None), self.send)}>{ label!("table-follow") }</button>
             </p>
         }
     }
@@ -147,7 +147,7 @@ impl Panels<'_> {
         let list = |text: String, list: Tab| {
             toggle(text, self.page.look.tab == list, PageMsg::Look(LookMsg::Tab(list)), self.send)
         };
-        html! { <p class="toggles">{ list(label!("next-events"), Tab::Next) }{ list(label!("past-events"), Tab::Events) }</p> }
+        html! { <p class="tabs">{ list(label!("next-events"), Tab::Next) }{ list(label!("past-events"), Tab::Events) }</p> }
     }
 
     fn events(self) -> Html {
@@ -170,7 +170,7 @@ impl Panels<'_> {
     fn body(self, pane: Pane) -> Html {
         let (page, contents, on) = (self.page, self.contents, self.send);
         let choice = |options: [(&str, Pane); 2]| {
-            html! { <p class="toggles">{ for options.map(|(name, it)| tab(label!(name), it == pane, it, on)) }</p> }
+            html! { <p class="switch small">{ for options.map(|(name, it)| tab(label!(name), it == pane, it, on)) }</p> }
         };
         let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
         match (pane, contents) {

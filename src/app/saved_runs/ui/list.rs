@@ -58,7 +58,7 @@ fn Row(RowProps { run, on }: &RowProps) -> Html {
     let state = is_confirming.clone();
     let toggle = Callback::from(move |_| state.set(!*state));
     let action = |text: String, onclick: Callback<MouseEvent>| {
-        html! { <button class="quiet" type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
+        html! { <button class="text-button" type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
     };
     html! {
         <li>

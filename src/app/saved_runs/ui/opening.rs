@@ -16,9 +16,9 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
             <progress max={all.to_string()} value={done.to_string()} aria-label={label!("page-replaying")} />
             <p class="do">
                 if is_asking {
-                    <button class="solid" type="button" onclick={answer(true)}>{ label!("page-continue") }</button>
+                    <button class="button primary" type="button" onclick={answer(true)}>{ label!("page-continue") }</button>
                 }
-                <button class="quiet" type="button" onclick={answer(false)}>{ label!("page-cancel") }</button>
+                <button class="button" type="button" onclick={answer(false)}>{ label!("page-cancel") }</button>
             </p>
         </div>
     }
@@ -36,9 +36,9 @@ pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Ht
             <p class="says">{ says }</p>
             <p class="do">
                 if has_back {
-                    <button class="solid" type="button" onclick={on.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</button>
+                    <button class="button primary" type="button" onclick={on.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</button>
                 }
-                <button class={if has_back { "quiet" } else { "solid" }} type="button" onclick={newcomer}>{ label!("page-start-a-new-run") }</button>
+                <button class={if has_back { "button" } else { "button primary" }} type="button" onclick={newcomer}>{ label!("page-start-a-new-run") }</button>
             </p>
         </div>
     }

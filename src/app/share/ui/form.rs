@@ -117,7 +117,7 @@ pub fn Share(props: &ShareProps) -> Html {
         .into_iter()
         .chain(walkthrough.as_ref().map(|_| label!("walkthrough")));
     let picker = html! {
-        <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="pick">{ for targets.enumerate().map(moment) }</div></fieldset>
+        <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="switch">{ for targets.enumerate().map(moment) }</div></fieldset>
     };
     if let Some(walkthrough) = walkthrough.as_ref().filter(|_| *place == links.len()) {
         return html! {
@@ -140,7 +140,7 @@ pub fn Share(props: &ShareProps) -> Html {
             { picker }
             { link_controls(links.get(*place).unwrap_or(&links[0]), &label!("page-link-to-this-moment"), &copied) }
             if walkthrough.is_none() {
-                <p class="acts"><button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-create") }</button></p>
+                <p class="buttons"><button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-create") }</button></p>
             }
             <div class="takes">
                 { row(label!("share-answer-choices"), label!("share-quiz"), html! {
@@ -173,7 +173,7 @@ fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Ht
                 <p class="note">{ language().link_is_long(link.len()) }</p>
             }
             <div class="do">
-                <CopyButton class="solid" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
+                <CopyButton class="button primary" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
                 <Qr link={link.to_owned()} />
             </div>
             <p class="field">
@@ -192,7 +192,7 @@ fn share_walkthrough(shared: &SharedWalkthrough, on_author: &Callback<()>, copie
                 Ok((link, _)) => link_controls(link, &label!("walkthrough-link"), copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
-            <p class="acts">
+            <p class="buttons">
                 if let Ok((_, code)) = &shared.link_and_code {
                     <CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} />
                 }
@@ -223,7 +223,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
                 Ok(fragment) => link_controls(&format!("{}#{fragment}", browser::address()), &label!("editor-link"), &copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
-            <p class="acts">
+            <p class="buttons">
                 <button type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("state_editor")))}>{ label!("editor-return") }</button>
             </p>
         </section>
@@ -253,7 +253,7 @@ fn for_class([chapter, hidden, result]: &[String; 3], copied: &UseStateHandle<St
     html! {
         <div class="takes">
             { row(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
-                <p class="acts">
+                <p class="buttons">
                     { copy(label!("lessons-copy-chapter-link"), chapter) }
                     { copy(label!("lessons-copy-link-answers-hidden"), hidden) }
                     { copy(label!("lessons-copy-my-result"), result) }
@@ -303,14 +303,14 @@ fn Takes(props: &TakesProps) -> Html {
         <div class="takes">
             { row(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
-                    <p class="acts">{ button(label!("share-image-svg"), Format::Svg) }{ button(label!("share-image-png"), Format::Png) }</p>
+                    <p class="buttons">{ button(label!("share-image-svg"), Format::Svg) }{ button(label!("share-image-png"), Format::Png) }</p>
                     { event(label!("share-start-time"), &from) }
                     { event(label!("share-end-time"), &to) }
-                    <p class="acts">{ button(label!("share-video"), Format::Video) }</p>
+                    <p class="buttons">{ button(label!("share-video"), Format::Video) }</p>
                 </>
             }) }
             { row(label!("share-embed"), label!("share-for-web-pages"), html! {
-                <p class="acts"><CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} /></p>
+                <p class="buttons"><CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} /></p>
             }) }
             { row(label!("share-download"), label!("share-file"), html! {
                 <>
@@ -318,11 +318,11 @@ fn Takes(props: &TakesProps) -> Html {
                         <label for="title">{ label!("share-title") }</label>
                         <Text id="title" most=200 text={title.clone()} on_change={on_title.clone()} />
                     </p>
-                    <p class="acts">{ button(label!("share-scenario"), Format::Scenario) }</p>
+                    <p class="buttons">{ button(label!("share-scenario"), Format::Scenario) }</p>
                     { event(label!("share-start-time"), &from) }
                     { event(label!("share-end-time"), &to) }
-                    <p class="acts">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
-                    <p class="acts"><button type="button" onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</button></p>
+                    <p class="buttons">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
+                    <p class="buttons"><button type="button" onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</button></p>
                 </>
             }) }
         </div>

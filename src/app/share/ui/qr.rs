@@ -44,14 +44,14 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
     let (open, close) = (is_open.setter(), is_open.setter());
     html! {
         <>
-            <button class="quiet" type="button" onclick={move |_| open.set(true)}>{ label!("qr-show") }</button>
+            <button class="button" type="button" onclick={move |_| open.set(true)}>{ label!("qr-show") }</button>
             if *is_open {
                 <dialog class="qr" ref={dialog} aria-label={label!("qr-code")} onclose={move |_| close.set(false)}>
                     if is_local(link) {
                         <p class="local-link">{ label!("qr-local") }{ " " }<code>{ "raftwerk serve --host 0.0.0.0" }</code></p>
                     }
                     { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(image) }
-                    <form method="dialog"><button class="solid">{ label!("qr-close") }</button></form>
+                    <form method="dialog"><button class="button primary">{ label!("qr-close") }</button></form>
                 </dialog>
             }
         </>

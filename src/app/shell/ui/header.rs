@@ -2,7 +2,7 @@
 
 use crate::app::Page;
 use crate::app::common::ui::browser;
-use crate::app::common::ui::controls::toggle;
+use crate::app::common::ui::controls::switch;
 use crate::app::common::view::wording::{PRODUCT, language};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
@@ -11,34 +11,20 @@ use crate::raft::Family;
 use yew::prelude::*;
 
 pub fn header(page: &Page, nav: Html, on: &Callback<PageMsg>) -> Html {
-    let ignore = Callback::noop();
-    let view = |text: String, is_protocol: bool| {
-        let is_on = page.look.is_close == is_protocol;
-        toggle(text, is_on, PageMsg::Look(LookMsg::Closer), if is_on { &ignore } else { on })
-    };
+    let view = |text: String, is_protocol| (text, page.look.is_close == is_protocol, PageMsg::Look(LookMsg::Closer));
     let is_sandbox = page.school.course().is_none() && !page.look.panel.is_new();
     let current = page.session().filter(|_| is_sandbox).map(|session| session.base().protocol.family());
     let protocol = |family: Family| {
-        toggle(
-            language().words(family).protocol.to_owned(),
-            current == Some(family),
-            PageMsg::SwitchProtocol(family),
-            on,
-        )
+        (language().words(family).protocol.to_owned(), current == Some(family), PageMsg::SwitchProtocol(family))
     };
     html! {
         <header>
             <p class="name">{ PRODUCT }</p>
             if !browser::is_embedded() && page.scene.is_some() {
                 <div class="switches">
-                    <p class="toggles" role="group" aria-label={label!("switch-view")}>
-                        { view(label!("view-simple"), false) }
-                        { view(label!("view-protocol"), true) }
-                    </p>
+                    { switch(label!("switch-view"), [view(label!("view-simple"), false), view(label!("view-protocol"), true)], on) }
                     if current.is_some() {
-                        <p class="toggles" role="group" aria-label={label!("switch-protocol")}>
-                            { for Family::ALL.map(protocol) }
-                        </p>
+                        { switch(label!("switch-protocol"), Family::ALL.map(protocol), on) }
                     }
                 </div>
             }

@@ -31,6 +31,6 @@ pub struct PanelContext<'a> {
 pub fn back(on: &Callback<RootMsg>) -> Html {
     let onclick = on.reform(|_| RootMsg::ClosePanel);
     html! {
-        <p class="title"><button class="quiet" type="button" {onclick}>{ label!("page-back-to-the-run") }</button></p>
+        <p class="title"><button class="text-button" type="button" {onclick}>{ label!("page-back-to-the-run") }</button></p>
     }
 }

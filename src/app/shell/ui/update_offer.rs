@@ -25,8 +25,8 @@ pub fn UpdateOffer() -> Html {
     html! {
         <p>
             { text }
-            <button class="quiet" type="button" onclick={|_| Bridge::Renew.send("")}>{ reload }</button>
-            <button class="quiet" type="button" onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</button>
+            <button class="button" type="button" onclick={|_| Bridge::Renew.send("")}>{ reload }</button>
+            <button class="button" type="button" onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</button>
         </p>
     }
 }

@@ -254,7 +254,7 @@ fn StateEditor(StateEditorProps { editor, pasted, on_edit, on, status, history, 
             if grid.family != Family::PAPER {
                 <p class="note">{ label!("editor-kraft") }</p>
             }
-            <p class="buttons">
+            <p class="buttons small">
                 <button type="button" disabled={names.len() >= REPLICAS_MAX.into()}
                     onclick={grid.edit(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</button>
                 <button type="button" disabled={names.len() == 1}
@@ -274,9 +274,9 @@ fn StateEditor(StateEditorProps { editor, pasted, on_edit, on, status, history, 
                 { drafts.clone() }
             </details>
             <p class="do">
-                <button class="solid" type="submit" disabled={!can_start}>{ start }</button>
+                <button class="button primary" type="submit" disabled={!can_start}>{ start }</button>
                 if let Ok(fragment) = editor.table.link() {
-                    <CopyButton class="quiet" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
+                    <CopyButton class="button" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
                 }
                 <span class="note" role="status">{ verdict }</span>
                 if !editor.table.has_fixed_voters() {

@@ -63,7 +63,7 @@ impl PasteFieldProps {
             <div class={classes!("paste-card", is_used.then_some("used"))}>
                 <p id={id.clone()}>{ differences(&all[at], all).join(" ") }</p>
                 <table aria-labelledby={id.clone()}>{ for (0..).zip(rows).map(row) }</table>
-                <p class="buttons">
+                <p class="buttons small">
                     <button type="button" aria-pressed={is_used.to_string()} aria-describedby={id}
                         onclick={self.on_choose.reform(move |_| at)}>
                         { label!("paste-use", number = at + 1) }

@@ -49,7 +49,7 @@ fn step_form(index: usize, step: &Step, count: usize, on: &Callback<PageMsg>) ->
                 { choices(index, step, on) }
                 { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
             </details>
-            <p class="buttons">
+            <p class="buttons small">
                 { action(label!("author-up"), index.checked_sub(1).map(|to| AuthorMsg::Swap(index, to)), on) }
                 { action(label!("author-down"), (index + 1 < count).then_some(AuthorMsg::Swap(index, index + 1)), on) }
                 { action(label!("author-delete"), Some(AuthorMsg::Delete(index)), on) }
@@ -98,7 +98,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
             if let Some(step) = draft.steps.get(author.selected) {
                 { step_form(author.selected, step, draft.steps.len(), on) }
             }
-            <p class="acts">
+            <p class="buttons">
                 { action(label!("author-add"), Some(AuthorMsg::Add), on) }
                 { action(label!("author-preview"), is_valid.then_some(AuthorMsg::Preview), on) }
                 <button type="button" disabled={!is_valid} onclick={on.reform(|_| PageMsg::Look(LookMsg::Show(Panel::Share)))}>
@@ -125,7 +125,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
 /// `can_add` is false while the draft is previewed.
 pub fn author_bar(author: &Author, can_add: bool, on: &Callback<PageMsg>) -> Html {
     html! {
-        <p class="buttons author-bar" role="group" aria-label={label!("walkthrough")}>
+        <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {
                 { action(label!("author-add"), Some(AuthorMsg::Add), on) }
             }

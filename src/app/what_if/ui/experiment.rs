@@ -84,7 +84,7 @@ pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
             <fieldset class="field setting">
                 <legend>{ name.clone() }</legend>
                 { fields(row, &hints, cluster.protocol.family(), &on_row) }
-                <button class="quiet" type="button" disabled={form.rows.len() == 1} aria-label={format!("{}: {name}", label!("experiment-remove"))}
+                <button class="button" type="button" disabled={form.rows.len() == 1} aria-label={format!("{}: {name}", label!("experiment-remove"))}
                     onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}>{ label!("experiment-remove") }</button>
             </fieldset>
         }
@@ -112,8 +112,8 @@ pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
                 <p class="note">{ wording::method(form.preset) }</p>
                 { for form.rows.iter().enumerate().map(setting) }
                 <p class="do">
-                    <button class="solid" type="submit">{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</button>
-                    <button class="quiet" type="button" disabled={form.rows.len() >= SETTINGS_MAX} onclick={add}>{ label!("experiment-add") }</button>
+                    <button class="button primary" type="submit">{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</button>
+                    <button class="button" type="button" disabled={form.rows.len() >= SETTINGS_MAX} onclick={add}>{ label!("experiment-add") }</button>
                 </p>
             </form>
             { outcome(state, Tab::Experiment, send) }

@@ -94,7 +94,7 @@ fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
 /// The buttons that open a run with the change, or without any.
 fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: &Callback<String>) -> Html {
     let (choice, protocol) = (context.page.what_if.choice, &context.session.base().protocol);
-    let button = |name: String, msg: WhatIfMsg| html! { <button class="quiet" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button> };
+    let button = |name: String, msg: WhatIfMsg| html! { <button class="button" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button> };
     let (family, on_open) = (choice.family(protocol.family()), on_open.clone());
     let open_example = move |_| {
         let on_open = on_open.clone();
@@ -109,7 +109,7 @@ fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: 
             }
             // For a variant, the button would give the answer away.
             if choice.name != QUORUM && choice.variant().is_none() {
-                <button class="quiet" type="button" onclick={open_example}>{ label!("panel-show-me-what-breaks") }</button>
+                <button class="button" type="button" onclick={open_example}>{ label!("panel-show-me-what-breaks") }</button>
             }
         </p>
     }
@@ -142,9 +142,9 @@ pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
                 }
                 <fieldset class="field">
                     <legend>{ label!("what-if-guess") }</legend>
-                    <div class="pick">{ for [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe].map(guess) }</div>
+                    <div class="switch">{ for [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe].map(guess) }</div>
                 </fieldset>
-                <p class="do"><button class="solid" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button></p>
+                <p class="do"><button class="button primary" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button></p>
                 { run_buttons(context, send, &on_open) }
             </section>
             <section>

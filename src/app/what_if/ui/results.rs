@@ -58,7 +58,7 @@ fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) ->
             let Some((number, value)) = Distribution::at(&all, percent) else { return html! { <td>{ "–" }</td> } };
             let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
             let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
-            html! { <td><button class="quiet" type="button" title={label!("experiment-open")} {onclick}>{ text }</button></td> }
+            html! { <td><button class="text-button" type="button" title={label!("experiment-open")} {onclick}>{ text }</button></td> }
         };
         let mean = Distribution::of(trials, measure).and_then(|it| it.mean);
         html! {
@@ -166,9 +166,9 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
             </div>
             { shares(report) }
             <p class="do">
-                <CopyButton class="quiet" label={label!("experiment-copy")} text={link} {copied} />
-                <button class="quiet" type="button" onclick={save_svg}>{ label!("experiment-svg") }</button>
-                <button class="quiet" type="button" onclick={save_csv}>{ label!("experiment-csv") }</button>
+                <CopyButton class="button" label={label!("experiment-copy")} text={link} {copied} />
+                <button class="button" type="button" onclick={save_svg}>{ label!("experiment-svg") }</button>
+                <button class="button" type="button" onclick={save_csv}>{ label!("experiment-csv") }</button>
             </p>
         </section>
     }

@@ -27,10 +27,10 @@ pub fn screen(context: &PanelContext<'_>) -> Html {
         <main class="what-if">
             <header>
                 <h1 class="headline" tabindex="-1">{ label!("what-if") }</h1>
-                <button class="quiet" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("statistics")))}>{ label!("what-if-statistics") }</button>
+                <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("statistics")))}>{ label!("what-if-statistics") }</button>
                 <button type="button" onclick={on.reform(|_| RootMsg::ClosePanel)}>{ label!("page-back-to-the-run") }</button>
             </header>
-            <div class="pick">{ for tabs.map(tab) }</div>
+            <div class="switch">{ for tabs.map(tab) }</div>
             {
                 match state.tab {
                     Tab::Rule => prediction::tab(context, &send),

@@ -45,7 +45,7 @@ impl Root {
             Key::Page(msg) => self.dispatch(msg),
             Key::History(direction, is_in_editor) => self.dispatch(PageMsg::HistoryKey(direction, is_in_editor)),
             Key::Next => {
-                if let Ok(Some(button)) = document().query_selector(".solid, .moves .next") {
+                if let Ok(Some(button)) = document().query_selector(".primary, .moves .next") {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
                 }
                 Draws::Nothing

@@ -1,5 +1,7 @@
 //! Released API that the product no longer uses under these names. See `docs/promises.md`.
 
+mod floor;
+mod islands;
 mod labels;
 mod lanes;
 mod log_table;

@@ -180,7 +180,8 @@ pub mod view {
     }
 
     pub mod islands {
-        pub use crate::app::cluster::view::partitions::{Group, Island, Islands, islands};
+        pub use crate::app::cluster::view::partitions::{Group, Island, Islands};
+        pub use crate::compat::islands::islands;
     }
 
     pub mod lanes {
@@ -210,9 +211,10 @@ pub mod view {
 
     pub mod place {
         pub use crate::app::cluster::view::placement::{
-            Crowd, FULL, Ground, Measures, Places, Point, SMALL, between, client_half, has_large_places, measures,
-            place,
+            Crowd, FULL, Ground, Measures, Places, Point, SMALL, has_large_places, measures,
         };
+        pub use crate::app::cluster::view::ring::place;
+        pub use crate::compat::islands::{between, client_half};
     }
 
     #[doc(hidden)]

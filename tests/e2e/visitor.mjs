@@ -31,7 +31,7 @@ export const LINKS = {
 };
 
 /** The terms in each row of the node table. */
-export const logs = (page) => page.locator(".node-table tbody tr").evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll(".entry b")].map((term) => term.textContent).join(" ")));
+export const logs = (page) => page.locator(".node-table tbody tr").evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll("[data-term]")].map((cell) => cell.dataset.term).join(" ")));
 
 /** The values in a column of the node table. */
 export const variable = (page, key) => page.locator(`[data-variable="${key}"]`).evaluate((heading) => [...heading.closest("table").tBodies[0].rows].map((row) => row.cells[heading.cellIndex].textContent));

@@ -1,4 +1,4 @@
-// Redraws laid-out HTML as SVG shapes. It covers what the node table uses: boxes, borders, hatching, markers and text.
+// Redraws laid-out HTML as SVG shapes. It covers what the node table uses: boxes, borders, markers and text.
 
 import { create } from "./svg.js";
 
@@ -15,11 +15,10 @@ const DASHES = { dashed: "3 2", dotted: "1 2" };
  */
 function background(element, style, box) {
   const { x, y, width, height } = box;
-  if (element.matches(".next-index")) return [create("path", { d: `M${x + width / 2} ${y}l${width / 2} ${height}h${-width}z`, fill: style.backgroundColor })];
+  if (element.matches(".next-index")) return [create("path", { d: `M${x} ${y}l${width} ${height / 2}l${-width} ${height / 2}z`, fill: style.backgroundColor })];
   if (element.matches(".compacted")) return [create("rect", { ...box, y: y + height / 2 - 2.5, height: 5, fill: style.color })];
   const rx = parseFloat(style.borderTopLeftRadius) || 0;
   const shapes = style.backgroundColor === TRANSPARENT ? [] : [create("rect", { ...box, rx, fill: style.backgroundColor })];
-  if (element.matches(".conflicting")) shapes.push(create("rect", { ...box, rx, fill: "url(#hatch)" }));
   const border = element.matches(".unannounced") ? 3 : parseFloat(style.borderTopWidth);
   if (border > 0) {
     const inner = { x: x + border / 2, y: y + border / 2, width: width - border, height: height - border };
@@ -55,6 +54,5 @@ export function traceBoxes(root) {
     const own = style.position === "sticky" ? [] : background(element, style, relative(element.getBoundingClientRect()));
     return [...own, ...children];
   };
-  const hatch = create("pattern", { id: "hatch", width: 5, height: 5, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, create("rect", { width: 2, height: 5, "fill-opacity": 0.18 }));
-  return { shapes: [hatch, ...trace(root)], width: origin.width, height: origin.height };
+  return { shapes: trace(root), width: origin.width, height: origin.height };
 }

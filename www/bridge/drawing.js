@@ -38,19 +38,19 @@ export async function loadStyles() {
 }
 
 /**
- * Copies a node with its computed style as attributes. Hidden elements and buttons are omitted.
+ * Copies a node with its computed style as attributes. Hidden elements are omitted.
  * @param {Node} node
  * @returns {(Node | string)[]}
  */
 function flatten(node) {
   if (!(node instanceof SVGElement)) return [node.textContent ?? ""];
   const style = getComputedStyle(node);
-  if (style.display === "none" || node.matches(".write, .mend")) return [];
+  if (style.display === "none") return [];
   const copy = create(node.localName, {}, ...[...node.childNodes].flatMap(flatten));
   for (const { name, value } of node.attributes) {
     if (!/^(class|style|tabindex|role|aria-.*|data-.*|on.*)$/.test(name)) copy.setAttribute(name, value);
   }
-  if (!node.matches("g, clipPath")) {
+  if (!node.matches("g")) {
     for (const property of PROPERTIES) copy.setAttribute(property, style.getPropertyValue(property));
   } else if (style.opacity !== "1") {
     copy.setAttribute("opacity", style.opacity);

@@ -54,7 +54,7 @@ pub fn beside(
     let difference = session.first_difference(beside.session()).filter(|_| matches!(beside.which(), Which::Future(_)));
     let stage = match &picture.floor {
         Some(floor) => html! {
-            <Stage name="beside" names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} floor={floor.clone()} motion={picture.motion.clone()}
+            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} floor={floor.clone()} motion={picture.motion.clone()}
                 chosen={None::<Chosen>} pointed={pointed} on_press={Callback::noop()} />
         },
         None => html! { <svg class="stage" ref={picture.motion.stage()} /> },

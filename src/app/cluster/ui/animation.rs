@@ -2,21 +2,27 @@
 //!
 //! The frame loop sets attributes directly through node references, so Yew renders only when the model changes.
 
-use crate::app::cluster::view::arrows::{Arrow, Arrows, ENTRY_WIDTH, Key};
+use super::bundles::Bundles;
+use super::cargo::Shipments;
+use super::frames::{STEP_MS, ease, mark, set};
+use crate::app::cluster::view::arrows::{Arrow, Arrows, CROWDED, Key};
+use crate::app::cluster::view::cargo::Cargoes;
 use crate::app::cluster::view::layout::Floor;
 use crate::app::cluster::view::scene::Scene;
-use crate::app::cluster::view::shapes::{closed, fuse, moved, on};
+use crate::app::cluster::view::shapes::{fuse, moved, on};
+use crate::app::common::ui::browser;
 use crate::app::details::view::causes::MessageId;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use yew::NodeRef;
+use yew::{Html, NodeRef};
 
 /// How long a new fuse takes to unroll from its node, in milliseconds.
 const UNROLL_MS: f64 = 450.0;
-/// How long a step or a manual delivery is animated, and how long a new arrow grows after that, in milliseconds.
-const STEP_MS: f64 = 280.0;
+/// How long a new arrow grows, in milliseconds.
 const GROW_MS: f64 = 220.0;
+/// How long the nodes may take to make room for another one, in milliseconds.
+const REARRANGE_MS: f64 = 700.0;
 /// Below this part a fuse is nearly burnt, which its colour says.
 const SOON: f64 = 0.34;
 
@@ -38,8 +44,6 @@ pub struct FlightRefs {
     pub head: NodeRef,
     /// Its trail.
     pub trail: NodeRef,
-    /// The last entries that it carries, starting behind its head.
-    pub entries: [NodeRef; 4],
 }
 
 /// How a fuse is drawn now: when it is burnt, and since when it unrolls.
@@ -67,6 +71,12 @@ struct Parts {
     arrows: Rc<Arrows>,
     /// Messages that a step has delivered. Their arrows still travel to the receiver.
     arriving: Vec<(Rc<Arrow>, Moving)>,
+    /// When the number of nodes last changed.
+    rearranged_ms: Option<f64>,
+    shipments: Shipments,
+    /// The entries of the messages in the scene that is prepared next.
+    cargoes: Cargoes,
+    bundles: Bundles,
     /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
     glide: Option<(u64, u64, f64)>,
 }
@@ -85,24 +95,6 @@ impl PartialEq for Motion {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.parts, &other.parts)
     }
-}
-
-fn set(element: &NodeRef, name: &str, value: &str) {
-    if let Some(element) = element.cast::<web_sys::Element>() {
-        let _ = element.set_attribute(name, value);
-    }
-}
-
-/// Gives an element a mark for the styles, or takes it away. What is so already costs nothing.
-fn mark(element: &NodeRef, name: &str, is_on: bool) {
-    if let Some(element) = element.cast::<web_sys::Element>() {
-        let _ = element.toggle_attribute_with_force(name, is_on);
-    }
-}
-
-/// Slows down towards the end.
-fn ease(part: f64) -> f64 {
-    1.0 - (1.0 - part.clamp(0.0, 1.0)).powi(3)
 }
 
 impl Motion {
@@ -144,6 +136,25 @@ impl Motion {
         self.parts.borrow().flights.get(&arrow.key()).map(|moving| moving.refs.clone()).unwrap_or_default()
     }
 
+    /// Whether the nodes are on their way to new places, because their number has changed.
+    pub fn is_rearranging(&self) -> bool {
+        self.parts.borrow().rearranged_ms.is_some_and(|since_ms| browser::now_ms() - since_ms < REARRANGE_MS)
+    }
+
+    pub fn shipments(&self) -> Html {
+        self.parts.borrow().shipments.view()
+    }
+
+    /// The shared paths of the arrows that have no elements of their own.
+    pub fn bundles(&self) -> Html {
+        self.parts.borrow().bundles.view()
+    }
+
+    /// Says which entries the messages of the next scene carry.
+    pub fn load(&self, cargoes: Cargoes) {
+        self.parts.borrow_mut().cargoes = cargoes;
+    }
+
     /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be animated.
     pub fn prepare(&self, scene: &Scene, floor: &Rc<Floor>, at_us: u64, delivered: &[MessageId]) {
         let parts = &mut *self.parts.borrow_mut();
@@ -154,6 +165,9 @@ impl Motion {
         let previous = same_floor.map(|_| parts.arrows.clone()).unwrap_or_default();
         // The arrows of the first picture are simply there.
         let since_ms = same_floor.is_none().then_some(f64::MIN);
+        if parts.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == floor.spots.len()) {
+            parts.rearranged_ms = Some(browser::now_ms());
+        }
         parts.prepared = Some((scene.clone(), floor.clone()));
         parts.arrows = Rc::new(Arrows::new(scene, floor, at_us, &previous));
         parts.nodes.resize_with(scene.nodes.len(), FuseRefs::default);
@@ -170,6 +184,15 @@ impl Motion {
                 Some((it.clone(), Moving { progress: gone.get(&it.key())?.progress, ..Moving::default() }))
             })
             .collect();
+        let is_crowded = scene.nodes.len() > CROWDED;
+        parts.bundles.prepare(if is_crowded { &parts.arrows.arrows } else { &[] });
+        let is_forward = since_ms.is_none() && at_us >= previous.at_us;
+        parts.shipments.prepare(
+            if is_crowded { &[] } else { &parts.arrows.arrows },
+            &parts.cargoes,
+            delivered,
+            is_forward,
+        );
     }
 
     /// Shows a time: on the clock, and at `x` on the timeline.
@@ -226,7 +249,11 @@ impl Motion {
                 mark(element, "data-soon", it.left(at_us) < SOON);
             }
         }
-        parts.draw_arrows((floor.radius * 0.26).clamp(9.0, 14.0), at_us, now_ms, is_still) || goes_on
+        let head_size = (floor.radius * 0.33).clamp(9.0, 1.1 * floor.ground().rem.max(9.0));
+        goes_on |= parts.draw_arrows(head_size, at_us, now_ms, is_still);
+        let Parts { flights, shipments, .. } = &mut *parts;
+        let progress = |key: &Key| flights.get(key).map(|moving| (moving.progress, moving.since_ms.unwrap_or(now_ms)));
+        shipments.draw(&self.stage, &progress, head_size, now_ms, is_still) || goes_on
     }
 }
 
@@ -236,13 +263,6 @@ impl Parts {
         let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
             set(&refs.trail, "d", &arrow.route.path(progress));
             set(&refs.head, "d", &arrow.route.head(progress, head_size));
-            let pitch = ENTRY_WIDTH * head_size / arrow.route.length().max(1.0);
-            for (rank, entry) in (1..).zip(refs.entries.iter().take(arrow.cargo)) {
-                let (x, y) = arrow.route.at((progress - pitch * (f64::from(rank) + 0.6)).max(0.0));
-                let half = 0.42 * head_size;
-                let corners = [(-half, -half), (half, -half), (half, half), (-half, half)];
-                set(entry, "d", &closed(&corners.map(|(dx, dy)| (x + dx, y + dy))));
-            }
         };
         let mut goes_on = false;
         // A reply leaves after its request has arrived.
@@ -257,8 +277,13 @@ impl Parts {
             };
             goes_on |= grown < 1.0;
             moving.progress = arrow.progress(if is_still { self.arrows.at_us } else { at_us }) * (0.25 + 0.75 * grown);
-            draw(arrow, &moving.refs, moving.progress);
+            if moving.refs.trail.get().is_some() {
+                draw(arrow, &moving.refs, moving.progress);
+            } else {
+                self.bundles.add(arrow, moving.progress, head_size);
+            }
         }
+        self.bundles.flush();
         self.arriving.retain_mut(|(arrow, moving)| {
             let part = ((now_ms - *moving.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
             draw(arrow, &moving.refs, moving.progress + (1.0 - moving.progress) * part);

@@ -1,60 +1,50 @@
-//! The client, with a button that writes the next value.
+//! The client, inside the ring.
 
-use crate::app::cluster::model::actions::{Act, Chosen};
+use crate::app::cluster::model::actions::Chosen;
 use crate::app::cluster::view::placement::Point;
 use crate::app::cluster::view::scene::Client as Data;
 use crate::app::cluster::view::shapes::moved;
-use crate::app::common::ui::svg::{Press, framed};
+use crate::app::common::ui::svg::{Press, px};
 use crate::label;
 use yew::prelude::*;
+
+/// Half the size of the figure before it is scaled.
+const FIGURE_RADIUS: f64 = 18.0;
+/// The smallest area that selects the client, in pixels.
+const TARGET: f64 = 28.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClientProps {
     pub client: Data,
     pub at: Point,
+    pub radius: f64,
     pub rem: f64,
-    /// Whether the client and a short button share one line.
-    pub is_small: bool,
     pub is_chosen: bool,
     pub on_press: Callback<Press>,
 }
 
 #[component]
 pub fn Client(props: &ClientProps) -> Html {
-    let ClientProps { client, at, rem, is_small, is_chosen, on_press } = props;
-    let press = |what: Press| {
-        on_press.reform(move |event: MouseEvent| {
-            event.stop_propagation();
-            what
-        })
-    };
-    let write = label!("action-write");
-    let says = if *is_small { write.to_owned() } else { format!("{write} {}", client.next) };
-    let (figure, scale, button) = if *is_small {
-        ((-2.0 * rem, 0.95 * rem), 0.75, (1.0 * rem, 0.0))
-    } else {
-        ((0.0, 0.0), 1.0, (0.0, 1.35 * rem))
-    };
-    let figure = format!("{} scale({})", moved(figure), scale * rem / 16.0);
+    let ClientProps { client, at, radius, rem, is_chosen, on_press } = props;
+    let onclick = on_press.reform(|event: MouseEvent| {
+        event.stop_propagation();
+        Press::Choose(Chosen::Client(0))
+    });
+    let state = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
     html! {
         <g class={classes!("client", is_chosen.then_some("chosen"))} transform={moved(*at)}>
-            <g class="person" role="button" tabindex="0" aria-label={client.name.clone()} transform={figure}
-                onclick={press(Press::Choose(Chosen::Client(0)))}>
-                <rect class="target" x="-22" y="-44" width="44" height="44" />
-                <circle cy="-31" r="8.5" />
-                <path d="M-16 -3A16 16 0 0 1 16 -3Z" />
-                if !*is_small {
-                    <text class="who" y="-45">{ label!("page-client") }</text>
+            <g class="person" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
+                <circle class="target" r={px(radius.max(TARGET / 2.0))} />
+                <g class="figure" transform={format!("scale({:.2})", radius / FIGURE_RADIUS)}>
+                    <circle cy="-10" r="7" />
+                    <path d="M-13 12A13 13 0 0 1 13 12Z" />
+                </g>
+                if *radius >= 0.9 * rem {
+                    <text class="who" y={px(0.7 * radius + 0.75 * rem)}>{ label!("page-client") }</text>
                 }
-                if client.is_unsure {
-                    <text class="unsure" x="-20" y="-26">{ "?" }</text>
-                } else if client.waits {
-                    <text class="unsure" x="-22" y="-26">{ "…" }</text>
+                if let Some(state) = state {
+                    <text class="unsure" x={px(0.6 * radius + 0.4 * rem)} y={px(-0.3 * radius)}>{ state }</text>
                 }
-            </g>
-            <g class="write" role="button" tabindex="0" aria-label={format!("{write} {}", client.next)} transform={moved(button)}
-                onclick={press(Press::Act(Act::Write))}>
-                { framed(&says, *rem) }
             </g>
         </g>
     }

@@ -7,9 +7,14 @@ use crate::app::common::ui::browser;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The least distance from the edge of the page, in pixels.
+const EDGE: f64 = 8.0;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct ContextMenuProps {
     pub menu: Rc<Menu>,
+    /// The name of a selected node.
+    pub title: Option<String>,
     pub names: Rc<[String]>,
     pub floor: Rc<Floor>,
     /// Where the thing is on the stage.
@@ -19,17 +24,21 @@ pub struct ContextMenuProps {
     pub on_act: Callback<Option<Act>>,
 }
 
-/// Puts the menu beside its thing. Whoever has chosen the thing by keyboard goes on in the first row. After a click the focus is on the
-/// menu itself: there `Space` still plays, and on the first row it would crash a node.
+/// Puts the menu against its subject, on the outside of the ring if it fits there. After a click the focus is on the menu
+/// itself, where `Space` still plays; on the first row it would crash a node.
 fn open(menu: &NodeRef, stage: &NodeRef, floor: &Floor, at: Point) {
     let (Some(menu), Some(stage)) = (menu.cast::<web_sys::HtmlElement>(), stage.cast::<web_sys::Element>()) else {
         return;
     };
     let (own, ground) = (menu.get_bounding_client_rect(), stage.get_bounding_client_rect());
-    let (x, y) = floor.beside(at, (own.width(), own.height()));
+    let Some(page) = menu.offset_parent().map(|it| it.get_bounding_client_rect()) else { return };
+    let (x, y, gap) = (ground.left() - page.left() + at.0, ground.top() - page.top() + at.1, 1.4 * floor.radius);
+    let (before, after) = (x - gap - own.width(), x + gap);
+    let is_left = at.0 < ground.width() / 2.0 - 5.0 && before > 0.0 || after + own.width() > page.width();
+    let top = (y - own.height() / 2.0).min(page.height() - own.height() - EDGE).max(EDGE);
     let style = menu.style();
-    let _ = style.set_property("left", &format!("{}px", ground.left() + x));
-    let _ = style.set_property("top", &format!("{}px", ground.top() + y));
+    let _ = style.set_property("left", &format!("{}px", if is_left { before.max(EDGE) } else { after }));
+    let _ = style.set_property("top", &format!("{top}px"));
     if !browser::has_focus() {
         browser::focus(&menu);
     } else if !browser::has(".menu:focus-within") {
@@ -39,7 +48,7 @@ fn open(menu: &NodeRef, stage: &NodeRef, floor: &Floor, at: Point) {
 
 #[component]
 pub fn ContextMenu(props: &ContextMenuProps) -> Html {
-    let ContextMenuProps { menu, names, on_act, .. } = props;
+    let ContextMenuProps { menu, title, names, on_act, .. } = props;
     let element = use_node_ref();
     use_effect_with((props.at, props.floor.clone(), menu.name.clone()), {
         let (element, stage) = (element.clone(), props.stage.clone());
@@ -70,7 +79,10 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     };
     html! {
         <div class="menu" ref={element} role="menu" tabindex="-1" aria-label={menu.name.clone()} onkeydown={press}>
-            <p role="presentation">{ menu.reason.plain(names) }</p>
+            <p role="presentation">
+                if let Some(title) = title { <b class="subject">{ title.clone() }</b> }
+                { menu.reason.plain(names) }
+            </p>
             { for menu.rows.iter().map(row) }
         </div>
     }

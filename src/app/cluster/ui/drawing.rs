@@ -6,24 +6,24 @@ use super::lasso::Lasso;
 use super::message::{MessageArrow, MessageHead, MessageLabel};
 use super::node::Node;
 use crate::app::cluster::model::actions::{Act, Chosen};
-use crate::app::cluster::view::arrows::Arrow;
+use crate::app::cluster::view::arrows::{Arrow, CROWDED};
 use crate::app::cluster::view::badges::Badges;
-use crate::app::cluster::view::layout::Floor;
-use crate::app::cluster::view::partitions::heal_labels;
+use crate::app::cluster::view::layout::{Floor, Spot};
 use crate::app::cluster::view::scene::{Link, Scene};
 use crate::app::cluster::view::shapes::{cross, moved, point};
 use crate::app::common::ui::browser;
-use crate::app::common::ui::svg::{Press, framed, px};
+use crate::app::common::ui::svg::{Press, px};
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::FlightName;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// How near to an arrow a click selects its message, in pixels.
+const REACH: f64 = 6.0;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
-    /// A word that no other stage on the page has: parts of a drawing are known by names.
-    #[prop_or("here".into())]
-    pub name: AttrValue,
     pub scene: Rc<Scene>,
     /// The names of the nodes, by id.
     #[prop_or_default]
@@ -58,7 +58,6 @@ pub struct StageProps {
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps {
-        name,
         names,
         scene,
         floor,
@@ -74,12 +73,17 @@ pub fn Stage(props: &StageProps) -> Html {
         on_press,
     } = props;
     let is_chosen = |thing: Chosen| *chosen == Some(thing);
+    let is_upper = |place: usize| {
+        let (Spot { at: (_, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
+        y < 0.45 * ground.height && y - measures.ring >= ground.rem
+    };
     let node = |(place, node): (usize, &Rc<crate::app::cluster::view::scene::Node>)| {
         let (refs, badges) = (motion.node(place), badges.get(node.id.index()).cloned().unwrap_or_default());
         let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
         let voters: Vec<String> = badges.voters.iter().filter_map(label).collect();
         html! {
             <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
+                is_upper={is_upper(place)} side={floor.letter(place)}
                 {badges} {voters} is_referenced={referenced.contains(node.id)}
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
@@ -103,20 +107,30 @@ pub fn Stage(props: &StageProps) -> Html {
         html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
     });
     let hidden = layout.unplaced + filtered;
-    let mend = on_press.reform(|_: MouseEvent| Press::Act(Act::Mend));
-    let paper = on_press.reform(|_: MouseEvent| Press::Background);
+    let is_crowded = scene.nodes.len() > CROWDED;
+    let has_elements = |it: &&Rc<Arrow>| {
+        !is_crowded || it.label.is_some() || is_selected(it) || it.flight.is_touched || it.flight.held.is_some()
+    };
+    let paper = on_press.reform({
+        let (layout, stage) = (layout.clone(), motion.stage());
+        move |event: MouseEvent| {
+            let nearest = is_crowded.then(|| nearest_message(&layout.arrows, &stage, &event)).flatten();
+            nearest.map_or(Press::Background, |name| Press::Choose(Chosen::Message(name)))
+        }
+    });
     html! {
-        <svg class={classes!("stage", is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onclick={paper} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
-            { islands(name, floor) }
+        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_crowded.then_some("crowded"), is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onclick={paper} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
+            { cuts(floor, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
-            <g class="arrows">{ for layout.arrows.iter().map(arrow) }</g>
+            { motion.bundles() }
+            <g class="arrows">{ for layout.arrows.iter().filter(has_elements).map(arrow) }</g>
             <g>{ for arriving }</g>
             if let (Some(client), Some(at)) = (&scene.client, floor.client) {
-                <Client client={client.clone()} at={at} rem={floor.ground().rem} is_small={floor.radius < crate::app::cluster::view::placement::FULL}
+                <Client client={client.clone()} at={at} rem={floor.ground().rem} radius={floor.client_radius()}
                     is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
-            <g class="heads">{ for layout.arrows.iter().map(head) }</g>
+            <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
             <g aria-hidden="true">{ for layout.arrows.iter().filter(|it| it.label.is_some()).map(label) }</g>
             { for layout.overflow.iter().map(|&(at, count)| html! {
                 <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>
@@ -124,11 +138,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if hidden > 0 {
                 <text class="overflow total" x="12" y={px(floor.ground().height - 6.0)}>{ label!("arrow-hidden", count = hidden) }</text>
             }
-            if let Some((text, at)) = floor.mend {
-                <g class="mend" role="button" tabindex="0" transform={moved(at)} onclick={mend}>
-                    { framed(&heal_labels()[text], floor.ground().rem) }
-                </g>
-            }
+            { motion.shipments() }
             if !scene.altered.is_empty() {
                 <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
             }
@@ -139,23 +149,33 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Who can talk to whom. The water around a smaller island cuts into the larger ones.
-fn islands(name: &str, floor: &Floor) -> Html {
-    let island = |(place, island): (usize, &crate::app::cluster::view::partitions::Island)| {
-        let clip = format!("{name}-{place}");
-        html! {
-            <>
-                if place > 0 {
-                    <clipPath id={clip.clone()}>
-                        { for floor.islands.all[..place].iter().map(|larger| html! { <path d={larger.land()} /> }) }
-                    </clipPath>
-                    <path class="moat" clip-path={format!("url(#{clip})")} d={island.water()} />
+/// The message whose arrow is under the pointer. Arrows that share their paths cannot be told apart by the browser.
+fn nearest_message(arrows: &[Rc<Arrow>], stage: &NodeRef, event: &MouseEvent) -> Option<FlightName> {
+    let origin = stage.cast::<web_sys::Element>()?.get_bounding_client_rect();
+    let at = (f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top());
+    let distances = arrows.iter().filter_map(|arrow| Some((arrow.route.distance(at), arrow.flight.name?)));
+    distances.filter(|&(distance, _)| distance <= REACH).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
+}
+
+/// The cuts of a partition. Selecting one explains it and offers to heal it.
+fn cuts(floor: &Floor, on_press: Option<&Callback<Press>>) -> Html {
+    let onclick = on_press.map(|on_press| {
+        on_press.reform(|event: MouseEvent| {
+            event.stop_propagation();
+            Press::Choose(Chosen::Water)
+        })
+    });
+    html! {
+        if !floor.cuts.is_empty() {
+            <g class="partition" role="button" tabindex="0" aria-label={label!("legend-partition")} {onclick}>
+                <path class="band" d={floor.cuts.path()} />
+                <path class="seam" d={floor.cuts.path()} />
+                if let Some(at) = floor.cuts.caption {
+                    <text class="caption" transform={moved(at)} y="4">{ label!("legend-partition") }</text>
                 }
-                <path class="land" d={island.land()} />
-            </>
+            </g>
         }
-    };
-    html! { <g class="lands" aria-hidden="true">{ for floor.islands.all.iter().enumerate().map(island) }</g> }
+    }
 }
 
 /// A link that is not as usual: slow, with the time it takes, or cut, with a cross.

@@ -71,7 +71,6 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
             <path class="trail" ref={refs.trail.clone()} />
             if props.is_arriving {
                 <path class="arrowhead" ref={refs.head.clone()} />
-                { cargo(props) }
             }
             if flight.lost.is_some() {
                 <path class="lost" transform={moved(route.at(*end))} d={cross(6.0)} />
@@ -80,21 +79,10 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
     }
 }
 
-/// The arrowhead and the entries behind it. They are drawn above the nodes, because in a large cluster arrows pass
-/// behind those.
+/// The arrowhead. It is drawn above the nodes, because in a large cluster arrows pass behind those.
 #[component]
 pub fn MessageHead(props: &MessageProps) -> Html {
-    html! {
-        <>
-            <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} />
-            { cargo(props) }
-        </>
-    }
-}
-
-fn cargo(props: &MessageProps) -> Html {
-    let entry = |(term, element): (&u32, &NodeRef)| html! { <path class={classes!("cargo", hue(*term))} ref={element.clone()} /> };
-    props.arrow.flight.entries.iter().rev().take(props.arrow.cargo).zip(&props.refs.entries).map(entry).collect()
+    html! { <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} /> }
 }
 
 /// A label around the origin, rotated by `angle` degrees. The mark before it stays upright.

@@ -4,6 +4,7 @@ use super::animation::FuseRefs;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::cluster::view::badges::Badges;
 use crate::app::cluster::view::layout::Spot;
+use crate::app::cluster::view::placement::WORDS_FROM_REM;
 use crate::app::cluster::view::scene::Node as Data;
 use crate::app::cluster::view::shapes::{bars, long, moved, shape, spark, text_width};
 use crate::app::common::ui::svg::{Press, hue, look, px};
@@ -13,8 +14,6 @@ use yew::prelude::*;
 
 /// A candidate that needs more votes than this shows a count instead of their senders.
 const TALLY_MAX: u32 = 5;
-/// Below this radius, in rem, the role is left to the shape and the tag has only the number of the term.
-const WORDS_FROM_REM: f64 = 1.6;
 /// The smallest text, in rem.
 const TEXT_REM: f64 = 0.75;
 
@@ -28,6 +27,10 @@ pub struct NodeProps {
     pub voters: Vec<String>,
     pub spot: Spot,
     pub rem: f64,
+    /// Whether it is in the upper half of the ring, and has room for a caption above it.
+    pub is_upper: bool,
+    /// The letter of its side of a partition.
+    pub side: Option<char>,
     pub refs: FuseRefs,
     pub is_chosen: bool,
     /// Whether the text of a lesson is about it.
@@ -39,7 +42,21 @@ pub struct NodeProps {
 
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
-    let NodeProps { node, name, badges, voters, spot, rem, refs, is_chosen, is_referenced, flag, on_press } = props;
+    let NodeProps {
+        node,
+        name,
+        badges,
+        voters,
+        spot,
+        rem,
+        is_upper,
+        side,
+        refs,
+        is_chosen,
+        is_referenced,
+        flag,
+        on_press,
+    } = props;
     let (radius, rem, it) = (spot.radius, *rem, &spot.measures);
     let has_word = radius >= WORDS_FROM_REM * rem;
     let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
@@ -60,13 +77,21 @@ pub fn Node(props: &NodeProps) -> Html {
         is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
     );
-    let hints = [Some(&node.hint), Some(&badges.tally), badges.clock.as_ref()];
+    let hints = [Some(&node.hint), Some(&badges.tally), badges.membership.as_ref(), badges.clock.as_ref()];
     let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
     let plates = [Some(name).filter(|name| !name.is_empty() && **name != node.label), badges.clock.as_ref()];
     let plates: Vec<&String> = plates.into_iter().flatten().collect();
     let level =
         |level: usize| moved((0.0, -radius - 0.25 * rem - 1.1 * rem * f64::from(u8::try_from(level).unwrap_or(0))));
+    let has_tally = node.votes.is_some() || !voters.is_empty();
+    let word_fits = has_word && text_width(node.word) * TEXT_REM * rem <= 2.1 * radius;
+    // The caption says what has no room inside the node.
+    let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
+    let membership = badges.membership.as_deref().filter(|it| has_word && !(word_fits && *it == node.word));
+    let caption = membership.or(role);
+    let caption_y =
+        if *is_upper && plates.is_empty() && !has_tally { -it.ring - 0.3 * rem } else { tag_y + 1.35 * rem };
     let id_size = (radius * (0.76 - 0.13 * (long(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
         <g {class} ref={refs.node.clone()} transform={moved(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
@@ -82,7 +107,7 @@ pub fn Node(props: &NodeProps) -> Html {
             <text class="id" font-size={px(id_size)} y={px(if has_word { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
             if node.is_paused {
                 <path class="bars" transform={moved(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={bars(radius * 0.3)} />
-            } else if has_word && text_width(node.word) * TEXT_REM * rem <= 2.1 * radius {
+            } else if word_fits {
                 <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}>{ node.word }</text>
             }
             if node.term > 0 {
@@ -93,7 +118,13 @@ pub fn Node(props: &NodeProps) -> Html {
                     { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, false) }
                 </g>
             }) }
-            if node.votes.is_some() || !voters.is_empty() {
+            if let Some(caption) = caption {
+                <text class="caption" y={px(caption_y)}>{ caption.to_owned() }</text>
+            }
+            if let Some(letter) = side {
+                <g class="side" transform={moved((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
+            }
+            if has_tally {
                 <g class="tally" transform={level(plates.len())}>{ tally(node, voters, rem) }</g>
             }
             if let Some(points_left) = *flag {

@@ -24,7 +24,7 @@ impl Viewport {
         if let Some(ground) = &self.ground
             && !self.floor.as_ref().is_some_and(|floor| floor.suits(scene, ground))
         {
-            self.floor = Some(Rc::new(Floor::of(scene, ground)));
+            self.floor = Some(Rc::new(Floor::new(scene, ground)));
         }
         if let Some(floor) = &self.floor {
             self.motion.prepare(scene, floor, at_us, delivered);
@@ -46,7 +46,6 @@ impl Viewport {
         if let Some(floor) = &self.floor {
             let style = stage.style();
             let _ = style.set_property("--r", &format!("{}px", floor.radius));
-            let _ = style.set_property("--low-r", &format!("{}px", floor.low_radius));
             // Exports need the size even while the stage is hidden.
             let _ = style.set_property("--layout-width", &floor.ground().width.to_string());
             let _ = style.set_property("--layout-height", &floor.ground().height.to_string());

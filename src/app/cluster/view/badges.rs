@@ -1,10 +1,12 @@
-//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, and its clock rate.
+//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, its clock rate
+//! and its membership.
 
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{LocalClock, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{Sim, TraceEvent, What};
+use crate::text::Words;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Badges {
@@ -14,6 +16,22 @@ pub struct Badges {
     pub tally: String,
     /// The rate of its clock, unless that is normal.
     pub clock: Option<String>,
+    /// Its part in the configuration, unless it is an ordinary voter.
+    pub membership: Option<String>,
+}
+
+/// A node's part in the cluster's configuration; `None` for an ordinary voter.
+pub fn membership(sim: &Sim, words: &Words, id: ReplicaId) -> Option<String> {
+    let informed = sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
+    Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
+        Some([true, true]) => label!("table-voter-both"),
+        Some([true, false]) => label!("table-voter-old"),
+        Some([false, true]) => label!("table-voter-new"),
+        _ if sim.is_voter(id) => return None,
+        _ if words.pulls => label!("table-observer"),
+        _ if informed.is_some_and(|it| it.learners().contains(id)) => label!("table-learner"),
+        _ => label!("table-non-member"),
+    })
 }
 
 fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
@@ -64,6 +82,7 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
             voters: votes.iter().collect(),
             tally: if votes.is_empty() { String::new() } else { label!("node-votes", nodes = names()) },
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
+            membership: membership(sim, wording::words(session), id),
         }
     };
     sim.ids().map(badges).collect()

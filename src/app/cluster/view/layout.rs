@@ -1,11 +1,10 @@
 //! Lays out a scene. Layout is slow, so the page reuses a [`Floor`] until the nodes, the partition or the size change.
 
 use super::messages::Flight;
-use super::partitions;
-use super::partitions::{Group, Islands, heal_labels};
-use super::placement::{Crowd, Ground, Measures, Places, Point, SMALL, has_large_places, measures, place};
+use super::partitions::{Cuts, Group, Islands};
+use super::placement::{Ground, Measures, Point, SMALL, usual};
+use super::ring::arrange;
 use super::scene::{Link, Scene};
-use crate::executor::in_order;
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 use std::f64::consts::TAU;
@@ -46,56 +45,61 @@ impl Track {
     }
 }
 
-/// What decides where things stand. A floor is made anew only when one of these changes.
+/// Everything that a floor depends on.
 #[derive(Clone, Debug, PartialEq)]
 struct Plan {
     ground: Ground,
-    crowd: Crowd,
+    /// The position of each node of the scene on the ring, which follows their ids and not their roles.
+    positions: Vec<usize>,
     groups: Vec<Group>,
+    has_client: bool,
 }
 
-/// A stage on which everything has its place.
+/// The positions of everything in a scene but its messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor {
     plan: Plan,
     /// The nodes, in the order of the scene.
     pub spots: Vec<Spot>,
-    /// The radius of a node with a vote.
+    /// The radius of a node.
     pub radius: f64,
-    /// The radius of an observer.
+    /// The radius of an observer, which is the same.
     pub low_radius: f64,
     /// The place of the client; `None` if the nodes stand in rows, which leave no room for it.
     pub client: Option<Point>,
-    /// The islands of a cut network.
+    /// The sides of a partition as islands. The page draws cuts instead.
     pub islands: Islands,
-    /// Always empty. The node table names the old and the new voters.
+    /// Always empty. Captions name the old and the new voters.
     pub lists: Vec<String>,
-    /// The button that mends the cut: which of its two texts fits, and where it stands.
+    /// A free place for a button that heals the partition, and which of its two texts fits there.
     pub mend: Option<(usize, Point)>,
+    pub(crate) cuts: Cuts,
 }
 
 impl Plan {
     fn of(scene: &Scene, ground: &Ground) -> Self {
-        let groups = scene.groups.iter().map(|group| group.nodes.clone()).collect();
+        let position = |id: ReplicaId| scene.nodes.iter().filter(|other| other.id < id).count();
         Self {
             ground: *ground,
-            crowd: Crowd { voters: scene.nodes.len() - scene.observers, observers: scene.observers, groups },
+            positions: scene.nodes.iter().map(|node| position(node.id)).collect(),
             groups: scene.groups.clone(),
+            has_client: scene.client.is_some(),
         }
     }
-}
 
-/// The order in which nodes take the places of the ring. Usually it is their own order. If a cut leaves a group of
-/// nodes that are not neighbours, the nodes are sorted by their groups while the cut lasts.
-fn arrange(groups: &[Group], voters: usize) -> Vec<usize> {
-    let own: Vec<usize> = (0..voters).collect();
-    let group_of = |node: usize| groups.iter().position(|group| group.nodes.contains(&node));
-    let borders = (0..voters).filter(|&node| group_of(node) != group_of((node + 1) % voters)).count();
-    let parts = groups.iter().filter(|group| group.nodes.iter().any(|&node| node < voters)).count();
-    if parts < 2 || borders <= parts {
-        return own;
+    /// The side of each position on the ring, and the side of the ring's inside: the client's, or else the largest.
+    fn sides(&self) -> (Vec<usize>, usize) {
+        let mut sides = vec![0; self.positions.len()];
+        for (side, group) in self.groups.iter().enumerate() {
+            group.nodes.iter().for_each(|&node| sides[self.positions[node]] = side);
+        }
+        let open = if self.has_client && !self.groups.is_empty() {
+            self.groups.iter().position(|group| group.has_client).unwrap_or(usize::MAX)
+        } else {
+            (0..self.groups.len()).rev().max_by_key(|&side| self.groups[side].nodes.len()).unwrap_or(0)
+        };
+        (sides, open)
     }
-    in_order(own, |&node| [group_of(node).map_or(0, |group| group as u64 + 1), 0, 0])
 }
 
 /// The distance from the centre of a node at which a line in some direction is clear of its timer and its tag.
@@ -111,40 +115,40 @@ const KNIFE: f64 = 0.35;
 const ASIDE: f64 = 6.0;
 
 impl Floor {
-    /// Finds the places for a scene.
-    #[must_use]
-    pub fn of(scene: &Scene, ground: &Ground) -> Self {
+    pub(crate) fn new(scene: &Scene, ground: &Ground) -> Self {
         let plan = Plan::of(scene, ground);
-        let (rem, voters) = (ground.rem, plan.crowd.voters);
-        let mut places = place(&plan.crowd, ground);
-        if places.client.is_some() {
-            let ring = places.spots.clone();
-            for (spot, node) in arrange(&plan.groups, voters).into_iter().enumerate() {
-                places.spots[node] = ring[spot];
-            }
-        }
-        place_client(&mut places, &plan.groups, ground);
-        let spot = |node: usize| {
-            let radius = if node < voters { places.radius } else { places.low_radius };
-            let (x, y) = places.spots[node];
+        let (places, ring) = arrange(plan.positions.len(), ground);
+        let (radius, rem) = (places.radius, ground.rem);
+        let spot = |&position: &usize| {
+            let (x, y) = places.spots[position];
             let (dx, dy) = (x - ground.width / 2.0, ground.height / 2.0 - y);
             let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
             // A flag beside the node needs room for three letters.
             let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > ground.width };
-            let measures = measures(radius, rem, has_large_places(radius, rem));
-            Spot { at: (x, y), radius, measures, outward, is_left }
+            Spot { at: (x, y), radius, measures: usual(radius, rem), outward, is_left }
         };
-        let (islands, mend) = cut(&plan, &places);
+        let (sides, open) = plan.sides();
         Self {
-            spots: (0..scene.nodes.len()).map(spot).collect(),
-            radius: places.radius,
-            low_radius: places.low_radius,
+            spots: plan.positions.iter().map(spot).collect(),
+            radius,
+            low_radius: radius,
             client: places.client,
-            islands,
+            islands: Islands::default(),
             lists: Vec::new(),
-            mend,
+            mend: None,
+            cuts: Cuts::new(&sides, open, ring.as_ref(), &places, ground),
             plan,
         }
+    }
+
+    /// The letter of the side that a node of the scene is on, if the partition needs letters.
+    pub(crate) fn letter(&self, node: usize) -> Option<char> {
+        self.cuts.letters.get(*self.plan.positions.get(node)?).copied()
+    }
+
+    /// Half the size of the client's figure.
+    pub(crate) fn client_radius(&self) -> f64 {
+        (0.45 * self.radius).clamp(10.0, 1.1 * self.plan.ground.rem.max(10.0))
     }
 
     /// Whether these places suit a scene too, so that no new floor is needed.
@@ -177,20 +181,14 @@ impl Floor {
         let ends = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
-            Some(None) => self.shore(track, (from.0, to.0)),
+            Some(None) => self.lost_at(track.first, track.last),
         };
         Some(Track { ends, ..track })
     }
 
-    /// The part of its flight after which a message ends that the network loses. It ends in the water around the
-    /// sender's island, or a little after halfway if there are no islands.
-    fn shore(&self, track: Track, (from, to): (Point, Point)) -> f64 {
-        if self.islands.all.len() < 2 {
-            return 0.6;
-        }
-        let far = |point: Point| (point.0 - from.0).hypot(point.1 - from.1);
-        let shore = self.islands.leaves(from, to) + self.islands.water / 2.0;
-        ((shore - far(track.first)) / (far(track.last) - far(track.first)).max(1.0)).clamp(0.05, 1.0)
+    /// The part of its way at which the network loses a message: at the first cut, or else a little after halfway.
+    pub(crate) fn lost_at(&self, from: Point, to: Point) -> f64 {
+        self.cuts.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
 
     /// The ends of a link between two nodes.
@@ -204,47 +202,6 @@ impl Floor {
     pub(crate) fn delay_place(&self, scene: &Scene, link: &Link) -> Option<Point> {
         let (from, to) = self.link(scene, link.from, link.to)?;
         Some((from.0 + (to.0 - from.0) * 0.72, from.1 + (to.1 - from.1) * 0.72))
-    }
-
-    /// Finds the place for a menu of some size beside a thing: on the outer side if there is room, else on the inner
-    /// side. The menu covers a node only if there is no other way.
-    #[must_use]
-    pub fn beside(&self, (x, y): Point, (width, height): Point) -> Point {
-        let Ground { width: wide, height: high, rem, has_nav, .. } = self.plan.ground;
-        let gap = self.radius * 1.55;
-        let is_clear = |&(left, top): &Point| {
-            let is_under_nav = has_nav && left + width > wide - rem * 14.2 && top < rem * 2.6;
-            let is_on = |spot: &Spot| {
-                let near = (spot.at.0.clamp(left, left + width), spot.at.1.clamp(top, top + height));
-                (near.0 - spot.at.0).hypot(near.1 - spot.at.1) <= spot.radius * 1.5
-            };
-            let is_inside = left > 8.0 && top > 8.0 && left + width < wide - 8.0 && top + height < high;
-            is_inside && !is_under_nav && !self.spots.iter().any(is_on)
-        };
-        let side = if x < wide / 2.0 - 5.0 { -1.0 } else { 1.0 };
-        let places = [side, -side].into_iter().flat_map(|side| {
-            [0.5, 0.2, 0.8, 0.0, 1.0].map(|up| (if side > 0.0 { x + gap } else { x - gap - width }, y - height * up))
-        });
-        places.into_iter().find(is_clear).unwrap_or_else(|| self.freest((x, y), (width, height)))
-    }
-
-    /// The place where a menu hides as little as possible. Most of all it should not hide its own thing, then it should
-    /// hide few nodes, and then it should be near.
-    fn freest(&self, (x, y): Point, (width, height): Point) -> Point {
-        let Ground { width: wide, height: high, .. } = self.plan.ground;
-        let steps = |room: f64| (0..=20).map(move |step| 8.0 + (room - 16.0).max(0.0) * f64::from(step) / 20.0);
-        let covers = |(left, top): Point, (ax, ay): Point, radius: f64| {
-            let near = (ax.clamp(left, left + width), ay.clamp(top, top + height));
-            (near.0 - ax).hypot(near.1 - ay) < radius
-        };
-        let cost = |place: Point| {
-            let nodes = self.spots.iter().filter(|spot| covers(place, spot.at, spot.radius)).count();
-            let far = (place.0 + width / 2.0 - x).hypot(place.1 + height / 2.0 - y);
-            (u8::from(covers(place, (x, y), 30.0)), nodes, far)
-        };
-        let places = steps(wide - width).flat_map(|left| steps(high - height).map(move |top| (left, top)));
-        let less = |a: &Point, b: &Point| cost(*a).partial_cmp(&cost(*b)).unwrap_or(std::cmp::Ordering::Equal);
-        places.min_by(less).unwrap_or((8.0, 8.0))
     }
 
     /// The nodes that a drawn line cuts off: those that it encloses or touches. If it only passes between nodes, they
@@ -283,32 +240,6 @@ fn is_inside(line: &[Point], (x, y): Point) -> bool {
 /// Whether a point of a line is nearer to a point than a radius.
 fn touches(line: &[Point], (x, y): Point, radius: f64) -> bool {
     line.iter().any(|&(px, py)| (px - x).hypot(py - y) < radius)
-}
-
-/// Moves the client nearer to its island while the network is cut.
-fn place_client(places: &mut Places, groups: &[Group], ground: &Ground) {
-    let Some(client) = &mut places.client else { return };
-    let Some(home) = groups.iter().find(|group| group.has_client) else { return };
-    let side: f64 = home.nodes.iter().map(|&node| (places.spots[node].0 - ground.width / 2.0).round().signum()).sum();
-    if side != 0.0 {
-        client.0 += side.signum() * places.radius * 0.45;
-    }
-}
-
-/// The islands, and the button on the water that mends the cut. The button stands as near as possible to the middle
-/// between two neighbours that the cut separates.
-fn cut(plan: &Plan, places: &Places) -> (Islands, Option<(usize, Point)>) {
-    if plan.groups.is_empty() {
-        return (Islands::default(), None);
-    }
-    let islands = partitions::outlines(&plan.groups, places, &plan.ground, plan.crowd.voters);
-    let group_of = |node: usize| plan.groups.iter().position(|group| group.nodes.contains(&node));
-    let next = |node: usize| (node + 1) % places.spots.len();
-    let gap = (0..places.spots.len()).find(|&node| group_of(node) != group_of(next(node))).unwrap_or(0);
-    let (a, b) = (places.spots[gap], places.spots[next(gap)]);
-    let goal = (f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1));
-    let mend = islands.room_for(&heal_labels().each_ref().map(String::as_str), goal, &plan.ground);
-    (islands, mend)
 }
 
 /// The line from one end to another. Each end is a centre and the size of its ring. `None` if both ends are in the same

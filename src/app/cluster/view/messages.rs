@@ -1,8 +1,10 @@
 //! The messages in the cluster view, both in flight and lost.
 
+use crate::app::common::view::checks::Check;
 use crate::app::common::view::message_filter::kind;
 use crate::app::common::view::rpc::{Namer, Rpc, carried, describe};
 use crate::executor::in_order;
+use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, What};
@@ -161,7 +163,10 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
                 u16::try_from(flown_us * 1_000 / (flown_us + left_us).max(1)).unwrap_or(1_000)
             });
             let rpc = namer.mail((key.from, key.to, key.number), &it.message);
-            let flies = flight(&rpc, (key.from, key.to), key.number, &summary, (it.sent_us, arrives_us));
+            let mut flies = flight(&rpc, (key.from, key.to), key.number, &summary, (it.sent_us, arrives_us));
+            if let Some(check) = flies.is_no.then(|| Check::of(sim, key.from, key.to, &it.message)).flatten() {
+                flies.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
+            }
             let name = (key.from, key.to, key.number, key.is_copy);
             let is_touched = is_touched(session, name);
             let records = carried(&it.message, key.from);

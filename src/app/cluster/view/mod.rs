@@ -2,9 +2,15 @@
 
 pub mod arrows;
 pub mod badges;
+pub mod cargo;
 pub mod layout;
 pub mod messages;
 pub mod partitions;
 pub mod placement;
+pub mod ring;
 pub mod scene;
+
 pub mod shapes;
+
+#[cfg(test)]
+mod tests;

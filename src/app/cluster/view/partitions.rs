@@ -1,205 +1,145 @@
-//! Outlines each side of a network partition as an island.
-//!
-//! The largest side is drawn first, and the margin around a smaller side covers it where they overlap, so no node has
-//! to move.
+//! Draws a network partition as cuts around stretches of the ring, so that no node has to move.
 
-use super::placement::{Ground, Places, Point, between, client_extent, client_half, has_large_places, measures};
-use super::shapes::{closed, on, pill};
-use crate::executor::in_order;
-use crate::label;
+use super::placement::{Ground, Places, Point, along, distance, float};
+use super::ring::Ring;
+use super::shapes::{on, point};
+use std::f64::consts::TAU;
 
-/// The nodes on an island.
+/// The number of straight pieces of a cut.
+const SEGMENTS: usize = 32;
+/// A cut that spans more than this part of a turn around the client bends around it.
+const WIDE_TURN: f64 = 0.41;
+/// Half the size of the word beside a cut, in rem.
+pub const CAPTION_HALF_REM: Point = (1.9, 0.55);
+
+/// One side of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
     /// The nodes, by their places in the scene, from 0.
     pub nodes: Vec<usize>,
-    /// Whether the client stands there too.
+    /// Whether the client is on this side.
     pub has_client: bool,
 }
 
+/// The outline of a side. The page does not draw it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Island {
-    line: Vec<Point>,
-    moat: Vec<Point>,
+    pub(crate) line: Vec<Point>,
+    pub(crate) moat: Vec<Point>,
 }
 
-/// All islands, the largest group's first.
+/// The outlines of all sides, the largest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Islands {
     pub all: Vec<Island>,
-    /// How wide the water is around each.
+    /// The width of the margin around each.
     pub water: f64,
 }
 
-impl Island {
-    /// The coast, as an SVG path.
-    #[must_use]
-    pub fn land(&self) -> String {
-        closed(&self.line)
-    }
-
-    /// The outer edge of the water around the island, as an SVG path.
-    #[must_use]
-    pub fn water(&self) -> String {
-        closed(&self.moat)
-    }
+/// A partition as it is drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cuts {
+    lines: Vec<Vec<Point>>,
+    /// The letter of each position's side. Empty if a single cut separates two sides, or if there is no partition.
+    pub letters: Vec<char>,
+    /// Where the word "partition" stands, if there is room for it.
+    pub caption: Option<Point>,
 }
 
-/// On which side of the line from `a` to `b` a point lies: positive on the one, negative on the other.
-fn turns(a: Point, b: Point, point: Point) -> f64 {
-    (b.0 - a.0) * (point.1 - a.1) - (b.1 - a.1) * (point.0 - a.0)
-}
-
-fn is_in(line: &[Point], point: Point) -> bool {
-    line.windows(2).all(|pair| turns(pair[0], pair[1], point) >= 0.0)
-}
-
-/// The convex outline around circles, each a centre and a radius.
-fn outline(rounds: &[(Point, f64)]) -> Vec<Point> {
-    let edge = |&((x, y), radius): &(Point, f64)| {
-        (0..72).map(move |part| {
-            let (dx, dy) = on(radius, f64::from(part) / 72.0);
-            (x + dx, y + dy)
-        })
-    };
-    let mut dots: Vec<Point> = rounds.iter().flat_map(edge).collect();
-    dots.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
-    let half = |dots: &mut dyn Iterator<Item = &Point>| {
-        let mut line: Vec<Point> = Vec::new();
-        for &dot in dots {
-            while let [.., a, b] = line[..]
-                && turns(a, b, dot) <= 0.0
-            {
-                line.pop();
-            }
-            line.push(dot);
+/// The Bézier curve of some control points.
+fn curve(controls: &[Point]) -> Vec<Point> {
+    let at = |step: usize| {
+        let mut points = controls.to_vec();
+        while points.len() > 1 {
+            points = points.windows(2).map(|pair| along(pair[0], pair[1], float(step) / float(SEGMENTS))).collect();
         }
-        line
+        points[0]
     };
-    let mut line = half(&mut dots.iter());
-    line.extend_from_slice(&half(&mut dots.iter().rev())[1..]);
-    line
+    (0..=SEGMENTS).map(at).collect()
 }
 
-/// Outlines some groups. The last parameter is ignored.
-#[must_use]
-pub fn islands(groups: &[Group], places: &Places, ground: &Ground, _: &[usize]) -> Islands {
-    outlines(groups, places, ground, places.spots.len())
-}
-
-/// Outlines some groups, in a cluster whose nodes after the first `voters` are observers.
-pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voters: usize) -> Islands {
-    let (radius, rem) = (places.radius, ground.rem);
-    let it = measures(radius, rem, has_large_places(radius, rem));
-    let mut space = f64::INFINITY;
-    for (place, group) in groups.iter().enumerate() {
-        for other in groups[place + 1..].iter().flat_map(|group| &group.nodes) {
-            for node in &group.nodes {
-                space = space.min(between(places.spots[*node], places.spots[*other], radius, rem));
-            }
-        }
+/// The line from `start` to `end` that separates the nodes clockwise between them from the client's place.
+fn around(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
+    let hub = ring.hub();
+    let turn = |(x, y): Point| ((x - hub.0) / ring.half.0).atan2((hub.1 - y) / ring.half.1) / TAU;
+    let span = (turn(end) - turn(start)).rem_euclid(1.0);
+    if span <= WIDE_TURN {
+        return curve(&[start, hub, end]);
     }
-    // Where nodes stand close together, the water needs the room: it is what shows the cut.
-    let (coast, water) = (it.coast.min(space * 0.15), it.water.min(space * 0.7));
-    let around = |node: usize| {
-        let ((x, y), it) =
-            (places.spots[node], if node < voters { it } else { measures(places.low_radius, rem, true) });
-        let tag = |x: f64| ((x, y + it.foot - 0.6 * rem), 0.6 * rem + coast);
-        [((x, y), it.outer + coast), tag(x - it.half + 0.6 * rem), tag(x + it.half - 0.6 * rem)]
+    let bend = |step: usize| {
+        let (x, y) = on(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
+        (hub.0 + x * ring.half.0, hub.1 + y * ring.half.1)
     };
-    let client = |(x, y): Point| {
-        let (above, below) = client_extent(radius, rem);
-        let (side, corner) = (client_half(radius, rem) - rem * 0.8, rem * 0.8 + coast * 0.5);
-        let low = y + below - rem * 1.1;
-        [((x, y - above + rem * 0.8), corner), ((x - side, low), corner), ((x + side, low), corner)]
-    };
-    let sorted = in_order(groups.iter().collect(), |group: &&Group| [(usize::MAX - group.nodes.len()) as u64, 0, 0]);
-    let island = |group: &Group| {
-        let mut rounds: Vec<(Point, f64)> = group.nodes.iter().flat_map(|&node| around(node)).collect();
-        rounds.extend(places.client.filter(|_| group.has_client).into_iter().flat_map(client));
-        let wider: Vec<(Point, f64)> = rounds.iter().map(|&(at, radius)| (at, radius + water)).collect();
-        Island { line: outline(&rounds), moat: outline(&wider) }
-    };
-    Islands { all: sorted.into_iter().filter(|group| !group.nodes.is_empty()).map(island).collect(), water }
+    curve(&[start, bend(0), bend(1), bend(2), bend(3), end])
 }
 
-/// The label of the button that heals a partition, in full and shortened.
-pub fn heal_labels() -> [String; 2] {
-    [label!("page-heal-partition"), label!("page-heal")]
-}
-
-impl Islands {
-    /// How far the way from one point to another runs over the island of the first point.
-    #[must_use]
-    pub fn leaves(&self, from: Point, to: Point) -> f64 {
-        let Some(own) = self.all.iter().rposition(|island| is_in(&island.line, from)) else { return 0.0 };
-        let whole = (to.0 - from.0).hypot(to.1 - from.1);
-        let is_on_land = |at: f64| {
-            let point = (from.0 + (to.0 - from.0) * at / whole, from.1 + (to.1 - from.1) * at / whole);
-            is_in(&self.all[own].line, point) && !self.all[own + 1..].iter().any(|island| is_in(&island.moat, point))
+impl Cuts {
+    /// `sides` has the side of each position of the ring. Every stretch is cut off, except those on the side `open`,
+    /// which includes the inside of the ring.
+    pub fn new(sides: &[usize], open: usize, ring: Option<&Ring>, places: &Places, ground: &Ground) -> Self {
+        let count = sides.len();
+        let starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
+        let mut seen = Vec::new();
+        let mut letter = |&side: &usize| {
+            seen.extend((!seen.contains(&side)).then_some(side));
+            ('A'..).zip(&seen).find_map(|(letter, &it)| (it == side).then_some(letter)).unwrap_or('A')
         };
-        let mut at = 0.0;
-        while at < whole && is_on_land(at) {
-            at += 1.0;
+        let needs_letters = starts.len() > if ring.is_some() { 2 } else { 0 };
+        let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
+        let Some(ring) = ring.filter(|_| count > 0) else { return Self { letters, ..Self::default() } };
+
+        let edge = |position: usize| {
+            let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * places.radius / ring.half.1);
+            (x.min(ground.width - 10.0).max(10.0), y.min(ground.height - 10.0).max(10.0))
+        };
+        let stretches = starts.iter().zip(starts.iter().cycle().skip(1)).filter(|&(&start, _)| sides[start] != open);
+        let mut lines: Vec<_> = stretches.map(|(&start, &next)| around(ring, edge(start), edge(next))).collect();
+        if !sides.contains(&open) {
+            // The client is alone on its side.
+            let (hub, size) = (ring.hub(), 0.75 * places.radius);
+            let circle = (0..=SEGMENTS).map(|step| on(size, float(step) / float(SEGMENTS)));
+            lines.push(circle.map(|(x, y)| (hub.0 + x, hub.1 + y)).collect());
         }
-        at
+        let caption = caption_place(&lines, places, ground);
+        Self { lines, letters, caption }
     }
 
-    /// The island on which a point lies, by its place in the list; `None` in the water.
-    #[must_use]
-    pub fn at(&self, point: Point) -> Option<usize> {
-        self.all.iter().rposition(|island| is_in(&island.line, point))
+    pub const fn is_empty(&self) -> bool {
+        self.lines.is_empty()
     }
 
-    /// Finds a free place on the water for a button, as near as possible to `goal`. The button gets the first of the
-    /// texts that fits; the result gives its place in `texts`.
-    #[must_use]
-    pub fn room_for(&self, texts: &[&str], goal: Point, ground: &Ground) -> Option<(usize, Point)> {
-        let Ground { width, height, rem, has_nav, .. } = *ground;
-        texts.iter().enumerate().find_map(|(place, text)| {
-            let (wide, half_high) = pill(text, rem);
-            let half = (wide / 2.0 + 8.0, half_high + 8.0);
-            let is_free = |(x, y): Point| {
-                let is_under_nav = has_nav && x + half.0 > width - rem * 14.2 && y - half.1 < rem * 2.6;
-                let edge = [-1.0, -0.5, 0.0, 0.5, 1.0].map(|part| x + part * half.0);
-                let edge = edge.iter().flat_map(|&x| [(x, y - half.1), (x, y + half.1)]);
-                !is_under_nav && edge.into_iter().all(|point| !self.all.iter().any(|island| is_in(&island.line, point)))
-            };
-            let mut best: Option<(f64, Point)> = None;
-            let mut x = half.0;
-            while x <= width - half.0 {
-                let mut y = half.1;
-                while y <= height - half.1 {
-                    let far = (x - goal.0).hypot(y - goal.1);
-                    if best.is_none_or(|(least, _)| far < least) && is_free((x, y)) {
-                        best = Some((far, (x, y)));
-                    }
-                    y += 8.0;
-                }
-                x += 8.0;
-            }
-            best.map(|(_, at)| (place, at))
+    /// All cuts as one SVG path.
+    pub fn path(&self) -> String {
+        let line = |line: &Vec<Point>| line.iter().map(|&at| point(at)).collect::<Vec<_>>().join("L");
+        self.lines.iter().flat_map(|it| ["M".to_owned(), line(it)]).collect()
+    }
+
+    /// A point on the first cut.
+    pub fn middle(&self) -> Option<Point> {
+        self.lines.first().map(|line| line[SEGMENTS / 2])
+    }
+
+    /// The parts of the way from one point to another at which it crosses a cut.
+    pub fn crossings(&self, from: Point, to: Point) -> impl Iterator<Item = f64> {
+        let side = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
+        self.lines.iter().flat_map(|line| line.windows(2)).filter_map(move |piece| {
+            let (before, after) = (side(piece[0], piece[1], from), side(piece[0], piece[1], to));
+            let straddles = (side(from, to, piece[0]) > 0.0) != (side(from, to, piece[1]) > 0.0);
+            (straddles && before * after < 0.0).then(|| before / (before - after))
         })
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::app::cluster::view::placement::{Crowd, place};
-
-    #[test]
-    fn who_is_parted_stands_on_different_islands_with_water_between() {
-        let ground = Ground { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
-        let places = place(&Crowd { voters: 5, ..Crowd::default() }, &ground);
-        let groups = [Group { nodes: vec![3, 4, 0], has_client: false }, Group { nodes: vec![1, 2], has_client: true }];
-        let islands = islands(&groups, &places, &ground, &[]);
-        let on = |node: usize| islands.at(places.spots[node]);
-        assert_eq!([0, 1, 2, 3, 4].map(on), [0, 1, 1, 0, 0].map(Some));
-        // A message from node 3 to node 4 leaves the island before it arrives.
-        let whole = (places.spots[2].0 - places.spots[3].0).abs();
-        assert!(islands.leaves(places.spots[2], places.spots[3]) < whole - places.radius);
-        let (text, at) = islands.room_for(&["Mend the cut", "Mend"], (468.0, 300.0), &ground).expect("there is room");
-        assert_eq!((text, islands.at(at)), (0, None));
-    }
+/// The end of a cut at which the caption is clear of all nodes.
+fn caption_place(lines: &[Vec<Point>], places: &Places, ground: &Ground) -> Option<Point> {
+    let half = (CAPTION_HALF_REM.0 * ground.rem, CAPTION_HALF_REM.1 * ground.rem);
+    let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
+    let inside =
+        ends.map(|(x, y)| (x.min(ground.width - half.0).max(half.0), y.min(ground.height - half.1).max(half.1)));
+    let space = |(x, y): Point| {
+        let to = |&(a, b): &Point| distance((a, b), (a.clamp(x - half.0, x + half.0), b.clamp(y - half.1, y + half.1)));
+        places.spots.iter().chain(&places.client).map(to).fold(f64::INFINITY, f64::min)
+    };
+    let best = inside.reduce(|best, other| if space(other) > space(best) + 1.0 { other } else { best });
+    best.filter(|&at| space(at) > 1.3 * places.radius + 0.5 * ground.rem)
 }

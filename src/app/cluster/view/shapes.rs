@@ -114,6 +114,11 @@ pub fn cross(half: f64) -> String {
     format!("M{} {}L{h} {h}M{} {h}L{h} {}", -h, -h, -h, -h)
 }
 
+/// A cross around a point.
+pub(crate) fn cross_at((x, y): Point, half: f64) -> String {
+    [half, -half].map(|side| format!("M{}L{}", point((x - half, y - side)), point((x + half, y + side)))).concat()
+}
+
 /// The width and half the height of a label with round ends around some words. `letters` is the size of its letters.
 #[must_use]
 pub fn pill(words: &str, letters: f64) -> (f64, f64) {

@@ -1,9 +1,7 @@
 //! Classes and elements that the SVG drawings share.
 
 use crate::app::cluster::model::actions::{Act, Chosen};
-use crate::app::cluster::view::shapes::pill;
 use crate::raft::RoleKind;
-use yew::prelude::*;
 
 /// A click in the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,15 +34,4 @@ pub const fn look(role: Option<RoleKind>) -> &'static str {
 /// A length as an attribute.
 pub fn px(value: f64) -> String {
     crate::app::cluster::view::shapes::px(value).to_string()
-}
-
-/// Words in a frame, for a button on the stage.
-pub fn framed(words: &str, rem: f64) -> Html {
-    let (wide, high) = pill(words, rem);
-    html! {
-        <>
-            <rect class="frame" x={px(-wide / 2.0)} y={px(-high)} width={px(wide)} height={px(2.0 * high)} rx={px(high)} />
-            <text y={px(0.3 * rem)}>{ words.to_owned() }</text>
-        </>
-    }
 }

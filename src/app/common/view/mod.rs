@@ -1,6 +1,7 @@
 //! Projections of the run.
 
 pub mod answers;
+pub mod checks;
 pub mod message_filter;
 pub mod rpc;
 pub mod values;

@@ -4,7 +4,7 @@ use super::wording;
 use super::wording::language;
 use crate::app::details::view::causes::MessageId;
 use crate::label;
-use crate::raft::{AnyKind, Family, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
+use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{Mail, Says, Want, What, client_id};
 use std::collections::BTreeMap;
@@ -96,7 +96,7 @@ impl Namer {
             let reads = recent.filter(|request| matches!(request.want, Want::Read | Want::Add { .. }));
             keys.extend(reads.map(|request| ((client, request.number), request.key)));
         }
-        let term_prefix = if session.base().protocol.family() == Family::KAFKA { 'e' } else { 't' };
+        let term_prefix = wording::term_prefix(wording::words(session));
         Self { term_prefix, requests, first: wording::words(session).first, keys }
     }
 

@@ -212,3 +212,8 @@ pub fn altered(session: &Session) -> (String, String) {
     let list = list(change_names(settings));
     (label!("view-changed", protocol = protocol), label!("view-changed-rules", protocol = protocol, changes = list))
 }
+
+/// The letter before the number of a term or an epoch.
+pub(crate) const fn term_prefix(words: &Words) -> char {
+    if words.pulls { 'e' } else { 't' }
+}

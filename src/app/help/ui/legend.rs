@@ -28,22 +28,23 @@ fn node(role: Option<RoleKind>, inside: Html) -> Html {
 /// Log entries as the node table draws them, each with its state and term.
 fn entries(all: &[(State, u32)]) -> Html {
     let entry = |&(state, term): &(State, u32)| {
-        html! { <span class={classes!("entry", appearance(state).0, hue(term))}>if state != State::Missing { <b>{ term }</b> }</span> }
+        html! { <span class={classes!("entry", appearance(state).0, hue(term))}>if state != State::Missing { { format!("t{term}") } }</span> }
     };
     html! { <p class="entries" aria-hidden="true">{ for all.iter().map(entry) }</p> }
 }
 
-/// An arrow with its label, and the number of entries that it carries.
-fn message(manner: &'static str, text: &str, count: u8) -> Html {
+/// An arrow with its label, and perhaps an entry.
+fn message(manner: &'static str, text: &str, has_entry: bool) -> Html {
     let route = Route::straight((-55.0, 8.0), (55.0, 8.0));
-    let entry = |rank: u8| html! { <path class="cargo" d={format!("M{} 4h8v8h-8z", -11 * i32::from(rank))} /> };
     html! {
         <g class={classes!("message-label", manner, hue(1))} font-size="12">
             <path class="route" d={route.path(1.0)} />
             <path class="trail" d={route.path(0.7)} />
             <path class="arrowhead" d={route.head(0.7, 11.0)} />
-            { for (0..count).map(entry) }
-            <text y="-3">{ text.to_owned() }</text>
+            if has_entry {
+                <g class="cargo"><rect x="-26" y="0" width="32" height="17" rx="3" /><text x="-10" y="12.5">{ "x=1" }</text></g>
+            }
+            <text y="-5">{ text.to_owned() }</text>
         </g>
     }
 }
@@ -68,20 +69,21 @@ fn draw(sign: Sign) -> Html {
         Sign::Unattached => node(Some(RoleKind::Unattached), html! {}),
         Sign::Prospective => node(Some(RoleKind::Prospective), html! {}),
         Sign::Resigned => node(Some(RoleKind::Resigned), html! {}),
-        Sign::Question => message("ask", "RequestVote t1", 0),
-        Sign::Answer => message("answer", &label!("rpc-granted"), 0),
-        Sign::Entries => message("ask", "Append [3–4]", 2),
-        Sign::Heartbeat => message("beat", &label!("arrow-heartbeat"), 0),
+        Sign::Question => message("ask", "RequestVote t1", false),
+        Sign::Answer => message("answer", &label!("rpc-granted"), false),
+        Sign::Entries => message("ask", "AppendEntries", true),
+        Sign::Heartbeat => message("beat", &label!("arrow-heartbeat"), false),
         Sign::Lost => {
             html! { <><path class={classes!("trail", hue(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
         }
-        Sign::Held => message("ask yours", &format!("Vote · {}", label!("arrow-held")), 0),
+        Sign::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
         Sign::Done => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
         Sign::NotDone => return entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
         Sign::Missing => return entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
         Sign::WillBeCut => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
         Sign::Island => {
-            html! { <><rect class="moat" x="-58" y="-28" width="116" height="56" rx="6" /><circle class="land" cx="-26" r="20" /><circle class="land" cx="26" r="20" /></> }
+            let line = "M-50 -30Q-20 20 50 30";
+            html! { <><path class="band" d={line} /><path class="seam" d={line} /></> }
         }
         Sign::Slow => {
             html! { <><path class="slow" d="M-50 0H-16M16 0H50" /><text class="wait" y="4.5">{ "3 s" }</text></> }

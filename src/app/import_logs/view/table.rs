@@ -1,6 +1,7 @@
 //! The node table of an imported log. It shows only what the lines establish.
 
 use super::replay::{ids, role_and_term, words};
+use crate::app::node_table::view::columns::Room;
 use crate::app::node_table::view::columns::{Logs, Slot, State};
 use crate::app::node_table::view::table::{NodeTable, Outline};
 use crate::app::node_table::view::variables::StateTable;
@@ -54,16 +55,17 @@ pub fn log_table(
     state: &StateTable,
     has_variables: bool,
     browsed: Option<u64>,
-    width_rem: f64,
+    room: Room,
 ) -> NodeTable {
     let others = state.variables.iter().skip(1).filter(|_| has_variables);
     let outline = Outline {
         trailing: others.map(|variable| ("", variable.clone())).collect(),
         focus: browsed.into_iter().collect(),
         is_browsing: browsed.is_some(),
+        is_large: room.is_large,
         ..Outline::default()
     };
-    table(replay, state, outline, width_rem)
+    table(replay, state, outline, room.width_rem)
 }
 
 /// The terms and the logs around the index that a violation concerns.
@@ -90,7 +92,8 @@ fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) 
         Outline { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
     NodeTable {
         active: replay.last().map(|event| event.node),
-        has_unknown_logs: logs.nodes.iter().any(Option::is_none),
+        // Empty places would claim that the logs end here.
+        spare: 0,
         notes: vec![label!(if replay.calls().is_recording() {
             "trace-recorded-legend"
         } else {

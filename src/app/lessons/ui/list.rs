@@ -65,7 +65,7 @@ fn Still(props: &StillProps) -> Html {
         let session = Session::from_run(Run::from_link(moment).ok()??).ok()?;
         let ground = Ground { width: SIZE.0, height: SIZE.1, rem: 16.0, has_nav: false, has_client: true };
         let scene = Rc::new(scene(&session));
-        let floor = Rc::new(Floor::of(&scene, &ground));
+        let floor = Rc::new(Floor::new(&scene, &ground));
         let motion = Motion::default();
         motion.prepare(&scene, &floor, session.playhead_us(), &[]);
         Some((scene, floor, motion, session.playhead_us()))
@@ -76,11 +76,9 @@ fn Still(props: &StillProps) -> Html {
         }
     });
     let Some((scene, floor, motion, _)) = &*drawn else { return html! {} };
-    // The checksum at the end of a link is like no other's.
-    let name = props.moment[props.moment.len().saturating_sub(6)..].to_owned();
     html! {
         <span class="sketch" aria-hidden="true" inert=true>
-            <Stage {name} scene={scene.clone()} floor={floor.clone()} motion={motion.clone()} chosen={None} pointed={crate::raft::ReplicaSet::default()}
+            <Stage scene={scene.clone()} floor={floor.clone()} motion={motion.clone()} chosen={None} pointed={crate::raft::ReplicaSet::default()}
                 size={Some(SIZE)} on_press={Callback::noop()} />
         </span>
     }

@@ -1,10 +1,9 @@
 //! The appearance and the name of each state of an entry, and the legend that lists those in a table.
 
-use crate::app::common::ui::svg::hue;
 use crate::app::node_table::view::columns::State;
 use crate::app::node_table::view::table::{Mark, NodeTable};
 use crate::label;
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use yew::prelude::*;
 
 /// The CSS class of a state, and the Fluent id of its name if it has one.
@@ -20,7 +19,7 @@ pub const fn appearance(state: State) -> (&'static str, Option<&'static str>) {
         State::Missing => ("missing", Some("table-missing")),
         State::Compacted => ("compacted", Some("table-compacted")),
         State::Mixed => ("mixed", None),
-        State::Empty => ("", None),
+        State::Empty => ("vacant", None),
     }
 }
 
@@ -46,15 +45,19 @@ pub const fn mark_class(mark: Mark) -> &'static str {
 }
 
 pub fn legend(table: &NodeTable) -> Html {
-    // Each sample has the colour of the latest term among the entries that it explains.
-    let mut states: BTreeMap<State, Option<u32>> = BTreeMap::new();
-    for cell in table.cells() {
-        let term = states.entry(cell.slot.state).or_default();
-        *term = cell.slot.term.max(*term);
-    }
-    let state = |(state, term): (State, Option<u32>)| {
-        let (class, name) = appearance(state);
-        Some(html! { <li><span class={classes!("entry", class, term.map(hue))} />{ label!(name?) }</li> })
+    // The samples have no colour, because colour means the term. The two basic states are always explained.
+    let basic = [State::Committed, State::Uncommitted]
+        .into_iter()
+        .filter(|_| table.cells().all(|it| it.slot.state != State::Stored));
+    let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
+    let state = |state: State| {
+        let sample = match appearance(state) {
+            ("conflicting", _) => {
+                html! { <span class="sample"><i class="conflict" aria-hidden="true">{ "≠" }</i></span> }
+            }
+            (class, _) => html! { <span class={classes!("entry", class)} /> },
+        };
+        Some(html! { <li>{ sample }{ label!(appearance(state).1?) }</li> })
     };
     let mark = |mark: Mark| {
         let name =
@@ -63,9 +66,9 @@ pub fn legend(table: &NodeTable) -> Html {
     };
     html! {
         <ul class="legend" aria-label={label!("table-legend")}>
+            { for table.notes.iter().map(|note| html! { <li class="statement">{ note.clone() }</li> }) }
             { for states.into_iter().filter_map(state) }
-            { for [Mark::Checked, Mark::Carried, Mark::Next, Mark::Matched].into_iter().filter_map(mark) }
-            { for table.notes.iter().map(|note| html! { <li class="quorum">{ note.clone() }</li> }) }
+            { for [Mark::Carried, Mark::Next, Mark::Matched].into_iter().filter_map(mark) }
         </ul>
     }
 }

@@ -1,10 +1,10 @@
 //! Draws a node table, and keeps the node of the last event in view.
 
-use super::row::NodeRow;
+use super::row::{NodeRow, Style};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::node_table::view::columns::Column;
-use crate::app::node_table::view::table::{Heading, NodeTable, Row};
+use crate::app::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
 use crate::app::protocol_view::model::options::ProtocolMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::label;
@@ -85,29 +85,40 @@ pub fn Table(props: &TableProps) -> Html {
     });
     let heading = |Heading { key, text }: &Heading| {
         let class = highlights.variables.contains(key).then_some("referenced");
-        html! { <th scope="col" {class} data-variable={*key}>{ text.clone() }</th> }
+        let (first, second) = heading_lines(text);
+        html! { <th scope="col" {class} data-variable={*key}><span>{ first.to_owned() }</span><span>{ second.to_owned() }</span></th> }
     };
+    let style = Style {
+        pulls: table.numbering.1 == 0,
+        term_prefix: table.term_prefix,
+        term_word: table.is_large.then_some(table.term_word),
+    };
+    let end = table.columns.last().map_or(0, |column| column.last + 1) + table.numbering.1;
+    let spare = |number: u64| html! { <th scope="col" class="position">{ number }</th> };
+    let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
         html! {
             <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}
-                is_referenced={highlights.nodes.contains(row.id)} pulls={table.numbering.1 == 0} on={on.clone().filter(|_| *has_details)} />
+                is_referenced={highlights.nodes.contains(row.id)} {style} spare={table.spare} on={on.clone().filter(|_| *has_details)} />
         }
     };
     html! {
-        <div class="node-table scrolls" ref={element} tabindex="0" role="group" aria-label={label!("table")}
+        <div class={classes!("node-table", "scrolls", table.is_large.then_some("large"))} ref={element} tabindex="0" role="group" aria-label={label!("table")}
             onkeydown={|event| move_focus(&event)}>
             <table aria-label={label!("list-logs")}>
                 <thead>
                     <tr>
-                        <th scope="col"><span class="spoken">{ label!("details-node") }</span></th>
-                        if table.rows.first().is_some_and(|row| row.role.is_some()) {
-                            <th scope="col" data-variable="role">{ label!("state-role") }</th>
+                        <th scope="col" class="corner">
+                            <span class="spoken">{ label!("details-node") }</span>
+                            <span aria-hidden="true">{ label!("table-positions", place = table.numbering.0) }</span>
+                        </th>
+                        if has_roles {
+                            <th scope="col" data-variable="role"><span class="spoken">{ label!("state-role") }</span></th>
                         }
                         { for table.leading.iter().map(heading) }
                         <>{ for table.columns.iter().map(|&column| position(column, props)) }</>
-                        <td class="filler" aria-hidden="true">
-                            if table.columns.is_empty() && !table.has_unknown_logs { { label!("state-logs-empty") } }
-                        </td>
+                        <>{ for (end..).take(table.spare).map(spare) }</>
+                        <td class="filler" aria-hidden="true" />
                         { for table.trailing.iter().map(heading) }
                     </tr>
                 </thead>

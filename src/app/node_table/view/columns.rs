@@ -7,6 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 const FONT_REM: f64 = 0.75;
 const PADDING_REM: f64 = 0.55;
 pub const ENTRY_MIN_REM: f64 = 1.5;
+/// The usual width of an entry with its command.
+pub const ENTRY_REM: f64 = 3.75;
+/// How much larger the command of a large entry is than the rest of the table.
+const LARGE_COMMAND: f64 = 1.2;
 /// The most entries shown, however wide the table is.
 const COLUMNS_MAX: usize = 64;
 /// How many changes of term are looked for in each log, from its end.
@@ -122,12 +126,29 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
     (states.into_iter().map(|(_, offset)| offset).collect(), terms.into_iter().rev().collect())
 }
 
+/// The space for the log.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Room {
+    pub width_rem: f64,
+    /// Whether the rows are high enough for entries of two lines.
+    pub is_large: bool,
+}
+
+/// The columns that fit.
+#[derive(Debug, Default)]
+pub struct Choice {
+    pub columns: Vec<Column>,
+    pub has_commands: bool,
+    /// How many further entries would fit.
+    pub spare: usize,
+}
+
 /// The offsets shown so far, each with its width.
 struct Selection<'a> {
     logs: &'a dyn Logs,
     end: u64,
     has_commands: bool,
-    room_rem: f64,
+    room: Room,
     widths: BTreeMap<u64, f64>,
 }
 
@@ -153,7 +174,10 @@ impl Selection<'_> {
             let term = self.logs.slot(row, offset).term;
             if let Some(number) = term.filter(|_| term != previous) {
                 let command = self.logs.command(row, offset, self.has_commands);
-                widest = widest.max(text_rem(format!("{number} {command}").trim_end()) + 0.1);
+                widest = widest.max(match self.room.is_large && !command.is_empty() {
+                    true => (text_rem(&command) * LARGE_COMMAND).max(text_rem(&format!("epoch {number}"))),
+                    false => text_rem(format!("t{number} {command}").trim_end()),
+                });
                 previous = term;
             }
         }
@@ -171,7 +195,7 @@ impl Selection<'_> {
             Column { is_fold: false, first, .. } => self.widths[&first],
             Column { first, last, .. } => (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM),
         };
-        let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.room_rem;
+        let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.room.width_rem;
         if !fits {
             self.widths.remove(&offset);
         }
@@ -188,10 +212,13 @@ impl Selection<'_> {
     }
 }
 
-/// The columns for the offsets below `end`, and whether entries have room for their commands.
-pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room_rem: f64) -> (Vec<Column>, bool) {
+/// The columns for the offsets below `end`.
+pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room: Room) -> Choice {
+    let spare = |used_rem: f64| {
+        (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= room.width_rem).count()
+    };
     if end == 0 {
-        return (Vec::new(), true);
+        return Choice { spare: spare(0.0), ..Choice::default() };
     }
     let (states, terms) = boundaries(logs, end);
     let mut anchors: Vec<u64> = Vec::new();
@@ -201,11 +228,11 @@ pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room_
         }
     }
     let select = |has_commands: bool| {
-        let mut selection = Selection { logs, end, has_commands, room_rem, widths: BTreeMap::new() };
+        let mut selection = Selection { logs, end, has_commands, room, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
             let all: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
-            if all.values().sum::<f64>() <= room_rem {
+            if all.values().sum::<f64>() <= room.width_rem {
                 return Selection { widths: all, ..selection };
             }
         }
@@ -225,5 +252,8 @@ pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room_
     let needs_more =
         !is_browsing && count(&full) < anchors.len() && (end <= 16 || states.first().is_some_and(is_divergent));
     let selection = needs_more.then(|| select(false)).filter(|short| count(short) > count(&full)).unwrap_or(full);
-    (selection.columns(), selection.has_commands)
+    let columns = selection.columns();
+    let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
+    let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
+    Choice { columns, has_commands: selection.has_commands, spare: if is_whole { spare(used_rem) } else { 0 } }
 }

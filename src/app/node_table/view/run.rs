@@ -3,23 +3,27 @@
 use super::entries::RunLogs;
 use super::table::{Mark, NodeTable, Outline};
 use super::variables::Reader;
-use crate::app::common::view::rpc::{carried, checked};
+use crate::app::cluster::view::arrows::CROWDED;
+use crate::app::common::view::checks::{Check, current_check};
+use crate::app::common::view::rpc::carried;
 use crate::app::common::view::wording::{self, language};
-use crate::explain::stored_log;
+use crate::explain::{entry_on, is_same, stored_log};
 use crate::label;
-use crate::raft::{Replica, ReplicaId, Voters};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Sim, What};
 
 /// How many entries at the end of a log are compared to find what the last event changed.
 const CHANGES_MAX: u64 = 64;
-/// A table with less room shortens its headings and shows fewer keys.
-const NARROW_REM: f64 = 32.0;
+/// A table with less room shows fewer keys and variables.
+const NARROW_REM: f64 = 26.0;
 
 /// What the table should show besides the logs and the state machines.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Request<'a> {
     pub width_rem: f64,
+    /// Whether the rows are high enough for entries of two lines.
+    pub is_large: bool,
     /// The state before the last event, to mark what it changed.
     pub before: Option<&'a Sim>,
     pub has_all_variables: bool,
@@ -49,15 +53,14 @@ pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)>
     .collect()
 }
 
-/// The position that a message checks in the receiver's log, then the entries that it carries from the sender's.
-fn message_marks(sim: &Sim, name @ (from, to, ..): FlightName) -> Vec<(ReplicaId, u64, Mark)> {
+/// The entries that a message carries from the sender's log.
+fn message_marks(sim: &Sim, name @ (from, ..): FlightName) -> Vec<(ReplicaId, u64, Mark)> {
     let Some((_, flight)) = sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name) else {
         return Vec::new();
     };
-    let check = checked(&flight.message, from).map(|offset| (to, offset, Mark::Checked));
     let entries =
         carried(&flight.message, from).map(|records| records.base()..records.base() + records.entries().len() as u64);
-    check.into_iter().chain(entries.into_iter().flatten().map(|offset| (from, offset, Mark::Carried))).collect()
+    entries.into_iter().flatten().map(|offset| (from, offset, Mark::Carried)).collect()
 }
 
 fn progress_marks(sim: &Sim, wanted: &dyn Fn(&str) -> bool) -> Vec<(ReplicaId, u64, Mark)> {
@@ -72,25 +75,55 @@ fn progress_marks(sim: &Sim, wanted: &dyn Fn(&str) -> bool) -> Vec<(ReplicaId, u
     marks.collect()
 }
 
-/// The majority that each half of a joint configuration needs.
-fn quorums(sim: &Sim) -> Vec<String> {
-    let sets = sim.voters().both().into_iter().flat_map(|[old, new]| [(false, old), (true, new)]);
-    sets.map(|(is_new, set)| language().must_agree(is_new, Voters::new(set).majority(), set.len())).collect()
+/// During joint consensus, how many old and new voters store the entry that the leader needs to commit next.
+fn tallies(session: &Session) -> Vec<String> {
+    let (sim, words) = (session.sim(), wording::words(session));
+    let Some([old, new]) = sim.voters().both() else { return Vec::new() };
+    let sets = [(false, old), (true, new)];
+    let next = sim.leader().and_then(|(leader, _)| {
+        let last = sim.log(leader)?.end_offset().checked_sub(1)?;
+        let offset = sim.status(leader)?.committed?.min(last);
+        Some((offset, entry_on(sim, leader, offset)?))
+    });
+    let Some((offset, entry)) = next else {
+        return sets.map(|(is_new, set)| language().must_agree(is_new, Voters::new(set).majority(), set.len())).into();
+    };
+    let holders: ReplicaSet =
+        sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|it| is_same(it, entry))).collect();
+    let [old, new] = sets.map(|(is_new, set)| {
+        let mark = if Voters::new(set).is_majority(holders) { "✓" } else { "✗" };
+        let id = if is_new { "table-tally-new" } else { "table-tally-old" };
+        label!(id, mark = mark, has = holders.intersection(set).len(), all = set.len())
+    });
+    vec![label!("table-tally", index = words.number(offset), old = old, new = new)]
+}
+
+fn check_sentence(session: &Session, check: &Check) -> String {
+    let words = wording::words(session);
+    let (place, number) = (words.place, words.number(check.offset));
+    let (own, node) = (format!("{} {}", words.epoch, check.terms.0), wording::node(session, check.checker));
+    let result = match check.terms.1.map(|term| format!("{} {term}", words.epoch)) {
+        _ if !check.is_answered => label!("table-check-pending", node = node, term = own),
+        None => label!("table-check-missing", node = node),
+        Some(other) if check.passes() => format!("{own} = {other} ✓"),
+        Some(other) => format!("{own} ≠ {other} ✗"),
+    };
+    label!("table-check", place = place, number = number, result = result)
 }
 
 pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
     let (sim, reader) = (session.sim(), Reader { session, before: request.before });
     let wanted = |key: &str| request.has_all_variables || request.variables.contains(&key);
-    let (machine, keys) =
-        if request.width_rem < NARROW_REM { (label!("table-applied"), 2) } else { (label!("table-machine"), 4) };
+    let keys = if request.width_rem < NARROW_REM { 2 } else { 3 };
 
     let mut outline = Outline { nodes: reader.nodes(), roles: Some(reader.roles()), ..Outline::default() };
     outline.leading.extend(reader.membership().map(|it| ("membership", it)));
+    outline.roles.take_if(|_| !outline.leading.is_empty());
     outline.leading.extend(reader.snapshots(keys - 1).map(|it| ("snapshot", it)));
     outline.trailing = reader.protocol(&wanted);
     // On a phone, the variables that a lesson is about take the place of the state machine.
     if wanted("machine") || outline.trailing.len() < 2 || request.width_rem >= NARROW_REM {
-        outline.trailing.insert(0, ("machine", reader.machine(machine, keys)));
+        outline.trailing.insert(0, ("machine", reader.machine(label!("table-machine"), keys)));
     }
     // The marker on the log says the same as the column.
     if !request.has_all_variables && request.width_rem < NARROW_REM && outline.trailing.len() > 2 {
@@ -106,17 +139,23 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.push(("directoryId", reader.directories()));
     }
 
-    let message = request.message.map(|name| message_marks(sim, name)).unwrap_or_default();
+    // In a large cluster some repair is nearly always under way, so only the selected message counts.
+    let is_pointed_out = request.message.is_some() || usize::from(sim.replicas()) <= CROWDED;
+    let check = is_pointed_out.then(|| current_check(sim, request.message)).flatten();
+    let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, Mark::Checked)));
+    let message: Vec<_> =
+        checked.chain(request.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();
     let changed = request.before.map(|before| changed_entries(session, before)).unwrap_or_default();
     let changed: Vec<_> = changed.into_iter().map(|(id, offset)| (id, offset, Mark::Changed)).collect();
-    let first = message.iter().take(2).chain(changed.first()).map(|&(_, offset, _)| offset);
+    let first = message.iter().take(3).chain(changed.first()).map(|&(_, offset, _)| offset);
     outline.focus = request.browsed.into_iter().chain(request.offsets.iter().copied()).chain(first).collect();
+    outline.is_large = request.is_large;
     outline.is_browsing = request.browsed.is_some();
     outline.marks = [message, changed, progress_marks(sim, &wanted)].concat();
 
     NodeTable {
         active: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
-        notes: quorums(sim),
+        notes: tallies(session).into_iter().chain(check.map(|it| check_sentence(session, &it))).collect(),
         ..NodeTable::new(wording::words(session), outline, &RunLogs::new(session), request.width_rem)
     }
 }

@@ -1,16 +1,21 @@
 //! The content of a node table, and how it is assembled from any source of logs.
 
-use super::columns::{Column, ENTRY_MIN_REM, Logs, Slot, State, choose, float, text_rem};
+use super::columns::{Choice, Column, ENTRY_MIN_REM, Logs, Room, Slot, State, choose, float, text_rem};
 use super::variables::{StateCell, Variable};
+use crate::app::common::view::wording::term_prefix;
 use crate::raft::ReplicaId;
 use crate::text::Words;
 use std::rc::Rc;
 
-/// In a narrower table, roles are left to the cluster view.
-const ROLES_FROM_REM: f64 = 32.0;
-const ROLES_REM: f64 = 4.25;
+const ROLES_REM: f64 = 3.75;
+/// The least width of the names of the nodes, which stand under the heading of the positions.
+const NAMES_MIN_REM: f64 = 2.25;
+/// The width kept for the state machine, so that the log does not move when it changes.
+const MACHINE_REM: f64 = 3.5;
 /// The room that the log keeps before the remaining variables move out of view, to the right.
 const LOG_MIN_REM: f64 = 9.0;
+/// The room that the log keeps before the roles are left to the cluster view.
+const LOG_ROOMY_REM: f64 = 11.25;
 
 /// A reason to draw attention to a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +24,7 @@ pub enum Mark {
     Changed,
     /// The selected message carries this entry.
     Carried,
-    /// The selected message checks this position.
+    /// A consistency check compares this position.
     Checked,
     /// The leader's nextIndex for the node.
     Next,
@@ -65,12 +70,16 @@ pub struct NodeTable {
     pub trailing: Vec<Heading>,
     pub columns: Vec<Column>,
     pub rows: Vec<Rc<Row>>,
-    /// Whether some log is unknown, so that a table without columns does not mean that all logs are empty.
-    pub has_unknown_logs: bool,
     /// The node of the last event.
     pub active: Option<ReplicaId>,
     /// Statements that belong to the legend, such as the quorums of a joint configuration.
     pub notes: Vec<String>,
+    /// The number of empty columns after the last entry, which keep entries the same size as the logs grow.
+    pub spare: usize,
+    /// Whether an entry has two lines, and the protocol's word for a term on the second.
+    pub is_large: bool,
+    pub term_word: &'static str,
+    pub term_prefix: char,
 }
 
 /// The nodes and variables of a table.
@@ -87,29 +96,40 @@ pub struct Outline {
     pub focus: Vec<u64>,
     /// Whether the user has scrolled to the first offset of `focus`, so that it needs its neighbours most.
     pub is_browsing: bool,
+    /// Whether the rows are high enough for entries of two lines.
+    pub is_large: bool,
 }
 
-fn column_rem(variable: &Variable) -> f64 {
-    variable.cells.iter().map(|cell| text_rem(&cell.value)).fold(text_rem(&variable.name), f64::max)
+/// A heading in two lines, split at its last space or capital letter.
+pub fn heading_lines(text: &str) -> (&str, &str) {
+    let split = text.rfind(' ').or_else(|| text.find(|letter: char| letter.is_ascii_uppercase()).filter(|&at| at > 0));
+    text.split_at(split.unwrap_or(text.len()))
+}
+
+fn column_rem((key, variable): &(&str, Variable)) -> f64 {
+    let ((first, second), least) = (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
+    variable.cells.iter().map(|cell| &*cell.value).chain([first, second.trim()]).map(text_rem).fold(least, f64::max)
 }
 
 impl NodeTable {
     pub fn new(words: &Words, mut outline: Outline, logs: &dyn Logs, width_rem: f64) -> Self {
-        let names = outline.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(ENTRY_MIN_REM, f64::max);
-        let total = |all: &[(&str, Variable)]| all.iter().map(|(_, it)| column_rem(it)).sum::<f64>();
+        let names = outline.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
+        let total = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
         let marked_end = outline.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end = logs.end().max(marked_end);
         let (mut free, variables) = (width_rem - 0.75 - names, total(&outline.leading) + total(&outline.trailing));
         // The roles give way if that lets the whole log fit.
         let spare = free - variables - ENTRY_MIN_REM * float(end);
-        let roles = outline.roles.take().filter(|_| width_rem >= ROLES_FROM_REM && !(0.0..ROLES_REM).contains(&spare));
+        let has_room = free - variables - ROLES_REM >= LOG_ROOMY_REM;
+        let roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));
         free -= if roles.is_some() { ROLES_REM } else { 0.0 };
         let mut room = free - variables;
         if room < LOG_MIN_REM && outline.may_scroll {
             outline.trailing.append(&mut outline.leading);
             room = free - total(&outline.trailing[..outline.trailing.len().min(1)]);
         }
-        let (columns, has_commands) = choose(logs, end, &outline.focus, outline.is_browsing, room);
+        let room = Room { width_rem: room, is_large: outline.is_large };
+        let Choice { columns, has_commands, spare } = choose(logs, end, &outline.focus, outline.is_browsing, room);
 
         let row = |(row, (id, name)): (usize, &(ReplicaId, String))| {
             let cell = |&column: &Column| {
@@ -137,13 +157,16 @@ impl NodeTable {
         };
         Self {
             numbering: (words.place, words.first),
-            has_unknown_logs: false,
             leading: headings(&outline.leading),
             trailing: headings(&outline.trailing),
             rows: outline.nodes.iter().enumerate().map(row).collect(),
             columns,
             active: None,
             notes: Vec::new(),
+            spare,
+            is_large: outline.is_large,
+            term_word: words.epoch,
+            term_prefix: term_prefix(words),
         }
     }
 
@@ -152,9 +175,9 @@ impl NodeTable {
         let nodes = (0..).map(ReplicaId).zip(logs.iter().map(|(name, ..)| name.clone())).collect();
         let terms = Terms(logs);
         // Nothing may be folded, because the reader has no other way to see it.
-        let table = Self::new(words, Outline { nodes, ..Outline::default() }, &terms, 20.0 + 3.0 * float(terms.end()));
+        let table = Self::new(words, Outline { nodes, ..Outline::default() }, &terms, 20.0 + 4.0 * float(terms.end()));
         debug_assert!(table.columns.iter().all(|column| !column.is_fold));
-        table
+        Self { spare: 0, ..table }
     }
 
     pub fn cells(&self) -> impl Iterator<Item = &Cell> {

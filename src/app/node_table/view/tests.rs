@@ -172,7 +172,8 @@ fn a_selected_message_marks_its_entries_and_the_position_that_it_checks() {
         let cells = table.rows[id.index()].cells.iter().filter(|cell| cell.marks.contains(&mark));
         cells.flat_map(|cell| cell.column.first..=cell.column.last).collect()
     };
-    assert_eq!((marked(key.to, Mark::Checked), marked(key.from, Mark::Carried)), (vec![3], (4..12).collect()));
+    assert_eq!((marked(key.to, Mark::Checked), marked(key.from, Mark::Checked)), (vec![3], vec![3]));
+    assert_eq!(marked(key.from, Mark::Carried), (4..12).collect::<Vec<_>>());
 }
 
 #[test]
@@ -191,4 +192,64 @@ fn any_entry_of_a_long_log_can_be_reached() {
         let shown: Vec<u64> = table.columns.iter().filter(|it| !it.is_fold).map(|it| it.first).collect();
         assert!(shown.contains(&offset) && shown.contains(&(offset + 1)) && shown.len() < 10, "{shown:?}");
     }
+}
+
+#[test]
+fn a_consistency_check_marks_two_entries_and_states_their_terms() {
+    let mut seen = BTreeSet::new();
+    random_runs(|session, committed, context| {
+        let table = table(session, 64.0);
+        let is_checked = |cell: &&super::table::Cell| cell.marks.contains(&Mark::Checked);
+        let marked: Vec<_> = table
+            .rows
+            .iter()
+            .filter_map(|row| Some((row.id, row.cells.iter().find(is_checked)?.column.first)))
+            .collect();
+        let Some(note) = table.notes.first() else { return assert!(marked.is_empty(), "{context}") };
+        let [(one, offset), (other, same)] = marked[..] else { panic!("{context}: {marked:?}") };
+        let words = crate::app::common::view::wording::words(session);
+        assert!(offset == same && note.contains(&format!(" {}:", offset + words.first)), "{context}: {note}");
+        let terms = [one, other].map(|id| {
+            let log = log(session.sim(), id);
+            (if offset < log.start().end_offset { committed.get(&offset).copied() } else { log.get(offset) })
+                .map(|it| it.epoch)
+        });
+        let names = |term: Option<u32>| term.is_some_and(|term| note.contains(&format!("{} {term}", words.epoch)));
+        let result = note.chars().last().unwrap();
+        let is_true = match result {
+            '✓' => terms[0] == terms[1] && names(terms[0]),
+            '✗' => {
+                terms[0] != terms[1] && terms.iter().all(|&it| names(it) || it.is_none() && note.contains("no entry"))
+            }
+            _ => terms.into_iter().any(names),
+        };
+        assert!(is_true, "{context}: {note}, {terms:?}");
+        seen.insert(result);
+    });
+    assert_eq!(seen, BTreeSet::from(['?', '✓', '✗']));
+}
+
+#[test]
+fn the_tallies_of_joint_consensus_count_the_voters_that_store_the_entry() {
+    let read = |path: &str| std::fs::read_to_string(path).unwrap();
+    let lessons = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
+    let (lesson, _) = lessons.iter().find(|(lesson, _)| lesson.name == "joint-consensus").unwrap();
+    let mut marks = BTreeSet::new();
+    for variant in &lesson.variants {
+        let mut session = variant.at(&lesson.chapters[0], variant.places[0].0).unwrap();
+        while session.position() < session.length() && session.step() {
+            let sim = session.sim();
+            let (Some(sets), Some((leader, _))) = (sim.voters().both(), sim.leader()) else { continue };
+            let note = table(&session, 32.0).notes.remove(0);
+            let offset = note.split(' ').nth(1).unwrap().parse::<u64>().unwrap() - 1;
+            assert_eq!(offset, known_commit(sim, leader).min(log(sim, leader).end_offset() - 1), "{note}");
+            for (set, name) in sets.into_iter().zip(["old", "new"]) {
+                let has = set.iter().filter(|&id| log(sim, id).get(offset) == log(sim, leader).get(offset)).count();
+                let mark = if 2 * has > set.len() as usize { '✓' } else { '✗' };
+                assert!(note.contains(&format!("{mark} {has} of {} {name} voters", set.len())), "{note}");
+                marks.insert((name, mark));
+            }
+        }
+    }
+    assert_eq!(marks.len(), 4, "{marks:?}");
 }

@@ -1,5 +1,6 @@
 //! The variables of all nodes, under the names of Figure 2 or of Kafka.
 
+use crate::app::cluster::view::badges::membership;
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
@@ -76,8 +77,15 @@ impl Reader<'_> {
         now.ids().find_map(|id| now.latest_snapshot(id))?;
         Some(self.read(label!("table-snapshot"), |sim, id| {
             let (end, map) = sim.latest_snapshot(id)?;
-            let (last, prefix) = (words.number(end.end_offset.saturating_sub(1)), if words.pulls { 'e' } else { 't' });
-            Some(format!("{}–{last} {prefix}{} {}", words.first, end.epoch, contents(map, keys)))
+            let last = words.number(end.end_offset.saturating_sub(1));
+            let term = format!("{}{}", wording::term_prefix(words), end.epoch);
+            Some(label!(
+                "table-snapshot-content",
+                content = contents(map, keys),
+                place = words.place,
+                last = last,
+                term = term
+            ))
         }))
     }
 
@@ -87,19 +95,8 @@ impl Reader<'_> {
         if now.voters().both().is_none() && now.ids().all(|id| now.is_voter(id)) {
             return None;
         }
-        Some(self.read(label!("table-membership"), |sim, id| {
-            let informed =
-                sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
-            Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
-                Some([true, true]) => label!("table-voter-both"),
-                Some([true, false]) => label!("table-voter-old"),
-                Some([false, true]) => label!("table-voter-new"),
-                _ if sim.is_voter(id) => label!("table-voter"),
-                _ if words.pulls => label!("table-observer"),
-                _ if informed.is_some_and(|it| it.learners().contains(id)) => label!("table-learner"),
-                _ => label!("table-non-member"),
-            })
-        }))
+        let name = |sim: &Sim, id| Some(membership(sim, words, id).unwrap_or_else(|| label!("table-voter")));
+        Some(self.read(label!("table-membership"), name))
     }
 
     /// The voters according to each node's own log.

@@ -10,6 +10,7 @@ use crate::app::executor::view::queues::Mode;
 use crate::app::forecast::view::{Forecast, elections, entries};
 use crate::app::import_logs::view::{panels as imported, table::log_table};
 use crate::app::next_events::view::rows::{NextEvent, next_events};
+use crate::app::node_table::view::columns::Room;
 use crate::app::node_table::view::run::{Request, node_table};
 use crate::app::node_table::view::table::NodeTable;
 use crate::app::protocol_view::view::Transition;
@@ -34,10 +35,10 @@ pub struct Rules {
     pub disabled: Vec<&'static str>,
 }
 
-/// The widths available to the node table and the sequence diagram, in rem.
+/// The space of the node table, and the width of the sequence diagram in rem.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Widths {
-    pub table: f64,
+    pub table: Room,
     pub diagram: f64,
 }
 
@@ -118,7 +119,7 @@ impl Page {
         }
     }
 
-    fn table(&self, session: &Session, before: Option<&Sim>, width_rem: f64) -> NodeTable {
+    fn table(&self, session: &Session, before: Option<&Sim>, room: Room) -> NodeTable {
         let references = self.references().unwrap_or_default();
         let (message, entry) = match (self.protocol.selected(), self.protocol.expanded) {
             (Some(Chosen::Message(name)), _) => (Some(name), None),
@@ -128,7 +129,8 @@ impl Page {
         };
         let offsets: Vec<u64> = entry.into_iter().chain(self.referenced_offsets()).collect();
         let request = Request {
-            width_rem,
+            width_rem: room.width_rem,
+            is_large: room.is_large,
             before,
             has_all_variables: self.look.is_close,
             variables: &references.variables,

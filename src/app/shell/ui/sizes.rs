@@ -2,8 +2,12 @@
 
 use crate::app::cluster::view::placement::Point;
 use crate::app::common::ui::browser;
+use crate::app::node_table::view::columns::Room;
 use crate::app::protocol_view::model::panels::Widths;
 use gloo_utils::document;
+
+/// The lowest row whose entries have two lines.
+const LARGE_ROW_REM: f64 = 2.6;
 
 /// In pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -12,6 +16,8 @@ pub struct Sizes {
     pub screen: Point,
     pub timeline: f64,
     pub table: f64,
+    /// The height of a row of the table.
+    pub row: f64,
     pub diagram: Point,
 }
 
@@ -27,6 +33,7 @@ impl Sizes {
             screen: size("#page"),
             timeline: size(".time").0,
             table: size(".page .node-table:not(.beside *)").0,
+            row: size(".page > .dock tbody th").1,
             diagram: size(".diagram"),
         }
     }
@@ -38,6 +45,9 @@ impl Sizes {
     /// A table that is not on screen is laid out for an exported picture.
     pub fn widths(self) -> Widths {
         let table = if self.table > 0.0 { self.table } else { self.screen.0 };
-        Widths { table: table / self.rem, diagram: self.diagram.0 / self.rem }
+        Widths {
+            table: Room { width_rem: table / self.rem, is_large: self.row >= LARGE_ROW_REM * self.rem },
+            diagram: self.diagram.0 / self.rem,
+        }
     }
 }

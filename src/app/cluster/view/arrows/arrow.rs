@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// The part of its route that an arrow covers when its message is sent, so that it is visible before any time passes.
 pub(super) const START: f64 = 0.4;
 
-/// The distance between the entries that travel behind an arrowhead, in units of the arrowhead's size.
+/// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
 pub const ENTRY_WIDTH: f64 = 1.1;
 
 /// Identifies an arrow across scenes: sender, receiver, number, whether it is a duplicate, and whether it is lost.
@@ -23,8 +23,6 @@ pub struct Arrow {
     pub end: f64,
     /// `None` if there is no room along the route.
     pub label: Option<Label>,
-    /// How many of the entries that the message carries are drawn behind the arrowhead.
-    pub(crate) cargo: usize,
     pub(super) lane: u8,
     /// The part of the route beside which the label stands.
     pub(super) label_at: f64,

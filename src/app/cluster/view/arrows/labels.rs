@@ -1,13 +1,16 @@
-//! Writes each label on one line along its own arrow, in the longest form for which there is room.
+//! Finds a place for each label along its own arrow. A broadcast has one label.
 
 use super::arrow::{Arrow, Label, Rect};
+use super::names::{Wording, is_same_broadcast};
 use super::route::Route;
 use crate::app::cluster::view::layout::Floor;
-use crate::app::cluster::view::messages::{Flight, Manner};
-use crate::app::cluster::view::placement::{Point, client_extent, client_half};
+use crate::app::cluster::view::messages::Flight;
+use crate::app::cluster::view::partitions::CAPTION_HALF_REM;
+use crate::app::cluster::view::placement::Point;
 use crate::app::cluster::view::scene::Scene;
 use crate::app::cluster::view::shapes::text_width;
-use crate::label;
+use crate::executor::in_order;
+use std::rc::Rc;
 
 /// The most labels in one scene.
 const LABELS_MAX: usize = 16;
@@ -17,50 +20,10 @@ const ARROWS_MAX: usize = 40;
 pub const MARK_WIDTH: f64 = 1.1;
 /// The distance from an arrow to the middle of its label, in units of the font size.
 const ASIDE: f64 = 0.95;
+/// The same beside an arrow that carries entries.
+const ASIDE_CARGO: f64 = 1.3;
 /// The places that are tried, as parts of the route.
 const PLACES: [f64; 13] = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.14, 0.86];
-
-/// The texts for a message, longest first, and the mark that precedes them.
-fn forms(flight: &Flight) -> (Vec<String>, String) {
-    let (title, outcome) = flight.says.split_once('\n').map_or((&*flight.says, None), |(a, b)| (a, Some(b)));
-    let (mut texts, mark) = match outcome {
-        Some(outcome) => {
-            let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
-            (vec![text.to_owned(), String::new()], mark)
-        }
-        None => {
-            let (head, range) = title.split_at(title.find(" [").unwrap_or(title.len()));
-            let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|it| it.parse::<u32>().is_ok());
-            let name = head.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(head, |(name, _)| name);
-            let short = match name {
-                "AppendEntries" => "Append",
-                "RequestVote" => "Vote",
-                "InstallSnapshot" | "FetchSnapshot" => "Snapshot",
-                "BeginQuorumEpoch" => "Begin",
-                "EndQuorumEpoch" => "End",
-                other => other,
-            };
-            let texts = if flight.manner == Manner::Beat {
-                let beat = label!("arrow-heartbeat");
-                vec![format!("{head} ({beat})"), beat]
-            } else {
-                vec![title.to_owned(), format!("{name}{range}"), format!("{short}{range}"), range.trim().to_owned()]
-            };
-            (texts.into_iter().filter(|text| !text.is_empty()).collect(), "")
-        }
-    };
-    if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {
-        texts = texts.iter().filter(|it| !it.is_empty()).map(|text| format!("{text} · {status}")).collect();
-        texts.push(status);
-    }
-    texts.dedup();
-    (texts, mark.to_owned())
-}
-
-/// Each text beside the arrow, and as a last resort the shortest one on it, with their distances from the arrow.
-fn attempts(texts: &[String]) -> impl Iterator<Item = (&String, f64)> {
-    texts.iter().map(|text| (text, ASIDE)).chain(texts.last().map(|text| (text, 0.0)))
-}
 
 /// A rotated rectangle.
 #[derive(Clone, Copy)]
@@ -111,10 +74,9 @@ impl Obstacles {
             );
         }
         let client = floor.client.filter(|_| scene.client.is_some());
-        let (above, below) = client_extent(floor.radius, rem);
-        let half = (client_half(floor.radius, rem), above.midpoint(below));
-        areas.extend(client.map(|(x, y)| Area::level((x, y + (below - above) / 2.0), half)));
-        areas.extend(floor.mend.map(|(_, centre)| Area::level(centre, (3.5 * rem, rem))));
+        areas.extend(client.map(|at| Area::level(at, (floor.client_radius(), floor.client_radius() + 0.4 * rem))));
+        areas
+            .extend(floor.cuts.caption.map(|at| Area::level(at, (CAPTION_HALF_REM.0 * rem, CAPTION_HALF_REM.1 * rem))));
         let slow = scene.links.iter().filter(|link| link.takes.is_some());
         areas.extend(
             slow.filter_map(|link| floor.delay_place(scene, link)).map(|at| Area::level(at, (1.3 * rem, 0.6 * rem))),
@@ -153,40 +115,66 @@ impl Obstacles {
     }
 }
 
+/// Keeps an arrow's label if it still applies, or else finds a place for the longest text that fits.
+fn fit(
+    arrow: &mut Arrow,
+    previous: Option<Label>,
+    wording: &Wording,
+    obstacles: &Obstacles,
+    font_size: f64,
+) -> Option<Area> {
+    if let Some(label) = previous.filter(|it| wording.texts.contains(&it.title)) {
+        let area = Area { rect: label.rect, along: arrow.route.direction(arrow.label_at) };
+        arrow.label = Some(label).filter(|_| obstacles.is_free(&area));
+        return arrow.label.is_some().then_some(area);
+    }
+    let beside = if arrow.flight.entries.is_empty() { ASIDE } else { ASIDE_CARGO };
+    // As a last resort, the shortest text stands on the arrow.
+    let on_arrow = wording.texts.last().filter(|_| arrow.flight.entries.is_empty()).map(|text| (text, 0.0));
+    wording.texts.iter().map(|text| (text, beside)).chain(on_arrow).find_map(|(title, aside)| {
+        let width = text_width(title) + if wording.mark.is_empty() { 0.0 } else { MARK_WIDTH };
+        let half = (width * font_size / 2.0, 0.62 * font_size);
+        let (part, area) = obstacles.find(&arrow.route, half, aside * font_size)?;
+        let (entries, anchor) = (arrow.flight.entries.clone(), arrow.route.at(part));
+        arrow.label_at = part;
+        arrow.label = Some(Label {
+            title: title.clone(),
+            detail: wording.mark.clone(),
+            entries,
+            font_size,
+            rect: area.rect,
+            anchor,
+        });
+        Some(area)
+    })
+}
+
 /// Labels the arrows that have room. A label never moves, and only those of heartbeats give way to new ones.
 pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor) {
+    let previous: Vec<Option<Label>> = arrows.iter_mut().map(|arrow| arrow.label.take()).collect();
+    if arrows.len() > ARROWS_MAX {
+        return;
+    }
     let mut obstacles = Obstacles::new(arrows, scene, floor);
-    let (ground, mut room) = (floor.ground(), if arrows.len() > ARROWS_MAX { 0 } else { LABELS_MAX });
-    let font_size = (floor.radius * 0.3).clamp(0.75 * ground.rem, 0.875 * ground.rem);
-    let mut order: Vec<&mut Arrow> = arrows.iter_mut().collect();
-    order.sort_by_key(|arrow| (arrow.flight.is_quiet, arrow.label.is_none(), arrow.flight.lost.is_some()));
-    for arrow in order {
-        let previous = arrow.label.take();
-        if room == 0 {
+    let rem = floor.ground().rem;
+    let font_size = (floor.radius * 0.36).clamp(0.75 * rem, 0.9375 * rem);
+    let longest = arrows.iter().map(|arrow| arrow.route.length()).fold(0.0, f64::max);
+    // In a broadcast, a long arrow has the most room, and the one that arrives last keeps the label longest.
+    let order = in_order((0..arrows.len()).collect(), |&index: &usize| {
+        let Arrow { flight, route, .. } = &arrows[index];
+        let ranks = [flight.is_quiet, previous[index].is_none(), flight.lost.is_some(), route.length() < 0.8 * longest];
+        [ranks.into_iter().fold(0, |rank, it| 2 * rank + u64::from(it)), u64::MAX - flight.flight_us.1, 0]
+    });
+    let mut labelled: Vec<Rc<Flight>> = Vec::new();
+    for index in order {
+        let flight = arrows[index].flight.clone();
+        if labelled.len() == LABELS_MAX || labelled.iter().any(|other| is_same_broadcast(other, &flight)) {
             continue;
         }
-        let (texts, mark) = forms(&arrow.flight);
-        let found = match previous.filter(|it| texts.contains(&it.title)) {
-            Some(label) => {
-                let area = Area { rect: label.rect, along: arrow.route.direction(arrow.label_at) };
-                obstacles.is_free(&area).then_some((label, area))
-            }
-            None => attempts(&texts).find_map(|(title, aside)| {
-                let width = text_width(title) + if mark.is_empty() { 0.0 } else { MARK_WIDTH };
-                let half = (width * font_size / 2.0, 0.62 * font_size);
-                let (part, area) = obstacles.find(&arrow.route, half, aside * font_size)?;
-                arrow.label_at = part;
-                let (entries, anchor) = (arrow.flight.entries.clone(), arrow.route.at(part));
-                Some((
-                    Label { title: title.clone(), detail: mark.clone(), entries, font_size, rect: area.rect, anchor },
-                    area,
-                ))
-            }),
-        };
-        if let Some((label, area)) = found {
+        let wording = Wording::new(&flight, scene, &labelled);
+        if let Some(area) = fit(&mut arrows[index], previous[index].clone(), &wording, &obstacles, font_size) {
             obstacles.areas.push(area);
-            arrow.label = Some(label);
-            room -= 1;
+            labelled.push(flight);
         }
     }
 }

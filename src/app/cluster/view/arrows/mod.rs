@@ -5,6 +5,7 @@
 
 mod arrow;
 pub mod labels;
+mod names;
 mod route;
 
 pub use arrow::{Arrow, ENTRY_WIDTH, Key, Label, Rect};
@@ -16,12 +17,11 @@ use super::placement::Point;
 use super::scene::Scene;
 use crate::raft::ReplicaId;
 use arrow::{START, key};
+use route::LANES;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The number of parallel arrows in each direction of a link. Further messages are counted.
-const LANES: u8 = 3;
-/// With more nodes than this, arrows cross other nodes, and a train of entries would cover them.
+/// With more nodes than this, the logs are compact rows, and unlabelled arrows share their paths.
 pub(crate) const CROWDED: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -46,7 +46,6 @@ impl Arrows {
         for flight in &scene.flights {
             links.entry((place(flight.from), place(flight.to))).or_default().push(flight);
         }
-        let max_cargo = if scene.nodes.len() > CROWDED { 1 } else { usize::MAX };
         let mut layout = Self { at_us, ..Self::default() };
         let mut arrows = Vec::new();
         for mut flights in links.into_values() {
@@ -66,14 +65,14 @@ impl Arrows {
                 (0..LANES).filter(|&lane| flights.iter().filter_map(|it| before(it)).all(|it| it.lane != lane));
             arrows.extend(flights.iter().filter_map(|&flight| {
                 let lane = before(flight).map(|arrow| arrow.lane).or_else(|| free.next())?;
+                let route = route(lane)?;
                 let end = match flight.lost {
                     None => 1.0,
                     Some(Some(thousandths)) => START + (1.0 - START) * f64::from(thousandths) / 1_000.0,
-                    Some(None) => floor.track(scene, flight).map_or(0.6, |track| track.ends).max(0.15),
+                    Some(None) => floor.lost_at(route.from, route.to).max(0.15),
                 };
                 let (label, label_at) = before(flight).map_or((None, 0.5), |it| (it.label.clone(), it.label_at));
-                let cargo = flight.entries.len().min(max_cargo);
-                Some(Arrow { flight: flight.clone(), route: route(lane)?, end, label, cargo, lane, label_at })
+                Some(Arrow { flight: flight.clone(), route, end, label, lane, label_at })
             }));
         }
         labels::place(&mut arrows, scene, floor);

@@ -1,11 +1,14 @@
 //! The path of an arrow. Arrows keep to the right, so opposite directions never share a line.
 
 use crate::app::cluster::view::layout::{Floor, rim};
-use crate::app::cluster::view::placement::Point;
+use crate::app::cluster::view::placement::{CLEAR_LINKS_MAX, Point, along, clearance, distance_to_segment};
 use crate::app::cluster::view::scene::Scene;
 use crate::app::cluster::view::shapes::{arrowhead, on, point};
 use crate::raft::ReplicaId;
+use crate::sim::client_number;
 
+/// The number of parallel arrows in each direction of a link. Further messages are counted.
+pub(super) const LANES: u8 = 3;
 /// A shorter route starts at the nodes' bodies instead of outside their timers.
 const LENGTH_MIN: f64 = 44.0;
 
@@ -18,20 +21,17 @@ pub struct Route {
     pub to: Point,
 }
 
-fn between(a: Point, b: Point, part: f64) -> Point {
-    (a.0 + (b.0 - a.0) * part, a.1 + (b.1 - a.1) * part)
-}
-
 impl Route {
     #[must_use]
     pub fn straight(from: Point, to: Point) -> Self {
-        Self { from, control: between(from, to, 0.5), to }
+        Self { from, control: along(from, to, 0.5), to }
     }
 
     /// `None` if one end is a client that is not drawn.
     pub(super) fn new(scene: &Scene, floor: &Floor, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((a, _), (b, _), radius) = (floor.end(scene, from)?, floor.end(scene, to)?, floor.radius);
-        let offset = (radius * 0.22).clamp(8.0, 12.0) * (f64::from(lane) + 0.55);
+        let spacing = (radius * 0.22).clamp(8.0, 12.0);
+        let offset = spacing * (f64::from(lane) + 0.55);
         if from == to {
             let turn = if a.0 > floor.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
             let around = |far: f64, by: f64| (a.0 + on(far, turn + by).0, a.1 + on(far, turn + by).1);
@@ -44,18 +44,30 @@ impl Route {
         }
         let length = (b.0 - a.0).hypot(b.1 - a.1).max(1.0);
         let (x, y) = ((b.0 - a.0) / length, (b.1 - a.1) / length);
-        let (mut start, mut end) = (rim((x, y), 1.22, radius), length - rim((-x, -y), 1.22, radius));
-        if end - start < LENGTH_MIN {
-            start = ((length - LENGTH_MIN) / 2.0).max(radius).min(length * 0.4);
-            end = length - start;
-        }
+        // The least and the preferred distance from the centre of each end.
+        let margins = |id: ReplicaId, direction: Point| match client_number(id) {
+            Some(_) => (floor.client_radius(), floor.client_radius() + 5.0),
+            None => (radius, rim(direction, 1.22, radius)),
+        };
+        let (near, far) = (margins(from, (x, y)), margins(to, (-x, -y)));
+        let slack = near.1 - near.0 + far.1 - far.0;
+        let kept = ((length - LENGTH_MIN - near.0 - far.0) / slack).clamp(0.0, 1.0);
+        let start = (near.0 + (near.1 - near.0) * kept).min(0.45 * length);
+        let end = length - (far.0 + (far.1 - far.0) * kept).min(0.45 * length);
         let at = |far: f64, offset: f64| (a.0 - y * offset + x * far, a.1 + x * offset + y * far);
         let (from, to) = (at(start, offset), at(end, offset));
         if lane == 0 {
             return Some(Self::straight(from, to));
         }
-        let bend = (2.4 * floor.ground().rem).min(0.3 * (end - start)) * f64::from(lane);
-        Some(Self { from, control: at(start.midpoint(end), offset + bend), to })
+        let (step, lane) = ((2.4 * floor.ground().rem).min(0.3 * (end - start)), f64::from(lane));
+        let bent = |bend: f64| Self { from, control: at(start.midpoint(end), offset + bend), to };
+        let is_clear = |route: &Self| {
+            let mut others = floor.spots.iter().filter(|spot| spot.at != a && spot.at != b);
+            floor.spots.len() > CLEAR_LINKS_MAX || others.all(|spot| route.distance(spot.at) >= clearance(radius))
+        };
+        // If a node is in the way, the arrow swerves to the far side of the opposite direction's lanes.
+        let swerve = -2.0 * (offset + spacing * (f64::from(LANES) + lane)) - step * f64::from(LANES - 1);
+        [bent(step * lane), Self::straight(from, to), bent(swerve)].into_iter().find(is_clear).or(Some(bent(0.0)))
     }
 
     /// The distance between its ends.
@@ -64,14 +76,11 @@ impl Route {
     }
 
     /// The distance from a point to the route.
-    pub(crate) fn distance(&self, (x, y): Point) -> f64 {
+    pub(crate) fn distance(&self, point: Point) -> f64 {
         let segments: u8 = if *self == Self::straight(self.from, self.to) { 1 } else { 12 };
         let to_segment = |index: u8| {
             let [a, b] = [index, index + 1].map(|end| self.at(f64::from(end) / f64::from(segments)));
-            let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-            let part = ((x - a.0) * dx + (y - a.1) * dy) / (dx * dx + dy * dy).max(f64::EPSILON);
-            let nearest = between(a, b, part.clamp(0.0, 1.0));
-            ((x - nearest.0).powi(2) + (y - nearest.1).powi(2)).sqrt()
+            distance_to_segment(point, a, b)
         };
         (0..segments).map(to_segment).fold(f64::INFINITY, f64::min)
     }
@@ -79,13 +88,13 @@ impl Route {
     /// The point after a part of the route, from 0 to 1.
     #[must_use]
     pub fn at(&self, part: f64) -> Point {
-        between(between(self.from, self.control, part), between(self.control, self.to, part), part)
+        along(along(self.from, self.control, part), along(self.control, self.to, part), part)
     }
 
     /// The direction at that point, as a unit vector.
     #[must_use]
     pub fn direction(&self, part: f64) -> Point {
-        let (a, b) = (between(self.from, self.control, part), between(self.control, self.to, part));
+        let (a, b) = (along(self.from, self.control, part), along(self.control, self.to, part));
         let length = (b.0 - a.0).hypot(b.1 - a.1).max(f64::EPSILON);
         ((b.0 - a.0) / length, (b.1 - a.1) / length)
     }
@@ -97,7 +106,7 @@ impl Route {
         if *self == Self::straight(self.from, self.to) {
             format!("M{from}L{to}")
         } else {
-            format!("M{from}Q{} {to}", point(between(self.from, self.control, part)))
+            format!("M{from}Q{} {to}", point(along(self.from, self.control, part)))
         }
     }
 

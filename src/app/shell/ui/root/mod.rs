@@ -14,6 +14,7 @@ use super::sizes::Sizes;
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::cluster::ui::viewport::Viewport;
 use crate::app::cluster::view::badges::{Badges, badges};
+use crate::app::cluster::view::cargo::cargoes;
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::Bridge;
@@ -321,13 +322,11 @@ impl Root {
             let on_earlier = ctx.link().callback(|msg| RootMsg::Page(PageMsg::Runs(msg)));
             return html! { <Lessons all={self.lessons.clone()} {finished} earlier={Rc::from(self.page.runs.saved(&Browser))} {on_earlier} is_learning={self.page.school.course().is_some()} on={on} /> };
         }
-        let has_cut = self.page.scene.as_ref().is_some_and(|scene| !scene.groups.is_empty());
         let is_asked =
             self.page.question().is_some() || self.page.school.course().is_some() && !self.page.school.has_task();
         let class = classes!(
             "page",
             self.page.look.chosen.is_some().then_some("acting"),
-            has_cut.then_some("cut"),
             self.layout_classes(),
             has_drawer(&self.page).then_some("reading"),
             self.page.look.panel.is_new().then_some("setting-up"),
@@ -413,6 +412,8 @@ impl Root {
         let delivered = if is_animated { self.page.delivered_since(self.position) } else { Vec::new() };
         self.position = self.page.session().map_or(0, |session| session.begun());
         let at_us = self.page.playhead_us().unwrap_or(0);
+        let run = self.page.session().filter(|_| self.page.time.pace() != Pace::Fast || !self.page.is_moving());
+        self.main.motion.load(run.map(cargoes).unwrap_or_default());
         self.main.show(scene, at_us, &delivered);
         if let Some(beside) = &self.page.beside {
             self.beside.show(beside.scene(), at_us, &[]);

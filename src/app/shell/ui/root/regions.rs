@@ -9,7 +9,7 @@ use crate::app::cluster::view::arrows::CROWDED;
 use crate::app::cluster::view::placement::Point;
 use crate::app::common::ui::local_link::local_note;
 use crate::app::common::ui::{address, browser};
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{self, language};
 use crate::app::embed::ui::OpenInFull;
 use crate::app::lessons::ui::handout::lesson_sheet;
 use crate::app::node_table::ui::legend::legend;
@@ -71,14 +71,18 @@ impl Root {
         let chosen = self.page.look.chosen;
         let session = self.page.session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
-        let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table);
+        let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
+        let title = |chosen: Chosen| match chosen {
+            Chosen::Node(id) => session.map(|session| crate::text::capital(&wording::node(session, id))),
+            _ => None,
+        };
         let open = chosen.and_then(|chosen| Some((menu(session?, chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.page.protocol.selected()} filtered={self.page.filtered_messages()} pointed={self.pointed} flag={self.page.school.course().and_then(|course| course.flag())}
                     badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
-                    <ContextMenu menu={Rc::new(menu)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
+                    <ContextMenu menu={Rc::new(menu)} title={title(chosen)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
                         on_act={page.reform(move |act: Option<_>| act.map_or(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), PageMsg::Act))} />
                 }
                 { comparison::here(&self.page) }
@@ -98,7 +102,7 @@ impl Root {
                 arrow.map(|arrow| arrow.route.at(0.4)).or_else(|| self.place_of(Chosen::Link(name.0, name.1)))
             }
             Chosen::Client(_) => floor.client,
-            Chosen::Water => floor.mend.map(|(_, at)| at),
+            Chosen::Water => floor.cuts.middle().or(Some((floor.ground().width / 2.0, floor.ground().height / 2.0))),
             Chosen::Link(..) | Chosen::Entry(_) | Chosen::EntryOn(..) => {
                 Some((floor.ground().width / 2.0, floor.ground().height / 2.0))
             }

@@ -1,0 +1,24 @@
+//! What the frame loop needs to change elements without a render.
+
+use yew::NodeRef;
+
+/// How long a step or a manual delivery is animated, in milliseconds.
+pub const STEP_MS: f64 = 280.0;
+
+pub fn set(element: &NodeRef, name: &str, value: &str) {
+    if let Some(element) = element.cast::<web_sys::Element>() {
+        let _ = element.set_attribute(name, value);
+    }
+}
+
+/// Adds or removes an attribute for the styles.
+pub fn mark(element: &NodeRef, name: &str, is_on: bool) {
+    if let Some(element) = element.cast::<web_sys::Element>() {
+        let _ = element.toggle_attribute_with_force(name, is_on);
+    }
+}
+
+/// Slows down towards the end.
+pub fn ease(part: f64) -> f64 {
+    1.0 - (1.0 - part.clamp(0.0, 1.0)).powi(3)
+}

@@ -1,0 +1,146 @@
+//! Places 1 to 25 nodes in an area of any size. The result depends on nothing else, so nodes hold still during a run.
+
+use super::placement::{
+    CLEAR_LINKS_MAX, Crowd, Ground, Places, Point, SMALL, WORDS_FROM_REM, clearance, distance, distance_to_segment,
+    float, usual,
+};
+use super::shapes::on;
+
+/// Below this radius nodes stand in rows instead of a ring.
+const RING_RADIUS_MIN: f64 = 12.0;
+/// The height of the buttons at the top right, in units of the root font size.
+const NAV_HEIGHT: f64 = 2.6;
+
+/// From this size of the area, in rem, there is a margin for the captions of the nodes.
+const CAPTIONS_FROM_REM: f64 = 20.0;
+
+/// The line on which the centres of the nodes lie.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Ring {
+    count: usize,
+    centre: Point,
+    /// Half its width and half its height.
+    pub half: Point,
+}
+
+impl Ring {
+    /// The largest ring on which nodes of a radius stay inside the area.
+    fn fit(count: usize, ground: &Ground, radius: f64, stretch: f64) -> Option<Self> {
+        let Ground { width, height, rem, .. } = *ground;
+        let it = usual(radius, rem);
+        let caption = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
+        let (top, side) = (it.outer.max(radius + 0.8 * rem) + caption, it.outer.max(1.9 * rem) + 4.0);
+        let (wide, high) = (width - 2.0 * side, height - top - it.foot - caption);
+        let unit = Self { count, centre: (0.0, 0.0), half: (1.0, 1.0) };
+        let points = unit.spots().into_iter().chain([unit.hub()]);
+        let (right, up, down) =
+            points.fold((0.5, 0.0, 0.0), |(x, up, down), it| (it.0.max(x), it.1.min(up), it.1.max(down)));
+        // Two nodes need no more distance than three.
+        let half_width = (wide / (2.0 * right)).min(5.0 * radius + if count > 3 { width } else { 0.0 });
+        let half_height = (high / (down - up)).min(half_width);
+        let centre = (width / 2.0, top + (high - half_height * (down + up)) / 2.0);
+        (half_height > 0.0).then_some(Self {
+            count,
+            centre,
+            half: (half_width.min(stretch * half_height), half_height),
+        })
+    }
+
+    /// The point at a position, counted clockwise in nodes from the first, on the ring scaled around its centre.
+    pub fn at(&self, position: f64, scale: f64) -> Point {
+        // Two nodes stand side by side; otherwise the first one is at the top.
+        let start = if self.count == 2 { -0.25 } else { 0.0 };
+        let (x, y) = on(scale, start + position / float(self.count.max(1)));
+        (self.centre.0 + x * self.half.0, self.centre.1 + y * self.half.1)
+    }
+
+    fn spots(&self) -> Vec<Point> {
+        (0..self.count).map(|index| self.at(float(index), 1.0)).collect()
+    }
+
+    /// The place of the client, from which a link reaches each node. It avoids the links between opposite nodes.
+    pub fn hub(&self) -> Point {
+        let scale = match self.count {
+            2 => 0.7,
+            4 => 0.3,
+            6 | 8 => 0.26,
+            _ => 0.0,
+        };
+        self.at(float(self.count / 2) + 0.5, scale)
+    }
+}
+
+/// Places nodes in rows, as large as they fit.
+fn rows(count: usize, ground: &Ground) -> Places {
+    let Ground { width, height, rem, .. } = *ground;
+    let grid = |columns: usize| {
+        let cell = (width / float(columns), height / float(count.div_ceil(columns)));
+        let fits = |&radius: &f64| {
+            let it = usual(radius, rem);
+            2.0 * it.outer + 4.0 <= cell.0 && it.outer + it.foot + 4.0 <= cell.1
+        };
+        (radii(SMALL - 0.5, 1.0).find(fits).unwrap_or(1.0), columns, cell)
+    };
+    let (radius, columns, cell) = (2..=count).map(grid).fold(grid(1), |best, it| if it.0 > best.0 { it } else { best });
+    let it = usual(radius, rem);
+    let spot = |index: usize| {
+        ((float(index % columns) + 0.5) * cell.0, (float(index / columns) + 0.5) * cell.1 + (it.outer - it.foot) / 2.0)
+    };
+    Places { spots: (0..count).map(spot).collect(), radius, low_radius: radius, client: None }
+}
+
+/// The radii from `largest` down to `smallest`.
+fn radii(largest: f64, smallest: f64) -> impl Iterator<Item = f64> {
+    std::iter::successors(Some(largest), |radius| Some(radius - 0.5)).take_while(move |&radius| radius >= smallest)
+}
+
+/// Whether neighbours leave room for an arrow, and in a small cluster, whether every link passes clear of other nodes.
+fn has_room(spots: &[Point], radius: f64, rem: f64) -> bool {
+    let (count, it) = (spots.len(), usual(radius, rem));
+    let is_small = count <= CLEAR_LINKS_MAX;
+    let apart = it.outer + it.foot.min(it.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
+    (0..count).all(|index| {
+        let [before, node, after] = [count - 1, 0, 1].map(|step| spots[(index + step) % count]);
+        let is_clear = || distance_to_segment(node, before, after) >= clearance(radius) + 5.0;
+        count < 2 || distance(node, after) >= apart && (count < 3 || !is_small || is_clear())
+    })
+}
+
+/// The ring with the largest nodes, among those that are at most `stretch` times as wide as high.
+fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f64)> {
+    let share = match count {
+        0..4 => 0.11,
+        4 | 5 => 0.088,
+        6 | 7 => 0.075,
+        _ => 0.064,
+    };
+    let largest = (share * ground.width.min(ground.height)).max(1.8 * ground.rem);
+    radii(largest, RING_RADIUS_MIN).find_map(|radius| {
+        let ring = Ring::fit(count, ground, radius, stretch)?;
+        has_room(&ring.spots(), radius, ground.rem).then_some((ring, radius))
+    })
+}
+
+/// Places nodes clockwise on a ring, or in rows if no ring fits.
+pub(super) fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
+    let mut best: Option<(Ring, f64)> = None;
+    // A ring is round, unless the area is so low that its nodes would have no room for their words.
+    for stretch in [1.0, 1.25, 1.5, 2.0] {
+        if best.is_some_and(|(_, radius)| radius >= WORDS_FROM_REM * ground.rem || count > CLEAR_LINKS_MAX) {
+            break;
+        }
+        let is_larger = |&(_, radius): &(Ring, f64)| best.is_none_or(|(_, known)| radius > known + 1.0);
+        best = largest_ring(count, ground, stretch).filter(is_larger).or(best);
+    }
+    let Some((ring, radius)) = best else { return (rows(count, ground), None) };
+    (Places { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))
+}
+
+/// Places all nodes.
+#[must_use]
+pub fn place(crowd: &Crowd, ground: &Ground) -> Places {
+    let top = if ground.has_nav { ground.rem * NAV_HEIGHT } else { 0.0 };
+    let (mut places, _) = arrange(crowd.voters + crowd.observers, &Ground { height: ground.height - top, ..*ground });
+    places.spots.iter_mut().chain(&mut places.client).for_each(|(_, y)| *y += top);
+    places
+}

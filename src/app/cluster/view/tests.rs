@@ -1,0 +1,149 @@
+//! Checks the geometry of the cluster view on the areas that the page gives it.
+
+use super::arrows::Arrows;
+use super::layout::Floor;
+use super::placement::{Ground, Point, distance};
+use super::scene::{Scene, scene};
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Command, Groups, client_id};
+use std::rc::Rc;
+
+/// Laptop with and without logs, Protocol, large screen, phone with few and many rows, figure.
+const AREAS: [Point; 8] = [
+    (508.0, 488.0),
+    (1016.0, 488.0),
+    (415.0, 488.0),
+    (740.0, 880.0),
+    (390.0, 300.0),
+    (390.0, 190.0),
+    (340.0, 290.0),
+    (320.0, 170.0),
+];
+
+fn ground((width, height): Point) -> Ground {
+    Ground { width, height, rem: 16.0, has_nav: false, has_client: true }
+}
+
+fn elected(family: Family, replicas: u8) -> Session {
+    let mut session = Session::from_run(Run { replicas, ..Run::of(family) }).unwrap();
+    while session.leader().is_none() {
+        assert!(session.step());
+    }
+    session
+}
+
+fn places(scene: &Scene, floor: &Floor) -> Vec<(ReplicaId, Point, f64)> {
+    let mut all: Vec<_> =
+        scene.nodes.iter().zip(&floor.spots).map(|(node, spot)| (node.id, spot.at, spot.radius)).collect();
+    all.sort_by_key(|&(id, ..)| id);
+    all
+}
+
+#[test]
+fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
+    for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 18.0)] {
+        let floor = Floor::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
+        let from_centre = |index: usize| distance(floor.spots[index].at, floor.client.unwrap());
+        assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
+        assert!(floor.radius >= least, "{replicas} nodes: {}", floor.radius);
+    }
+}
+
+#[test]
+fn no_arrow_passes_through_a_third_node() {
+    for (replicas, area) in (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area))) {
+        let mut scene = scene(&elected(Family::PAPER, replicas));
+        let (floor, template) = (Floor::new(&scene, &ground(area)), (*scene.flights[0]).clone());
+        let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);
+        let links = ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|(from, to)| from != to);
+        let flights = links.flat_map(|(from, to)| (0..3).map(move |number| (from, to, number)));
+        scene.flights = flights
+            .map(|(from, to, number)| Rc::new(super::messages::Flight { from, to, number, ..template.clone() }))
+            .collect();
+        let layout = Arrows::new(&scene, &floor, 0, &Arrows::default());
+        assert_eq!(layout.arrows.len(), scene.flights.len(), "{replicas} nodes in {area:?}");
+        for arrow in &layout.arrows {
+            let (from, to) = (arrow.flight.from, arrow.flight.to);
+            for (id, at, radius) in places(&scene, &floor).into_iter().filter(|&(id, ..)| id != from && id != to) {
+                let is_clear = (0..=100).all(|step| distance(arrow.route.at(f64::from(step) / 100.0), at) > radius);
+                assert!(is_clear, "{replicas} nodes in {area:?}: {from}→{to} #{} crosses {id}", arrow.flight.number);
+            }
+        }
+    }
+}
+
+#[test]
+fn every_partition_leaves_the_nodes_in_place_and_cuts_exactly_its_links() {
+    for (replicas, area) in (2..=7).flat_map(|replicas| [AREAS[0], AREAS[5]].map(|area| (replicas, area))) {
+        let whole = elected(Family::PAPER, replicas);
+        let before = places(&scene(&whole), &Floor::new(&scene(&whole), &ground(area)));
+        let sides: u32 = if replicas > 5 { 2 } else { 3 };
+        for code in 1..sides.pow(replicas.into()) {
+            let side = |node: usize| u8::try_from(code / sides.pow(u32::try_from(node).unwrap()) % sides).unwrap();
+            let mut groups = Groups::default();
+            (0..replicas).for_each(|node| groups.put(ReplicaId(node), side(node.into())));
+            let mut session = whole.clone();
+            session.act(Command::Partition { groups }).unwrap();
+            let scene = scene(&session);
+            let (floor, context) =
+                (Floor::new(&scene, &ground(area)), format!("{replicas} nodes in {area:?}, sides {code}"));
+            assert_eq!(places(&scene, &floor), before, "{context}");
+            for (one, spot) in floor.spots.iter().enumerate() {
+                let crossings = |to: Point| floor.cuts.crossings(spot.at, to).count();
+                assert_eq!(crossings(floor.client.unwrap()) % 2 == 0, side(one) == 0, "{context}: client and {one}");
+                for other in 0..one {
+                    let is_together = side(one) == side(other);
+                    assert!(is_together || crossings(floor.spots[other].at) > 0, "{context}: {one} and {other}");
+                    match floor.letter(one) {
+                        Some(letter) => assert_eq!(floor.letter(other) == Some(letter), is_together, "{context}"),
+                        None => assert!(!is_together || crossings(floor.spots[other].at) % 2 == 0, "{context}"),
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_node_keeps_its_place_when_it_stops_being_a_voter() {
+    let mut scene = scene(&elected(Family::KAFKA, 5));
+    let before = places(&scene, &Floor::new(&scene, &ground(AREAS[0])));
+    scene.nodes[1..].rotate_left(1);
+    scene.observers = 1;
+    assert_eq!(places(&scene, &Floor::new(&scene, &ground(AREAS[0]))), before);
+}
+
+#[test]
+fn a_picture_has_one_name_for_a_message_type_and_one_label_for_a_broadcast() {
+    let mut broadcasts = 0;
+    for (family, area) in Family::ALL.into_iter().flat_map(|family| [AREAS[0], AREAS[4]].map(|area| (family, area))) {
+        let mut session = Session::from_run(Run { replicas: 5, ..Run::of(family) }).unwrap();
+        let mut layout = Arrows::default();
+        for turn in 0..300 {
+            match session.leader().filter(|_| turn % 25 == 0) {
+                Some((replica, _)) => drop(session.act(Command::Append { replica, key: 0, value: turn, count: 1 })),
+                None => drop(session.step()),
+            }
+            let scene = scene(&session);
+            layout = Arrows::new(&scene, &Floor::new(&scene, &ground(area)), 0, &layout);
+            let labels = layout.arrows.iter().filter_map(|arrow| Some((&arrow.flight, &arrow.label.as_ref()?.title)));
+            let requests: Vec<_> = labels.filter(|(flight, _)| !flight.says.contains('\n')).collect();
+            let first_word = |text: &str| text.split(' ').next().unwrap().to_owned();
+            for (index, (flight, title)) in requests.iter().enumerate() {
+                assert!([first_word(&flight.says), "heartbeat".to_owned()].contains(&first_word(title)), "{title}");
+                for (other, other_title) in &requests[..index] {
+                    let is_same_type = first_word(&flight.says) == first_word(&other.says);
+                    assert_eq!(first_word(title) == first_word(other_title), is_same_type, "{title}, {other_title}");
+                    assert_ne!(
+                        (flight.from, flight.flight_us.0, &flight.says),
+                        (other.from, other.flight_us.0, &other.says)
+                    );
+                }
+                broadcasts += usize::from(title.contains('×'));
+            }
+        }
+    }
+    assert!(broadcasts > 50, "{broadcasts}");
+}

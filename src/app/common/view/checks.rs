@@ -1,0 +1,75 @@
+//! The consistency checks that the messages in flight ask for or answer (§5.3).
+
+use super::rpc::checked;
+use crate::explain::{entry_on, is_same};
+use crate::raft::{Replica, ReplicaId, Value};
+use crate::sim::{FlightName, Mail, Sim};
+
+/// A comparison of one position in two logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Check {
+    /// The node that names an entry, and the node that compares it with its own.
+    pub asker: ReplicaId,
+    pub checker: ReplicaId,
+    pub offset: u64,
+    /// The terms of their entries. The checker may have none.
+    pub terms: (u32, Option<u32>),
+    /// Whether the result is on its way back.
+    pub is_answered: bool,
+}
+
+impl Check {
+    pub fn passes(&self) -> bool {
+        self.terms.1 == Some(self.terms.0)
+    }
+
+    /// The check that a message asks for or answers. `None` if the logs have changed since an answer.
+    pub fn of(sim: &Sim, from: ReplicaId, to: ReplicaId, mail: &Mail) -> Option<Self> {
+        let (asker, checker, offset, answer) = match checked(mail, from) {
+            Some(offset) => (from, to, offset, None),
+            None => answered(mail, from).map(|(offset, passed)| (to, from, offset, Some(passed)))?,
+        };
+        let (own, other) = (entry_on(sim, asker, offset)?, entry_on(sim, checker, offset));
+        let is_current = sim.status(asker)?.epoch == mail.summary().epoch
+            && answer.is_none_or(|passed| passed == other.is_some_and(|other| is_same(own, other)));
+        let terms = (own.epoch, other.map(|entry| entry.epoch));
+        is_current.then_some(Self { asker, checker, offset, terms, is_answered: answer.is_some() })
+    }
+
+    /// Whether it is part of a repair: it fails, or it looks for the end of the entries of earlier terms.
+    fn is_probe(&self, sim: &Sim) -> bool {
+        let Some(asker) = sim.replica(self.asker) else { return false };
+        let peer = asker.peers().and_then(|peers| peers.into_iter().find(|peer| peer.id == self.checker));
+        let is_unconfirmed = peer.is_some_and(|peer| peer.matched.unwrap_or(0) <= self.offset);
+        let is_earlier = self.terms.0 < asker.status().epoch;
+        if self.passes() {
+            is_unconfirmed && is_earlier
+        } else {
+            self.is_answered || is_earlier || self.terms.1.is_some()
+        }
+    }
+}
+
+/// The offset that the response to an AppendEntries is about, and whether the check passed.
+fn answered(mail: &Mail, from: ReplicaId) -> Option<(u64, bool)> {
+    let Mail::Peer(message) = mail else { return None };
+    let mut found = None;
+    message.fields(from, &mut |name, value| match (name, value) {
+        ("of prevLogIndex", Value::Number(index)) => found = Some((index, false)),
+        ("matches up to", Value::Number(index)) => {
+            found = Some((index.saturating_sub(mail.summary().entries.into()), true));
+        }
+        _ => {}
+    });
+    found.and_then(|(index, passed)| Some((index.checked_sub(1)?, passed)))
+}
+
+/// The check to point out: that of the selected message, or else the next one of a repair, failures first.
+pub fn current_check(sim: &Sim, selected: Option<FlightName>) -> Option<Check> {
+    let checks = sim.flights().filter_map(|(key, flight)| {
+        let is_selected = selected == Some((key.from, key.to, key.number, key.is_copy));
+        let check = Check::of(sim, key.from, key.to, &flight.message).filter(|_| is_selected || selected.is_none())?;
+        (is_selected || check.is_probe(sim)).then_some(check)
+    });
+    checks.min_by_key(|check| (check.passes(), !check.is_answered))
+}

@@ -1,0 +1,63 @@
+//! The released parts of a [`Floor`] that the page does not use: its islands, and a free place for a menu.
+
+use super::islands::{heal_labels, outlines};
+use crate::app::cluster::view::layout::{Floor, Spot};
+use crate::app::cluster::view::placement::{Ground, Places, Point};
+use crate::app::cluster::view::scene::Scene;
+
+impl Floor {
+    /// Lays out a scene, with the islands of its partition.
+    #[must_use]
+    pub fn of(scene: &Scene, ground: &Ground) -> Self {
+        let mut floor = Self::new(scene, ground);
+        if !scene.groups.is_empty() {
+            let spots = floor.spots.iter().map(|spot| spot.at).collect();
+            let places = Places { spots, radius: floor.radius, low_radius: floor.low_radius, client: floor.client };
+            floor.islands = outlines(&scene.groups, &places, ground, scene.nodes.len());
+            let (labels, centre) = (heal_labels(), (ground.width / 2.0, ground.height / 2.0));
+            floor.mend = floor.islands.room_for(&labels.each_ref().map(String::as_str), centre, ground);
+        }
+        floor
+    }
+
+    /// Finds the place for a menu of some size beside a thing: on the outer side if there is room, else on the inner
+    /// side. The menu covers a node only if there is no other way.
+    #[must_use]
+    pub fn beside(&self, (x, y): Point, (width, height): Point) -> Point {
+        let Ground { width: wide, height: high, rem, has_nav, .. } = *self.ground();
+        let gap = self.radius * 1.55;
+        let is_clear = |&(left, top): &Point| {
+            let is_under_nav = has_nav && left + width > wide - rem * 14.2 && top < rem * 2.6;
+            let is_on = |spot: &Spot| {
+                let near = (spot.at.0.clamp(left, left + width), spot.at.1.clamp(top, top + height));
+                (near.0 - spot.at.0).hypot(near.1 - spot.at.1) <= spot.radius * 1.5
+            };
+            let is_inside = left > 8.0 && top > 8.0 && left + width < wide - 8.0 && top + height < high;
+            is_inside && !is_under_nav && !self.spots.iter().any(is_on)
+        };
+        let side = if x < wide / 2.0 - 5.0 { -1.0 } else { 1.0 };
+        let places = [side, -side].into_iter().flat_map(|side| {
+            [0.5, 0.2, 0.8, 0.0, 1.0].map(|up| (if side > 0.0 { x + gap } else { x - gap - width }, y - height * up))
+        });
+        places.into_iter().find(is_clear).unwrap_or_else(|| self.freest((x, y), (width, height)))
+    }
+
+    /// The place where a menu hides as little as possible. Most of all it should not hide its own thing, then it should
+    /// hide few nodes, and then it should be near.
+    fn freest(&self, (x, y): Point, (width, height): Point) -> Point {
+        let Ground { width: wide, height: high, .. } = *self.ground();
+        let steps = |room: f64| (0..=20).map(move |step| 8.0 + (room - 16.0).max(0.0) * f64::from(step) / 20.0);
+        let covers = |(left, top): Point, (ax, ay): Point, radius: f64| {
+            let near = (ax.clamp(left, left + width), ay.clamp(top, top + height));
+            (near.0 - ax).hypot(near.1 - ay) < radius
+        };
+        let cost = |place: Point| {
+            let nodes = self.spots.iter().filter(|spot| covers(place, spot.at, spot.radius)).count();
+            let far = (place.0 + width / 2.0 - x).hypot(place.1 + height / 2.0 - y);
+            (u8::from(covers(place, (x, y), 30.0)), nodes, far)
+        };
+        let places = steps(wide - width).flat_map(|left| steps(high - height).map(move |top| (left, top)));
+        let less = |a: &Point, b: &Point| cost(*a).partial_cmp(&cost(*b)).unwrap_or(std::cmp::Ordering::Equal);
+        places.min_by(less).unwrap_or((8.0, 8.0))
+    }
+}

@@ -1,0 +1,221 @@
+//! Outlines each side of a network partition as an island. The page draws a partition as cuts instead.
+
+use crate::app::cluster::view::partitions::{Group, Island, Islands};
+use crate::app::cluster::view::placement::{
+    FULL, Ground, Measures, Places, Point, distance, has_large_places, measures, usual,
+};
+use crate::app::cluster::view::shapes::{closed, on, pill};
+use crate::executor::in_order;
+use crate::label;
+
+/// How far the client reaches above and below its place. Beside small nodes, its button stands next to it.
+fn client_extent(radius: f64, rem: f64) -> (f64, f64) {
+    if radius < FULL { (rem * 0.9, rem * 1.1) } else { (rem * 3.4, rem * 2.4) }
+}
+
+/// Half the width of the client, whose text is "Write" or "Write x = 4".
+#[must_use]
+pub fn client_half(radius: f64, rem: f64) -> f64 {
+    rem * if radius < FULL { 2.9 } else { 3.4 }
+}
+
+/// A rectangle: left, top, right, bottom.
+type Rect = [f64; 4];
+
+/// The space between a circle and a rectangle.
+fn to_rect((x, y): Point, radius: f64, [left, top, right, bottom]: Rect) -> f64 {
+    distance((x, y), (x.min(right).max(left), y.min(bottom).max(top))) - radius
+}
+
+/// The space between two rectangles.
+fn apart(a: Rect, b: Rect) -> f64 {
+    (a[0] - b[2]).max(b[0] - a[2]).max(a[1] - b[3]).max(b[1] - a[3])
+}
+
+/// What hangs below a node: its tag.
+fn foot((x, y): Point, radius: f64, it: &Measures) -> Rect {
+    [x - it.half, y + radius, x + it.half, y + it.foot]
+}
+
+/// The space between two nodes, their tags included.
+#[must_use]
+pub fn between(a: Point, b: Point, radius: f64, rem: f64) -> f64 {
+    let it = usual(radius, rem);
+    let (foot_a, foot_b) = (foot(a, radius, &it), foot(b, radius, &it));
+    let circles = distance(a, b) - 2.0 * it.outer;
+    circles.min(to_rect(a, it.outer, foot_b)).min(to_rect(b, it.outer, foot_a)).min(apart(foot_a, foot_b))
+}
+
+impl Island {
+    /// The coast, as an SVG path.
+    #[must_use]
+    pub fn land(&self) -> String {
+        closed(&self.line)
+    }
+
+    /// The outer edge of the water around the island, as an SVG path.
+    #[must_use]
+    pub fn water(&self) -> String {
+        closed(&self.moat)
+    }
+}
+
+/// On which side of the line from `a` to `b` a point lies: positive on the one, negative on the other.
+fn turns(a: Point, b: Point, point: Point) -> f64 {
+    (b.0 - a.0) * (point.1 - a.1) - (b.1 - a.1) * (point.0 - a.0)
+}
+
+fn is_in(line: &[Point], point: Point) -> bool {
+    line.windows(2).all(|pair| turns(pair[0], pair[1], point) >= 0.0)
+}
+
+/// The convex outline around circles, each a centre and a radius.
+fn outline(rounds: &[(Point, f64)]) -> Vec<Point> {
+    let edge = |&((x, y), radius): &(Point, f64)| {
+        (0..72).map(move |part| {
+            let (dx, dy) = on(radius, f64::from(part) / 72.0);
+            (x + dx, y + dy)
+        })
+    };
+    let mut dots: Vec<Point> = rounds.iter().flat_map(edge).collect();
+    dots.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
+    let half = |dots: &mut dyn Iterator<Item = &Point>| {
+        let mut line: Vec<Point> = Vec::new();
+        for &dot in dots {
+            while let [.., a, b] = line[..]
+                && turns(a, b, dot) <= 0.0
+            {
+                line.pop();
+            }
+            line.push(dot);
+        }
+        line
+    };
+    let mut line = half(&mut dots.iter());
+    line.extend_from_slice(&half(&mut dots.iter().rev())[1..]);
+    line
+}
+
+/// Outlines some groups. The last parameter is ignored.
+#[must_use]
+pub fn islands(groups: &[Group], places: &Places, ground: &Ground, _: &[usize]) -> Islands {
+    outlines(groups, places, ground, places.spots.len())
+}
+
+/// Outlines some groups, in a cluster whose nodes after the first `voters` are observers.
+pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voters: usize) -> Islands {
+    let (radius, rem) = (places.radius, ground.rem);
+    let it = measures(radius, rem, has_large_places(radius, rem));
+    let mut space = f64::INFINITY;
+    for (place, group) in groups.iter().enumerate() {
+        for other in groups[place + 1..].iter().flat_map(|group| &group.nodes) {
+            for node in &group.nodes {
+                space = space.min(between(places.spots[*node], places.spots[*other], radius, rem));
+            }
+        }
+    }
+    // Where nodes stand close together, the water needs the room: it is what shows the cut.
+    let (coast, water) = (it.coast.min(space * 0.15), it.water.min(space * 0.7));
+    let around = |node: usize| {
+        let ((x, y), it) =
+            (places.spots[node], if node < voters { it } else { measures(places.low_radius, rem, true) });
+        let tag = |x: f64| ((x, y + it.foot - 0.6 * rem), 0.6 * rem + coast);
+        [((x, y), it.outer + coast), tag(x - it.half + 0.6 * rem), tag(x + it.half - 0.6 * rem)]
+    };
+    let client = |(x, y): Point| {
+        let (above, below) = client_extent(radius, rem);
+        let (side, corner) = (client_half(radius, rem) - rem * 0.8, rem * 0.8 + coast * 0.5);
+        let low = y + below - rem * 1.1;
+        [((x, y - above + rem * 0.8), corner), ((x - side, low), corner), ((x + side, low), corner)]
+    };
+    let sorted = in_order(groups.iter().collect(), |group: &&Group| [(usize::MAX - group.nodes.len()) as u64, 0, 0]);
+    let island = |group: &Group| {
+        let mut rounds: Vec<(Point, f64)> = group.nodes.iter().flat_map(|&node| around(node)).collect();
+        rounds.extend(places.client.filter(|_| group.has_client).into_iter().flat_map(client));
+        let wider: Vec<(Point, f64)> = rounds.iter().map(|&(at, radius)| (at, radius + water)).collect();
+        Island { line: outline(&rounds), moat: outline(&wider) }
+    };
+    Islands { all: sorted.into_iter().filter(|group| !group.nodes.is_empty()).map(island).collect(), water }
+}
+
+/// The label of the button that heals a partition, in full and shortened.
+pub(super) fn heal_labels() -> [String; 2] {
+    [label!("page-heal-partition"), label!("page-heal")]
+}
+
+impl Islands {
+    /// How far the way from one point to another runs over the island of the first point.
+    #[must_use]
+    pub fn leaves(&self, from: Point, to: Point) -> f64 {
+        let Some(own) = self.all.iter().rposition(|island| is_in(&island.line, from)) else { return 0.0 };
+        let whole = (to.0 - from.0).hypot(to.1 - from.1);
+        let is_on_land = |at: f64| {
+            let point = (from.0 + (to.0 - from.0) * at / whole, from.1 + (to.1 - from.1) * at / whole);
+            is_in(&self.all[own].line, point) && !self.all[own + 1..].iter().any(|island| is_in(&island.moat, point))
+        };
+        let mut at = 0.0;
+        while at < whole && is_on_land(at) {
+            at += 1.0;
+        }
+        at
+    }
+
+    /// The island on which a point lies, by its place in the list; `None` in the water.
+    #[must_use]
+    pub fn at(&self, point: Point) -> Option<usize> {
+        self.all.iter().rposition(|island| is_in(&island.line, point))
+    }
+
+    /// Finds a free place on the water for a button, as near as possible to `goal`. The button gets the first of the
+    /// texts that fits; the result gives its place in `texts`.
+    #[must_use]
+    pub fn room_for(&self, texts: &[&str], goal: Point, ground: &Ground) -> Option<(usize, Point)> {
+        let Ground { width, height, rem, has_nav, .. } = *ground;
+        texts.iter().enumerate().find_map(|(place, text)| {
+            let (wide, half_high) = pill(text, rem);
+            let half = (wide / 2.0 + 8.0, half_high + 8.0);
+            let is_free = |(x, y): Point| {
+                let is_under_nav = has_nav && x + half.0 > width - rem * 14.2 && y - half.1 < rem * 2.6;
+                let edge = [-1.0, -0.5, 0.0, 0.5, 1.0].map(|part| x + part * half.0);
+                let edge = edge.iter().flat_map(|&x| [(x, y - half.1), (x, y + half.1)]);
+                !is_under_nav && edge.into_iter().all(|point| !self.all.iter().any(|island| is_in(&island.line, point)))
+            };
+            let mut best: Option<(f64, Point)> = None;
+            let mut x = half.0;
+            while x <= width - half.0 {
+                let mut y = half.1;
+                while y <= height - half.1 {
+                    let far = (x - goal.0).hypot(y - goal.1);
+                    if best.is_none_or(|(least, _)| far < least) && is_free((x, y)) {
+                        best = Some((far, (x, y)));
+                    }
+                    y += 8.0;
+                }
+                x += 8.0;
+            }
+            best.map(|(_, at)| (place, at))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::cluster::view::placement::Crowd;
+    use crate::app::cluster::view::ring::place;
+
+    #[test]
+    fn who_is_parted_stands_on_different_islands_with_water_between() {
+        let ground = Ground { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
+        let places = place(&Crowd { voters: 5, ..Crowd::default() }, &ground);
+        let groups = [Group { nodes: vec![3, 4, 0], has_client: false }, Group { nodes: vec![1, 2], has_client: true }];
+        let islands = islands(&groups, &places, &ground, &[]);
+        let on = |node: usize| islands.at(places.spots[node]);
+        assert_eq!([0, 1, 2, 3, 4].map(on), [0, 1, 1, 0, 0].map(Some));
+        // A message from node 3 to node 4 leaves the island before it arrives.
+        let whole = (places.spots[2].0 - places.spots[3].0).abs();
+        assert!(islands.leaves(places.spots[2], places.spots[3]) < whole - places.radius);
+        let (text, at) = islands.room_for(&["Mend the cut", "Mend"], (468.0, 300.0), &ground).expect("there is room");
+        assert_eq!((text, islands.at(at)), (0, None));
+    }
+}

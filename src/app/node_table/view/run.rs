@@ -101,7 +101,7 @@ fn tallies(session: &Session) -> Vec<String> {
 fn check_sentence(session: &Session, check: &Check) -> String {
     let words = wording::words(session);
     let (place, number) = (words.place, words.number(check.offset));
-    let (own, node) = (format!("{} {}", words.epoch, check.terms.0), wording::node(session, check.checker));
+    let (own, node) = (format!("{} {}", words.epoch, check.terms.0), wording::short(session, check.checker));
     let result = match check.terms.1.map(|term| format!("{} {term}", words.epoch)) {
         _ if !check.is_answered => label!("table-check-pending", node = node, term = own),
         None => label!("table-check-missing", node = node),

@@ -241,7 +241,7 @@ fn the_tallies_of_joint_consensus_count_the_voters_that_store_the_entry() {
             let sim = session.sim();
             let (Some(sets), Some((leader, _))) = (sim.voters().both(), sim.leader()) else { continue };
             let note = table(&session, 32.0).notes.remove(0);
-            let offset = note.split(' ').nth(1).unwrap().parse::<u64>().unwrap() - 1;
+            let offset = note.split([' ', ':']).nth(1).unwrap().parse::<u64>().unwrap() - 1;
             assert_eq!(offset, known_commit(sim, leader).min(log(sim, leader).end_offset() - 1), "{note}");
             for (set, name) in sets.into_iter().zip(["old", "new"]) {
                 let has = set.iter().filter(|&id| log(sim, id).get(offset) == log(sim, leader).get(offset)).count();

@@ -100,6 +100,9 @@ impl TryFrom<Run> for Record {
 
     fn try_from(run: Run) -> Result<Self, InputError> {
         let is_extended = |action: Action| action.as_command().is_none();
+        if run.extensions.reserve_nodes > 0 {
+            return Err(unsupported("reserve_nodes"));
+        }
         if run.extensions != Extensions::default() {
             return Err(unsupported("disk"));
         }

@@ -576,6 +576,8 @@ fn check_run(record: &Run) -> Result<(), InputError> {
     let age_ms = record.client.poll_state_max_age_ms;
     within("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
     check_sync_interval("disk.sync_interval_us", record.extensions.disk.sync_interval_us)?;
+    within("reserve_nodes", record.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
+    let capacity = record.extensions.capacity(record.replicas);
     check_names(record)?;
     check_protocol(record)?;
     check_starts(record)?;
@@ -596,7 +598,7 @@ fn check_run(record: &Run) -> Result<(), InputError> {
         within(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
         within(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
         before = (placed.step, placed.at_us);
-        validate_action(&format!("{path}.command"), &placed.command, record.replicas)?;
+        validate_action(&format!("{path}.command"), &placed.command, capacity)?;
     }
     if record.plans.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));
@@ -605,7 +607,7 @@ fn check_run(record: &Run) -> Result<(), InputError> {
     for (index, plan) in record.plans.iter().enumerate() {
         let path = format!("plans[{index}]");
         within(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
-        validate_action(&format!("{path}.command"), &plan.command, record.replicas)?;
+        validate_action(&format!("{path}.command"), &plan.command, capacity)?;
     }
     Ok(())
 }

@@ -46,6 +46,17 @@ pub struct SimSettings {
 pub struct Extensions {
     /// The initial settings of every disk.
     pub disk: DiskSettings,
+    /// How many nodes can be added, up to a total of 25. A reserve node is not part of the cluster until a `Restart`
+    /// starts it, with an empty disk and without a vote. Only the next unused id can be started.
+    pub reserve_nodes: u8,
+}
+
+impl Extensions {
+    /// The size that a cluster of `replicas` nodes can reach.
+    #[must_use]
+    pub fn capacity(&self, replicas: u8) -> u8 {
+        replicas.saturating_add(self.reserve_nodes).min(crate::raft::REPLICAS_MAX)
+    }
 }
 
 /// How a node's disk behaves.

@@ -748,6 +748,7 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
             poll_state_max_age_ms: *poll_state_max_age_ms,
         },
         disk: wire::Disk { sync_interval_us: extensions.disk.sync_interval_us },
+        reserve_nodes: extensions.reserve_nodes,
         starts: starts.iter().map(start_out).collect(),
         commands: commands.iter().map(placed).collect(),
         plans: plans.iter().map(plan).collect(),
@@ -788,6 +789,7 @@ pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputEr
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
     let mut extensions = Extensions::default();
     extensions.disk.sync_interval_us = wire.disk.sync_interval_us;
+    extensions.reserve_nodes = wire.reserve_nodes;
     Ok(Run {
         title: wire.title,
         replicas: wire.replicas,

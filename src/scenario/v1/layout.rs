@@ -195,6 +195,7 @@ enum Section {
     /// Which choices are right: the chapter and the choice, both from 0.
     Right(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, u8)>),
     Disk(Vec<DiskOption>),
+    ReserveNodes(u8),
 }
 
 impl Section {
@@ -211,6 +212,7 @@ impl Section {
             Self::Moment { .. } => 8,
             Self::Right(_) => 9,
             Self::Disk(_) => 10,
+            Self::ReserveNodes(_) => 11,
         }
     }
 }
@@ -337,6 +339,7 @@ fn out(record: wire::Scenario) -> Layout {
         links,
         raft_client,
         disk,
+        reserve_nodes,
         starts,
         commands,
         plans,
@@ -368,6 +371,7 @@ fn out(record: wire::Scenario) -> Layout {
     );
     section(!right.is_empty(), Section::Right(right));
     section(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
+    section(reserve_nodes > 0, Section::ReserveNodes(reserve_nodes));
     let protocol = match protocol {
         wire::Protocol::Kraft(it) => Protocol::Kraft(KRaftOption::of(&it), KRaftRule::of(&it.rules)),
         wire::Protocol::Classic(it) => Protocol::Classic(ClassicOption::of(&it), ClassicRule::of(&it.rules)),
@@ -401,6 +405,7 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
         links: wire::Links::default(),
         raft_client: wire::RaftClient::default(),
         disk: wire::Disk::default(),
+        reserve_nodes: 0,
         starts: Vec::new(),
         commands: Vec::new(),
         plans: Vec::new(),
@@ -433,6 +438,7 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
                 record.chapters = chapters.into_iter().map(chapter).collect();
             }
             Section::Disk(options) => options.into_iter().for_each(|option| option.set(&mut record.disk)),
+            Section::ReserveNodes(count) => record.reserve_nodes = count,
             Section::Right(all) => right = all,
             Section::Moment { position, tasks, playhead_us, digest } => {
                 let (position, playhead_us) = (Big(position), Big(playhead_us));

@@ -276,6 +276,7 @@ impl From<Scenario> for wire::Scenario {
             raft_client,
             starts,
             disk: wire::Disk::default(),
+            reserve_nodes: 0,
             commands: commands.into_iter().map(Into::into).collect(),
             plans: plans.into_iter().map(Into::into).collect(),
             chapters,

@@ -1011,6 +1011,9 @@ pub struct Scenario {
     /// The initial settings of every disk.
     #[serde(default, skip_serializing_if = "Disk::is_default")]
     pub disk: Disk,
+    /// How many nodes can be added, up to a total of 25. `restart` starts the next one, which is not a voter.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub reserve_nodes: u8,
     /// One initial state per node, or none if all start empty.
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<25, _, _>")]
@@ -1143,4 +1146,9 @@ pub enum ProtocolName {
 
 impl ProtocolName {
     pub const ALL: [Self; 2] = [Self::Classic, Self::Kraft];
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+const fn is_zero(count: &u8) -> bool {
+    *count == 0
 }

@@ -9,6 +9,8 @@ use crate::sim::trace::What;
 
 impl Sim {
     pub(super) fn start_member(&mut self, id: ReplicaId) {
+        self.admit(id);
+        let (replicas, settings) = (self.capacity(), self.settings.client);
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Down { disk, timers, tasks, .. } => {
                 let mut env = Environment {
@@ -18,7 +20,6 @@ impl Sim {
                 };
                 let mut executor = MockEventExecutor::for_simulation(tasks);
                 executor.see(&self.time);
-                let (replicas, settings) = (self.settings.replicas, self.settings.client);
                 let clock = self.clocks[id.index()];
                 let mut client = RaftClient::new(id, replicas, disk, executor, settings, clock, &mut env);
                 client.replica_mut().0.timers_mut().count_on(&timers);

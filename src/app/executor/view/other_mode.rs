@@ -73,6 +73,7 @@ impl Mirror {
     #[must_use]
     pub fn new(session: &Session) -> Self {
         let mut settings = session.sim().settings().clone();
+        settings.replicas = session.base().replicas;
         settings.client.form = match settings.client.form {
             Form::SeparateEvents => Form::OnePoll,
             Form::OnePoll => Form::SeparateEvents,

@@ -61,7 +61,7 @@ impl StoredBranch {
         let fork = match self.fork {
             Some(StoredFork { from, step, at_us, ref command }) => {
                 let command = action_from_wire(command)?;
-                validate_action("fork.command", &command, record.replicas)?;
+                validate_action("fork.command", &command, record.extensions.capacity(record.replicas))?;
                 Some(Fork { from, step, at_us, command })
             }
             None => None,

@@ -17,6 +17,9 @@ violated-exactly-once = A retried command was applied twice.
 
 headline-violation = { $violation } Safety is violated.
 headline-committed = { $write } is committed.
+headline-lost-after-heal = { $write } will be lost when the partition heals.
+headline-will-be-lost = { $write } will be lost.
+headline-lost = { $write } was lost.
 headline-leader-in-term = { $node } in { $term }
 headline-leaders = { $count ->
         [2] Two
@@ -97,6 +100,14 @@ brief-links-blocked = There is no partition, but some links are blocked.
 brief-steps-down-and-follows = { $node } steps down and follows { $leader } in { $term }.
 brief-steps-down = { $node } steps down and is now in { $term }.
 brief-follows = { $node } follows { $leader } in { $term }.
+brief-all-follow = All other running nodes now recognize { $leader } as their leader.
+brief-some-follow = { $count } of the { $all } other running nodes { $count ->
+        [one] recognizes
+       *[other] recognize
+    } { $leader } as the leader.
+brief-new-node = { $nodes } starts with an empty log. It is not a voter yet.
+brief-lost-to-write = It was appended in { $term } but never committed. The cluster has since committed { $other } at the same { $index_word }.
+brief-lost = It was appended in { $term } but never committed. The cluster has since committed conflicting { $entries_word }.
 brief-late-leader = { $node } receives a message that { $leader } sent before going down.
 brief-term = { $node } is now in { $term }.
 brief-committed = A { GLOSSARY("majority", "majority") } (at least { $need } of { $voters } voters) has replicated the write. It is committed.

@@ -37,6 +37,18 @@ impl Claim<'_> {
         leader == Some(id(self.node(1))) && has_role(self.sim, self.node(0), RoleKind::Follower) && self.is_in_term(2)
     }
 
+    /// How many nodes follow the named node in the term of the node that has just changed, and how many others are running.
+    fn followers(&self, index: usize) -> (usize, usize) {
+        let (sim, leader) = (self.sim, self.node(index));
+        let changed = those(sim, |node| node != leader && status(sim, node) != status(self.before, node));
+        let current = changed.first().map(|&node| term(sim, node));
+        let follows = |node| {
+            has_role(sim, node, RoleKind::Follower)
+                && status(sim, node).is_some_and(|it| it.leader == Some(id(leader)) && Some(it.epoch) == current)
+        };
+        (those(sim, follows).len(), those(sim, |node| node != leader && status(sim, node).is_some()).len())
+    }
+
     fn steps_down(&self) -> bool {
         has_role(self.before, self.node(0), RoleKind::Leader) && !has_role(self.sim, self.node(0), RoleKind::Leader)
     }
@@ -166,7 +178,13 @@ const BRIEFS: &[(&str, Check)] = &[
     ("The link from {nodes} to {nodes} is restored.", |it| !it.sim.is_blocked(id(it.node(0)), id(it.node(1)))),
     ("{nodes} steps down and follows {nodes} in term {n}.", |it| it.steps_down() && it.follows()),
     ("{nodes} steps down and is now in term {n}.", |it| it.steps_down() && it.is_in_term(1)),
-    ("{nodes} follows {nodes} in term {n}.", |it| it.follows()),
+    ("All other running nodes now recognize {nodes} as their leader.", |it| {
+        let (followers, others) = it.followers(0);
+        followers > 0 && followers == others
+    }),
+    ("{n} of the {n} other running nodes recognizes? {nodes} as the leader.", |it| {
+        it.followers(2) == (it.number(0) as usize, it.number(1) as usize)
+    }),
     ("{nodes} is now in term {n}.", |it| it.is_in_term(1)),
     ("A majority {*} has replicated the write. It is committed.", |it| {
         matches!(it.committed(), Some((_, Payload::Set { .. })))

@@ -5,7 +5,7 @@ use super::facts::{
     newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
-use super::stalls;
+use super::{losses, stalls};
 use raftwerk::raft::{Entry, Payload, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
@@ -220,6 +220,20 @@ fn brief_is_true(sim: &Sim, brief: &str) -> bool {
             .is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == majority(&nodes(sim.voters().all())))
 }
 
+/// Whether the headline follows a write of the current term that the leader has just appended. An uncommitted write of
+/// an older term takes precedence.
+fn names_appended_write(session: &Session, headline: &str, brief: &str) -> bool {
+    static APPENDS: LazyLock<Template> = LazyLock::new(|| Template::new("{nodes} appends {*} to its log."));
+    let sim = session.sim();
+    let Some((parts, leader)) = APPENDS.read(brief).zip(newest_leader(sim)) else { return true };
+    let (log, committed) = (log(sim, leader), status(sim, leader).and_then(|it| it.committed).unwrap_or(0));
+    let is_current =
+        (committed..log.end_offset()).all(|it| log.get(it).is_some_and(|it| it.epoch == term(sim, leader)));
+    let is_voter = sim.is_voter(id(leader));
+    !(named_nodes(&parts[0]).contains(&leader) && is_current && is_voter)
+        || headline.starts_with(&format!("{} ", parts[1]))
+}
+
 pub fn audit(session: &Session, report: &mut Report) {
     static TEMPLATES: LazyLock<[Template; HEADLINES.len()]> = LazyLock::new(|| HEADLINES.map(|it| Template::new(it.0)));
     let (sim, narration) = (session.sim(), narration(session, false));
@@ -230,7 +244,7 @@ pub fn audit(session: &Session, report: &mut Report) {
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief);
     }
-    if stalls::audit_facts(session, &text, report) {
+    if stalls::audit_facts(session, &text, report) || losses::audit(session, &text, &brief, report) {
         return;
     }
     let offset = narration.headline.parts.iter().find_map(|part| match part {
@@ -246,6 +260,9 @@ pub fn audit(session: &Session, report: &mut Report) {
         return;
     };
     report.reach(name, || text.clone());
+    if text.contains(" is on ") && !names_appended_write(session, &text, &brief) {
+        report.fault(session, "the headline is about another write than the line below it".into(), || brief);
+    }
     if !check(&Claim { sim, parts, offset }) {
         report.fault(session, format!("false: {name}"), || text);
     }

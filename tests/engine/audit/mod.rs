@@ -9,6 +9,7 @@ mod changes;
 mod facts;
 mod forecasts;
 mod headlines;
+mod losses;
 mod report;
 mod reported;
 mod runs;
@@ -55,11 +56,12 @@ fn audit_events(record: Record, report: &mut Report) {
 #[test]
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
-    let random = seeds(150).map(runs::random).chain(seeds(72).map(runs::changed));
+    let random =
+        seeds(150).map(runs::random).chain(seeds(72).map(runs::changed)).chain(seeds(12).map(losses::split_brain));
     for record in random.chain(runs::demonstrations()).chain(cases::records()) {
         audit_events(record, &mut report);
     }
-    let sentences = headlines::expected().chain(briefs::expected());
+    let sentences = headlines::expected().chain(briefs::expected()).chain(losses::expected());
     report.finish(verdicts::expected().chain(sentences).chain(violations::expected()));
 }
 

@@ -101,6 +101,28 @@ fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
     }
 }
 
+/// How many of the other running nodes follow a leader in a term.
+fn followers(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
+    let others = sim.ids().filter(|&id| id != leader).filter_map(|id| Some(sim.replica(id)?.status()));
+    let follows: Vec<bool> =
+        others.map(|it| (it.role, it.leader, it.epoch) == (RoleKind::Follower, Some(leader), term)).collect();
+    let (count, leader) = (follows.iter().filter(|&&it| it).count(), wording::language().who(leader));
+    if count == follows.len() {
+        tr!("brief-all-follow", leader = leader)
+    } else {
+        tr!("brief-some-follow", count = count, all = follows.len(), leader = leader)
+    }
+}
+
+/// Whether a node that was added to the run has been started only once so far.
+fn is_first_start(session: &Session, id: ReplicaId) -> bool {
+    let past = session.actions().iter().take_while(|placed| placed.step < session.position());
+    let starts = past.filter_map(|placed| placed.command.as_command()).filter(
+        |command| matches!(*command, Command::Restart { replica, .. } | Command::Resume { replica } if replica == id),
+    );
+    id.0 >= session.base().replicas && starts.count() == 1
+}
+
 /// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout started.
 fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
     let language = wording::language();
@@ -155,6 +177,10 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
         Change::Deposed(id) if around.role == Some(RoleKind::Resigned) => {
             language.note(id, &notes.rfind(|note| note.role_change().is_some())?)
         }
+        Change::Role(_) if around.role == Some(RoleKind::Follower) => {
+            followers(session.sim(), around.leader?, around.epoch)
+        }
+        Change::Started(id) if is_first_start(session, id) => about("brief-new-node", id),
         Change::Network => network_brief(session.sim(), trace)?,
         Change::Stopped(id) if has(|what| matches!(what, What::Command(Command::Pause { .. }))) => {
             about("brief-paused", id)

@@ -1,13 +1,14 @@
 //! The headline for the present moment.
 //!
-//! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, nodes that are not
-//! voters, and the two voter sets of a joint configuration.
+//! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, lost writes, nodes
+//! that are not voters, and the two voter sets of a joint configuration.
 
+use super::lost_write::LostWrite;
 use super::stall;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
 use crate::explain::{Change, Headline, Write, headline, holders};
-use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::raft::{Payload, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
 use crate::sim::{Property, Sim, Violation};
 use crate::text::{Part, Phrases, Sentence, Thing};
@@ -17,6 +18,8 @@ pub(super) struct Summary {
     pub text: Sentence,
     /// The lesson that explains it.
     pub lesson: Option<&'static str>,
+    /// Why the write in the headline is lost.
+    pub loss: Option<Sentence>,
 }
 
 /// For the old and the new voters: how many of `some` are among them, how many they are, and their majority.
@@ -61,6 +64,22 @@ fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> O
         (None, false, _) => tr!("headline-needs-voters", write = write, nodes = copies, need = voters.majority()),
         (None, true, false) => tr!("headline-replicated", write = write, nodes = copies),
         (None, true, true) => tr!("headline-voters-older-term", write = write, nodes = copies, term_word = term_word),
+    })
+}
+
+/// The progress of the write that a node has just appended, which the sentence below the headline names.
+fn appended(sim: &Sim, node: ReplicaId) -> Option<Headline> {
+    let (leader, term) = sim.leader()?;
+    let offset = sim.log(node)?.end_offset().checked_sub(1)?;
+    let entry = sim.log(node)?.get(offset).filter(|entry| entry.epoch == term)?;
+    let Payload::Set { key, value } = entry.payload else { return None };
+    let voting: ReplicaSet = holders(sim, offset, entry).iter().filter(|&id| sim.is_voter(id)).collect();
+    let is_uncommitted = sim.status(leader)?.committed.unwrap_or(0) <= offset && voting.contains(leader);
+    is_uncommitted.then(|| Headline::Waits {
+        write: Write { key, value, offset },
+        on: voting.len(),
+        need: sim.committers().needed_with(voting),
+        is_old: false,
     })
 }
 
@@ -113,15 +132,25 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
         marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],
         commands: &commands[..commands.partition_point(|placed| placed.step < session.position())],
     };
-    let headline = headline(sim, last);
+    let headline = match (headline(sim, last), last) {
+        (first @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
+            appended(sim, node).unwrap_or(first)
+        }
+        (headline, _) => headline,
+    };
     let stall = match headline {
         Headline::Broken { .. } => None,
         Headline::TooFew { .. } => without_quorum(sim),
         _ => diagnose(sim, past),
     };
     if let Some(stall) = stall {
-        return Summary { text: stall::describe(phrases, stall), lesson: lesson(stall) };
+        return Summary { text: stall::describe(phrases, stall), lesson: lesson(stall), loss: None };
+    }
+    let is_calm = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
+    if let Some(lost) = is_calm.then(|| LostWrite::find(session)).flatten() {
+        let loss = Some(lost.explanation(sim, phrases));
+        return Summary { text: lost.headline(), lesson: Some("two-leaders"), loss };
     }
     let text = specific(sim, phrases, &headline).unwrap_or_else(|| language().headline(phrases.1, &headline));
-    Summary { text, lesson: headline.lesson() }
+    Summary { text, lesson: headline.lesson(), loss: None }
 }

@@ -3,5 +3,6 @@
 pub(crate) mod brief;
 mod headline;
 pub mod last_event;
+mod lost_write;
 mod stall;
 pub mod summary;

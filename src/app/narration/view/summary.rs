@@ -10,7 +10,7 @@ use crate::text::Sentence;
 
 /// How many steps before the present are searched for the last change. The number is fixed, so that the words do not
 /// depend on how many traces are kept.
-const STEPS_BACK: u64 = 600;
+pub(super) const STEPS_BACK: u64 = 600;
 
 /// What is said of a moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,13 +54,16 @@ pub fn last_moment(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));
     let last = last_moment(session);
-    let Summary { text: headline, lesson } = summary(session, last.map(|(_, change, _)| change));
+    let Summary { text: headline, lesson, loss } = summary(session, last.map(|(_, change, _)| change));
     let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
     let is_open = is_single && session.is_open();
     let sentence = trace.map(|trace| wording::describe(session, trace, is_open));
+    // The usual sentence about a commit would seem to describe the lost write.
+    let loss = loss.filter(|_| matches!(last, None | Some((_, Change::Committed { .. } | Change::Role(_), _))));
     let brief = match last {
         _ if is_single => Sentence::default(),
+        _ if loss.is_some() => loss.unwrap_or_default(),
         Some((step, change, trace)) => brief(session, step, change, trace),
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),

@@ -1,0 +1,128 @@
+//! A write that a headline calls lost never commits, even after every fault is repaired.
+
+use super::facts::{Template, id, log, newest_leader, status, those};
+use super::report::Report;
+use raftwerk::raft::{Entry, Family, Payload, ReplicaId, ReplicaSet};
+use raftwerk::scenario::Record;
+use raftwerk::session::Session;
+use raftwerk::sim::{Command, Groups, LinkConditions, Sim};
+use std::sync::LazyLock;
+
+const HEADLINES: [&str; 3] = ["{*} will be lost when the partition heals.", "{*} will be lost.", "{*} was lost."];
+const REPLACED: &str =
+    "It was appended in term {n} but never committed. The cluster has since committed {*} at the same {*}.";
+/// The number of events that follow the repair.
+const FUTURE: u32 = 600;
+
+fn is_write(entry: Entry, name: &str) -> bool {
+    matches!(entry.payload, Payload::Set { key: 0, value } if name == format!("x = {value}"))
+}
+
+/// The offsets at which a node's log has the write.
+fn copies(sim: &Sim, node: u8, name: &str) -> Vec<u64> {
+    let log = log(sim, node);
+    (0..log.end_offset()).filter(|&offset| log.get(offset).is_some_and(|entry| is_write(entry, name))).collect()
+}
+
+/// The run continued without its remaining actions, with a working network and all nodes running.
+fn repaired(session: &Session) -> Session {
+    let mut future = session.clone();
+    future.forget_ahead();
+    let restarts = session
+        .sim()
+        .ids()
+        .flat_map(|replica| [Command::Resume { replica }, Command::Restart { replica, is_wiped: false }]);
+    for command in [Command::Heal, Command::SetLink { link: None, conditions: LinkConditions::default() }]
+        .into_iter()
+        .chain(restarts)
+    {
+        // A node that is already running refuses both commands.
+        let _ = future.act(command);
+    }
+    for _ in 0..FUTURE {
+        future.step();
+    }
+    future
+}
+
+/// Returns false if the headline is not about a lost write.
+pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report) -> bool {
+    static TEMPLATES: LazyLock<[Template; 3]> = LazyLock::new(|| HEADLINES.map(Template::new));
+    static EXPLANATION: LazyLock<Template> = LazyLock::new(|| Template::new(REPLACED));
+    let Some((kind, parts)) = (0..).zip(&*TEMPLATES).find_map(|(kind, it)| Some((kind, it.read(headline)?))) else {
+        return false;
+    };
+    let (sim, name) = (session.sim(), parts[0].as_str());
+    report.reach(HEADLINES[kind], || headline.to_owned());
+    if !name.starts_with("x = ") {
+        return true;
+    }
+    let holds = |node| status(sim, node).is_some() && sim.is_voter(id(node)) && !copies(sim, node, name).is_empty();
+    let is_apart = |&node: &u8| newest_leader(sim).is_some_and(|leader| sim.groups().are_apart(id(node), id(leader)));
+    let holders = those(sim, holds);
+    let was_held = || {
+        (1..session.position())
+            .rev()
+            .take(600)
+            .filter_map(|step| session.after_step(step))
+            .any(|past| !those(&past, |node| !copies(&past, node, name).is_empty()).is_empty())
+    };
+    let is_true_now = match kind {
+        0 => holders.iter().any(is_apart),
+        1 => !holders.iter().all(is_apart),
+        _ => holders.is_empty() && (!session.position().is_multiple_of(16) || was_held()),
+    };
+    let commits = |sim: &Sim| {
+        (0..sim.committed_log().end_offset()).filter_map(|it| sim.ever_committed(it)).any(|it| is_write(it, name))
+    };
+    // The future is the expensive part, and changes little from one event to the next.
+    if !is_true_now || commits(sim) || session.position().is_multiple_of(8) && commits(repaired(session).sim()) {
+        report.fault(session, format!("false: {}", HEADLINES[kind]), || headline.to_owned());
+    }
+    if let Some(parts) = EXPLANATION.read(&brief.replace("epoch", "term")) {
+        report.reach(REPLACED, || brief.to_owned());
+        let is_replaced = |&node: &u8| {
+            copies(sim, node, name).into_iter().any(|offset| {
+                log(sim, node).get(offset).is_some_and(|it| it.epoch.to_string() == parts[0])
+                    && sim
+                        .ever_committed(offset)
+                        .is_some_and(|it| !parts[1].starts_with("x = ") || is_write(it, &parts[1]))
+            })
+        };
+        if kind < 2 && !holders.iter().any(is_replaced) {
+            report.fault(session, format!("false: {REPLACED}"), || brief.to_owned());
+        }
+    }
+    true
+}
+
+/// A run in which the leader is partitioned into a minority, both sides get a write, and the partition heals.
+pub fn split_brain(seed: u64) -> Record {
+    let family = Family::ALL[usize::from(seed.is_multiple_of(2))];
+    let mut session = Session::open(Record { seed, ..Record::of(family) }.into_new_run()).expect("the run opens");
+    let write_on_next_leader = |session: &mut Session, old: Option<ReplicaId>, value| {
+        while session.leader().is_none_or(|(leader, _)| Some(leader) == old) {
+            session.step();
+        }
+        let (replica, _) = session.leader().expect("a leader");
+        session.act(Command::Append { replica, key: 0, value, count: 1 }).expect("a leader accepts writes");
+        replica
+    };
+    let play = |session: &mut Session| (0..60 + seed % 40).for_each(|_| _ = session.step());
+    write_on_next_leader(&mut session, None, 1);
+    play(&mut session);
+    let old = session.leader().map_or(ReplicaId(0), |(leader, _)| leader);
+    let mut groups = Groups::default();
+    ReplicaSet::from_iter([old, ReplicaId((old.0 + 1) % 5)]).iter().for_each(|node| groups.put(node, 1));
+    session.act(Command::Partition { groups }).expect("the nodes exist");
+    session.act(Command::Append { replica: old, key: 0, value: 2, count: 1 }).expect("the node is running");
+    write_on_next_leader(&mut session, Some(old), 3);
+    play(&mut session);
+    session.act(Command::Heal).expect("healing always works");
+    play(&mut session);
+    session.record()
+}
+
+pub fn expected() -> impl Iterator<Item = String> {
+    HEADLINES.into_iter().chain([REPLACED]).map(str::to_owned)
+}

@@ -16,6 +16,8 @@ page-go-there = Go there
 page-run-the-election = Run the election
 page-timeline = Timeline
 page-clock = Time, speed and navigation
+page-simulated-time = Simulated time
+page-speed = Speed
 page-real-time = Real time
 page-guided = Guided
 page-fast-forward = Fast forward
@@ -215,6 +217,7 @@ navigation-commit = commit
 navigation-fault = fault
 navigation-message = message
 navigation-timer = timer
+navigation-until-the-next-election = Until the next leader is elected
 navigation-until-there-are-two-leaders = Until there are two leaders
 navigation-until-only-heartbeats-remain = Until only heartbeats remain
 

@@ -185,7 +185,6 @@ members-learner = learner
 members-make-voter = Make voter
 members-make-learner = Make learner
 members-remove = Remove
-members-spares = To add spare nodes, open “Custom initial state” in the menu.
 members-needs-commit = A new leader must commit an entry of its own before it can change the membership.
 members-commit = Commit an entry
 members-no-leader = Only a leader can change the membership.

@@ -16,6 +16,8 @@ page-go-there = 前往
 page-run-the-election = 开始选举
 page-timeline = 时间线
 page-clock = 时间、速度和跳转
+page-simulated-time = 模拟时间
+page-speed = 速度
 page-real-time = 实时
 page-guided = 讲解速度
 page-fast-forward = 快进
@@ -215,6 +217,7 @@ navigation-commit = 提交
 navigation-fault = 故障
 navigation-message = 消息
 navigation-timer = 计时器
+navigation-until-the-next-election = 直到选出下一个领导者
 navigation-until-there-are-two-leaders = 直到出现两个领导者
 navigation-until-only-heartbeats-remain = 直到只剩心跳
 

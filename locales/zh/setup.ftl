@@ -163,7 +163,6 @@ members-learner = 学习者
 members-make-voter = 设为投票者
 members-make-learner = 设为学习者
 members-remove = 移除
-members-spares = 如需添加备用节点，请在菜单中打开“自定义初始状态”。
 members-needs-commit = 新领导者必须先提交一个自己的条目，才能变更成员。
 members-commit = 提交一个条目
 members-no-leader = 只有领导者才能变更成员。

@@ -37,6 +37,7 @@ pub mod shell;
 pub mod state_editor;
 pub mod statistics;
 pub mod timeline;
+pub mod toolbar;
 pub mod walkthrough;
 pub mod what_if;
 pub mod worker;
@@ -58,6 +59,7 @@ use crate::app::share::model::export::Recording;
 use crate::app::shell::model::view_state::{Look, Visibility};
 use crate::app::state_editor::model::draft::Editor;
 use crate::app::state_editor::model::state::StateEditor;
+use crate::app::toolbar::model::state::Toolbar;
 use crate::app::walkthrough::model::editor::Author;
 use crate::app::what_if::model::state::WhatIf;
 use crate::scenario::Run;
@@ -114,6 +116,7 @@ pub struct Page {
     share: Recording,
     shell: Visibility,
     state_editor: StateEditor,
+    toolbar: Toolbar,
     what_if: WhatIf,
 }
 
@@ -153,6 +156,7 @@ impl Page {
             share: Recording::default(),
             shell: Visibility::default(),
             state_editor: StateEditor::restore(outside),
+            toolbar: Toolbar::default(),
             what_if: WhatIf::default(),
         };
         page.look.is_close = page.choices.is_close;
@@ -182,7 +186,7 @@ impl Page {
         if let Some(traced) = &self.traced {
             return traced.is_going() && !self.shell.is_hidden;
         }
-        let is_held = self.shell.is_hidden || self.look.holds_time();
+        let is_held = self.shell.is_hidden || self.holds_time();
         let is_catching_up = self.beside.as_ref().is_some_and(Beside::is_behind);
         self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_held
     }

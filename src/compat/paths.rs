@@ -80,7 +80,7 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod membership {
-        pub use crate::app::membership::model::Membership;
+        pub use crate::app::membership::model::configuration::Membership;
     }
 
     pub mod outside {

@@ -68,7 +68,7 @@ impl Session {
     /// # Errors
     /// [`ActError`] if it cannot be done; then nothing has changed.
     pub fn perform(&mut self, command: Action) -> Result<(), ActError> {
-        validate_action("command", &command, self.sim().replicas())?;
+        validate_action("command", &command, self.sim().capacity())?;
         let forks = self.has_future();
         if forks && self.others.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
@@ -157,7 +157,7 @@ impl Session {
         self.transaction(|session| {
             session.perform(first)?;
             for &command in rest {
-                validate_action("command", &command, session.sim().replicas())?;
+                validate_action("command", &command, session.sim().capacity())?;
                 let before = Arc::new(session.sim().clone());
                 session.act_without_undo(command)?;
                 session.before = Some(before);
@@ -176,7 +176,7 @@ impl Session {
     /// [`ActError`] if the command is invalid, its time is over, or there are too many branches; then nothing has
     /// changed.
     pub fn schedule(&mut self, plan: Plan<Action>) -> Result<(), ActError> {
-        validate_action("plan", &plan.command, self.sim().replicas())?;
+        validate_action("plan", &plan.command, self.sim().capacity())?;
         self.check_capacity("plan")?;
         if plan.at_us > AT_US_MAX {
             return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
@@ -273,9 +273,13 @@ impl Session {
     }
 
     /// Where and why a branch began; `None` for the first one.
-    #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
     pub(crate) fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
         self.others.iter().map(|branch| &branch.head).chain([&self.head]).find(|head| head.id == id)?.fork
+    }
+
+    /// The id of each other branch, and the time up to which it is known.
+    pub(crate) fn branch_ends_us(&self) -> impl Iterator<Item = (u32, u64)> {
+        self.others.iter().map(|branch| (branch.head.id, branch.history.end_us().max(branch.playhead_us)))
     }
 
     /// The number of the current branch.

@@ -26,6 +26,7 @@ mod opening;
 mod preview;
 mod recent;
 mod released;
+mod reserve;
 mod saved;
 mod until;
 

@@ -23,7 +23,7 @@ pub(super) struct Source {
 macro_rules! language {
     ($code:literal, $name:literal) => {
         language!($code, $name: "answers", "assignments", "controls", "events", "explanations", "help", "kraft", "names", "narration",
-            "notices", "page", "practice", "protocol", "raft", "rules", "settings", "setup", "storage", "trace", "walkthrough",
+            "notices", "page", "practice", "protocol", "raft", "rules", "settings", "setup", "storage", "toolbar", "trace", "walkthrough",
             "what_if")
     };
     ($code:literal, $name:literal: $($file:literal),*) => {

@@ -2,11 +2,12 @@
 
 use crate::app::cluster::model::actions::Act;
 use crate::app::common::view::wording;
-use crate::app::membership::model::Membership;
+use crate::app::membership::model::configuration::Membership;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
+use crate::app::toolbar::model::state::ToolbarMsg;
 use crate::label;
 use crate::raft::{Family, MemberChange, ReplicaId, ReplicaSet};
 use crate::session::{Condition, Session};
@@ -86,7 +87,9 @@ fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_
             }
             <h2>{ label!("members-single") }</h2>
             <ul class="queue">{ for nodes.iter().map(row) }</ul>
-            <p class="note">{ label!("members-spares") }</p>
+            <p class="do">
+                <button class="button" type="button" onclick={on.reform(|_| PageMsg::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</button>
+            </p>
         </>
     }
 }

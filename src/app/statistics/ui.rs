@@ -3,6 +3,7 @@
 use super::view::costs;
 use crate::app::branches::ui::comparison::headings;
 use crate::app::common::view::wording::{self, language};
+use crate::app::safety::ui::analysis_heading;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
@@ -65,7 +66,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
     html! {
         <section aria-label={label!("statistics-title")}>
             { back(on) }
-            <h1 class="headline" tabindex="-1">{ label!("statistics-title") }</h1>
+            { analysis_heading("statistics", send) }
             <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>
             <table class="others costs">
                 <caption>{ label!("statistics-messages-sent") }</caption>

@@ -6,8 +6,6 @@ use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::Marked;
 
-/// The shortest line of time, in microseconds.
-const SHORTEST_US: u64 = 6_000_000;
 /// Into how many parts marks divide the line.
 const PARTS: u64 = 6;
 /// The most rows of bars.
@@ -47,19 +45,19 @@ pub struct Reigns {
     pub broken_us: Option<u64>,
     /// How far the run is known, in global microseconds.
     pub known_us: u64,
-    /// The end of the line, in global microseconds. It grows only by doubling, so that the line does not move while
-    /// somebody points at it.
+    /// The end of the line, in global microseconds. It grows in steps, so that the line rarely moves under the pointer.
     pub until_us: u64,
     /// The distance from one mark of the scale to the next, in global microseconds.
     pub every_us: u64,
 }
 
 impl Reigns {
-    /// The line with a scale that reaches to a time.
-    pub(crate) fn with_scale(mut self, ends_us: u64) -> Self {
-        self.until_us = SHORTEST_US;
+    /// Scales the line so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is shorter
+    /// than `shortest_us`.
+    fn fitted(mut self, shortest_us: u64, ends_us: u64) -> Self {
+        self.until_us = shortest_us.max(1_000);
         while self.until_us < ends_us {
-            self.until_us *= 2;
+            self.until_us = self.until_us.saturating_add(self.until_us / 4);
         }
         self.every_us = self.until_us / PARTS;
         self
@@ -122,5 +120,64 @@ pub fn reigns(session: &Session) -> Reigns {
         }
     }
     line.acts_us = session.actions().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
-    line.with_scale(ends_us)
+    line.fitted(session.base().protocol.longest_timeout_us(), ends_us)
+}
+
+/// Each branch on the way from one branch back to the original, with the time at which that way leaves it.
+fn ancestry(session: &Session, id: u32) -> Vec<(u32, u64)> {
+    let parent = |&(id, leaves_us): &(u32, u64)| {
+        session.fork_of(id).filter(|fork| fork.from < id).map(|fork| (fork.from, fork.at_us.min(leaves_us)))
+    };
+    std::iter::successors(Some((id, NEVER)), parent).collect()
+}
+
+/// For each other branch, the time at which it parts from the current one, and the time up to which it is known.
+pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
+    let own = ancestry(session, session.branch());
+    let span = |(id, end_us): (u32, u64)| {
+        let shared = ancestry(session, id).into_iter().find_map(|(ancestor, other_us)| {
+            own.iter().find(|(it, _)| *it == ancestor).map(|&(_, own_us)| own_us.min(other_us))
+        });
+        (shared.unwrap_or(0).min(end_us), end_us)
+    };
+    session.branch_ends_us().map(span).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::Command;
+
+    fn play_until(session: &mut Session, at_us: u64) {
+        while session.next_due_us() <= at_us {
+            session.step();
+        }
+        session.set_playhead(at_us);
+    }
+
+    #[test]
+    fn a_run_fills_its_timeline() {
+        let mut session = Session::newcomer();
+        for second in 3..120 {
+            play_until(&mut session, second * 1_000_000);
+            let line = reigns(&session);
+            assert!((line.known_us..=session.next_due_us() * 5 / 4).contains(&line.until_us), "after {second} s");
+        }
+    }
+
+    #[test]
+    fn other_branches_start_where_they_part_from_the_current_one() {
+        let mut session = Session::newcomer();
+        play_until(&mut session, 9_000_000);
+        let end_us = session.known_us();
+        for at_us in [6_000_000, 4_000_000] {
+            session.seek_time(at_us);
+            session.act(Command::Heal).unwrap();
+        }
+        let starts = |session: &Session| other_branches(session).iter().map(|span| span.0).collect::<Vec<_>>();
+        assert_eq!(starts(&session), [4_000_000, 4_000_000]);
+        assert!((8_000_000..=end_us).contains(&other_branches(&session)[0].1));
+        session.switch(0);
+        assert_eq!(starts(&session), [6_000_000, 4_000_000]);
+    }
 }

@@ -11,6 +11,7 @@ impl Page {
     pub(crate) fn update_branches(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {
         self.look.chosen = None;
         self.notice = None;
+        self.toolbar.cancel();
         // A target position belongs to the branch that is being left.
         if !self.time.is_playing() && matches!(msg, FuturesMsg::Undo | FuturesMsg::Switch(_)) {
             self.time.stop();
@@ -42,8 +43,8 @@ impl Page {
             }
             FuturesMsg::Compare(which) => {
                 self.beside = which.and_then(|which| Beside::new(session, which));
-                // The list of futures stays open, because more can be compared there.
-                if self.look.panel == Panel::Menu {
+                // Only the list of branches stays open, because more can be compared there.
+                if self.look.panel != Panel::Futures && self.beside.is_some() {
                     self.look.close();
                 }
             }

@@ -1,12 +1,10 @@
-//! The *Branches* panel, which also lists the saved runs.
+//! The *Branches* panel.
 
 use super::comparison::name_of;
 use crate::app::branches::model::comparison::Which;
 use crate::app::branches::model::message::FuturesMsg;
-use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording;
-use crate::app::saved_runs::ui::list::saved_runs;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
@@ -45,22 +43,15 @@ fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelCo
 }
 
 pub fn panel(context: &PanelContext<'_>) -> Html {
-    let PanelContext { page, session, on, send, .. } = *context;
-    let saved = page.runs.saved(&Browser);
-    let compare = FuturesMsg::Compare(Some(Which::Protocol));
+    let PanelContext { session, on, send, .. } = *context;
     html! {
         <section aria-label={label!("panel-branches")}>
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("panel-branches") }</h1>
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| item(branch, context)) }</ol>
-            <p class="do">
-                { button(label!("panel-compare-with-the-other-protocol"), "", compare, send) }
-                if session.to_redo().is_some() { { button(label!("panel-redo"), "", FuturesMsg::Redo, send) } }
-            </p>
-            if !saved.is_empty() {
-                <h2>{ label!("panel-your-earlier-runs") }</h2>
-                { saved_runs(&saved, &send.reform(PageMsg::Runs)) }
+            if session.to_redo().is_some() {
+                <p class="do">{ button(label!("panel-redo"), "", FuturesMsg::Redo, send) }</p>
             }
         </section>
     }

@@ -3,6 +3,7 @@
 use crate::app::Page;
 use crate::app::cluster::model::actions;
 use crate::app::common::model::environment::Outside;
+use crate::app::toolbar::model::state::Toolbar;
 use crate::sim::{Action, Plan};
 use crate::text::Notice;
 
@@ -11,6 +12,7 @@ impl Page {
     pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn Outside) {
         let all: Vec<Action> = all.into_iter().map(Into::into).collect();
         self.look.chosen = None;
+        self.toolbar.cancel();
         let Some(session) = self.runs.session_mut() else { return };
         let plans: Option<Vec<Action>> = all.iter().map(|&command| actions::schedulable(session, command)).collect();
         let later_us = self.later_us.take_if(|_| plans.is_some());
@@ -25,6 +27,13 @@ impl Page {
             self.notice = Some(Notice::Cannot(error));
             return;
         }
+        self.finish_action(before, later_us, outside);
+    }
+
+    /// Reports and saves an action that was taken in the branch `before`, or scheduled for `later_us`.
+    pub(crate) fn finish_action(&mut self, before: u32, later_us: Option<u64>, outside: &mut dyn Outside) {
+        let Some(session) = self.runs.session() else { return };
+        self.toolbar = Toolbar::default();
         self.documents.run_has_keys = true;
         let (is_lesson, has_task) = (self.school.lesson().is_some(), self.school.has_task());
         if !has_task {
@@ -33,7 +42,7 @@ impl Page {
         let is_other = before != session.branch();
         self.notice = later_us.map(Notice::Planned).or(is_other.then_some(Notice::OtherFuture(before)));
         if is_lesson {
-            // Whoever does something else wants to see what comes of it.
+            // The lesson no longer drives playback, so the effect of the action must play by itself.
             self.notice = (!has_task).then_some(Notice::LeftLesson);
             self.time.play();
         }

@@ -5,6 +5,7 @@ pub mod bridge;
 pub mod browser;
 pub mod clipboard;
 pub mod controls;
+pub mod dropdown;
 pub mod local_link;
 pub mod number_field;
 pub mod number_form;

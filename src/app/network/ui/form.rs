@@ -61,7 +61,6 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
         <section aria-label={label!("panel-network-and-clients")}>
             { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("panel-network-and-clients") }</h1>
-            <p class="note">{ label!("panel-partition-help") }</p>
             <h2>{ label!("panel-all-links") }</h2>
             { conditions(None, &session.base().links, &send.reform(PageMsg::perform)) }
             <h2>{ label!("panel-clients") }</h2>

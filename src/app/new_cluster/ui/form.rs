@@ -2,6 +2,7 @@
 
 use super::settings::settings;
 use crate::app::common::ui::browser;
+use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
 use crate::app::new_cluster::model::{Draft, Network, cluster};
@@ -34,6 +35,20 @@ fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: O
         }
     };
     html! { <fieldset class="field"><legend>{ name }</legend><div class="switch">{ for all.iter().map(choice) }</div></fieldset> }
+}
+
+/// The heading of both forms that start a cluster, with the switch between them.
+pub fn heading(is_custom: bool, on: &Callback<RootMsg>) -> Html {
+    let forms = [
+        (label!("new-cluster-empty"), !is_custom, "new_cluster"),
+        (label!("panel-custom-initial-state"), is_custom, "state_editor"),
+    ];
+    html! {
+        <>
+            <h1 class="headline" tabindex="-1">{ label!("page-new-cluster") }</h1>
+            <div class="field">{ switch(label!("new-cluster-state"), forms, &on.reform(|id| RootMsg::Page(PageMsg::ShowPanel(id)))) }</div>
+        </>
+    }
 }
 
 /// What matters first: the protocol, the number of nodes, and the network.
@@ -115,7 +130,7 @@ pub fn NewCluster(props: &NewClusterProps) -> Html {
     html! {
         <section aria-label={label!("page-new-cluster")}>
             { back(on) }
-            <h1 class="headline" tabindex="-1">{ label!("page-new-cluster") }</h1>
+            { heading(false, on) }
             if *has_all {
                 <Settings base={(*chosen).clone()} on_start={on_start.clone()} />
             } else {

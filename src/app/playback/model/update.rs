@@ -15,8 +15,9 @@ impl Page {
             return;
         }
         self.notice = None;
-        // While something is read time stands, and the button says *Play*: it then goes on.
-        let is_held = self.look.holds_time();
+        // While playback is suspended, the button says *Play* and resumes it.
+        let is_held = self.holds_time();
+        self.toolbar.cancel();
         self.look.move_on();
         if is_held && self.time.is_going() && matches!(msg, TimeMsg::PlayPause) {
             return;

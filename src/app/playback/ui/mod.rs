@@ -1,4 +1,5 @@
 //! Components.
 
-pub mod clock;
+pub mod footer;
+mod speed;
 pub mod transport;

@@ -1,9 +1,14 @@
 //! The *Back*, *Play* and *Step* buttons of runs, imported logs and practice answers.
 
-use super::clock::sign;
 use crate::app::playback::model::player::TimeMsg;
 use crate::label;
 use yew::prelude::*;
+
+/// The icon of a button, as a path in a 16 by 16 box.
+pub fn sign(d: &'static str) -> Html {
+    html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct TransportProps {
     pub is_playing: bool,
@@ -16,14 +21,11 @@ pub struct TransportProps {
     /// For a recording of fixed length: the current frame and the last one.
     #[prop_or_default]
     pub frames: Option<(usize, usize)>,
-    /// Shown after the buttons.
-    #[prop_or_default]
-    pub children: Html,
     pub on: Callback<TimeMsg>,
 }
 
 #[component]
-pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, children, on }: &TransportProps) -> Html {
+pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on }: &TransportProps) -> Html {
     let press = |msg: TimeMsg| on.reform(move |_: MouseEvent| msg);
     let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
     let (name, shape) = if *is_playing {
@@ -33,19 +35,18 @@ pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, chil
     };
     html! {
         <div class="moves">
-            <button type="button" aria-label={label!("page-step-back")} aria-disabled={is_first.then_some("true")}
+            <button class="button" type="button" aria-label={label!("page-step-back")} aria-disabled={is_first.then_some("true")}
                 onclick={press(TimeMsg::Back { is_event: false })}>
                 { sign("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
             </button>
-            <button class={classes!("play", is_next.then_some("next"))} type="button" aria-label={name.clone()}
+            <button class={classes!("button", "play", is_next.then_some("primary next"))} type="button" aria-label={name.clone()}
                 onclick={press(TimeMsg::PlayPause)}>
                 { sign(shape) }<span class="caption">{ name }</span>
             </button>
-            <button class={is_stepping.then_some("next")} type="button" aria-label={label!("page-step")}
+            <button class={classes!("button", is_stepping.then_some("primary next"))} type="button" aria-label={label!("page-step")}
                 aria-disabled={is_last.then_some("true")} onclick={press(TimeMsg::Step { is_event: false })}>
-                { sign("M4 2V14L11 8ZM11 2H13V14H11Z") }<span class="caption">{ label!("page-step") }</span>
+                <span class="caption">{ label!("page-step") }</span>{ sign("M4 2V14L11 8ZM11 2H13V14H11Z") }
             </button>
-            { children.clone() }
         </div>
     }
 }

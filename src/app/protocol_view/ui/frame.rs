@@ -1,7 +1,7 @@
 //! The frame of a panel in the workspace, with the buttons that collapse and maximise it.
 
 use super::splitter::{Edge, Splitter};
-use crate::app::playback::ui::clock::sign;
+use crate::app::playback::ui::transport::sign;
 use crate::app::protocol_view::model::frames::{Frame, FrameMsg, Frames};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;

@@ -6,6 +6,7 @@ use crate::app::import_logs::model::worker;
 use crate::app::playback::model::player::Time;
 use crate::app::saved_runs::model::current::{self, RunsMsg, Source};
 use crate::app::state_editor::model::draft::EditorMsg;
+use crate::app::toolbar::model::state::Toolbar;
 use crate::scenario::Run;
 use crate::text::Notice;
 
@@ -62,6 +63,7 @@ impl Page {
         self.look.close();
         self.beside = None;
         self.later_us = None;
+        self.toolbar = Toolbar::default();
         self.protocol.reset();
         self.new_cluster.preview = None;
         self.school.go_away();

@@ -7,6 +7,8 @@ use crate::app::playback::model::speed::float;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::saved_runs::model::store::{self, SavedRun};
 use crate::app::share::model::export::file_name;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::label;
 use crate::scenario::plain;
 use crate::text::Phrases;
@@ -15,6 +17,20 @@ use yew::prelude::*;
 pub fn saved_runs(runs: &[SavedRun], on: &Callback<RunsMsg>) -> Html {
     let row = |run: &SavedRun| html! { <Row key={run.id.clone()} run={run.clone()} on={on.clone()} /> };
     html! { <ul class="rows saved-runs" tabindex="-1">{ for runs.iter().map(row) }</ul> }
+}
+
+pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
+    let saved = page.runs.saved(&Browser);
+    html! {
+        <section aria-label={label!("toolbar-saved-runs")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("toolbar-saved-runs") }</h1>
+            if saved.is_empty() {
+                <p class="note">{ label!("saved-none") }</p>
+            }
+            { saved_runs(&saved, &send.reform(PageMsg::Runs)) }
+        </section>
+    }
 }
 
 #[derive(PartialEq, Properties)]

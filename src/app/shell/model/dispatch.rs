@@ -7,6 +7,7 @@ use crate::app::common::model::environment::Outside;
 use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::menu::model::ChoicesMsg;
+use crate::app::new_cluster::model::switched;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::what_if::model::state::Tab;
@@ -61,7 +62,7 @@ impl Page {
             PageMsg::SwitchProtocol(family) => {
                 let start = self.run_at_start();
                 if start.protocol.family() != family {
-                    self.begin_run(start.under(family).into_new_run(), outside);
+                    self.begin_run(switched(&start, family), outside);
                 }
             }
             PageMsg::Runs(msg) => self.open(msg, outside),
@@ -78,6 +79,7 @@ impl Page {
                 let all = self.session().map(|session| commands(session, act)).unwrap_or_default();
                 self.act(all, outside);
             }
+            PageMsg::Toolbar(msg) => self.update_toolbar(msg, outside),
             PageMsg::Do(all) => self.act(all, outside),
             PageMsg::Unplan(plan) => {
                 if let Some(session) = self.runs.session_mut() {
@@ -182,6 +184,7 @@ impl Page {
             | PageMsg::Expand(_)
             | PageMsg::Exported
             | PageMsg::Act(_)
+            | PageMsg::Toolbar(_)
             | PageMsg::Do(_)
             | PageMsg::Bulk(_)
             | PageMsg::Editor(_)
@@ -226,6 +229,9 @@ impl Page {
         let is_closed = self.look.panel != Panel::Hunt;
         if (self.shell.is_hidden || is_closed) && self.hunting.stop() || is_closed && self.what_if.stop() {
             outside.hunt("");
+        }
+        if !self.offers_actions() {
+            self.toolbar.cancel();
         }
         self.sync_editor(outside);
         self.remember_screen(outside);

@@ -16,6 +16,7 @@ use crate::app::protocol_view::model::frames::FrameMsg;
 use crate::app::protocol_view::model::options::ProtocolMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::state_editor::model::draft::EditorMsg;
+use crate::app::toolbar::model::state::ToolbarMsg;
 use crate::app::walkthrough::model::editor::AuthorMsg;
 use crate::app::what_if::model::state::WhatIfMsg;
 use crate::lesson::{Lesson, Words};
@@ -39,6 +40,7 @@ pub enum PageMsg {
     Look(LookMsg),
     /// An action on a node, message, client or partition.
     Act(Act),
+    Toolbar(ToolbarMsg),
     /// Performs actions as one undoable edit.
     Do(Vec<Action>),
     /// Cancels a scheduled action.

@@ -6,5 +6,5 @@ pub mod projection;
 pub mod released;
 pub mod shortcuts;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub mod view_state;

@@ -41,18 +41,18 @@ impl Outside for Browser {
     }
 }
 
-struct Visit {
-    page: Page,
+pub(crate) struct Visit {
+    pub page: Page,
     browser: Browser,
 }
 
 impl Visit {
-    fn new(fragment: &str) -> Self {
+    pub fn new(fragment: &str) -> Self {
         let mut browser = Browser::default();
         Self { page: Page::new(fragment, &mut browser), browser }
     }
 
-    fn send(&mut self, msg: PageMsg) -> Draws {
+    pub fn send(&mut self, msg: PageMsg) -> Draws {
         self.page.handle(msg, 0, &mut self.browser)
     }
 

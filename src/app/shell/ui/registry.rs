@@ -2,8 +2,8 @@
 
 use super::panel::PanelEntry;
 use crate::app::{
-    branches, details, import_logs, membership, menu, network, new_cluster, safety, share, state_editor, statistics,
-    walkthrough, what_if,
+    branches, details, import_logs, membership, menu, network, new_cluster, safety, saved_runs, share, state_editor,
+    statistics, walkthrough, what_if,
 };
 const SETUP: &str = "menu-setup";
 const ANALYSIS: &str = "menu-analysis";
@@ -18,6 +18,7 @@ pub static PANELS: &[PanelEntry] = &[
     PanelEntry { id: "safety", menu: Some((ANALYSIS, "panel-safety")), view: safety::ui::panel },
     PanelEntry { id: "what_if", menu: Some((ANALYSIS, "what-if")), view: what_if::ui::screen::screen },
     PanelEntry { id: "branches", menu: Some((ANALYSIS, "panel-branches")), view: branches::ui::list::panel },
+    PanelEntry { id: "saved_runs", menu: None, view: saved_runs::ui::list::panel },
     PanelEntry { id: "statistics", menu: None, view: statistics::ui::panel },
     PanelEntry { id: "details", menu: None, view: details::ui::panel },
     PanelEntry { id: "share", menu: None, view: share::ui::form::panel },

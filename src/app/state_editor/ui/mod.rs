@@ -9,6 +9,7 @@ use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::documents::model::state::DocumentMsg;
 use crate::app::documents::ui::{drafts, history};
+use crate::app::new_cluster::ui::form::heading;
 use crate::app::new_cluster::ui::settings::settings;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
@@ -243,7 +244,7 @@ fn StateEditor(StateEditorProps { editor, pasted, on_edit, on, status, history, 
     html! {
         <form class="state-editor" aria-label={label!("panel-custom-initial-state")} {onsubmit}>
             { back(on) }
-            <h1 class="headline" tabindex="-1">{ label!("panel-custom-initial-state") }</h1>
+            { heading(true, on) }
             <p class="note">{ label!("panel-initial-state-help") }</p>
             { status.clone() }
             <PasteField text={editor.pasted.clone()} pasted={pasted.clone()} family={grid.family} columns={grid.columns()}

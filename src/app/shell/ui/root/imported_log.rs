@@ -6,18 +6,15 @@ use crate::app::common::view::wording::PRODUCT;
 use crate::app::import_logs::model::state::Traced;
 use crate::app::import_logs::ui::{report, sidebar};
 use crate::app::narration::ui::notice;
-use crate::app::playback::model::player::TimeMsg;
-use crate::app::playback::ui::clock::Clock;
-use crate::app::playback::ui::transport::Transport;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::header::header;
-use crate::app::timeline::ui::TimeLine;
+use crate::app::toolbar::ui::bar::toolbar;
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Root {
     pub(super) fn traced(&self, traced: &Traced) -> Html {
-        let (on_time, on_trace) = (self.on_time.clone(), self.on_page.reform(PageMsg::Trace));
+        let on_trace = self.on_page.reform(PageMsg::Trace);
         let notice = self.page.notice.as_ref().map(|it| notice::notice(it, &self.on_action)).unwrap_or_default();
         let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
             return html! {
@@ -33,15 +30,12 @@ impl Root {
         };
         html! {
             <main class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
-                { header(&self.page, Html::default(), &self.on_page) }
+                { header(Html::default()) }
                 { sidebar::traced(traced, replay, &self.narration, notice, &on_trace) }
+                { toolbar(&self.page, &self.on_page) }
                 { stage }
-                <Transport is_playing={traced.is_going()} on={on_time.clone()}>
-                    <Clock is_log=true pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on_time.clone()} />
-                </Transport>
+                { self.footer() }
                 { self.panels() }
-                <TimeLine reigns={self.timeline.clone()} axis={traced.axis.clone()} now_us={replay.now_us()} width={self.sizes.timeline} rem={self.sizes.rem}
-                    now={self.main.motion.now()} past={self.main.motion.past()} on_go={on_time.reform(TimeMsg::GoTo)} />
             </main>
         }
     }

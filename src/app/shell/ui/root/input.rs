@@ -16,6 +16,7 @@ use crate::app::shell::model::shortcuts::Shortcut;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::keyboard::Key;
 use crate::app::shell::ui::message::RootMsg;
+use crate::app::toolbar::model::state::ToolbarMsg;
 use crate::lesson::{Guess, LessonStart};
 use crate::text::{Failure, Notice};
 use gloo_utils::document;
@@ -31,6 +32,9 @@ impl Root {
 
     pub(super) fn press_on_stage(&mut self, press: Press) -> Draws {
         self.dispatch(match press {
+            Press::Choose(Chosen::Node(id)) if self.page.toolbar.tool().is_some() => {
+                PageMsg::Toolbar(ToolbarMsg::Pick(id))
+            }
             Press::Choose(Chosen::Node(id)) if self.asks_for_node() => {
                 PageMsg::School(SchoolMsg::Guess(Guess::Node(id)))
             }
@@ -44,6 +48,7 @@ impl Root {
         match key {
             Key::Page(msg) => self.dispatch(msg),
             Key::History(direction, is_in_editor) => self.dispatch(PageMsg::HistoryKey(direction, is_in_editor)),
+            Key::Next if self.page.toolbar.tool().is_some() => self.dispatch(PageMsg::Toolbar(ToolbarMsg::Split)),
             Key::Next => {
                 if let Ok(Some(button)) = document().query_selector(".primary, .moves .next") {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
@@ -53,6 +58,9 @@ impl Root {
             Key::Press(element) => {
                 browser::press(&element);
                 Draws::Nothing
+            }
+            Key::Shortcut(key) if self.page.toolbar_key(key).is_some() => {
+                self.page.toolbar_key(key).map_or(Draws::Nothing, |msg| self.dispatch(PageMsg::Toolbar(msg)))
             }
             Key::Shortcut(key) => match (self.page.shortcut(key).map(PageMsg::from), key) {
                 (Some(msg), _) => {

@@ -37,6 +37,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::Panel;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::view::Reigns;
+use crate::app::toolbar::ui::bar::toolbar;
 use crate::app::{Draws, Page, timeline, what_if};
 use crate::lesson;
 use crate::raft::ReplicaSet;
@@ -345,11 +346,12 @@ impl Root {
         html! {
             // Components cache their text, so a new language remounts them.
             <main key={language().code()} {class} data-rows={self.rows().to_string()} onclick={on_aside}>
-                { header(&self.page, self.nav(ctx), &self.on_page) }
+                { header(self.nav(ctx)) }
                 { sidebar(&self.page, &self.narration, &self.on_action, &self.on_page) }
+                { toolbar(&self.page, &self.on_page) }
                 { self.stage(ctx) }
-                if let Some(session) = self.page.session().filter(|_| !self.page.look.panel.is_new()) {
-                    { self.time(session) }
+                if self.page.session().is_some() && !self.page.look.panel.is_new() {
+                    { self.footer() }
                     { self.panels() }
                 }
                 if let Some(session) = self.page.session().filter(|_| self.is_printing) {

@@ -16,8 +16,7 @@ use crate::app::node_table::ui::legend::legend;
 use crate::app::node_table::ui::table::Table;
 use crate::app::node_table::view::run::{Request, node_table};
 use crate::app::playback::model::player::TimeMsg;
-use crate::app::playback::ui::clock::Clock;
-use crate::app::playback::ui::transport::Transport;
+use crate::app::playback::ui::footer::footer;
 use crate::app::protocol_view::model::options::Pane;
 use crate::app::protocol_view::model::workspace::Arrangement;
 use crate::app::protocol_view::ui::panels::Panels;
@@ -26,6 +25,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{Asks, LookMsg, Panel};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::ui::TimeLine;
+use crate::app::timeline::view::other_branches;
 use crate::label;
 use crate::scenario::plain;
 use crate::session::Session;
@@ -79,8 +79,8 @@ impl Root {
         let open = chosen.and_then(|chosen| Some((menu(session?, chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
-                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.page.protocol.selected()} filtered={self.page.filtered_messages()} pointed={self.pointed} flag={self.page.school.course().and_then(|course| course.flag())}
-                    badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node()} on_press={self.on_press.clone()} />
+                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.page.protocol.selected()} filtered={self.page.filtered_messages()} pointed={self.pointed.union(self.page.toolbar.picked())} flag={self.page.school.course().and_then(|course| course.flag())}
+                    badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.page.toolbar.tool().is_some()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ContextMenu menu={Rc::new(menu)} title={title(chosen)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
                         on_act={page.reform(move |act: Option<_>| act.map_or(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), PageMsg::Act))} />
@@ -109,21 +109,16 @@ impl Root {
         }
     }
 
-    pub(super) fn time(&self, session: &Session) -> Html {
-        let on = &self.on_time;
-        let (is_free, is_playing) =
-            (!self.page.look.holds_time(), self.page.time.is_going() && !self.page.look.holds_time());
-        let (is_primary, is_protocol) =
-            (is_free && !is_playing && !self.page.has_primary_action(), self.page.look.is_close);
-        html! {
-            <>
-                <Transport {is_playing} is_next={is_primary && !is_protocol} is_stepping={is_primary && is_protocol} on={on.clone()}>
-                    <Clock pace={self.page.time.pace()} clock={self.main.motion.clock()} on={on.clone()} />
-                </Transport>
-                <TimeLine reigns={self.timeline.clone()} now_us={session.sim().now_us()} width={self.sizes.timeline} rem={self.sizes.rem}
-                    now={self.main.motion.now()} past={self.main.motion.past()} on_go={on.reform(TimeMsg::GoTo)} />
-            </>
-        }
+    pub(super) fn footer(&self) -> Html {
+        let (motion, log) = (&self.main.motion, self.page.traced.as_ref());
+        let session = self.page.session();
+        let now_us = session.map(|it| it.sim().now_us()).or(self.page.playhead_us()).unwrap_or(0);
+        let timeline = html! {
+            <TimeLine reigns={self.timeline.clone()} axis={log.map(|log| log.axis.clone())} {now_us}
+                branches={session.map(other_branches).unwrap_or_default()} width={self.sizes.timeline} rem={self.sizes.rem}
+                now={motion.now()} past={motion.past()} on_go={self.on_time.reform(TimeMsg::GoTo)} />
+        };
+        footer(&self.page, timeline, motion.clock(), &self.on_time, &self.on_page)
     }
 
     pub(super) fn panels(&self) -> Html {

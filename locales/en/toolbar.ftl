@@ -1,0 +1,37 @@
+### The toolbar.
+
+toolbar-partition = Partition
+toolbar-add-node = Add node
+toolbar-set-up = Set up
+toolbar-more = More
+toolbar-saved-runs = Saved runs
+toolbar-split = Split
+
+toolbar-hint-write = Select the leader to write to.
+toolbar-hint-crash = Select the node to crash.
+toolbar-hint-crash-or-restart = Select a node to crash it, or a crashed node to restart it.
+toolbar-hint-partition = Select the nodes of one side, or draw a line around them.
+toolbar-no-leader = { $node } cannot reach a leader. Play until its side elects one.
+toolbar-no-reads = KRaft does not serve client reads. Switch to Raft to read.
+toolbar-one-node = A partition needs at least two nodes. Add a node first.
+
+## Add node
+
+add-node-election = { $node } has started. It is waiting for a leader.
+add-node-first-commit = { $node } has started. The leader must first commit in its own term.
+add-node-catch-up = { $node } is catching up with the leader’s log.
+add-node-configuration = { $node } is a voter. The new configuration is being committed.
+add-node-full = A cluster can have at most { $count } nodes.
+add-node-fixed-voters = This cluster’s voters are fixed. Start a new cluster to add nodes.
+add-node-partitioned = Heal the partition before you add a node.
+add-node-no-quorum = Adding a node needs a majority. Restart a voter first.
+add-node-too-long = This run is too long to add a node. Start a new cluster.
+add-node-no-leader = No node was added, because no leader would be elected.
+add-node-no-catch-up = No node was added, because it could not catch up with the leader.
+add-node-no-commit = No node was added, because the leader could not commit.
+
+## Set up
+
+new-cluster-state = Initial state
+new-cluster-empty = Empty logs
+saved-none = There are no other saved runs in this browser.

@@ -1,0 +1,37 @@
+### 工具栏。
+
+toolbar-partition = 分区
+toolbar-add-node = 添加节点
+toolbar-set-up = 配置
+toolbar-more = 更多
+toolbar-saved-runs = 已保存的运行
+toolbar-split = 分开
+
+toolbar-hint-write = 请选择要写入的领导者。
+toolbar-hint-crash = 请选择要使其崩溃的节点。
+toolbar-hint-crash-or-restart = 选择节点使其崩溃，或选择已崩溃的节点将其重启。
+toolbar-hint-partition = 请选择一侧的节点，或画线圈住它们。
+toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直到这一侧选出领导者。
+toolbar-no-reads = KRaft 不处理客户端读取。请切换到 Raft。
+toolbar-one-node = 网络分区至少需要两个节点。请先添加节点。
+
+## 添加节点
+
+add-node-election = { $node } 已启动，正在等待领导者。
+add-node-first-commit = { $node } 已启动。领导者必须先在自己的任期内提交一次。
+add-node-catch-up = { $node } 正在追赶领导者的日志。
+add-node-configuration = { $node } 已成为投票者，新配置正在提交。
+add-node-full = 一个集群最多有 { $count } 个节点。
+add-node-fixed-voters = 此集群的投票者是固定的。请新建集群以添加节点。
+add-node-partitioned = 请先恢复网络分区，再添加节点。
+add-node-no-quorum = 添加节点需要多数派。请先重启一个投票者。
+add-node-too-long = 此运行过长，无法添加节点。请新建集群。
+add-node-no-leader = 未添加节点，因为无法选出领导者。
+add-node-no-catch-up = 未添加节点，因为它无法追上领导者。
+add-node-no-commit = 未添加节点，因为领导者无法提交。
+
+## 配置
+
+new-cluster-state = 初始状态
+new-cluster-empty = 空日志
+saved-none = 此浏览器中没有其他已保存的运行。

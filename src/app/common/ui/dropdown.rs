@@ -1,0 +1,102 @@
+//! A button that opens a menu. Selecting an entry, Escape, or a press elsewhere closes it.
+
+use super::browser;
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, Node};
+use yew::prelude::*;
+
+pub fn item(text: String, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" role="menuitem" {onclick}>{ text }</button> }
+}
+
+/// One of several values.
+pub fn option(text: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" role="menuitemradio" aria-checked={is_on.to_string()} {onclick}>{ text }</button> }
+}
+
+/// Moves the focus to the next or the previous entry that the styles do not hide.
+fn move_focus(menu: &NodeRef, is_next: bool) {
+    let Some(all) = menu.cast::<Element>().and_then(|menu| menu.query_selector_all("button").ok()) else { return };
+    let entries = (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok());
+    let mut entries: Vec<_> = entries.filter(|entry| entry.offset_width() > 0).collect();
+    if !is_next {
+        entries.reverse();
+    }
+    let focused = gloo_utils::document().active_element();
+    let mut following = entries.iter().skip_while(|entry| Some(entry.as_ref()) != focused.as_ref()).skip(1);
+    if let Some(entry) = following.next().or(entries.first()) {
+        browser::focus(entry);
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct DropdownProps {
+    pub class: Classes,
+    pub caption: Html,
+    /// The tooltip of the button.
+    #[prop_or_default]
+    pub title: Option<AttrValue>,
+    pub children: Html,
+}
+
+#[component]
+pub fn Dropdown(DropdownProps { class, caption, title, children }: &DropdownProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let (root, button, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
+    use_effect_with(*is_open, {
+        let (is_open, root, menu) = (is_open.setter(), root.clone(), menu.clone());
+        move |&is_shown| {
+            move_focus(&menu, true);
+            let close_outside = |name| {
+                let (is_open, root) = (is_open.clone(), root.clone());
+                EventListener::new(&gloo_utils::document(), name, move |event| {
+                    let target = event.target().and_then(|it| it.dyn_into::<Node>().ok());
+                    if !root.get().is_some_and(|root| root.contains(target.as_ref())) {
+                        is_open.set(false);
+                    }
+                })
+            };
+            let listeners = is_shown.then(|| ["pointerdown", "focusin"].map(close_outside));
+            move || drop(listeners)
+        }
+    });
+    let close = {
+        let (is_open, button) = (is_open.setter(), button.clone());
+        Callback::from(move |()| {
+            is_open.set(false);
+            // An entry may have moved the focus into the panel that it opened.
+            if let Some(button) = button.cast::<Element>().filter(|_| browser::has(".dropdown :focus")) {
+                browser::focus(&button);
+            }
+        })
+    };
+    let onkeydown = {
+        let (close, menu) = (close.clone(), menu.clone());
+        move |event: KeyboardEvent| {
+            match event.key().as_str() {
+                "Escape" => close.emit(()),
+                "ArrowDown" => move_focus(&menu, true),
+                "ArrowUp" => move_focus(&menu, false),
+                _ => return,
+            }
+            event.prevent_default();
+        }
+    };
+    let toggle = {
+        let is_open = is_open.clone();
+        move |_| is_open.set(!*is_open)
+    };
+    html! {
+        <div class={classes!("dropdown", class.clone())} ref={root}>
+            <button class="button quiet" type="button" ref={button} title={title.clone()} aria-haspopup="menu"
+                aria-expanded={is_open.to_string()} onclick={toggle}>
+                { caption.clone() }
+                <svg viewBox="0 0 8 8" aria-hidden="true"><path d="M0 1H8L4 8Z" /></svg>
+            </button>
+            if *is_open {
+                <div class="menu" role="menu" ref={menu} {onkeydown} onclick={close.reform(|_| ())}>{ children.clone() }</div>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,6 @@
+//! State and update logic.
+
+pub mod state;
+#[cfg(test)]
+mod tests;
+pub mod update;

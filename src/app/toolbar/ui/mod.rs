@@ -1,0 +1,5 @@
+//! Components.
+
+pub mod bar;
+mod hint;
+mod setup;

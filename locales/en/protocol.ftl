@@ -20,6 +20,7 @@ arrow-heartbeat = heartbeat
 arrow-rejected = rejected
 arrow-no-match = ✗ no match at index { $index }
 arrow-offsets = records { $range }
+arrow-configuration = config
 arrow-held = held
 arrow-lost = lost
 arrow-hidden =

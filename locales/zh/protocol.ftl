@@ -20,6 +20,7 @@ arrow-heartbeat = 心跳
 arrow-rejected = 拒绝
 arrow-no-match = ✗ 索引 { $index } 不匹配
 arrow-offsets = 记录 { $range }
+arrow-configuration = 配置
 arrow-held = 已暂扣
 arrow-lost = 已丢失
 arrow-hidden = { $count } 条消息未绘制

@@ -75,3 +75,44 @@ export function findFaults({ minSize, inView }) {
   }
   return [...new Set(faults)];
 }
+
+/** Runs in the page. The centre and the size of each node, which must not change during a lesson or a run. */
+export function nodePlaces() {
+  return Object.fromEntries([...document.querySelectorAll(".page > .stage .node")].map((node) => {
+    const { e, f } = node.getScreenCTM();
+    return [node.dataset.node, [e, f, node.querySelector(".target").r.baseVal.value].map(Math.round).join(" ")];
+  }));
+}
+
+/**
+ * Runs in the page. Finds links that pass through a third node, entries that are too low, and narration that is cut.
+ * @param {{ entryHeights?: [rows: number, height: number][], wholeText?: boolean }} options The least height of an
+ *   entry for each largest number of rows, and whether the narration must be readable without scrolling.
+ */
+export function findStageFaults({ entryHeights = [], wholeText = true }) {
+  const faults = [];
+  const nodes = [...document.querySelectorAll(".page > .stage .node")].map((node) => {
+    const { e: x, f: y } = node.transform.baseVal.consolidate().matrix;
+    return { id: node.dataset.node, x, y, radius: parseFloat(getComputedStyle(node).getPropertyValue("--r")) };
+  });
+  const distanceToLine = (node, a, b) => {
+    const [dx, dy] = [b.x - a.x, b.y - a.y];
+    const part = Math.max(0, Math.min(1, ((node.x - a.x) * dx + (node.y - a.y) * dy) / (dx * dx + dy * dy)));
+    return Math.hypot(node.x - a.x - part * dx, node.y - a.y - part * dy);
+  };
+  for (const [index, a] of nodes.length <= 9 ? nodes.entries() : []) {
+    for (const b of nodes.slice(0, index)) {
+      const crossed = nodes.filter((node) => node !== a && node !== b && distanceToLine(node, a, b) < node.radius);
+      faults.push(...crossed.map((node) => `crossed: the link between ${a.id} and ${b.id} passes through ${node.id}`));
+    }
+  }
+  const [, least] = entryHeights.find(([rows]) => nodes.length <= rows) ?? [];
+  const heights = [...document.querySelectorAll(".page > .dock .slot > .entry")].map((entry) => entry.getBoundingClientRect().height);
+  if (heights.some((height) => height < least)) faults.push(`low: an entry has ${Math.min(...heights)} px instead of ${least}`);
+  const text = document.querySelector(".page > .narration");
+  for (const box of wholeText && text ? [text, ...text.querySelectorAll("*")] : []) {
+    const isClipped = getComputedStyle(box).overflowY !== "visible" && !box.closest(".spoken") && box.scrollHeight > box.clientHeight + 2;
+    if (isClipped) faults.push(`narration: ${box.scrollHeight - box.clientHeight} px are cut off`);
+  }
+  return faults;
+}

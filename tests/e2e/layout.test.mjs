@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { ask, button, pass } from "./browser.mjs";
-import { findFaults } from "./layout.mjs";
+import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -22,7 +22,7 @@ const isSampled = (name, every) => process.env.RAFTWERK_LAYOUT === "all" || crea
 const CLUSTER = {
   timers: ".node .fuse",
   votes: ".tally",
-  partition: ".land",
+  partition: ".partition .seam",
   client: ".client .person",
   delay: ".wait",
   clock: ".clock-rate",
@@ -34,7 +34,7 @@ const PANELS = {
   log: ".node-table tbody :is(th, .entry)",
   // The marker is in view even where the column of numbers has to be scrolled to.
   nextIndex: ".slot .next-index",
-  quorums: ".legend .quorum",
+  quorums: ".legend .statement",
   sequence: ".diagram .lifeline",
   executor: ".executors th",
   modes: ".executors th + th",
@@ -62,6 +62,9 @@ async function figure(t, name, lang) {
   return figures.get(name + lang);
 }
 
+/** The least height of an entry in the simple view on a laptop, for up to three, five and nine nodes. */
+const ENTRY_HEIGHTS = [[3, 48], [5, 40], [9, 28]];
+
 async function inspect(page, name, viewport, options) {
   await page.setViewportSize(viewport);
   await page.evaluate(() => dispatchEvent(new Event("resize")));
@@ -69,22 +72,35 @@ async function inspect(page, name, viewport, options) {
   await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
   const label = `${name} ${viewport.width}x${viewport.height}`;
   if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${label.replaceAll(" ", "_")}.png` });
-  return (await page.evaluate(findFaults, { minSize: 12, ...options })).map((fault) => `${label}: ${fault}`);
+  const isDesigned = viewport === LAPTOP || viewport === PHONE;
+  const entryHeights = viewport === LAPTOP && await page.locator(".page.protocol").count() === 0 ? ENTRY_HEIGHTS : [];
+  const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned })];
+  return faults.map((fault) => `${label}: ${fault}`);
 }
 
 for (const lang of ["en", "zh"]) {
   for (const { name, chapters } of lessons.filter((lesson) => lesson.name in references)) {
-    for (const [index, words] of references[name].entries()) {
-      const label = `${name} ${index + 1} ${lang}`;
-      if (!isSampled(label, 24)) continue;
-      test(`a chapter shows what it refers to: ${label}`, async (t) => {
+    if (!isSampled(`${name} ${lang}`, 18)) continue;
+    test(`each chapter shows what it refers to, and no node moves: ${name} ${lang}`, async (t) => {
+      const faults = [];
+      /** The places of the nodes in the first chapter, for each screen and number of nodes. */
+      const firstPlaces = new Map();
+      const check = async (page, label, viewport, inView) => {
+        faults.push(...await inspect(page, label, viewport, { inView }));
+        const places = await page.evaluate(nodePlaces);
+        const key = `${viewport.width} ${Object.keys(places).length}`;
+        if (!firstPlaces.has(key)) firstPlaces.set(key, places);
+        const moved = Object.keys(places).filter((id) => places[id] !== firstPlaces.get(key)[id]);
+        faults.push(...moved.map((id) => `${label} ${viewport.width}: node ${id} moved from ${firstPlaces.get(key)[id]} to ${places[id]}`));
+      };
+      for (const [index, words] of references[name].entries()) {
+        const label = `${name} ${index + 1} ${lang}`;
         const page = await visit(t, chapters ? `?lang=${lang}&lesson=${name}&chapter=${index + 1}` : `?lang=${lang}&step=${index + 1}${await figure(t, name, lang)}`, { viewport: LAPTOP });
         await page.locator(".lesson").waitFor();
         const asks = chapters?.[index].asks;
         const controls = [".lesson .do > *", ".node .body", ...(asks?.choices ? [".choices button"] : [])];
-        const faults = [];
         for (const viewport of [LAPTOP, PHONE]) {
-          faults.push(...await inspect(page, label, viewport, { inView: [...controls, ...(asks ? [".question h1"] : []), ...selectors(words, false)] }));
+          await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...selectors(words, false)]);
         }
         if (asks) {
           // The first press plays towards the answer, and the second skips to it.
@@ -92,13 +108,12 @@ for (const lang of ["en", "zh"]) {
             await page.keyboard.press("PageDown");
             await pass(page, 320);
           }
-          for (const viewport of [PHONE, LAPTOP]) {
-            faults.push(...await inspect(page, `${label} answer`, viewport, { inView: [...controls, ...selectors(words, true)] }));
-          }
+          for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
         }
-        assert.deepEqual(faults, []);
-      });
-    }
+        await page.close();
+      }
+      assert.deepEqual(faults, []);
+    });
   }
 
   const SCREENS = {
@@ -136,6 +151,22 @@ test("the check finds small, cut, overlapping and missing text", async (t) => {
   assert.deepEqual([...new Set(faults.map((fault) => fault.split(":")[0]))].sort(), ["absent", "cut", "overlap", "small"]);
 });
 
+test("the check finds a crossed node, a low entry, cut narration and a node that moves", async (t) => {
+  const page = await visit(t, LINKS.write, { viewport: LAPTOP });
+  const [options, places] = [{ entryHeights: ENTRY_HEIGHTS }, await page.evaluate(nodePlaces)];
+  assert.deepEqual(await page.evaluate(findStageFaults, options), []);
+  await page.evaluate(() => {
+    const [one, other, third] = document.querySelectorAll(".node");
+    const [a, b] = [one, third].map((node) => node.transform.baseVal.consolidate().matrix);
+    other.setAttribute("transform", `translate(${(a.e + b.e) / 2} ${(a.f + b.f) / 2})`);
+    document.querySelector(".slot > .entry").style.height = "39px";
+    document.querySelector(".narration .headline").style.paddingBottom = "800px";
+  });
+  const faults = await page.evaluate(findStageFaults, options);
+  assert.deepEqual([...new Set(faults.map((fault) => fault.split(":")[0]))].sort(), ["crossed", "low", "narration"]);
+  assert.notDeepEqual(await page.evaluate(nodePlaces), places);
+});
+
 test("ten next events fit on a laptop, and no control moves from the start to the first write", async (t) => {
   const page = await visit(t, "?view=protocol", { viewport: LAPTOP });
   const places = () => page.locator(".panel, .panel-tabs, .buttons, .moves > button:not(.clock), .next-events li:first-child > :first-child").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
@@ -146,6 +177,6 @@ test("ten next events fit on a laptop, and no control moves from the start to th
   await button(page, "Until idle").click();
   await ask(page, { apply: { append: { replica: Number(await page.locator(".node.leader").getAttribute("data-node")), key: 0, value: "7", count: 1 } } });
   await button(page, "Step").click();
-  await page.locator(".node-table .entry").first().waitFor();
+  await page.locator(".node-table [data-term]").first().waitFor();
   assert.deepEqual(await places(), atStart);
 });

@@ -6,6 +6,7 @@ use crate::app::common::view::rpc::carried;
 use crate::app::common::view::wording::{self, language};
 use crate::app::details::view::causes::MessageId;
 use crate::explain::{entry_on, is_same};
+use crate::label;
 use crate::raft::Payload;
 use crate::session::Session;
 use std::collections::BTreeMap;
@@ -42,6 +43,8 @@ pub fn cargoes(session: &Session) -> Cargoes {
         let (first, rest) = records.entries().split_first()?;
         let mut text = match first.payload {
             Payload::Set { .. } => language().short_payload(first.payload),
+            Payload::NoOp => "no-op".to_owned(),
+            Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
             _ => format!("{prefix}{}", first.epoch),
         };
         text.extend((!rest.is_empty()).then(|| format!(" +{}", rest.len())));

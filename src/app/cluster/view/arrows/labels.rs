@@ -19,7 +19,7 @@ const ARROWS_MAX: usize = 40;
 /// The width of a check mark or cross before a label, in units of the font size.
 pub const MARK_WIDTH: f64 = 1.1;
 /// The distance from an arrow to the middle of its label, in units of the font size.
-const ASIDE: f64 = 0.95;
+const ASIDE: f64 = 1.0;
 /// The same beside an arrow that carries entries.
 const ASIDE_CARGO: f64 = 1.3;
 /// The places that are tried, as parts of the route.

@@ -1,0 +1,127 @@
+// The cluster and the logs, frame by frame: nothing jumps, and an entry can be followed from log to log.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { act, ask, button, elect, node, pass } from "./browser.mjs";
+import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
+import { LINKS, logs, openScenario, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const LAPTOP = { width: 1366, height: 650 };
+const FRAME_MS = 32;
+
+/** Runs in the page. The rows of the table, and the entries that are on their way. */
+function snapshot() {
+  const centre = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return [x + width / 2, y + height / 2];
+  };
+  const cellAt = ([x, y]) => [...document.querySelectorAll(".slot[data-offset]")].find((cell) => {
+    const { left, right, top, bottom } = cell.getBoundingClientRect();
+    return x > left && x < right && y > top && y < bottom;
+  });
+  const cargo = [...document.querySelectorAll(".cargo:not([data-landed])")].map((it) => {
+    window.cargoCount ??= 0;
+    it.number ??= (window.cargoCount += 1);
+    return { number: it.number, text: it.textContent, at: centre(it), row: cellAt(centre(it))?.parentElement.dataset.row };
+  });
+  return { rows: [...document.querySelectorAll(".node-table tbody th")].map(centre), cargo };
+}
+
+/** Plays until a condition holds, checks that the nodes and the rows hold still, and returns each entry's positions. */
+async function film(page, isOver) {
+  const [places, { rows }, paths] = [await page.evaluate(nodePlaces), await page.evaluate(snapshot), new Map()];
+  await ask(page, "play");
+  for (let frame = 0; !(await isOver()); frame += 1) {
+    assert.ok(frame < 1_500, "the run does not get there");
+    await pass(page, FRAME_MS);
+    const now = await page.evaluate(snapshot);
+    assert.deepEqual([await page.evaluate(nodePlaces), now.rows], [places, rows], `frame ${frame}`);
+    for (const cargo of now.cargo) paths.set(cargo.number, [...paths.get(cargo.number) ?? [], cargo]);
+  }
+  await ask(page, "pause");
+  for (const path of paths.values()) {
+    const steps = path.slice(1).map(({ at }, index) => Math.hypot(at[0] - path[index].at[0], at[1] - path[index].at[1]));
+    assert.ok(steps.every((step) => step < 160), `${path[0].text} jumps by ${Math.max(...steps)} px`);
+  }
+  return [...paths.values()];
+}
+
+test("[quick] an entry leaves the leader's log, travels with its arrow and lands in each follower's", async (t) => {
+  const page = await visit(t, "", { viewport: LAPTOP });
+  const atStart = await page.evaluate(nodePlaces);
+  const leader = String(await elect(page));
+  await button(page, "Write").click();
+  const paths = await film(page, async () => await page.locator(".slot > .committed").count() > 0 && await page.locator(".cargo:not([data-landed])").count() === 0);
+  assert.deepEqual(await page.evaluate(nodePlaces), atStart);
+  const landed = paths.filter((path) => path.at(-1).row);
+  assert.deepEqual(landed.map((path) => path.at(-1).row).sort(), Object.keys(atStart).filter((id) => id !== leader));
+  for (const path of landed) {
+    assert.deepEqual([path[0].text, path[0].row], ["x=1", leader]);
+    assert.ok(path.some(({ row }) => !row), "it leaves the table");
+  }
+  assert.equal(await page.locator("[data-awaited]").count(), 0);
+});
+
+test("nothing jumps while a partition heals and a log is repaired", async (t) => {
+  const page = await visit(t, "", { viewport: LAPTOP });
+  const atStart = await page.evaluate(nodePlaces);
+  const write = (replica, value) => ask(page, { apply: { append: { replica, key: 0, value, count: 1 } } });
+  const deposed = await elect(page);
+  await act(page, deposed, /^Isolate/);
+  await write(deposed, "1");
+  const successor = page.locator(`.node.leader:not([data-node="${deposed}"])`);
+  while (await successor.count() === 0) await ask(page, "step");
+  await write(Number(await successor.getAttribute("data-node")), "2");
+  while (await page.locator(".slot > .committed").count() < 4) await ask(page, "step");
+  assert.equal(await page.locator(".slot > .conflict").count(), 1);
+  assert.deepEqual(await page.evaluate(nodePlaces), atStart);
+  await page.locator(".partition").focus();
+  await page.keyboard.press("Enter");
+  await page.getByRole("menuitem", { name: /^Heal/ }).click();
+  const statements = new Set();
+  await film(page, async () => {
+    for (const text of await page.locator(".legend .statement").allTextContents()) statements.add(text);
+    return new Set(await logs(page)).size === 1;
+  });
+  assert.ok(statements.has("Consistency check at index 1: term 2 ≠ term 1 ✗"), [...statements].join("\n"));
+});
+
+test("nine nodes have clear links and readable entries, and 25 nodes show all their logs", async (t) => {
+  const page = await visit(t, "", { viewport: LAPTOP });
+  await openScenario(page, { title: "Nine", replicas: 9 });
+  await act(page, await elect(page), /^Write here/);
+  await pass(page, 700);
+  assert.deepEqual(await page.evaluate(findStageFaults, { entryHeights: [[9, 28]] }), []);
+  for (const view of ["simple", "protocol"]) {
+    const many = await visit(t, `?view=${view}${LINKS.many}`, { viewport: LAPTOP });
+    await pass(many, 700);
+    assert.equal(await many.locator(".node-table tbody th").count(), 25);
+    assert.deepEqual(await many.evaluate(findFaults, { minSize: 12, inView: [".node-table tbody th", ".node .body"] }), []);
+  }
+});
+
+test("among 25 nodes, arrows share their paths and can still be selected", async (t) => {
+  const page = await visit(t, `?view=protocol${LINKS.many}`, { viewport: LAPTOP });
+  await page.getByRole("button", { name: /^Fire: Node 1\b/ }).first().click();
+  await pass(page, 700);
+  assert.ok(await page.locator(".stage .trail").count() < 10);
+  const [x, y] = await page.locator(".bundle:not(.answer) .trail").last().evaluate((path) => {
+    const at = path.getPointAtLength(0.47 * path.getTotalLength()).matrixTransform(path.getScreenCTM());
+    return [at.x, at.y];
+  });
+  await page.mouse.click(x, y);
+  assert.equal(await page.locator(".message.chosen").count(), 1);
+});
+
+test("the menu of a node names it and touches it", async (t) => {
+  const page = await visit(t, LINKS.write, { viewport: LAPTOP });
+  for (const id of [1, 2, 3, 4, 5]) {
+    await node(page, id).click();
+    assert.equal(await page.locator(".menu .subject").textContent(), `Node ${id}`);
+    const [menu, own] = [await page.locator(".menu").boundingBox(), await node(page, id).locator(".target").boundingBox()];
+    const gap = Math.max(menu.x - own.x - own.width, own.x - menu.x - menu.width);
+    assert.ok(gap >= 0 && gap < 12 && menu.y < own.y + own.height && own.y < menu.y + menu.height, `node ${id}: ${gap}`);
+    await page.keyboard.press("Escape");
+  }
+});

@@ -48,9 +48,11 @@ impl Ring {
 
     /// The point at a position, counted clockwise in nodes from the first, on the ring scaled around its centre.
     pub fn at(&self, position: f64, scale: f64) -> Point {
-        // Two nodes stand side by side; otherwise the first one is at the top.
-        let start = if self.count == 2 { -0.25 } else { 0.0 };
-        let (x, y) = on(scale, start + position / float(self.count.max(1)));
+        // Two nodes stand side by side above the centre; otherwise the first one is at the top.
+        let aside = position - 0.5;
+        let turn =
+            if self.count == 2 { aside * (0.5 + aside.abs()) / 3.0 } else { position / float(self.count.max(1)) };
+        let (x, y) = on(scale, turn);
         (self.centre.0 + x * self.half.0, self.centre.1 + y * self.half.1)
     }
 
@@ -61,7 +63,6 @@ impl Ring {
     /// The place of the client, from which a link reaches each node. It avoids the links between opposite nodes.
     pub fn hub(&self) -> Point {
         let scale = match self.count {
-            2 => 0.7,
             4 => 0.3,
             6 | 8 => 0.26,
             _ => 0.0,
@@ -95,13 +96,16 @@ fn radii(largest: f64, smallest: f64) -> impl Iterator<Item = f64> {
 }
 
 /// Whether neighbours leave room for an arrow, and in a small cluster, whether every link passes clear of other nodes.
-fn has_room(spots: &[Point], radius: f64, rem: f64) -> bool {
+fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
+    let spots = ring.spots();
     let (count, it) = (spots.len(), usual(radius, rem));
     let is_small = count <= CLEAR_LINKS_MAX;
     let apart = it.outer + it.foot.min(it.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
     (0..count).all(|index| {
         let [before, node, after] = [count - 1, 0, 1].map(|step| spots[(index + step) % count]);
-        let is_clear = || distance_to_segment(node, before, after) >= clearance(radius) + 5.0;
+        let links = [(before, after), (ring.hub(), before), (ring.hub(), after)];
+        let is_clear =
+            || links.iter().all(|&(from, to)| distance_to_segment(node, from, to) >= clearance(radius) + 5.0);
         count < 2 || distance(node, after) >= apart && (count < 3 || !is_small || is_clear())
     })
 }
@@ -117,7 +121,7 @@ fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f6
     let largest = (share * ground.width.min(ground.height)).max(1.8 * ground.rem);
     radii(largest, RING_RADIUS_MIN).find_map(|radius| {
         let ring = Ring::fit(count, ground, radius, stretch)?;
-        has_room(&ring.spots(), radius, ground.rem).then_some((ring, radius))
+        has_room(&ring, radius, ground.rem).then_some((ring, radius))
     })
 }
 

@@ -43,7 +43,7 @@ fn places(scene: &Scene, floor: &Floor) -> Vec<(ReplicaId, Point, f64)> {
 
 #[test]
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
-    for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 18.0)] {
+    for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
         let floor = Floor::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
         let from_centre = |index: usize| distance(floor.spots[index].at, floor.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");

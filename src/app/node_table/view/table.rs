@@ -120,7 +120,7 @@ impl NodeTable {
         let (mut free, variables) = (width_rem - 0.75 - names, total(&outline.leading) + total(&outline.trailing));
         // The roles give way if that lets the whole log fit.
         let spare = free - variables - ENTRY_MIN_REM * float(end);
-        let has_room = free - variables - ROLES_REM >= LOG_ROOMY_REM;
+        let has_room = !outline.is_browsing && free - variables - ROLES_REM >= LOG_ROOMY_REM;
         let roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));
         free -= if roles.is_some() { ROLES_REM } else { 0.0 };
         let mut room = free - variables;

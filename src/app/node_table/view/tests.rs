@@ -218,9 +218,11 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
         let result = note.chars().last().unwrap();
         let is_true = match result {
             '✓' => terms[0] == terms[1] && names(terms[0]),
-            '✗' => {
-                terms[0] != terms[1] && terms.iter().all(|&it| names(it) || it.is_none() && note.contains("no entry"))
+            '✗' if note.contains("no entry") => {
+                let lacking = if terms[0].is_none() { one } else { other };
+                terms.contains(&None) && note.contains(&format!("node {lacking} has"))
             }
+            '✗' => terms[0] != terms[1] && terms.into_iter().all(names),
             _ => terms.into_iter().any(names),
         };
         assert!(is_true, "{context}: {note}, {terms:?}");
@@ -235,9 +237,14 @@ fn the_tallies_of_joint_consensus_count_the_voters_that_store_the_entry() {
     let lessons = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
     let (lesson, _) = lessons.iter().find(|(lesson, _)| lesson.name == "joint-consensus").unwrap();
     let mut marks = BTreeSet::new();
-    for variant in &lesson.variants {
-        let mut session = variant.at(&lesson.chapters[0], variant.places[0].0).unwrap();
-        while session.position() < session.length() && session.step() {
+    let chapters = lesson
+        .variants
+        .iter()
+        .flat_map(|variant| lesson.chapters.iter().zip(&variant.places).map(move |it| (variant, it)));
+    for (variant, (chapter, &(asked, _))) in chapters {
+        let mut session = variant.at(chapter, asked).unwrap();
+        for _ in 0..60 {
+            session.step();
             let sim = session.sim();
             let (Some(sets), Some((leader, _))) = (sim.voters().both(), sim.leader()) else { continue };
             let note = table(&session, 32.0).notes.remove(0);

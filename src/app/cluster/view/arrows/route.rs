@@ -67,7 +67,8 @@ impl Route {
         };
         // If a node is in the way, the arrow swerves to the far side of the opposite direction's lanes.
         let swerve = -2.0 * (offset + spacing * (f64::from(LANES) + lane)) - step * f64::from(LANES - 1);
-        [bent(step * lane), Self::straight(from, to), bent(swerve)].into_iter().find(is_clear).or(Some(bent(0.0)))
+        let central = Self::straight(at(start, 0.0), at(end, 0.0));
+        [bent(step * lane), Self::straight(from, to), bent(swerve)].into_iter().find(is_clear).or(Some(central))
     }
 
     /// The distance between its ends.

@@ -7,7 +7,6 @@ practice-kinds = Problem types
 practice-election = Elections
 practice-commit = Commitment
 practice-bug = Find the bug
-practice-leave = Simulator
 practice-number = Problem { $seed }
 practice-bad-link = This practice link cannot be opened
 practice-bad-kind = “{ $value }” is not a problem type. Use vote, append, election, commit or bug.

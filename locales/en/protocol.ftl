@@ -31,7 +31,6 @@ arrow-hidden =
 
 ## Header and controls
 
-tagline = Raft consensus, step by step
 switch-protocol = Consensus protocol
 switch-view = View
 view-simple = Simple

@@ -176,6 +176,8 @@ rule-kraft-known-directories = To upgrade the quorum, the leader must know each 
 
 ## Topics
 
+topic-quorums = Quorums
+topic-other = Other rules
 topic-terms = All nodes
 topic-election = Leader election
 topic-replication = Log replication

@@ -300,7 +300,7 @@ trace-misprint-killed = A killed instance that still prints after its successor 
 
 ## Page
 
-trace-open = Import logs
+trace-open = Check logs
 trace-about = See each election with its cause, replay the cluster’s history, and find the log lines that show a violation. The files stay in your browser.
 trace-kind-systems = etcd, Kafka, Consul, Vault, Nomad and TiKV
 trace-kind-own = Your own Raft implementation: JSON lines, or text logs parsed with patterns that you define
@@ -328,8 +328,9 @@ trace-unknown-format = Unknown log format
 trace-reading = Reading logs
 trace-cancel = Cancel
 trace-replay = Replay from the start
+trace-supported = Supported logs
+trace-choose-other = Check other logs
 trace-report = Back to the report
-trace-close = Close the logs
 trace-select-section = Test run or Raft group
 trace-more-sections = Only the first { $count } test runs or Raft groups are listed, starting with those that have violations. The raftwerk trace command reports all of them.
 trace-show-election = Show this election: { $row }

@@ -7,7 +7,6 @@ practice-kinds = 题型
 practice-election = 选举
 practice-commit = 提交
 practice-bug = 找出错误
-practice-leave = 模拟器
 practice-number = 第 { $seed } 题
 practice-bad-link = 无法打开此练习链接
 practice-bad-kind = “{ $value }”不是有效的题型。请使用 vote、append、election、commit 或 bug。

@@ -27,7 +27,6 @@ arrow-hidden = { $count } 条消息未绘制
 
 ## Header and controls
 
-tagline = 逐步理解 Raft 共识
 switch-protocol = 共识协议
 switch-view = 视图
 view-simple = 简洁

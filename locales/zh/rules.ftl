@@ -176,6 +176,8 @@ rule-kraft-known-directories = 要升级仲裁，领导者必须知道每个投�
 
 ## Topics
 
+topic-quorums = 法定人数
+topic-other = 其他规则
 topic-terms = 所有节点
 topic-election = 领导者选举
 topic-replication = 日志复制

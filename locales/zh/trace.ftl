@@ -261,7 +261,7 @@ trace-misprint-killed = 已被终止的实例在新实例启动后继续打印�
 
 ## Page
 
-trace-open = 导入日志
+trace-open = 检查日志
 trace-about = 查看每次选举及其原因，回放集群，并找出能证明违规的行。文件只留在你的浏览器里。
 trace-kind-systems = etcd、Kafka、Consul、Vault、Nomad 和 TiKV
 trace-kind-own = 你自己的 Raft：JSON 行，或配合模式的任意文本
@@ -286,8 +286,9 @@ trace-unknown-format = 未知的日志格式
 trace-reading = 正在读取日志
 trace-cancel = 取消
 trace-replay = 从头回放
+trace-supported = 支持的日志
+trace-choose-other = 检查其他日志
 trace-report = 返回报告
-trace-close = 关闭日志
 trace-select-section = 测试运行或 Raft 组
 trace-more-sections = 只列出前 { $count } 个，有违规的在前。raftwerk trace 命令会报告全部。
 trace-show-election = 查看这次选举：{ $row }

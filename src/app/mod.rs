@@ -4,6 +4,7 @@
 //! import `view` (projections of a run). This file holds the state that ties the features together.
 //! Real time arrives as a message, so everything except `ui` runs in native tests.
 
+pub mod analysis;
 pub mod assignments;
 pub mod branches;
 pub mod cluster;
@@ -19,8 +20,8 @@ pub mod history;
 pub mod import_logs;
 pub mod lessons;
 pub mod membership;
-pub mod menu;
 pub mod narration;
+pub mod navigation;
 pub mod network;
 pub mod new_cluster;
 pub mod next_events;
@@ -32,6 +33,7 @@ pub mod rules;
 pub mod safety;
 pub mod saved_runs;
 pub mod sequence;
+pub mod settings;
 pub mod share;
 pub mod shell;
 pub mod state_editor;
@@ -50,11 +52,12 @@ use crate::app::find_violation::model::search::Hunting;
 use crate::app::import_logs::model::state::Traced;
 use crate::app::lessons::model::progress::Bookmark;
 use crate::app::lessons::model::state::School;
-use crate::app::menu::model::Choices;
+use crate::app::navigation::model::Navigation;
 use crate::app::new_cluster::model::NewCluster;
 use crate::app::playback::model::player::Time;
 use crate::app::protocol_view::model::options::ProtocolView;
 use crate::app::saved_runs::model::current::{Runs, RunsMsg};
+use crate::app::settings::model::Choices;
 use crate::app::share::model::export::Recording;
 use crate::app::shell::model::view_state::{Look, Visibility};
 use crate::app::state_editor::model::draft::Editor;
@@ -112,6 +115,7 @@ pub struct Page {
     // All other state has one field per feature, with the name of its folder.
     documents: Documents,
     lessons: Bookmark,
+    navigation: Navigation,
     new_cluster: NewCluster,
     share: Recording,
     shell: Visibility,
@@ -152,6 +156,7 @@ impl Page {
             later_us: None,
             documents: Documents::default(),
             lessons: Bookmark::default(),
+            navigation: Navigation::restore(outside),
             new_cluster: NewCluster::default(),
             share: Recording::default(),
             shell: Visibility::default(),
@@ -160,7 +165,7 @@ impl Page {
             what_if: WhatIf::default(),
         };
         page.look.is_close = page.choices.is_close;
-        page.look.hidden = menu::model::preview(outside).unwrap_or_default().1;
+        page.look.hidden = settings::model::preview(outside).unwrap_or_default().1;
         page.recall_screen(outside);
         page
     }

@@ -21,7 +21,7 @@ pub mod page {
     }
 
     pub mod choices {
-        pub use crate::app::menu::model::{Choices, ChoicesMsg, Wish};
+        pub use crate::app::settings::model::{Choices, ChoicesMsg, Wish};
     }
 
     #[doc(hidden)]

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { submit } from "./answer-form.mjs";
-import { button, launch, load, open, serve } from "./browser.mjs";
+import { button, go, launch, load, open, serve } from "./browser.mjs";
 import { gradeClass } from "./grading.mjs";
 
 let server;
@@ -181,8 +181,7 @@ test("a truncated link is explained, and trailing punctuation is ignored", async
   await sees(page, "The assignment code is incomplete");
   await page.goto(`${server.address}${STUDENT}).`);
   await sees(page, "Assignment 482913");
-  await page.getByRole("link", { name: "Simulator" }).click();
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await page.getByRole("link", { name: "Create an assignment" }).click();
   await button(page, "Create link").waitFor();
   await done();

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { button, launch, menu, open, serve } from "./browser.mjs";
+import { button, go, launch, open, serve } from "./browser.mjs";
 
 const etcd = (number, msg) => `${JSON.stringify({ level: "info", ts: new Date(1741e9 + number * 1000), msg })}\n`;
 const campaign = (number) => etcd(number, `a1c0ffee00000001 became candidate at term ${number + 1}`);
@@ -32,7 +32,7 @@ try {
       appendFileSync(path, Array.from({ length: 10_000 }, (_, offset) => line(first + offset)).join(""));
     }
     const { page, done } = await open(browser, server.address, { real: true, reducedMotion: "no-preference" });
-    await menu(page, /^Import logs/);
+    await go(page, "Check logs");
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Choose files").click()]);
     const tasks = await page.evaluateHandle(() => {
       const durations = [];

@@ -154,16 +154,58 @@ export async function elect(page) {
 /** One event, as with Shift and the right arrow. */
 export const stepEvent = (page) => ask(page, "step");
 
-/** A row of the page's menu. */
+/** Selects an entry of the header, which a narrow screen first has to unfold. */
+export async function go(page, name) {
+  const toggle = page.locator(".places-toggle");
+  await toggle.waitFor({ state: "attached" });
+  if (await toggle.isVisible()) await toggle.click();
+  await button(page.locator(".places"), name).click();
+}
+
+/** Selects a value in *Settings*, and closes the panel unless the value has hidden it. */
+export async function setting(page, group, value) {
+  await go(page, /^(Settings|设置)$/);
+  await button(page.locator(".header").getByRole("group", { name: group }), value).click();
+  if (await page.locator(".header .drawer").count() > 0) await page.locator(".header .close").click();
+}
+
+/** Selects an entry of the toolbar's *Set up* list. */
+async function setUp(page, name) {
+  await page.locator(".set-up > button").click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
+/** Opens a panel of the run by the start of its name, from wherever the page offers it. */
 export async function menu(page, name) {
-  await button(page, "Menu").click();
-  await page.locator(".words").getByRole("button", { name }).first().click();
+  const is = (label) => typeof name === "string" ? label.startsWith(name) : name.test(label);
+  if (is("Walkthrough")) {
+    if (await button(page, "Share").getAttribute("aria-expanded") === "false") await button(page, "Share").click();
+    await button(page, /^(Create a|Edit) walkthrough/).click();
+  } else if (is("Branches")) {
+    if (await page.locator("footer .branches").getAttribute("aria-expanded") === "false") await page.locator("footer .branches").click();
+  } else if (is("Custom initial state")) {
+    await setUp(page, "New cluster");
+    await button(page, "Custom initial state").click();
+  } else if (is("Safety") || is("Statistics")) {
+    await setUp(page, "Analysis");
+    await button(page.locator(".analysis"), is("Safety") ? "Safety" : "Statistics").click();
+  } else {
+    await setUp(page, name);
+  }
 }
 
 /** Opens *What if?* and selects one of its buttons. */
 export async function whatIf(page, name) {
-  await menu(page, /^What if/);
+  await go(page, "What if?");
   await button(page, name).click();
+}
+
+/** Selects a card of *Change a rule*, which may be folded away. */
+export async function chooseChange(page, name) {
+  const card = page.locator(".changes").getByRole("button", { name, exact: true, includeHidden: true });
+  await card.waitFor({ state: "attached" });
+  if (!await card.isVisible()) await card.locator("xpath=../summary").click();
+  await card.click();
 }
 
 /** Presses a node, and a row of its menu. */

@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, ask, button, elect, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, stepEvent, until, whatIf } from "./browser.mjs";
+import { act, ask, button, chooseChange, elect, go, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, setting, stepEvent, until, whatIf } from "./browser.mjs";
 
 let server;
 let browser;
@@ -298,14 +298,14 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   const it = await open(browser, server.address);
   const { page } = it;
   await whatIf(page, "Change a rule");
-  await page.getByRole("combobox", { name: "Change" }).selectOption("Disabled: A node votes at most once per term");
+  await chooseChange(page, "Disabled: A node votes at most once per term");
   await button(page, "Start a run with this change").click();
   const band = page.getByText("This run deviates from Raft. Disabled rules: “A node votes at most once per term”.");
   await band.waitFor();
   assert.equal(await page.locator(".stage .altered").textContent(), "not Raft: 1 rule disabled");
   assert.match(await commands(page), /^1\./);
   await whatIf(page, "Change a rule");
-  await page.getByRole("combobox", { name: "Change" }).selectOption("Disabled: Voters reject candidates with less up-to-date logs");
+  await chooseChange(page, "Disabled: Voters reject candidates with less up-to-date logs");
   await button(page, "Show me what breaks").click();
   await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("less up-to-date"));
   await ask(page, "play");
@@ -437,7 +437,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
-  await whatIf(page, "Statistics of this run");
+  await menu(page, "Statistics");
   const panel = page.getByRole("region", { name: "Statistics" });
   const row = async (name) => (await panel.getByRole("row", { name: new RegExp(`^${name}`) }).getByRole("cell").allTextContents());
   // Four requests for votes, and the answers that have come.
@@ -474,7 +474,7 @@ test("a hunt finds a run that breaks a promise, makes it small, opens it, and st
   await panel.getByText(/^No match yet after [1-9]/).waitFor();
   await button(panel, "Stop").click();
   await button(panel, "Search").waitFor();
-  await button(page, "Back to the run").click();
+  await go(page, "Sandbox");
   // What broke on the page can be made small there.
   await menu(page, /^Safety/);
   await button(page, "Shrink").click();
@@ -517,7 +517,7 @@ test("KRaft speaks of epochs, observers and fetches; a leader hands over when it
 test("the choices are kept: dark, still, and the view", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await menu(page, /^Theme/);
+  await setting(page, "Theme", "Dark");
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
   await button(page, "Protocol").click();
   await page.goto(server.address);

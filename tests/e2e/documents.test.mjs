@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { button, menu, ready } from "./browser.mjs";
+import { button, go, menu, ready } from "./browser.mjs";
 import { dropFile, setUp } from "./visitor.mjs";
 
 const open = setUp();
@@ -98,7 +98,7 @@ test("F03 with full storage, the browser asks before the draft is left for a les
   });
   await page.keyboard.insertText(" and more");
   await page.getByText("could not save this draft").waitFor();
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   const asked = page.waitForEvent("dialog").then(async (dialog) => { await dialog.dismiss(); return dialog.type(); });
   await page.locator("a[href*='lesson=two-leaders']").first().click({ noWaitAfter: true });
   assert.equal(await asked, "beforeunload");

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { button, ready, serve, site, whatIf } from "./browser.mjs";
+import { button, go, ready, serve, site, whatIf } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -127,7 +127,7 @@ test("F07 every screen offers an update, and the offer outlasts notices and a re
   const [home, practice] = [page.url(), await page.context().newPage()];
   await practice.goto(`${home}?practice=vote&seed=1`);
   await practice.locator(".practice").waitFor();
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   publish("a");
   // Returning to a tab looks for a new version.
   await practice.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));

@@ -21,7 +21,7 @@ test("W12 three quick presses advance one chapter", async (t) => {
     await page.keyboard.press("PageDown");
     await pass(page, 80);
   }
-  assert.equal(await page.locator(".chapters .been").count(), 3);
+  assert.equal(await page.locator(".lesson progress").getAttribute("value"), "3");
 });
 
 test("W19 the focus stays in the lesson", async (t) => {

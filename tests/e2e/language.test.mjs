@@ -1,17 +1,15 @@
-// Changing the language, the layout of the menu, and the lesson search.
+// Changing the language, the layout of Settings, and the lesson search.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, button, elect, until } from "./browser.mjs";
+import { ask, button, chooseChange, elect, go, setting, until } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
 
 async function switchToChinese(page) {
   await page.evaluate(() => { window.isSameDocument = true; });
-  await button(page, "Menu").click();
-  await page.getByRole("link", { name: "中文" }).click();
-  await button(page, "返回模拟").click();
+  await setting(page, "Language", "中文");
   assert.deepEqual(await page.evaluate(() => [window.isSameDocument, document.documentElement.lang]), [true, "zh"]);
 }
 
@@ -24,7 +22,7 @@ test("a change of language keeps the run, translates every panel and is remember
   const names = await page.locator("[aria-label]").evaluateAll((all) => all.map((it) => it.getAttribute("aria-label")));
   assert.doesNotMatch([await page.locator("main").textContent(), ...names].join("\n"), /\b(the|node|step|play|follower)\b/i);
   await page.goto(page.url().split("?")[0]);
-  await button(page, "菜单").waitFor();
+  await button(page, "设置").waitFor();
 });
 
 test("a change of language keeps the chapter and the answer", async (t) => {
@@ -36,12 +34,12 @@ test("a change of language keeps the chapter and the answer", async (t) => {
   assert.match(await page.locator(".choices .yours").textContent(), /^1 个/);
 });
 
-test("the whole menu is visible at 1280x720", async (t) => {
-  for (const [url, name] of [["", "Menu"], ["?view=protocol", "Menu"], ["?lang=zh", "菜单"]]) {
+test("all settings are visible at 1280x720", async (t) => {
+  for (const [url, name] of [["", "Settings"], ["?view=protocol", "Settings"], ["?lang=zh", "设置"]]) {
     const page = await visit(t, url, { viewport: { width: 1280, height: 720 } });
-    await button(page, name).click();
-    await page.locator(".main-menu").waitFor();
-    const hidden = await page.locator(".main-menu button").evaluateAll((all) => all.filter((it) => {
+    await go(page, name);
+    await page.locator(".languages").waitFor();
+    const hidden = await page.locator(".header .switch button").evaluateAll((all) => all.filter((it) => {
       const { left, bottom } = it.getBoundingClientRect();
       return !it.contains(document.elementFromPoint(left + 8, bottom - 4));
     }).map((it) => it.textContent));
@@ -51,7 +49,7 @@ test("the whole menu is visible at 1280x720", async (t) => {
 
 test("the lesson search finds a variable of the paper", async (t) => {
   const page = await visit(t);
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await page.getByLabel("What do you want to know?").fill("votedFor");
   await page.getByRole("link", { name: /Why must a vote be persisted/ }).waitFor();
   assert.equal(await page.getByRole("link", { name: /How is a leader elected/ }).count(), 0);
@@ -60,10 +58,9 @@ test("the lesson search finds a variable of the paper", async (t) => {
 test("R13 a counterexample is in the language of the page", async (t) => {
   const page = await visit(t);
   await switchToChinese(page);
-  await button(page, "菜单").click();
   await button(page, /^如果/).click();
-  await page.getByRole("combobox").first().selectOption({ label: "投票时只比较日志长度" });
+  await chooseChange(page, "投票时只比较日志长度");
   await button(page, "查看结果").click();
-  await page.locator(".needs li").first().waitFor({ timeout: 90_000 });
+  await page.locator(".needs li").first().waitFor({ state: "attached", timeout: 90_000 });
   assert.doesNotMatch(await page.locator("main").textContent(), /\b(the|node|violated)\b/i);
 });

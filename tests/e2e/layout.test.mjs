@@ -56,7 +56,7 @@ const figures = new Map();
 async function figure(t, name, lang) {
   if (!figures.has(name + lang)) {
     const list = await visit(t, `?lang=${lang}`);
-    await list.locator(".top button").first().click();
+    await list.locator(".places button").first().click();
     figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).getAttribute("href"));
   }
   return figures.get(name + lang);

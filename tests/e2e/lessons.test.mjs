@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, button, headline, launch, menu, node, open, pass, position, serve, until } from "./browser.mjs";
+import { act, button, go, headline, launch, menu, node, open, pass, position, serve, until } from "./browser.mjs";
 
 let server;
 let browser;
@@ -34,14 +34,16 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await node(page, 2).focus();
   await page.keyboard.press("Enter");
   await until(page, "the answer", async () => await page.getByText("You said node 2. Correct!").count() > 0);
-  assert.match(await headline(page), /^Node 2 is the leader in term 2\.$/);
+  assert.equal(await headline(page), "You said node 2. Correct!");
   await solid(page).click();
   await page.getByText("Make it impossible to elect a leader.").waitFor();
   for (const number of [2, 3]) {
     await act(page, number, /^Crash/);
   }
   await until(page, "the task is done", async () => await page.getByText("You did it.").count() > 0);
-  await button(page, "Sandbox").click();
+  assert.equal(await headline(page), "You did it.");
+  assert.match(await page.locator(".card.rule").textContent(), /^Rule: a candidate becomes the leader/);
+  await button(page, "Explore this run").click();
   await page.getByText("Lesson complete.").waitFor();
   await button(page, "Another lesson").click();
   await page.getByRole("link", { name: /How is a leader elected\? 3 min · completed/ }).waitFor();
@@ -57,7 +59,7 @@ for (const { name } of lessons) {
     let presses = 0;
     while (await page.locator(".lesson").count() > 0) {
       await waits(page);
-      const [show, end] = [button(page, "Just show me"), button(page, "Sandbox")];
+      const [show, end] = [button(page, "Just show me"), button(page, "Explore this run")];
       await (await show.count() > 0 ? show : await end.count() > 0 ? end : solid(page)).click();
       presses += 1;
       assert.ok(presses < 20);
@@ -66,6 +68,21 @@ for (const { name } of lessons) {
     await it.done();
   });
 }
+
+test("an answer moves no choice, and the primary button follows the text", async () => {
+  const it = await open(browser, `${server.address}?lesson=log-repair`);
+  const { page } = it;
+  const columns = () => page.locator(".choices button").evaluateAll((all) => all.map((it) => [it.offsetLeft, it.offsetWidth, it.offsetHeight]));
+  await button(page, "yes").waitFor();
+  const before = await columns();
+  await button(page, "yes").click();
+  await until(page, "the answer", async () => await solid(page).count() > 0);
+  assert.deepEqual(await columns(), before);
+  assert.match(await page.locator(".feedback.incorrect .headline").textContent(), /“no”/);
+  const [choices, next] = [await page.locator(".choices").boundingBox(), await solid(page).boundingBox()];
+  assert.ok(next.y - choices.y - choices.height < 20);
+  await it.done();
+});
 
 test("on a phone held either way, what moves a lesson on is whole and free", async () => {
   for (const [width, height] of [[844, 390], [667, 375], [390, 844]]) {
@@ -119,7 +136,7 @@ test("a link leads to a chapter and a variant; one that is damaged says so and o
 test("lessons are found by the words of what one sees, and what is done by hand leaves a lesson that can be gone back to", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await page.getByRole("link").first().waitFor();
   await page.getByRole("searchbox", { name: "What do you want to know?" }).fill("split brain");
   assert.equal(await page.getByRole("link").count(), 1);
@@ -139,13 +156,13 @@ test("the browser's way back leaves the list of lessons, not the page", async ()
   const it = await open(browser, server.address, { lessons: true });
   const { page } = it;
   const list = page.getByRole("searchbox", { name: "What do you want to know?" });
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await list.waitFor();
   await page.goBack();
   await page.locator(".lesson").waitFor();
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await list.waitFor();
-  await button(page, "Back to the lesson").click();
+  await button(page, "Continue the lesson").click();
   await page.locator(".lesson").waitFor();
   await it.done();
 });
@@ -180,6 +197,8 @@ test("a task is done by hand, undone, or shown, and nothing of the lesson happen
   assert.equal(await page.getByText("Get the pending write committed.").count(), 1);
   await act(page, 4, /^Restart(?! with)/);
   await until(page, "the task is done", async () => await page.getByText("You did it.").count() > 0);
+  assert.equal(await headline(page), "You did it.");
+  assert.match(await page.locator(".card.rule").textContent(), /^Rule: a candidate becomes the leader/);
   await button(page, "Previous").click();
   await button(page, "Just show me").click();
   await until(page, "the lesson's own way", async () => await page.getByText("Restarting one node restored").count() > 0);
@@ -207,7 +226,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
 test("Back returns from a lesson to the list, and closes the state editor and the log report", async () => {
   const it = await open(browser, server.address, { real: true });
   const { page } = it;
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await page.getByRole("link", { name: /Can there be two leaders/ }).click();
   await page.locator(".lesson").waitFor();
   await page.goBack();
@@ -220,12 +239,14 @@ test("Back returns from a lesson to the list, and closes the state editor and th
   await page.goBack();
   await page.locator(".state-editor").waitFor({ state: "detached" });
 
-  await menu(page, "Import logs");
+  await go(page, "Check logs");
   await button(page, "Show an example").click();
   await page.locator(".elections button").first().click();
   await page.locator(".log-replay").waitFor();
   await page.goBack();
   await page.locator(".log-report").waitFor();
+  await page.goBack();
+  await page.locator(".log-start").waitFor();
   await page.goBack();
   await page.locator(".page:not(.log-replay)").waitFor();
   await it.done();

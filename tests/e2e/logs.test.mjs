@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { button, headline, launch, menu, names, open, ready, serve } from "./browser.mjs";
+import { button, go, headline, launch, names, open, ready, serve } from "./browser.mjs";
 
 const [browser, server] = await Promise.all([launch(), serve()]);
 after(() => Promise.all([browser.close(), server.close()]));
@@ -50,7 +50,7 @@ test("L17 logs open on the election table, and a row leads to the protocol view 
 
 test("L05 L18 a test run can be selected, and a violation quotes its evidence", async () => {
   const { page, done } = await visit();
-  await menu(page, /^Import logs/);
+  await go(page, "Check logs");
   await button(page, "Show an example").click();
   await page.getByRole("heading", { name: "1 violation" }).waitFor();
   await drop(page, { "out.log": data("cases/L05-several-tests.log") });

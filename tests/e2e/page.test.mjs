@@ -2,7 +2,7 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { act, ask, button, elect, headline, launch, leaders, moment, names, node, open, pass, position, ready, serve, until } from "./browser.mjs";
+import { act, ask, button, elect, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, setting, until } from "./browser.mjs";
 
 let server;
 let browser;
@@ -131,8 +131,7 @@ test("go back and try another way: both futures stay, and lie side by side [quic
   await ask(page, { seek: String((await ask(page, "state")).length) });
   assert.equal((await leaders(page)).length, 1);
   assert.ok(end.length > 10);
-  await button(page, "Menu").click();
-  await page.getByRole("button", { name: /^Branches/ }).click();
+  await menu(page, "Branches");
   await page.getByRole("button", { name: /^Compare: / }).click();
   const beside = page.getByRole("region", { name: "Branch 2" });
   await beside.getByRole("button", { name: new RegExp(`^Node ${first}, crashed`) }).waitFor();
@@ -221,9 +220,9 @@ test("Escape closes a panel and gives the focus back, and ends the view for a pr
   const it = await open(browser, server.address);
   const { page } = it;
   const focused = () => page.evaluate(() => document.activeElement.textContent);
-  for (const name of ["Lessons", "Share", "Menu"]) {
+  for (const name of ["Lessons", "Share", "Settings"]) {
     await button(page, name).press("Enter");
-    await page.locator(".lessons, .top [aria-expanded=true]").waitFor();
+    await page.locator(".lessons, .header [aria-expanded=true]").waitFor();
     await page.keyboard.press("Escape");
     await until(page, `the focus on ${name}`, async () => await focused() === name);
   }
@@ -234,13 +233,11 @@ test("Escape closes a panel and gives the focus back, and ends the view for a pr
   // With nothing open, the focus stays where it is.
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("Escape");
-  assert.notEqual(await focused(), "Menu");
-  await button(page, "Menu").click();
-  await page.getByRole("button", { name: /^Presentation mode/ }).click();
-  await button(page, "Menu").waitFor({ state: "hidden" });
+  assert.notEqual(await focused(), "Sandbox");
+  await setting(page, /^Presentation mode/, "On");
+  await button(page, "Settings").waitFor({ state: "hidden" });
   await page.keyboard.press("Escape");
-  await page.keyboard.press("Escape");
-  await button(page, "Menu").waitFor();
+  await button(page, "Settings").waitFor();
   await it.done();
 });
 

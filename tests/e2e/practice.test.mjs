@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { submit } from "./answer-form.mjs";
-import { button, launch, load, open, pass, serve, until } from "./browser.mjs";
+import { button, go, launch, load, open, pass, serve, setting, until } from "./browser.mjs";
 
 let server;
 let browser;
@@ -57,7 +57,7 @@ test("a problem can be solved by keyboard, and the back button returns to it [qu
 
 test("the Lessons page offers practice and shows the progress of all tabs", async () => {
   const { page, context, done } = await start("");
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await page.getByRole("searchbox").fill("practice commit");
   await link(page, "Up to which index can this leader commit?").click();
   await page.waitForURL(/\?practice=commit&seed=\d+$/);
@@ -69,8 +69,7 @@ test("the Lessons page offers practice and shows the progress of all tabs", asyn
   await sees(page, "This rule will come up more often.");
   const [simulator] = await Promise.all([context.waitForEvent("page"), link(page, "Open this run").click()]);
   await simulator.locator(".node-table").waitFor();
-  await link(page, /^Simulator$/).click();
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await sees(page, "Commitment · 1 of 2 correct");
   await done();
 });
@@ -82,7 +81,7 @@ test("practice continues without storage, and a change of language keeps the dra
   await sees(page, "could not be saved");
   await button(page, "Next problem").click();
   await page.getByRole("textbox").fill("99");
-  await button(page, "中文").click();
+  await setting(page, "Language", "中文");
   await button(page, "检查答案").click();
   await sees(page, "你的进度：共 2 题，答对 0 题");
   await done();

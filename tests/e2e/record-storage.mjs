@@ -3,7 +3,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { submit } from "./answer-form.mjs";
-import { act, ask, button, launch, menu, node, open, ready, serve, whatIf } from "./browser.mjs";
+import { act, ask, button, launch, menu, node, open, ready, serve, setting, whatIf } from "./browser.mjs";
 import { download, openScenario } from "./visitor.mjs";
 
 const [directory, version] = process.argv.slice(2);
@@ -40,7 +40,7 @@ async function takeLessons() {
   await go("?lesson=how-many-may-fail&chapter=3");
   await button(page, "Just show me").click();
   while (await page.locator(".lesson").count() > 0) {
-    await button(page, "Just show me").or(button(page, "Sandbox")).or(page.locator(".lesson .primary")).last().click({ timeout: 60_000 });
+    await button(page, "Just show me").or(button(page, "Explore this run")).or(page.locator(".lesson .primary")).last().click({ timeout: 60_000 });
   }
 }
 
@@ -134,7 +134,7 @@ async function writeWalkthroughs() {
 
 try {
   for (const part of [takeLessons, practise, setAssignment, runExperiment, branch, editTable]) await part();
-  await menu(page, /^Theme/);
+  await setting(page, "Theme", "Dark");
   await press("Escape");
   await writeWalkthroughs();
   await page.reload();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { button, launch, menu, open, ready, serve } from "./browser.mjs";
+import { button, go, launch, open, ready, serve } from "./browser.mjs";
 
 const browser = await launch();
 after(() => browser.close());
@@ -22,7 +22,7 @@ async function visitOffline(serviceWorkers) {
   } finally {
     await server.close();
   }
-  await menu(visit.page, /^Import logs/);
+  await go(visit.page, "Check logs");
   await visit.page.getByText("Record the MIT 6.5840").press("Enter");
   return visit;
 }

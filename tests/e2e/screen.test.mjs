@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, ask, button, elect, launch, leaders, letters, menu, moment, node, open, pass, position, ready, serve, until, whatIf } from "./browser.mjs";
+import { act, ask, button, elect, go, launch, leaders, letters, menu, moment, node, open, pass, position, ready, serve, until, whatIf } from "./browser.mjs";
 
 let server;
 let browser;
@@ -17,8 +17,8 @@ const states = {
   "the menu of a node": async (page) => { await node(page, 1).click(); },
   "a node inside": async (page) => { await page.getByRole("menuitem", { name: /^All details/ }).click(); },
   "a link": async (page) => { await page.getByRole("region", { name: "Node 1" }).getByRole("button", { name: "To node 2" }).click(); },
-  "the page's menu": async (page) => { await button(page, "Menu").click(); },
-  "a new cluster": async (page) => { await page.getByRole("button", { name: /^New cluster/ }).click(); },
+  "the settings": (page) => go(page, "Settings"),
+  "a new cluster": async (page) => { await page.keyboard.press("Escape"); await menu(page, "New cluster"); },
   "all settings": async (page) => { await button(page, "All settings").click(); },
   "connections": (page) => menu(page, /^Network and clients/),
   "other futures": (page) => menu(page, /^Branches/),
@@ -30,14 +30,14 @@ const states = {
     await button(page, "Run the experiment").click();
     await page.locator(".results").waitFor();
   },
-  "share": async (page) => { await button(page, "Back to the run").click(); await button(page, "Share").click(); await page.locator(".takes summary").last().click(); },
+  "share": async (page) => { await go(page, "Sandbox"); await button(page, "Share").click(); await page.locator(".takes summary").last().click(); },
   "the protocol view": async (page) => { await page.keyboard.press("Escape"); await button(page, "Protocol").click(); },
   "a cut, with two runs": async (page) => {
     await act(page, 2, /^Isolate/);
     await menu(page, /^Compare with KRaft/);
     await page.keyboard.press("Escape");
   },
-  "which logs can be opened": (page) => menu(page, /^Import logs/),
+  "which logs can be opened": (page) => go(page, "Check logs"),
   "the log of a real cluster": async (page) => {
     const text = readFileSync(new URL("../trace/tikv.ndjson", import.meta.url), "utf8");
     await page.evaluate((text) => document.dispatchEvent(new CustomEvent("raftwerk:open", { detail: text })), text);
@@ -46,14 +46,14 @@ const states = {
   "an election in that log": (page) => page.locator(".elections button").first().click(),
   "back from it": async (page) => {
     await button(page, "Back to the report").click();
-    await button(page, "Close the logs").click();
+    await go(page, "Sandbox");
   },
-  "words, marks and keys": (page) => menu(page, /^Help/),
+  "words, marks and keys": (page) => go(page, "Help"),
 };
 
 async function walk(page, look) {
-  for (const [name, go] of Object.entries(states)) {
-    await go(page);
+  for (const [name, reach] of Object.entries(states)) {
+    await reach(page);
     await pass(page, 500);
     await look(name);
   }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, moment } from "./browser.mjs";
+import { button, go, moment } from "./browser.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -15,7 +15,7 @@ const SCREENS = [{ width: 1366, height: 650 }, { width: 390, height: 844 }];
  * @param {string} section
  */
 async function follow(page, query, section) {
-  await page.locator(".top button").first().click();
+  await go(page, /^(Lessons|课程)$/);
   await page.getByRole("searchbox").fill(query);
   await page.getByRole("region", { name: section, exact: true }).getByRole("button").first().press("Enter");
 }
@@ -36,7 +36,7 @@ for (const viewport of SCREENS) {
     const run = await moment(page);
     await follow(page, "split vote", "Glossary");
     assert.match(await target(page), /^split voteAn election in which/);
-    await button(page, "Back to the run").click();
+    await go(page, "Sandbox");
 
     await follow(page, "raft TimeoutNow D §3.10", "Rules");
     assert.match(await target(page), /TimeoutNow.*D §3\.10/);

@@ -11,7 +11,7 @@ import { createInterface } from "node:readline";
 import { buffer } from "node:stream/consumers";
 import { after, before, test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { button, launch, open, site } from "./browser.mjs";
+import { go, launch, open, site } from "./browser.mjs";
 
 const DESCRIPTORS = 1_024;
 const wasm = readdirSync(site).find((name) => /^raftwerk-page-.*\.wasm$/.test(name)) ?? "";
@@ -103,7 +103,7 @@ test("F06 without a service worker, a second lesson transfers under 100 kB", asy
   const { page, done } = await open(browser, `http://127.0.0.1:${relay.address().port}/?lesson=who-leads`, { real: true });
   await page.locator(".lesson").waitFor();
   const first = bytes;
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   await Promise.all([page.waitForEvent("load"), page.locator('a[href*="lesson=two-leaders"]').click()]);
   await page.locator(".lesson").waitFor();
   await done();

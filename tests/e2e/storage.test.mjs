@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, ask, button, moment, ready, until } from "./browser.mjs";
+import { act, ask, button, go, moment, ready, setting, until } from "./browser.mjs";
 import { download, dropFile, openScenario, scenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -19,7 +19,7 @@ test("W01 W18 each tab reloads its own run; saved runs are listed by title and c
   const before = await moment(page);
   await reload(page);
   assert.equal(await moment(page), before);
-  await button(page, "Lessons").click();
+  await go(page, "Lessons");
   assert.equal(await page.locator(".saved-runs li").count(), 1);
   const backup = await download(page, "Download: Right");
   await button(page, "Delete: Right").click();
@@ -56,9 +56,8 @@ test("W04 switching the language keeps the other parameters", async (t) => {
   const parameters = { lesson: "two-ask-at-once", chapter: "2", variant: "2", answers: "off", other: "a b&c" };
   const page = await visit(t, `?${new URLSearchParams(parameters)}`);
   await page.locator(".lesson").waitFor();
-  await button(page, "Menu").click();
-  const href = await page.locator(".languages a").getAttribute("href");
-  assert.deepEqual(Object.fromEntries(new URL(href).searchParams), { ...parameters, lang: "zh" });
+  await setting(page, "Language", "中文");
+  assert.deepEqual(Object.fromEntries(new URL(page.url()).searchParams), { ...parameters, lang: "zh" });
 });
 
 test("W07 the answer of a first visit survives a reload", async (t) => {
@@ -84,10 +83,10 @@ test("W21 a closed overlay leaves no history entry and does not bring back an ol
   await page.goto(`${page.url()}#${shared}`);
   const start = await page.evaluate(() => window.navigation.currentEntry.index);
   for (const close of [() => page.keyboard.press("Escape"), () => page.goBack(), () => page.getByRole("button", { name: /^Mine/ }).click()]) {
-    await button(page, "Lessons").click();
+    await go(page, "Lessons");
     await close();
     await page.waitForFunction((index) => window.navigation.currentEntry.index === index, start);
   }
-  await button(page, "Menu").click();
+  await button(page, "Settings").click();
   assert.deepEqual([await page.title(), new URL(page.url()).hash], ["Mine · Raftwerk", ""]);
 });

@@ -35,8 +35,10 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   await page.getByRole("rowheader", { name: "4 nodes; 3 to elect, 2 to commit" }).first().waitFor({ timeout: 60_000 });
   await select(page, "Nodes to commit", "1");
   assert.equal(await verdict(page), "Unsafe");
-  await page.getByRole("heading", { name: /^Leader Completeness: / }).waitFor();
-  await button(page, "Show me").click({ timeout: 60_000 });
+  await page.getByText(/^Leader Completeness: /).first().waitFor();
+  await page.locator(".counterexample .entry").first().waitFor({ timeout: 60_000 });
+  assert.equal(await page.locator(".verdict.alarm").count(), 1);
+  await button(page, "Step through it").click();
   assert.match(await headline(page), /Safety is violated/);
   await page.getByText("This run deviates from Raft. 3 to elect, 1 to commit.").waitFor();
 

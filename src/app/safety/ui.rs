@@ -1,28 +1,15 @@
-//! The *Safety* panel: each property and its first violation.
+//! The *Safety* part of *Analysis*: each property and its first violation.
 
-use crate::app::common::ui::controls::switch;
 use crate::app::common::view::wording::{self, language};
 use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::panel::{PanelContext, back};
+use crate::app::shell::ui::panel::PanelContext;
 use crate::label;
 use crate::sim::Property;
 use yew::prelude::*;
 
-/// The heading of *Analysis*, with the switch between its two panels. `current` is the id of the open one.
-pub fn analysis_heading(current: &str, send: &Callback<PageMsg>) -> Html {
-    let panels = [(label!("panel-safety"), "safety"), (label!("statistics-title"), "statistics")];
-    let options = panels.map(|(text, id)| (text, id == current, PageMsg::ShowPanel(id)));
-    html! {
-        <>
-            <h1 class="headline" tabindex="-1">{ label!("tab-analysis") }</h1>
-            <div class="field">{ switch(label!("tab-analysis"), options, send) }</div>
-        </>
-    }
-}
-
-pub fn panel(&PanelContext { session, on, send, .. }: &PanelContext<'_>) -> Html {
+pub fn properties(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
     let (words, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {
         let onclick = send.reform(move |_| PageMsg::Time(TimeMsg::GoToStep(step)));
@@ -51,8 +38,6 @@ pub fn panel(&PanelContext { session, on, send, .. }: &PanelContext<'_>) -> Html
     let shrink = send.reform(|_| PageMsg::Hunt(HuntMsg::Small));
     html! {
         <section aria-label={label!("panel-safety")}>
-            { back(on) }
-            { analysis_heading("safety", send) }
             if !violations.is_empty() {
                 <p class="do"><button class="button primary" type="button" onclick={shrink}>{ label!("search-shrink") }</button></p>
             }

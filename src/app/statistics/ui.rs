@@ -1,12 +1,11 @@
-//! The *Statistics* panel, with a second column while two runs are compared.
+//! The *Statistics* part of *Analysis*, with a second column while two runs are compared.
 
 use super::view::costs;
 use crate::app::branches::ui::comparison::headings;
 use crate::app::common::view::wording::{self, language};
-use crate::app::safety::ui::analysis_heading;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::LookMsg;
-use crate::app::shell::ui::panel::{PanelContext, back};
+use crate::app::shell::ui::panel::PanelContext;
 use crate::app::statistics::view::Costs;
 use crate::label;
 use crate::session::Session;
@@ -20,7 +19,7 @@ struct Column {
     pub leaders: Vec<String>,
 }
 
-pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+pub fn tables(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
     let column = |session: &Session, name: String| {
         let costs = costs(session, page.look.counts_from_us);
         Column { name, leaders: costs.led.iter().map(|(id, _)| wording::node(session, *id)).collect(), costs }
@@ -65,8 +64,6 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
     let count_from = |us: u64| send.reform(move |_| PageMsg::Look(LookMsg::CountFrom(us)));
     html! {
         <section aria-label={label!("statistics-title")}>
-            { back(on) }
-            { analysis_heading("statistics", send) }
             <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>
             <table class="others costs">
                 <caption>{ label!("statistics-messages-sent") }</caption>

@@ -91,6 +91,7 @@ pub fn button(locale: Locale, notice: &Notice) -> Option<&'static str> {
         Notice::NotKept => locale.label("notice-download"),
         Notice::Replaced => locale.label("notice-go-back-to-it"),
         Notice::NoLesson => locale.label("notice-all-lessons"),
+        Notice::LeftLesson => locale.label("lessons-back-to-the-lesson"),
         Notice::LessonOver => locale.label("notice-another-lesson"),
         Notice::OtherFuture(_) => locale.label("notice-go-there"),
         Notice::NotYet(_) => locale.label("notice-keep-waiting"),

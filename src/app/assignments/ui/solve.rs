@@ -35,6 +35,11 @@ pub enum Msg {
     StorageChanged,
 }
 
+thread_local! {
+    /// The work and the problem that were on screen when the user left for another place.
+    static LEFT: std::cell::Cell<Option<(Assignment, Work, Option<usize>)>> = const { std::cell::Cell::new(None) };
+}
+
 pub struct Solve {
     id: String,
     shows_error: bool,
@@ -148,10 +153,21 @@ impl Component for Solve {
     type Properties = SolveProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (work, scope) = (Work::resume(ctx.props().assignment, &mut Browser), ctx.link().clone());
+        let (assignment, scope) = (ctx.props().assignment, ctx.link().clone());
         let storage = EventListener::new(&window(), "storage", move |_| scope.send_message(Msg::StorageChanged));
-        let index = work.as_ref().and_then(|work| work.unanswered(0));
+        let (work, index) = if let Some((_, mut work, index)) = LEFT.take().filter(|left| left.0 == assignment) {
+            work.synchronise(&mut Browser);
+            (Some(work), index)
+        } else {
+            let work = Work::resume(assignment, &mut Browser);
+            let index = work.as_ref().and_then(|work| work.unanswered(0));
+            (work, index)
+        };
         Self { id: String::new(), shows_error: false, work, index, focus: None, _storage: storage }
+    }
+
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        LEFT.set(self.work.take().map(|work| (ctx.props().assignment, work, self.index)));
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {

@@ -85,6 +85,9 @@ pub trait Outside {
         String::new()
     }
 
+    /// Puts the link of a run into the URL.
+    fn set_fragment(&mut self, _fragment: &str) {}
+
     /// Asks the user a question before work is discarded. Without a user, the answer is no.
     fn confirm(&mut self, _question: &str) -> bool {
         false

@@ -1,11 +1,10 @@
-//! Rewrites the URL and manages the history entry of full-page overlays. A rewrite keeps every parameter that it is not
-//! about.
+//! Builds and rewrites URLs. A rewrite keeps every parameter that it is not about.
 
 use crate::app::assignments::model::route::{self, Route};
 use crate::app::practice::model::{PARAMETERS, Request};
 use crate::lesson::LessonStart;
 use gloo_utils::window;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use web_sys::Url;
 
@@ -14,7 +13,6 @@ const LESSON_PARAMETERS: [&str; 4] = ["lesson", "chapter", "variant", "answers"]
 thread_local! {
     /// The URL to restore once our own `history.back()`, which is asynchronous, has finished.
     static AFTER_BACK: RefCell<Option<String>> = const { RefCell::new(None) };
-    static OVERLAY: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
 pub fn current() -> String {
@@ -29,7 +27,7 @@ fn edited(edit: impl FnOnce(&Url)) -> String {
     url.href()
 }
 
-fn replace(href: &str) {
+pub fn replace(href: &str) {
     AFTER_BACK.with_borrow_mut(|pending| pending.iter_mut().for_each(|pending| href.clone_into(pending)));
     if let Ok(history) = window().history()
         && href != current()
@@ -82,11 +80,35 @@ pub fn set_language(code: &str) {
     replace(&edited(|url| url.search_params().set("lang", code)));
 }
 
-/// The URL of the current view in another language.
-pub fn in_language(code: &str, lesson: Option<(&str, LessonStart)>) -> String {
+pub fn set_fragment(fragment: &str) {
+    replace(&edited(|url| url.set_hash(fragment)));
+}
+
+/// Removes a parameter from the URL, and returns its value.
+pub fn take_parameter(name: &str) -> Option<String> {
+    let value = Url::new(&current()).ok()?.search_params().get(name)?;
+    replace(&edited(|url| url.search_params().delete(name)));
+    Some(value)
+}
+
+/// The current URL, with a lesson in place of its run.
+pub fn with_lesson(lesson: (&str, LessonStart)) -> String {
+    edited(|url| put_lesson(url, Some(lesson)))
+}
+
+/// The URL of the current practice page for others, without this visitor's parameters.
+pub fn of_shared_practice() -> String {
+    edited(|url| ["lang", "projector"].into_iter().for_each(|name| url.search_params().delete(name)))
+}
+
+/// The URL of the practice page that had this query, in the current language and presentation.
+pub fn of_practice_query(query: &str) -> String {
     edited(|url| {
-        url.search_params().set("lang", code);
-        put_lesson(url, lesson);
+        url.set_href(&of_practice(None));
+        let Ok(earlier) = web_sys::UrlSearchParams::new_with_str(query) else { return };
+        for name in PARAMETERS.into_iter().chain(route::PARAMETERS) {
+            earlier.get(name).inspect(|value| url.search_params().set(name, value));
+        }
     })
 }
 
@@ -165,34 +187,20 @@ pub fn push_practice(request: Request) {
     }
 }
 
-/// The name of the overlay to which the current history entry belongs.
-pub fn overlay() -> Option<String> {
-    window().history().ok()?.state().ok()?.as_string()
+/// Goes back one history entry, which then gets the current URL.
+pub fn go_back_keeping_url() {
+    if window().history().is_ok_and(|history| history.back().is_ok()) {
+        AFTER_BACK.set(Some(current()));
+    }
 }
 
-/// Gives an open overlay a history entry, so that the back button closes it, and removes the entry afterwards.
-pub fn set_overlay(name: Option<&'static str>) {
-    OVERLAY.set(name);
-    let Ok(history) = window().history() else { return };
-    // A frame shares the history of its host.
-    let is_framed = window().parent().ok().flatten() != Some(window());
-    if is_framed || AFTER_BACK.with_borrow(Option::is_some) {
-        return;
-    }
-    match (name, overlay()) {
-        (Some(name), None) => drop(history.push_state(&name.into(), "")),
-        (Some(name), Some(_)) => drop(history.replace_state(&name.into(), "")),
-        (None, Some(_)) if history.back().is_ok() => AFTER_BACK.set(Some(current())),
-        (None, _) => {}
-    }
+pub fn is_going_back() -> bool {
+    AFTER_BACK.with_borrow(Option::is_some)
 }
 
 /// Handles `popstate`. Returns true if the page itself went back, and false if the user did.
 pub fn finish_back() -> bool {
-    let Some(href) = AFTER_BACK.take() else { return false };
-    replace(&href);
-    set_overlay(OVERLAY.get());
-    true
+    AFTER_BACK.take().inspect(|href| replace(href)).is_some()
 }
 
 /// Stops the browser from following a link, and returns true. Modified clicks are left to the browser.
@@ -202,11 +210,4 @@ pub fn intercept(event: &web_sys::MouseEvent) -> bool {
         event.prevent_default();
     }
     is_plain
-}
-
-/// Follows a link in an overlay, replacing the overlay's history entry.
-pub fn follow_from_overlay(event: &web_sys::MouseEvent, href: &str) {
-    if intercept(event) {
-        let _ = window().location().replace(href);
-    }
 }

@@ -87,6 +87,10 @@ impl Outside for Browser {
         fragment()
     }
 
+    fn set_fragment(&mut self, fragment: &str) {
+        address::set_fragment(fragment);
+    }
+
     fn confirm(&mut self, question: &str) -> bool {
         window().confirm_with_message(question).unwrap_or(false)
     }
@@ -192,6 +196,11 @@ pub fn rem() -> f64 {
     size.map(|size| js_sys::parse_float(&size)).filter(|size| size.is_finite()).unwrap_or(16.0)
 }
 
+/// The width of the window, in rem.
+pub fn width_rem() -> f64 {
+    window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default() / rem()
+}
+
 /// Tells the styles of the colours (light, dark, or as the system has them), and for whom the page is.
 pub fn set_root(theme: &str, view: &str) {
     if let Some(root) = document().document_element() {
@@ -212,10 +221,14 @@ pub fn focus(element: &web_sys::Element) {
     let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
 }
 
-/// Moves the focus to the first element that a selector finds.
+/// Moves the focus to the first element that matches a selector and can take it.
 pub fn focus_first(selector: &str) {
-    if let Ok(Some(element)) = document().query_selector(selector) {
-        focus(&element);
+    let Ok(all) = document().query_selector_all(selector) else { return };
+    for element in (0..all.length()).filter_map(|index| all.get(index)) {
+        focus(element.unchecked_ref());
+        if document().active_element().as_deref() == Some(&element) {
+            return;
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::app::protocol_view::model::options::{Pane, ProtocolMsg};
 use crate::app::shell::model::message::PageMsg;
+use crate::label;
 use yew::prelude::*;
 
 pub fn send(msg: PageMsg, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
@@ -34,6 +35,21 @@ fn segmented(label: String, segments: Html) -> Html {
 
 pub fn tab(text: String, is_on: bool, pane: Pane, on: &Callback<PageMsg>) -> Html {
     toggle(text, is_on, PageMsg::Protocol(ProtocolMsg::Show(pane)), on)
+}
+
+/// The button in the corner of a side panel.
+pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
+    html! { <button class="button quiet close" type="button" aria-label={label!("panel-close")} {onclick}>{ "✕" }</button> }
+}
+
+/// A text field with a magnifying glass. Its label is also its placeholder.
+pub fn search_field(label: String, value: String, oninput: Callback<InputEvent>) -> Html {
+    html! {
+        <p class="search">
+            <svg viewBox="0 0 18 18" aria-hidden="true"><path d="M12 12l5 5M13 7a6 6 0 1 0-12 0 6 6 0 0 0 12 0" /></svg>
+            <input type="search" aria-label={label.clone()} placeholder={label} {value} {oninput} />
+        </p>
+    }
 }
 
 /// Scrolls a list, and nothing around it, just far enough to show the first element that matches a selector.

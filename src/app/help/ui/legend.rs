@@ -3,10 +3,9 @@
 use crate::app::cluster::view::arrows::Route;
 use crate::app::cluster::view::shapes::{bars, cross, fuse, shape, spark};
 use crate::app::common::ui::svg::{hue, look};
-use crate::app::common::view::wording::{PRODUCT, language};
+use crate::app::common::view::wording::language;
 use crate::app::node_table::ui::legend::appearance;
 use crate::app::node_table::view::columns::State;
-use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use crate::raft::RoleKind;
 use crate::text::Sign;
@@ -107,7 +106,7 @@ fn draw(sign: Sign) -> Html {
 }
 
 /// The help page. `found` is the number of the term that a search has led to.
-pub fn marks(found: Option<usize>, on: &Callback<RootMsg>) -> Html {
+pub fn marks(found: Option<usize>) -> Html {
     let sign = |(sign, name, says): &(Sign, &'static str, &'static str)| {
         html! { <li>{ draw(*sign) }<b>{ *name }</b><span>{ *says }</span></li> }
     };
@@ -118,13 +117,11 @@ pub fn marks(found: Option<usize>, on: &Callback<RootMsg>) -> Html {
         |(key, says): &(&'static str, &'static str)| html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *says }</dd></> };
     let (keys_heading, keys) = language().keys();
     html! {
-        <main class="marks">
-            <p class="name">{ PRODUCT }</p>
-            <p class="top"><button type="button" onclick={on.reform(|_: MouseEvent| RootMsg::ClosePanel)}>{ label!("page-back-to-the-run") }</button></p>
-            <h1 tabindex="-1">{ label!("navigation-help") }</h1>
+        <>
+            <h1 class="headline" tabindex="-1">{ label!("navigation-help") }</h1>
             { for language().signs().iter().map(group) }
             <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
             { crate::app::help::ui::glossary::glossary(found) }
-        </main>
+        </>
     }
 }

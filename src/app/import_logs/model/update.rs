@@ -54,6 +54,7 @@ impl Page {
         self.notice = imported.import.as_ref().err().and_then(refusal).map(|why| Notice::Failed(Failure::Import(why)));
         if self.notice.is_none() {
             outside.import_logs(LogRequest::Retain);
+            self.make_room_for_log(outside);
             self.reset_view();
             self.traced = Some(Box::new(Traced::from_import(imported, text)));
         }
@@ -91,7 +92,8 @@ impl Page {
             (TraceMsg::Find(text), Some(traced)) => traced.wanted = text,
             (TraceMsg::TakeOver, Some(traced)) => match traced.take_over() {
                 Ok(Some(session)) => {
-                    self.close_logs(outside);
+                    self.cancel_import(outside);
+                    self.set_log_aside();
                     self.runs.begin(session, outside);
                     self.notice = self.runs.warning().or(Some(Notice::Replaced));
                 }

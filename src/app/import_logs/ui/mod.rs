@@ -4,4 +4,5 @@ mod controls;
 mod recorder;
 pub mod report;
 pub mod sidebar;
+pub mod start;
 mod verdict;

@@ -2,6 +2,8 @@
 
 use super::controls::{On, button, quote};
 use super::verdict::verdict;
+use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::controls::search_field;
 use crate::app::import_logs::model::state::{FOUND_MAX, ROWS, TraceMsg, Traced};
 use crate::app::import_logs::view::report::{ElectionRow, columns};
 use crate::label;
@@ -93,7 +95,7 @@ fn search(traced: &Traced, on: &On) -> Html {
     };
     html! {
         <>
-            <label class="field">{ label!("trace-search") }<input type="search" value={traced.wanted.clone()} oninput={find} /></label>
+            { search_field(label!("trace-search"), traced.wanted.clone(), find) }
             if let Some(line) = traced.first_omitted_line() {
                 <p class="note">{ label!("trace-partial-search", line = traced.place(line)) }</p>
             }
@@ -122,10 +124,10 @@ pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
     let headline = traced.headline().unwrap_or_else(|| label!("trace-unknown-format"));
     html! {
         <section aria-label={label!("trace-title")}>
-            <header>
+            <div class="log-heading">
                 <h1 class={classes!("headline", traced.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
-                { button("button", label!("trace-close"), TraceMsg::Close, on) }
-            </header>
+                <button class="button" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose-other") }</button>
+            </div>
             <div>if traced.needs_patterns { { patterns(traced, on) } }</div>
             <div>
                 if let Some(replay) = replay {

@@ -12,6 +12,7 @@ use crate::lesson::{Course, Guess, Stage};
 use crate::scenario::{Chapter, plain};
 use crate::session::Session;
 use crate::text::Sentence;
+
 const LINE_MAX: usize = 80;
 const TEXT_MAX: usize = 2_000;
 
@@ -23,6 +24,10 @@ pub struct Card {
     pub is_walkthrough: bool,
     pub headline: String,
     pub text: Sentence,
+    /// Set if the headline and the text respond to an answer.
+    pub verdict: Option<Verdict>,
+    /// The rule with which the text ends, without its label.
+    pub rule: Option<Sentence>,
     /// The question, while it can be answered.
     pub question: Option<String>,
     /// Whether the user answers by selecting a node.
@@ -31,6 +36,14 @@ pub struct Card {
     /// The id of the lesson that follows a finished one.
     pub next_lesson: Option<String>,
     pub buttons: Vec<Button>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Correct,
+    Incorrect,
+    /// The question was skipped or has no correct answer, or the task is still open.
+    Neutral,
 }
 
 #[derive(Debug)]
@@ -139,12 +152,20 @@ impl LessonChapter<'_> {
         let course = self.course;
         let is_open = (course.is_open() || course.waits_for_class()) && !self.is_playing;
         let has_next = course.is_over() && !course.next().is_empty() && !self.is_playing;
+        let (verdict, headline) = self.verdict().unzip();
+        let (text, rule) = self.text_and_rule();
         Card {
             title: course.title().to_owned(),
             progress: Some(course.place()),
             is_walkthrough: course.walkthrough().is_some(),
-            headline: self.headline(),
-            text: self.text(),
+            headline: if self.is_playing {
+                self.narration.headline.plain(self.session.names())
+            } else {
+                headline.unwrap_or_default()
+            },
+            text,
+            verdict,
+            rule,
             question: is_open.then(|| course.words().asks.clone()),
             asks_for_node: course.is_about_nodes(),
             choices: if is_open || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
@@ -153,48 +174,61 @@ impl LessonChapter<'_> {
         }
     }
 
-    fn headline(&self) -> String {
-        let (words, current) = (self.course.words(), self.narration.headline.plain(self.session.names()));
-        match self.course.stage() {
-            _ if self.is_playing => current,
-            Stage::Shown(_) if self.course.walkthrough().is_some() => words.asks.clone(),
-            Stage::Shown(_) if words.choices.is_empty() => current,
-            _ => String::new(),
-        }
+    /// The response to the user's answer or attempt, and its headline.
+    fn verdict(&self) -> Option<(Verdict, String)> {
+        let course = self.course;
+        let guess = match course.stage() {
+            _ if self.is_playing => return None,
+            // The task remains the headline.
+            _ if self.has_tried => return Some((Verdict::Neutral, String::new())),
+            Stage::Shown(guess) => guess,
+            Stage::Told | Stage::Guessed(_) => return None,
+        };
+        let (correct, is_correct) = course.outcome();
+        let graded = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
+        Some(match (guess, correct) {
+            (Guess::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
+            _ if course.is_about_nodes() => {
+                let node = |guess| if let Guess::Node(id) = guess { Some(id) } else { None };
+                let given = (guess != Guess::ShowMe).then(|| node(guess));
+                let sentence = language().guessed(given, correct.and_then(node), is_correct);
+                (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
+            }
+            (Guess::ShowMe, Some(Guess::Choice(index))) => {
+                (Verdict::Neutral, language().right_is(None, course.words().choices.get(index)?))
+            }
+            (Guess::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
+            (Guess::Choice(_), Some(Guess::Choice(index))) => {
+                (graded, language().right_is(None, course.words().choices.get(index)?))
+            }
+            _ if course.walkthrough().is_some() => (Verdict::Neutral, course.words().asks.clone()),
+            _ => (Verdict::Neutral, label!("lessons-one-solution")),
+        })
     }
 
-    fn text(&self) -> Sentence {
+    fn text_and_rule(&self) -> (Sentence, Option<Sentence>) {
         let Self { session, course, narration, .. } = *self;
         if self.is_playing {
             let has_changed = last_moment(session).is_some_and(|(step, ..)| step > course.begins());
-            if has_changed { narration.brief.clone() } else { Sentence::default() }
-        } else if course.walkthrough().is_some() {
-            self.text_or_feedback().into()
-        } else {
-            language().with_arts(wording::words(session), &course.said_before(), &self.text_or_feedback())
+            return (if has_changed { narration.brief.clone() } else { Sentence::default() }, None);
         }
-    }
-
-    fn text_or_feedback(&self) -> String {
-        let Self { session, course, narration, .. } = *self;
-        let words = course.words();
-        match course.stage() {
+        let whole = match course.stage() {
             _ if self.has_tried => {
                 // "There is no leader" would read as success if the task is to prevent elections.
                 let result = if session.leader().is_none() { &narration.brief } else { &narration.headline };
                 language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
             }
-            Stage::Shown(guess) if course.is_about_nodes() => {
-                let node = |guess| if let Guess::Node(id) = guess { Some(id) } else { None };
-                let (correct, is_correct) = course.outcome();
-                let given = (guess != Guess::ShowMe).then(|| node(guess));
-                let verdict = language().guessed(given, correct.and_then(node), is_correct);
-                language().both(&wording::plain(session, &verdict), &words.then)
-            }
-            Stage::Shown(Guess::Did) => language().both(&label!("lessons-you-did-it"), &words.then),
-            Stage::Shown(_) => words.then.clone(),
-            Stage::Told | Stage::Guessed(_) => words.says.clone(),
+            Stage::Shown(_) => course.words().then.clone(),
+            Stage::Told | Stage::Guessed(_) => course.words().says.clone(),
+        };
+        if course.walkthrough().is_some() {
+            return (whole.into(), None);
         }
+        let (text, rule) = whole.split_once(&label!("lessons-rule")).map_or((&*whole, None), |it| (it.0, Some(it.1)));
+        let mut before = course.said_before();
+        let linked = language().with_arts(wording::words(session), &before, text.trim_end());
+        before.push(text);
+        (linked, rule.map(|rule| language().with_arts(wording::words(session), &before, rule)))
     }
 
     fn choices(&self) -> Vec<Choice> {
@@ -222,11 +256,11 @@ impl LessonChapter<'_> {
         } else if course.is_open() {
             Some(button(Style::Secondary, label!("lessons-just-show-me"), SchoolMsg::Guess(Guess::ShowMe)))
         } else if has_next_lesson {
-            next(Style::Secondary, label!("lessons-sandbox"))
+            next(Style::Secondary, label!("lessons-explore"))
         } else if !course.words().button.is_empty() {
             next(Style::Primary, course.words().button.clone())
         } else if index + 1 == count {
-            next(Style::Primary, label!("lessons-sandbox"))
+            next(Style::Primary, label!("lessons-explore"))
         } else {
             next(Style::Primary, label!("navigation-next-chapter"))
         };

@@ -20,6 +20,9 @@ impl Page {
         mut start: LessonStart,
         outside: &mut dyn Outside,
     ) {
+        self.remember_sandbox(outside);
+        self.forget_attempt();
+        self.protocol.reset();
         let stored = LessonProgress::load(&files.0.name, start.variant, outside).unwrap_or_default();
         let names_chapter = start.chapter > 0 || outside.has_parameter("chapter");
         let resumes = !start.has_class

@@ -55,6 +55,16 @@ impl School {
         self.course.as_ref().or(self.left.as_ref().filter(|_| !self.is_away))
     }
 
+    /// The current or the paused lesson.
+    pub(crate) fn open_course(&self) -> Option<&Course> {
+        self.course.as_ref().or(self.left.as_ref())
+    }
+
+    /// Notes that the run on the page is the learner's own, not the lesson's.
+    pub(crate) fn adopt_run(&mut self) {
+        self.run.clear();
+    }
+
     /// The current course if it is a lesson, which has an id and stored progress, unlike a walkthrough.
     #[doc(hidden)]
     #[must_use]

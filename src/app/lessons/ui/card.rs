@@ -3,19 +3,20 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::sentence::says;
-use crate::app::lessons::model::card::{Button, Card, Choice, Style};
+use crate::app::lessons::model::card::{Button, Card, Choice, Style, Verdict};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::panel::PanelContext;
 use crate::label;
 use yew::prelude::*;
+
 fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
-    let class = classes!(choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
+    let class = classes!("button", choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
         <button type="button" {class} disabled={!is_open} aria-pressed={choice.is_selected.to_string()}
             onclick={send(choice.msg.clone(), on)}>
             { choice.text.clone() }
             if choice.is_selected { <small class="mine">{ label!("lessons-you") }</small> }
-            if choice.is_correct { <small class="truth">{ label!("lessons-correct-answer") }</small> }
+            if choice.is_correct { <small class="truth" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
         </button>
     }
 }
@@ -23,7 +24,7 @@ fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
 fn button(Button { style, text, msg }: &Button, on: &Callback<PageMsg>) -> Html {
     let class = match style {
         Style::Primary => "button primary",
-        Style::Secondary => "button",
+        Style::Secondary => "text-button",
         Style::Back => "text-button back",
     };
     html! { <button {class} type="button" onclick={send(msg.clone(), on)}>{ text.clone() }</button> }
@@ -35,24 +36,29 @@ pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
     let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
+    let sentence = |text| says(text, context.session.names(), context.on);
+    let feedback = card.verdict.map(|verdict| match verdict {
+        Verdict::Correct => "card feedback correct",
+        Verdict::Incorrect => "card feedback incorrect",
+        Verdict::Neutral => "card feedback",
+    });
     html! {
         <section class={classes!("lesson", card.is_walkthrough.then_some("walkthrough"))} aria-label={name}>
+            if let Some((index, count)) = card.progress {
+                <@{if card.is_walkthrough { "h1" } else { "p" }} class="title">
+                    { title.clone() }{ " · " }<span class="thing">{ label!("lessons-position", number = index + 1, count = count) }</span>
+                </@>
+                <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />
+            }
             <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
-                if let Some((index, count)) = card.progress {
-                    <div class="lesson-heading">
-                        if card.is_walkthrough {
-                            <h1 class="title">{ title.clone() }{ " " }<span>{ format!("({}/{count})", index + 1) }</span></h1>
-                        } else {
-                            <p class="title">{ title.clone() }</p>
-                        }
-                        <p class="chapters" aria-hidden="true">
-                            { for (0..count).map(|other| html! { <i class={(other <= index).then_some("been")}></i> }) }
-                        </p>
-                    </div>
-                }
-                if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
                 <div aria-live="polite">
-                    <p class="says">{ says(&card.text, context.session.names(), context.on) }</p>
+                    <div class={feedback}>
+                        if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
+                        if !card.text.is_empty() { <p class="says">{ sentence(&card.text) }</p> }
+                    </div>
+                    if let Some(rule) = &card.rule {
+                        <div class="card rule"><p class="says"><b>{ label!("lessons-rule") }</b>{ sentence(rule) }</p></div>
+                    }
                     if let Some(definition) = definition { <p class="note">{ definition }</p> }
                 </div>
             </div>

@@ -6,12 +6,12 @@ use crate::app::cluster::ui::drawing::Stage;
 use crate::app::cluster::view::layout::Floor;
 use crate::app::cluster::view::placement::Ground;
 use crate::app::cluster::view::scene::scene;
+use crate::app::common::ui::controls::search_field;
 use crate::app::common::ui::{address, browser};
-use crate::app::common::view::wording::{PRODUCT, language, tongue};
+use crate::app::common::view::wording::{language, tongue};
 use crate::app::lessons::model::search::find;
-use crate::app::lessons::model::state::SchoolMsg;
+use crate::app::navigation::model::NavigationMsg;
 use crate::app::practice::ui::cards;
-use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::saved_runs::model::store::SavedRun;
 use crate::app::saved_runs::ui::list::saved_runs;
 use crate::app::shell::model::message::PageMsg;
@@ -91,15 +91,15 @@ pub struct LessonsProps {
     pub finished: Rc<[String]>,
     /// The visitor's earlier runs.
     pub earlier: Rc<[SavedRun]>,
-    pub on_earlier: Callback<RunsMsg>,
-    /// Whether a lesson is taken, to which one can go back.
-    pub is_learning: bool,
+    /// The title of the unfinished lesson, its current chapter from 0, and its number of chapters.
+    pub open: Option<(String, (usize, usize))>,
     pub on: Callback<RootMsg>,
 }
 
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
-    let LessonsProps { all, finished, earlier, on_earlier, is_learning, on } = props;
+    let LessonsProps { all, finished, earlier, open, on } = props;
+    let on_earlier = on.reform(|msg| RootMsg::Page(PageMsg::Runs(msg)));
     let search = use_state_eq(String::new);
     let typed = {
         let search = search.clone();
@@ -112,12 +112,18 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         let minutes = if is_lesson { language().minutes(lesson.minutes) } else { String::new() };
         let is_finished = finished.contains(&lesson.name);
         let href = if is_lesson { address::of_lesson(&lesson.name) } else { format!("#{}", lesson.fragment(said)) };
-        // A lesson is a page of its own, from which Back returns to this list. A run opens in this page.
-        let target = href.clone();
-        let onclick = (!is_lesson).then(|| Callback::from(move |event| address::follow_from_overlay(&event, &target)));
+        // A run replaces the list's history entry.
+        let onclick = (!is_lesson).then(|| {
+            let target = href.clone();
+            Callback::from(move |event| {
+                if address::intercept(&event) {
+                    let _ = gloo_utils::window().location().replace(&target);
+                }
+            })
+        });
         html! {
             <li key={lesson.name.clone()}>
-                <a {href} {onclick}>
+                <a class="card" {href} {onclick}>
                     <Still moment={lesson.still.clone()} />
                     <b>{ said.title.clone() }</b>
                     <small>{ if is_finished { format!("{minutes} · {}", label!("lessons-completed")) } else { minutes } }</small>
@@ -143,19 +149,23 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let has_hits = !(kinds.is_empty() && terms.is_empty() && rules.is_empty() && variants.is_empty());
 
     html! {
-        <main class="marks lessons">
-            <p class="name">{ PRODUCT }</p>
-            <p class="top">
-                <button type="button" onclick={on.reform(|_: MouseEvent| RootMsg::ClosePanel)}>{ if *is_learning { label!("lessons-back-to-the-lesson") } else { label!("page-back-to-the-run") } }</button>
-                if *is_learning {
-                    <button type="button" onclick={on.reform(|_: MouseEvent| RootMsg::Page(PageMsg::School(SchoolMsg::Leave)))}>{ label!("lessons-sandbox") }</button>
-                }
-            </p>
-            <h1 tabindex="-1"><input type="search" aria-label={label!("lessons-search")} placeholder={label!("lessons-search")} value={(*search).clone()} oninput={typed} /></h1>
+        <>
+            <div class="lessons-heading">
+                <h1 class="headline" tabindex="-1">{ label!("lessons-title") }</h1>
+                { search_field(label!("lessons-search"), (*search).clone(), typed) }
+            </div>
+            if let Some((title, (index, count))) = open.as_ref().filter(|_| search.is_empty()) {
+                <div class="card open-lesson">
+                    <p><b>{ title.clone() }</b><small>{ label!("lessons-position", number = index + 1, count = *count) }</small></p>
+                    <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Navigate(NavigationMsg::ResumeLesson)))}>
+                        { label!("lessons-continue") }
+                    </button>
+                </div>
+            }
             if !earlier.is_empty() && search.is_empty() {
                 <section>
                     <div><h2>{ label!("panel-your-earlier-runs") }</h2></div>
-                    { saved_runs(earlier, on_earlier) }
+                    { saved_runs(earlier, &on_earlier) }
                 </section>
             }
             { hits::section(label!("glossary-heading"), &terms, on) }
@@ -169,6 +179,6 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             if !all.is_empty() && !has_hits && !all.iter().any(|(_, said)| said.matches(&search)) {
                 <p class="note" role="status">{ label!("lessons-no-match") }</p>
             }
-        </main>
+        </>
     }
 }

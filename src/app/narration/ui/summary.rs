@@ -109,7 +109,10 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
         Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
-    let has_lesson = page.school.has_left() && page.notice != Some(Notice::LessonOver);
+    // Elsewhere, the header leads back to the lesson.
+    let has_lesson = (browser::is_embedded() || page.choices.is_projector)
+        && page.school.has_left()
+        && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
     html! {
         <Narration title={title(page, session)} narration={narration.clone()} names={Rc::from(session.names())}
             is_going={page.time.is_going()} {explained} is_start={page.is_at_start()} {undo} {has_lesson} on={on.clone()} />

@@ -1,13 +1,14 @@
 //! The messages of the practice page, and links within it.
 
 use crate::app::common::ui::address;
+use crate::app::navigation::ui::header::HeaderMsg;
 use crate::app::practice::model::Request;
 use yew::prelude::*;
 
 pub enum Action {
     Open(Request),
     AddressChanged,
-    Language(&'static str),
+    Header(HeaderMsg),
     Answer(AnswerMsg),
 }
 

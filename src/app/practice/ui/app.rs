@@ -1,4 +1,4 @@
-//! The root component of the practice page. The URL determines what it shows.
+//! The practice page. The URL determines what it shows.
 
 use super::action::{Action, AnswerMsg, link};
 use super::exercise::exercise;
@@ -6,21 +6,35 @@ use super::feedback::scores;
 use super::worksheet::Worksheet;
 use crate::app::assignments::model::route::Route;
 use crate::app::assignments::ui::{links, screen};
+use crate::app::common::model::environment::Outside;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
-use crate::app::common::view::wording::{PRODUCT, speak, tongue};
-use crate::app::menu::model::Choices;
+use crate::app::common::view::wording::PRODUCT;
+use crate::app::navigation::model::Place;
+use crate::app::navigation::ui::header::{Header, HeaderMsg, Popup, Shared, focus_target};
 use crate::app::practice::model::{Attempt, Progress, Request, name};
+use crate::app::settings;
+use crate::app::settings::model::Choices;
 use crate::label;
 use crate::practice::{Kind, Problem};
-use crate::text::{TONGUES, Tongue};
 use gloo_events::EventListener;
 use gloo_utils::{document, window};
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The initial number of problems on a worksheet.
 const WORKSHEET_PROBLEMS: u64 = 6;
+
+/// The per-tab item that holds the query of the last practice page.
+pub const TAB_QUERY: &str = "practice.1";
+
+thread_local! {
+    /// The problem that was on screen when the user left for another place.
+    static LEFT_ATTEMPT: Cell<Option<Attempt>> = const { Cell::new(None) };
+    /// The answers that could not be saved by then.
+    static LEFT_PROGRESS: Cell<Option<Progress>> = const { Cell::new(None) };
+}
 
 /// Whether the URL asks for practice or an assignment. A run in the fragment takes precedence.
 pub fn is_requested() -> bool {
@@ -44,7 +58,10 @@ fn load(progress: &Progress) -> Result<Content, String> {
     let mut problems = request.problems()?;
     Ok(match request.worksheet {
         Some(_) => Content::Worksheet(request, problems.into()),
-        None => Content::Exercise(Attempt::new(problems.remove(0))),
+        None => {
+            let is_same = |it: &Attempt| (it.problem.kind, Some(it.problem.seed)) == (request.kind, request.seed);
+            Content::Exercise(LEFT_ATTEMPT.take().filter(is_same).unwrap_or_else(|| Attempt::new(problems.remove(0))))
+        }
     })
 }
 
@@ -71,7 +88,16 @@ fn problem(attempt: &Attempt, progress: &Progress, on: &Callback<Action>) -> Htm
     )
 }
 
+#[derive(PartialEq, Properties)]
+pub struct PracticeProps {
+    /// Whether the user came from another place, so that the heading gets the focus.
+    pub takes_focus: bool,
+    pub on_go: Callback<Place>,
+}
+
 pub struct Practice {
+    choices: Choices,
+    popup: Option<Popup>,
     content: Result<Content, String>,
     progress: Progress,
     /// The selector of the element that gets the focus after the next render.
@@ -95,53 +121,67 @@ impl Practice {
     }
 
     fn header(&self, on: &Callback<Action>) -> Html {
-        let kind = |kind| link(name(kind), Request::of(kind), self.kind() == Some(kind), on);
-        let language = |other: &'static Tongue| {
-            html! { <button type="button" lang={other.code} onclick={on.reform(|_| Action::Language(other.code))}>{ other.name }</button> }
-        };
-        html! {
-            <header>
-                <b>{ PRODUCT }{ " · " }{ label!("practice-title") }</b>
-                <p>
-                    { for TONGUES.iter().filter(|other| other.code != tongue().code).map(language) }
-                    <a href={address::of_practice(None)}>{ label!("practice-leave") }</a>
-                </p>
-                if !matches!(self.content, Ok(Content::Assignment(_))) {
-                    <nav aria-label={label!("practice-kinds")}>{ for Kind::ALL.map(kind) }</nav>
+        let shared = Shared::Link(address::of_shared_practice());
+        Header { place: Place::Practice, popup: self.popup, choices: self.choices, shared }
+            .view(&on.reform(Action::Header))
+    }
+
+    fn press_header(&mut self, ctx: &Context<Self>, msg: HeaderMsg) {
+        match msg {
+            HeaderMsg::Go(Place::Practice) => {
+                self.popup = None;
+                if self.kind().is_none() {
+                    address::push_practice(Request::of(Kind::ALL[0]));
+                    self.reload();
                 }
-            </header>
+            }
+            HeaderMsg::Go(place) => ctx.props().on_go.emit(place),
+            HeaderMsg::Open(popup) => self.focus = focus_target(std::mem::replace(&mut self.popup, popup), popup),
+            HeaderMsg::ShareRun => {}
+            HeaderMsg::Prefer(preference) => {
+                self.choices.prefer(preference, &mut Browser);
+                settings::ui::apply(self.choices);
+            }
+            HeaderMsg::Language(code) => {
+                settings::ui::set_language(code);
+                if self.content.is_err() {
+                    self.content = load(&self.progress);
+                }
+            }
         }
     }
 }
 
 impl Component for Practice {
     type Message = Action;
-    type Properties = ();
+    type Properties = PracticeProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let view = if browser::query("projector").is_some() { "projector" } else { "" };
-        browser::set_root(["", "dark", "light"][Choices::kept(&Browser).is_dark as usize], view);
-        let (progress, scope) = (Progress::default(), ctx.link().clone());
+        let is_projector =
+            settings::ui::is_presenting() || !ctx.props().takes_focus && browser::query("projector").is_some();
+        let choices = Choices { is_projector, ..Choices::kept(&Browser) };
+        settings::ui::apply(choices);
+        let (progress, scope) = (LEFT_PROGRESS.take().unwrap_or_default(), ctx.link().clone());
         let history = EventListener::new(&window(), "popstate", move |_| scope.send_message(Action::AddressChanged));
-        Self { content: load(&progress), progress, focus: None, _history: history }
+        let focus = ctx.props().takes_focus.then_some("h1");
+        Self { choices, popup: None, content: load(&progress), progress, focus, _history: history }
     }
 
-    fn update(&mut self, _: &Context<Self>, action: Action) -> bool {
+    fn destroy(&mut self, _: &Context<Self>) {
+        if let Ok(Content::Exercise(attempt)) = &self.content {
+            LEFT_ATTEMPT.set(Some(attempt.clone()));
+        }
+        LEFT_PROGRESS.set(Some(std::mem::take(&mut self.progress)));
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, action: Action) -> bool {
         match (action, &mut self.content) {
             (Action::Open(request), _) => {
                 address::push_practice(request);
                 self.reload();
             }
             (Action::AddressChanged, _) if is_requested() => self.reload(),
-            (Action::AddressChanged, _) => drop(window().location().reload()),
-            (Action::Language(code), content) => {
-                speak(code);
-                browser::set_language(code);
-                address::set_language(code);
-                if content.is_err() {
-                    self.reload();
-                }
-            }
+            (Action::Header(msg), _) => self.press_header(ctx, msg),
             (Action::Answer(msg), Ok(Content::Exercise(attempt))) => match msg {
                 AnswerMsg::Edit(input, text) => attempt.edit(input, text),
                 AnswerMsg::Select(input, value) => attempt.select(input, value),
@@ -154,13 +194,14 @@ impl Component for Practice {
                     self.reload();
                 }
             },
-            (Action::Answer(_), _) => return false,
+            (Action::Answer(_) | Action::AddressChanged, _) => return false,
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let on = ctx.link().callback(|action| action);
+        let kind = |kind| link(name(kind), Request::of(kind), self.kind() == Some(kind), &on);
         let content = match &self.content {
             Ok(Content::Exercise(attempt)) => problem(attempt, &self.progress, &on),
             Ok(Content::Assignment(route)) => screen::screen(route),
@@ -172,11 +213,14 @@ impl Component for Practice {
             },
         };
         html! {
-            <div class="practice">
-                if !browser::is_embedded() {
-                    { self.header(&on) }
-                }
-                { content }
+            <div class="screen">
+                if !browser::is_embedded() { { self.header(&on) } }
+                <div class="screen-body practice">
+                    if !browser::is_embedded() && !matches!(self.content, Ok(Content::Assignment(_))) {
+                        <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::ALL.map(kind) }</nav>
+                    }
+                    { content }
+                </div>
             </div>
         }
     }
@@ -191,6 +235,9 @@ impl Component for Practice {
         };
         let title: Vec<_> = self.kind().map(name).into_iter().chain([page, PRODUCT.to_owned()]).collect();
         document().set_title(&title.join(" · "));
+        if self.content.is_ok() && is_requested() {
+            Browser.set_tab_item(TAB_QUERY, &window().location().search().unwrap_or_default());
+        }
         if let Some(selector) = self.focus.take() {
             browser::focus_first(selector);
         }

@@ -20,10 +20,9 @@ fn card(kind: Kind) -> Html {
     let href = address::of_practice(Some(Request::of(kind)));
     let (correct, total) = Progress::default().totals(kind, &Browser);
     let score = (total > 0).then(|| format!(" · {}", label!("practice-score", correct = correct, total = total)));
-    let target = href.clone();
     html! {
         <li>
-            <a {href} onclick={move |event| address::follow_from_overlay(&event, &target)}>
+            <a class="card" {href}>
                 <b>{ question(kind) }</b>
                 <small>{ name(kind) }{ score }</small>
             </a>

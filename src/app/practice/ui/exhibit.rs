@@ -20,7 +20,7 @@ fn exhibit(exhibit: Exhibit) -> Html {
         html! { <div><dt>{ heading }</dt>{ for variables.into_iter().map(variable) }</div> }
     };
     html! {
-        <figure class="exhibit">
+        <figure class="card exhibit">
             if let Some(title) = exhibit.title {
                 <figcaption>{ title }</figcaption>
             }

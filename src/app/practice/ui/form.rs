@@ -14,7 +14,7 @@ fn input(attempt: &Attempt, index: usize, Input { label, control }: Input, on: &
     let options = |kind: &'static str, options: Vec<(u64, String)>| {
         let option = |(value, text): (u64, String)| {
             html! {
-                <label>
+                <label class="card">
                     <input type={kind} name={format!("input-{index}")} checked={attempt.is_selected(index, value)}
                         aria-describedby={described.clone()} onchange={on.reform(move |_| AnswerMsg::Select(index, value))} />
                     { text }

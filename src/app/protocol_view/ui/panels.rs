@@ -22,7 +22,7 @@ use crate::app::shell::model::view_state::{LookMsg, Panel, Tab};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::what_if::model::choice::Choice;
 use crate::app::what_if::model::state::WhatIfMsg;
-use crate::app::{Page, forecast, sequence};
+use crate::app::{Page, analysis, forecast, sequence};
 use crate::label;
 use crate::raft::Variant;
 use yew::prelude::*;
@@ -185,7 +185,12 @@ impl Panels<'_> {
             },
             (Pane::Election | Pane::Entries, _) => html! {
                 <>
-                    { choice([("who-can-win", Pane::Election), ("outlook", Pane::Entries)]) }
+                    <div class="buttons small">
+                        { choice([("who-can-win", Pane::Election), ("outlook", Pane::Entries)]) }
+                        { for analysis::ui::PARTS.map(|(id, name)| html! {
+                            <button type="button" onclick={send(PageMsg::ShowPanel(id), on)}>{ label!(name) }</button>
+                        }) }
+                    </div>
                     { forecast::ui::forecasts(page, contents.forecasts.as_deref(), on) }
                 </>
             },

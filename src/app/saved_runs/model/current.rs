@@ -238,6 +238,27 @@ impl Runs {
         self.open_saved(saved, Source::Kept, outside).is_none()
     }
 
+    /// The id of the user's own run, which may be waiting behind a guest.
+    pub(crate) fn own_id(&self) -> Option<&str> {
+        if self.is_guest { self.own.as_ref()?.identity.id() } else { self.id() }
+    }
+
+    /// Shows the user's own run with this id, or the one that has none yet. Without such a run, a new one starts.
+    pub(crate) fn switch_to(&mut self, id: Option<&str>, outside: &mut dyn Outside) {
+        self.keep(outside);
+        self.pending = None;
+        let mut held: Vec<_> = [self.own.take(), self.take()].into_iter().flatten().filter(|it| !it.is_guest).collect();
+        let is_wanted = |run: &mut Previous| !run.is_guest && run.identity.id() == id;
+        let wanted = held.extract_if(.., is_wanted).next().or_else(|| self.previous.extract_if(.., is_wanted).next());
+        held.into_iter().for_each(|run| self.remember(run));
+        match wanted {
+            Some(run) => self.put(run),
+            None if id.is_some_and(|id| self.resume(id, outside)) => {}
+            None => self.show_newcomer(false),
+        }
+        self.keep(outside);
+    }
+
     fn open_address(&mut self, fragment: &str, outside: &mut dyn Outside) -> Option<Notice> {
         self.is_from_address = false;
         self.keep(outside);

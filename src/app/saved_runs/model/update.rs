@@ -54,7 +54,7 @@ impl Page {
     fn leave_previous_run(&mut self, outside: &mut dyn Outside) {
         self.reset_view();
         self.cancel_import(outside);
-        self.traced = None;
+        self.set_log_aside();
     }
 
     /// Forgets everything that belongs to the previous run.

@@ -139,9 +139,11 @@ pub fn Share(props: &ShareProps) -> Html {
             </p>
             { picker }
             { link_controls(links.get(*place).unwrap_or(&links[0]), &label!("page-link-to-this-moment"), &copied) }
-            if walkthrough.is_none() {
-                <p class="buttons"><button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-create") }</button></p>
-            }
+            <p class="buttons">
+                <button type="button" onclick={on_author.reform(|_| ())}>
+                    { walkthrough.as_ref().map_or_else(|| label!("author-create"), |it| label!("author-edit", count = it.content.steps.len())) }
+                </button>
+            </p>
             <div class="takes">
                 { row(label!("share-answer-choices"), label!("share-quiz"), html! {
                     <>
@@ -164,7 +166,7 @@ pub fn Share(props: &ShareProps) -> Html {
     }
 }
 
-fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
+pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
     html! {
         if link.len() > LONGEST {
             <p class="note">{ language().link_is_long(link.len()) }</p>

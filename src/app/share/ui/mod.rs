@@ -2,4 +2,5 @@
 
 pub mod downloads;
 pub mod form;
+pub mod page_link;
 pub mod qr;

@@ -6,9 +6,9 @@ use crate::app::cluster::model::actions::commands;
 use crate::app::common::model::environment::Outside;
 use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::menu::model::ChoicesMsg;
 use crate::app::new_cluster::model::switched;
 use crate::app::playback::model::player::TimeMsg;
+use crate::app::settings::model::ChoicesMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::what_if::model::state::Tab;
 use crate::app::{Draws, Page};
@@ -134,6 +134,8 @@ impl Page {
             PageMsg::Record(first, last) => self.start_recording(first, last, outside),
             PageMsg::Recorded => self.return_from_recording(outside),
             PageMsg::Choices(msg) => self.choices.update(msg, outside),
+            PageMsg::Prefer(preference) => self.choices.prefer(preference, outside),
+            PageMsg::Navigate(msg) => self.navigate(msg, outside),
             PageMsg::Preview(record) => {
                 self.new_cluster.preview = record.and_then(|record| Session::from_run(*record).ok()).map(Box::new);
             }
@@ -164,6 +166,8 @@ impl Page {
             PageMsg::Runs(msg) => self.open(msg, outside),
             PageMsg::Begin(run) => self.begin_run(*run, outside),
             PageMsg::Choices(msg) => self.choices.update(msg, outside),
+            PageMsg::Prefer(preference) => self.choices.prefer(preference, outside),
+            PageMsg::Navigate(msg) => self.navigate(msg, outside),
             PageMsg::Hidden(is_hidden) => self.set_hidden(is_hidden, outside),
             PageMsg::Leave => return self.leave(outside),
             PageMsg::Tell(notice) => self.notice = Some(notice),

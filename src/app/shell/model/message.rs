@@ -9,12 +9,13 @@ use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::import_logs::model::state::TraceMsg;
 use crate::app::lessons::model::search::Target;
 use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::menu::model::ChoicesMsg;
+use crate::app::navigation::model::NavigationMsg;
 use crate::app::next_events::model::Bulk;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::frames::FrameMsg;
 use crate::app::protocol_view::model::options::ProtocolMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::settings::model::{ChoicesMsg, Preference};
 use crate::app::state_editor::model::draft::EditorMsg;
 use crate::app::toolbar::model::state::ToolbarMsg;
 use crate::app::walkthrough::model::editor::AuthorMsg;
@@ -53,6 +54,10 @@ pub enum PageMsg {
     Title(String),
     /// Changes a display preference.
     Choices(ChoicesMsg),
+    /// Selects a value in *Settings*.
+    Prefer(Preference),
+    /// Goes to another place or screen.
+    Navigate(NavigationMsg),
     /// Shows the cluster that the *New cluster* form describes.
     Preview(Option<Box<Run>>),
     /// Navigates or answers in a lesson.

@@ -4,8 +4,8 @@ use super::view_state::{LookMsg, Panel};
 use crate::app::Page;
 use crate::app::import_logs::model::state::TraceMsg;
 use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::menu::model::ChoicesMsg;
 use crate::app::playback::model::player::TimeMsg;
+use crate::app::settings::model::ChoicesMsg;
 use crate::app::shell::model::released::Msg;
 use crate::lesson::Guess;
 
@@ -43,7 +43,7 @@ impl Page {
             Shortcut::Escape if self.look.panel == Panel::Narration && self.choices.is_projector => {
                 Msg::Choices(ChoicesMsg::Projector(false))
             }
-            // The menu also stands for panels without a variant, from which this returns to the menu.
+            Shortcut::Escape if self.look.panel == Panel::Menu => Msg::Look(LookMsg::Show(Panel::Narration)),
             Shortcut::Escape => Msg::Look(LookMsg::Show(self.look.panel)),
         })
     }

@@ -17,6 +17,7 @@ pub enum Panel {
     /// No panel is open.
     #[default]
     Narration,
+    /// *Settings*, or a panel that has no variant of its own.
     Menu,
     Share,
     /// *All details* of a subject.

@@ -58,7 +58,7 @@ pub fn key(event: &KeyboardEvent) -> Option<Key> {
         return None;
     }
     // A page to be read scrolls.
-    let is_reading = gloo_utils::document().query_selector(".marks").ok().flatten().is_some();
+    let is_reading = gloo_utils::document().query_selector(".screen.reading, .header .drawer").ok().flatten().is_some();
     if is_reading && !matches!(event.key().as_str(), "Escape" | "?") {
         return None;
     }

@@ -63,11 +63,13 @@ pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
         // For the test of what is shown when the page breaks down.
         on(&document(), Bridge::TestPanic.name(), |_| Some(RootMsg::Panic)),
         on(&window(), "hashchange", |event| {
-            // Removing an overlay's history entry passes through an outdated URL.
+            // Removing a screen's history entry passes through an outdated URL.
             let is_current = event.dyn_ref::<web_sys::HashChangeEvent>()?.new_url() == address::current();
-            is_current.then(|| RootMsg::Page(PageMsg::Runs(RunsMsg::Address(browser::fragment()))))
+            is_current.then_some(RootMsg::FragmentChanged)
         }),
-        on(&window(), "popstate", |_| (!address::finish_back()).then_some(RootMsg::HistoryBack)),
+        on(&window(), "popstate", |_| {
+            Some(if address::finish_back() { RootMsg::WentBack } else { RootMsg::HistoryMoved })
+        }),
         on(&window(), "pagehide", |_| Some(RootMsg::Page(PageMsg::Leave))),
         on(&window(), "beforeprint", |_| Some(RootMsg::Printing(true))),
         on(&window(), "afterprint", |_| Some(RootMsg::Printing(false))),

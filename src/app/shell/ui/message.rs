@@ -2,6 +2,8 @@
 
 use super::keyboard::Key;
 use crate::app::common::ui::svg::Press;
+use crate::app::navigation::model::Screen;
+use crate::app::navigation::ui::header::HeaderMsg;
 use crate::app::share::ui::downloads::Format;
 use crate::app::shell::model::message::PageMsg;
 use crate::raft::ReplicaSet;
@@ -27,10 +29,15 @@ pub enum RootMsg {
     Resized,
     /// Downloads a file. The strings are the start and end times as typed.
     Export(Format, String, String),
-    /// The user selected the language with this code.
-    Language(&'static str),
-    /// The browser's back or forward button was pressed.
-    HistoryBack,
+    Header(HeaderMsg),
+    /// The browser's Back or Forward button was pressed.
+    HistoryMoved,
+    /// Shows the screen that the page was loaded with.
+    Restore(Screen),
+    /// The page itself has gone back in the history.
+    WentBack,
+    /// The URL has a new fragment.
+    FragmentChanged,
     /// Panics, to test the crash screen.
     Panic,
 }

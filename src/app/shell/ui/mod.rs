@@ -1,6 +1,6 @@
 //! Components.
 
-pub mod header;
+pub mod app;
 pub mod keyboard;
 pub mod listeners;
 pub mod message;

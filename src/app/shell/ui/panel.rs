@@ -1,18 +1,17 @@
 //! The interface between the shell and the panels in its sidebar.
 
 use crate::app::Page;
+use crate::app::common::ui::controls::close_button;
 use crate::app::narration::view::summary::Narration;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
-use crate::label;
 use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
+
 /// A panel's registration.
 pub struct PanelEntry {
     pub id: &'static str,
-    /// The Fluent ids of its group and its label in the menu, if it is listed there.
-    pub menu: Option<(&'static str, &'static str)>,
     pub view: fn(&PanelContext<'_>) -> Html,
 }
 
@@ -29,8 +28,5 @@ pub struct PanelContext<'a> {
 
 /// The button that closes a panel.
 pub fn back(on: &Callback<RootMsg>) -> Html {
-    let onclick = on.reform(|_| RootMsg::ClosePanel);
-    html! {
-        <p class="title"><button class="text-button" type="button" {onclick}>{ label!("page-back-to-the-run") }</button></p>
-    }
+    close_button(on.reform(|_| RootMsg::ClosePanel))
 }

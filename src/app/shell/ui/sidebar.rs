@@ -24,10 +24,10 @@ fn disabled_rules(session: &Session) -> Html {
     html! { if !warning.is_empty() { <p class="altered">{ warning }</p> } }
 }
 
-/// Whether a panel is open beside the run. The forms that set up a new run replace the narration instead.
+/// Whether a panel is open beside the run. The state editor takes the whole page instead.
 pub fn has_drawer(page: &Page) -> bool {
     page.look.panel != Panel::Narration
-        && !page.look.panel.is_new()
+        && page.look.panel != Panel::Situation
         && page.session().is_some()
         && page.runs.progress().is_none()
 }
@@ -52,6 +52,9 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callback<RootMsg>, s
         (Some(progress), _) => opening(progress, &on_runs),
         (None, Run::Opening) => html! {},
         (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs),
+        (None, Run::Shown(_)) if page.look.panel == Panel::NewCluster => {
+            html! { <p class="says">{ crate::label!("page-new-cluster-preview") }</p> }
+        }
         (None, Run::Shown(session)) => form.unwrap_or_else(|| summary::panel(&context(session))),
     };
     let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);

@@ -1,10 +1,10 @@
 //! Starts the page. `www/boot.js` calls these functions in separate tasks, so that the browser stays responsive.
 
+use super::app::App;
 use super::root;
-use super::root::Root;
 use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
-use crate::app::practice::ui::app::{self, Practice};
+use crate::app::practice::ui::app;
 
 /// Creates the model.
 pub fn begin() {
@@ -21,10 +21,6 @@ pub fn show() {
         yew::Renderer::<UpdateOffer>::with_root(element).render();
     }
     if let Some(element) = gloo_utils::document().get_element_by_id("page") {
-        if app::is_requested() {
-            yew::Renderer::<Practice>::with_root(element).render();
-        } else {
-            yew::Renderer::<Root>::with_root(element).render();
-        }
+        yew::Renderer::<App>::with_root(element).render();
     }
 }

@@ -60,7 +60,7 @@ impl PasteFieldProps {
         };
         let id = format!("reading-{at}");
         html! {
-            <div class={classes!("paste-card", is_used.then_some("used"))}>
+            <div class={classes!("card", "paste-card", is_used.then_some("used"))}>
                 <p id={id.clone()}>{ differences(&all[at], all).join(" ") }</p>
                 <table aria-labelledby={id.clone()}>{ for (0..).zip(rows).map(row) }</table>
                 <p class="buttons small">

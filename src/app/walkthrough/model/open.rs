@@ -26,9 +26,11 @@ impl Page {
         };
         self.notice = None;
         self.keep(outside);
+        self.remember_sandbox(outside);
+        self.forget_attempt();
         self.reset_view();
         self.cancel_import(outside);
-        self.traced = None;
+        self.set_log_aside();
         self.runs.visit(first);
         if source != Source::Address {
             outside.clear_address();

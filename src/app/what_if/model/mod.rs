@@ -1,5 +1,6 @@
 //! State and update logic.
 
+pub mod catalogue;
 pub mod choice;
 pub mod form;
 pub mod state;

@@ -1,5 +1,7 @@
 //! Components.
 
+mod cards;
+mod counterexample;
 mod experiment;
 mod prediction;
 mod results;

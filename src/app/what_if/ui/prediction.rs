@@ -1,10 +1,13 @@
 //! *Change a rule*: choosing a change, guessing its effect, and the verdict.
 
+use super::cards::{cards, title};
+use super::counterexample::Picture;
 use super::results::outcome;
 use crate::app::common::ui::browser;
+use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::wording;
-use crate::app::find_violation::ui::form::found;
+use crate::app::common::view::wording::language;
+use crate::app::find_violation::view::Need;
 use crate::app::rules::view::wording as rule_wording;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -12,8 +15,9 @@ use crate::app::shell::ui::panel::PanelContext;
 use crate::app::what_if::model::choice::Choice;
 use crate::app::what_if::model::state::{Activity, Finding, Tab, WhatIf, WhatIfMsg};
 use crate::app::what_if::view::wording::argument;
+use crate::app::worker::model::protocol::Catch;
 use crate::label;
-use crate::raft::{Family, Impact, ProtocolSettings, QUORUM, Quorum, Variant};
+use crate::raft::{Impact, QUORUM, Quorum};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -27,17 +31,6 @@ fn impact_name(impact: Impact) -> String {
         Impact::NoProgress => label!("what-if-no-progress"),
         _ => label!("what-if-unsafe"),
     }
-}
-
-fn change_field(choice: Choice, family: Family, send: &Callback<WhatIfMsg>) -> Html {
-    let variants = Variant::ALL.iter().map(|variant| variant.name());
-    let names: Vec<&'static str> =
-        [QUORUM].into_iter().chain(variants).chain(ProtocolSettings::rules(family)).collect();
-    let text = |&name: &&str| if name == QUORUM { label!("what-if-quorum") } else { wording::change(name) };
-    let options: Rc<[String]> = names.iter().map(text).collect();
-    let selected = names.iter().position(|&name| name == choice.name).unwrap_or(0);
-    let on_change = send.reform(move |index: usize| WhatIfMsg::Choose(Choice { name: names[index], ..choice }));
-    html! { <label class="field">{ label!("what-if-change") }<Select {options} {selected} {on_change} /></label> }
 }
 
 fn quorum_fields(choice: Choice, send: &Callback<WhatIfMsg>) -> Html {
@@ -67,21 +60,44 @@ fn safety_argument(choice: Choice) -> String {
     }
 }
 
+fn counterexample(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
+    let link = catch.run.clone();
+    let need = |need: &Need| {
+        html! { <li>{ need.act.clone() }<p class="note">{ language().without(&need.without) }</p></li> }
+    };
+    html! {
+        <>
+            <p class="says">{ catch.says.clone() }</p>
+            if is_done { <Picture link={catch.run.clone()} /> }
+            <p class="note">{ language().made_small(catch.acts, catch.events, is_done) }</p>
+            if is_done {
+                <p class="do">
+                    <button class="button primary" type="button" onclick={on_open.reform(move |_| link.clone())}>{ label!("what-if-step-through") }</button>
+                </p>
+                if !catch.needs.is_empty() {
+                    <details><summary>{ label!("page-why") }</summary><ol class="needs">{ for catch.needs.iter().map(need) }</ol></details>
+                }
+            }
+        </>
+    }
+}
+
 fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
     let heading = |impact: Impact| {
         let guess = state.guess.map(|guess| label!("what-if-your-guess", guess = impact_name(guess)));
-        html! { <><h2 class="verdict">{ impact_name(impact) }</h2><p class="note">{ guess }</p></> }
+        let class = classes!("headline", "verdict", (impact == Impact::Unsafe).then_some("alarm"));
+        html! { <><h3 {class}>{ impact_name(impact) }</h3>if let Some(guess) = guess { <p class="note">{ guess }</p> }</> }
     };
     match &state.finding {
         None => Html::default(),
         Some(Finding::Counterexample(catch)) => {
-            html! { <>{ heading(Impact::Unsafe) }{ found(catch, state.activity != Activity::Searching, on_open) }</> }
+            html! { <>{ heading(Impact::Unsafe) }{ counterexample(catch, state.activity != Activity::Searching, on_open) }</> }
         }
         Some(Finding::Nothing { events, runs }) => html! {
             <>
                 if state.is_search_complete {
                     { heading(state.choice.impact()) }
-                    <p>{ safety_argument(state.choice) }</p>
+                    <p class="says">{ safety_argument(state.choice) }</p>
                 }
                 <p class="note" aria-live="off">
                     { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = format!("{:.1}", *events as f64 / 1e6), runs = *runs) } }
@@ -101,7 +117,7 @@ fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: 
         wasm_bindgen_futures::spawn_local(async move { on_open.emit(browser::broken(family, choice.name).await) });
     };
     html! {
-        <p class="do">
+        <p class="do start">
             { button(label!("what-if-start"), WhatIfMsg::Start { keeps_changes: false }) }
             if !protocol.changes().is_empty() {
                 { button(label!("what-if-add"), WhatIfMsg::Start { keeps_changes: true }) }
@@ -118,20 +134,19 @@ fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: 
 pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
     let (state, family) = (&context.page.what_if, context.session.base().protocol.family());
     let (choice, on_open) = (state.choice, context.send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
-    let guess = |impact| {
-        let is_chosen = state.guess == Some(impact);
-        html! {
-            <button type="button" aria-pressed={is_chosen.to_string()} onclick={send.reform(move |_| WhatIfMsg::Guess(impact))}>{ impact_name(impact) }</button>
-        }
-    };
+    let guesses = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
+        .map(|impact| (impact_name(impact), state.guess == Some(impact), WhatIfMsg::Guess(impact)));
+    let on_choose = send.reform(move |name| WhatIfMsg::Choose(Choice { name, ..choice }));
+    let has_verdict = state.finding.is_some() && state.is_search_complete && state.activity == Activity::Idle;
     let (name, msg) = match state.activity {
         Activity::Idle => (label!("what-if-find-out"), WhatIfMsg::FindOut),
         _ => (label!("search-stop"), WhatIfMsg::Cancel),
     };
     html! {
         <div class="columns">
-            <section>
-                { change_field(choice, family, send) }
+            { cards(family, choice.name, &on_choose) }
+            <section class="card prediction" aria-labelledby="change">
+                <h2 id="change" tabindex="-1">{ title(choice.name) }</h2>
                 if choice.name == QUORUM {
                     { quorum_fields(choice, send) }
                 } else if let Some(variant) = choice.variant() {
@@ -140,16 +155,13 @@ pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
                         <dt>{ label!("rules-changed") }</dt><dd>{ rule_wording(variant.rule()) }</dd>
                     </dl>
                 }
-                <fieldset class="field">
-                    <legend>{ label!("what-if-guess") }</legend>
-                    <div class="switch">{ for [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe].map(guess) }</div>
-                </fieldset>
-                <p class="do"><button class="button primary" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button></p>
-                { run_buttons(context, send, &on_open) }
-            </section>
-            <section>
+                if !has_verdict {
+                    <div class="field"><p>{ label!("what-if-guess") }</p>{ switch(label!("what-if-guess"), guesses, send) }</div>
+                    <p class="do"><button class="button primary" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button></p>
+                }
                 <div role="status">{ verdict(state, &on_open) }</div>
                 { outcome(state, Tab::Rule, send) }
+                { run_buttons(context, send, &on_open) }
             </section>
         </div>
     }

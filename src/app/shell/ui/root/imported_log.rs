@@ -2,12 +2,11 @@
 
 use super::Root;
 use crate::app::cluster::ui::drawing::Stage;
-use crate::app::common::view::wording::PRODUCT;
+use crate::app::common::view::wording::language;
 use crate::app::import_logs::model::state::Traced;
 use crate::app::import_logs::ui::{report, sidebar};
 use crate::app::narration::ui::notice;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::header::header;
 use crate::app::toolbar::ui::bar::toolbar;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,7 +17,10 @@ impl Root {
         let notice = self.page.notice.as_ref().map(|it| notice::notice(it, &self.on_action)).unwrap_or_default();
         let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
             return html! {
-                <main class="log-report"><p class="name">{ PRODUCT }</p>{ report::report(traced, notice, &on_trace) }</main>
+                <main key={language().code()} class="screen log-report">
+                    { self.header() }
+                    <div class="screen-body" key="report">{ report::report(traced, notice, &on_trace) }</div>
+                </main>
             };
         };
         let stage = match (&self.page.scene, &self.main.floor) {
@@ -29,8 +31,8 @@ impl Root {
             _ => html! { <svg class="stage" ref={self.main.motion.stage()} /> },
         };
         html! {
-            <main class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
-                { header(Html::default()) }
+            <main key={language().code()} class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
+                { self.header() }
                 { sidebar::traced(traced, replay, &self.narration, notice, &on_trace) }
                 { toolbar(&self.page, &self.on_page) }
                 { stage }

@@ -8,6 +8,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::svg::Press;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::list;
+use crate::app::navigation::model::{NavigationMsg, Screen};
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::share::ui::downloads;
@@ -59,13 +60,23 @@ impl Root {
                 browser::press(&element);
                 Draws::Nothing
             }
+            Key::Shortcut(Shortcut::Escape) if self.popup.is_some() => {
+                self.popup = None;
+                Draws::All
+            }
+            // The report stays available in *Check logs*.
+            Key::Shortcut(Shortcut::Escape)
+                if self.page.screen() == Some(Screen::LogReport) && self.page.import_percent.is_none() =>
+            {
+                self.navigate(NavigationMsg::Show(None))
+            }
             Key::Shortcut(key) if self.page.toolbar_key(key).is_some() => {
                 self.page.toolbar_key(key).map_or(Draws::Nothing, |msg| self.dispatch(PageMsg::Toolbar(msg)))
             }
             Key::Shortcut(key) => match (self.page.shortcut(key).map(PageMsg::from), key) {
                 (Some(msg), _) => {
-                    if let PageMsg::Look(LookMsg::Show(panel)) = msg {
-                        self.closed = Some(panel).filter(|panel| *panel != Panel::Narration);
+                    if let PageMsg::Look(LookMsg::Show(_)) = msg {
+                        self.closed = Some(self.page.look.panel).filter(|panel| *panel != Panel::Narration);
                     }
                     self.dispatch(msg)
                 }
@@ -93,19 +104,20 @@ impl Root {
         }
     }
 
-    /// The focus goes back to the button that opened a panel: *Lessons*, *Share* and *Menu* stand in this order. Other panels are
-    /// opened from the menu, or from parts of the page that may be gone.
+    /// Moves the focus to the header after a panel was closed, unless it went elsewhere.
     pub(super) fn focus_opener(panel: Panel) {
         if !browser::has_focus() {
             browser::focus_first(match panel {
-                Panel::Lessons => ".top button",
-                Panel::Share => ".top button:nth-of-type(2)",
-                _ => ".top button:last-of-type",
+                Panel::Share => ".header .share",
+                Panel::Lessons => ".places > :first-child, .places-toggle",
+                Panel::Marks => ".places > .help, .places-toggle",
+                _ => ".header [aria-current], .header .places-toggle",
             });
         }
     }
 
     pub(super) fn close_panel(&mut self) -> Draws {
+        self.closed = Some(self.page.look.panel);
         self.dispatch(PageMsg::Look(LookMsg::Show(Panel::Narration)))
     }
 
@@ -122,6 +134,7 @@ impl Root {
             }
             Some(Notice::NotYet(_)) => PageMsg::Time(TimeMsg::WaitOn),
             Some(Notice::NoLesson | Notice::LessonOver) => PageMsg::Look(LookMsg::Show(Panel::Lessons)),
+            Some(Notice::LeftLesson) => PageMsg::Navigate(NavigationMsg::ResumeLesson),
             _ => PageMsg::Runs(RunsMsg::Back),
         };
         self.dispatch(msg)

@@ -6,7 +6,7 @@ mod model;
 pub mod regions;
 pub mod screens;
 
-use super::header::header;
+use super::keyboard::Key;
 use super::listeners::{ask_before_leaving, listen};
 use super::panel::PanelContext;
 use super::sidebar::{has_drawer, sidebar};
@@ -20,24 +20,31 @@ use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::svg::Press;
-use crate::app::common::view::wording::{PRODUCT, language, speak};
+use crate::app::common::view::wording::{PRODUCT, language};
 use crate::app::documents::model::screen::has_shown_document;
 use crate::app::help::ui::legend::marks;
-use crate::app::import_logs::ui::report;
+use crate::app::import_logs::ui::{report, start};
 use crate::app::lessons::model::state::{SchoolMsg, finished};
 use crate::app::lessons::ui::list::{self, All, Lessons};
+use crate::app::narration::ui::notice::notice;
 use crate::app::narration::view::summary::Narration;
+use crate::app::navigation::model::{Place, Screen};
+use crate::app::navigation::ui::header::{HeaderMsg, Popup};
 use crate::app::playback::model::player::{Pace, TimeMsg};
 use crate::app::playback::model::speed::word_count;
 use crate::app::protocol_view::model::panels::Contents;
 use crate::app::protocol_view::model::url::ignored_parameters;
 use crate::app::protocol_view::model::workspace::Arrangement;
+use crate::app::settings;
+use crate::app::settings::model::Choices;
 use crate::app::share::ui::downloads::take;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::shortcuts::Shortcut;
 use crate::app::shell::model::view_state::Panel;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::view::Reigns;
 use crate::app::toolbar::ui::bar::toolbar;
+use crate::app::what_if::model::state::WhatIfMsg;
 use crate::app::{Draws, Page, timeline, what_if};
 use crate::lesson;
 use crate::raft::ReplicaSet;
@@ -48,6 +55,7 @@ use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::document;
 use model::Model;
+use screens::Cause;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -57,7 +65,7 @@ use yew::prelude::*;
 const PANEL_MS_PER_NODE: f64 = 20.0;
 
 thread_local! {
-    /// The page's model, until [`Root`] takes it.
+    /// The page's model, while no [`Root`] is mounted.
     static BEGUN: Cell<Option<Page>> = const { Cell::new(None) };
 }
 
@@ -70,10 +78,45 @@ pub fn begin() {
         && browser::query("lesson").is_none()
         && !browser::is_embedded();
     let lesson = lesson::first(language().first_lesson()).filter(|_| is_first);
-    BEGUN.set(Some(match lesson {
+    BEGUN.set(Some(with_parameters(match lesson {
         Some(files) => Page::with_lesson(files, &mut Browser),
         None => Page::new(&fragment, &mut Browser),
-    }));
+    })));
+}
+
+/// How the user came to the simulator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrival {
+    Load,
+    Link,
+    History,
+    Header(Place),
+}
+
+#[derive(PartialEq, Properties)]
+pub struct RootProps {
+    pub arrival: Arrival,
+    /// Leaves for the practice page.
+    pub on_go: Callback<Place>,
+}
+
+/// Takes the model, and says whether it is new, so that it already shows the URL's run.
+fn take_page(arrival: Arrival) -> (Page, bool) {
+    let Some(mut page) = BEGUN.take() else {
+        begin();
+        return (take_page(Arrival::Load).0, true);
+    };
+    if arrival != Arrival::Load {
+        // The practice page may have changed the settings.
+        page.choices = Choices { is_projector: settings::ui::is_presenting(), ..Choices::kept(&Browser) };
+        page.refresh_text();
+    }
+    if arrival == Arrival::Link {
+        page.set_log_aside();
+        page.look.is_close = page.choices.is_close;
+        page.restore_view(!browser::fragment().is_empty(), browser::query);
+    }
+    (page, arrival == Arrival::Load)
 }
 
 /// Applies the URL parameters that select the view.
@@ -124,6 +167,11 @@ pub struct Root {
     closed: Option<Panel>,
     /// Whether the lesson named in the URL is still loading.
     awaits_lesson: bool,
+    /// The screen to show once the run or the lesson below it is open.
+    awaited_screen: Option<Screen>,
+    /// Whether the current history entry is a screen that was opened directly over the run.
+    covers_run: bool,
+    popup: Option<Popup>,
     /// Empty until the list of lessons is opened.
     lessons: All,
     /// The experiment in the URL, until its base run has opened.
@@ -135,11 +183,12 @@ pub struct Root {
 
 impl Component for Root {
     type Message = RootMsg;
-    type Properties = ();
+    type Properties = RootProps;
 
     fn create(ctx: &Context<Self>) -> Self {
+        let (page, is_new) = take_page(ctx.props().arrival);
         let mut root = Self {
-            page: Model::new(with_parameters(BEGUN.take().unwrap_or_else(|| Page::new("", &mut Browser)))),
+            page: Model::new(page),
             main: Viewport::default(),
             beside: Viewport::default(),
             narration: Rc::default(),
@@ -164,34 +213,55 @@ impl Component for Root {
             left: None,
             closed: None,
             awaits_lesson: false,
+            awaited_screen: None,
+            covers_run: false,
+            popup: None,
             lessons: Rc::default(),
             experiment: None,
             leave_guard: None,
             _listeners: listen(&ctx.link().callback(|msg: RootMsg| msg)),
         };
-        root.begin_lesson(ctx);
-        if Self::is_opened_from_lessons() {
-            // The user has come back from a lesson to the list.
-            ctx.link().send_message(RootMsg::Page(PageMsg::ShowPanel("lessons")));
-        }
-        root.experiment = browser::query(what_if::model::state::PARAMETER);
+        root.arrive(ctx, is_new);
         root.refresh();
         root
     }
 
+    fn changed(&mut self, _: &Context<Self>, _: &RootProps) -> bool {
+        false
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        BEGUN.set(self.page.leave());
+    }
+
     fn update(&mut self, ctx: &Context<Self>, msg: RootMsg) -> bool {
-        let (panel, panel_id, screen) = (self.page.look.panel, self.page.look.panel_id(), self.screen());
+        self.is_tick = matches!(msg, RootMsg::Frame(_));
+        if let RootMsg::Frame(now_ms) = msg {
+            return self.next_frame(ctx, now_ms);
+        }
+        let (panel, panel_id, departure) = (self.page.look.panel, self.page.look.panel_id(), self.departure());
+        let cause = match &msg {
+            RootMsg::HistoryMoved | RootMsg::FragmentChanged | RootMsg::Restore(_) => Cause::History,
+            RootMsg::Header(HeaderMsg::Go(Place::Practice)) => Cause::Leaving,
+            RootMsg::Header(HeaderMsg::Go(_)) | RootMsg::Page(PageMsg::Navigate(_)) => Cause::Navigation,
+            RootMsg::ClosePanel | RootMsg::Key(Key::Shortcut(Shortcut::Escape)) => Cause::Closing,
+            _ => Cause::Other,
+        };
         let view = (self.page.view_parameters(), self.page.protocol.selected(), self.step_parameter());
         let is_new_step =
             matches!(msg, RootMsg::Page(PageMsg::Author(crate::app::walkthrough::model::editor::AuthorMsg::Add)));
         // Whoever goes by keyboard is led on when what has the focus goes away. After a click `Space` plays, wherever that was.
         let chosen = self.page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
-        self.is_tick = matches!(msg, RootMsg::Frame(_));
         let draws = match msg {
             RootMsg::Page(msg) => {
                 match &msg {
                     PageMsg::School(_) => self.awaits_lesson = false,
                     PageMsg::ShowSearchTarget(_) => self.wants_focus = Some(".search-target"),
+                    // On a narrow screen, the chosen change is shown below all the cards.
+                    PageMsg::WhatIf(WhatIfMsg::Choose(choice)) if choice.name != self.page.what_if.choice.name => {
+                        self.wants_focus = Some("#change");
+                    }
+                    PageMsg::WhatIf(WhatIfMsg::FindOut) => self.wants_focus = Some("#change"),
                     PageMsg::LessonsLoaded(all) => self.lessons = all.clone(),
                     _ => {}
                 }
@@ -199,7 +269,7 @@ impl Component for Root {
             }
             RootMsg::Key(key) => self.press(key),
             RootMsg::Press(press) => self.press_on_stage(press),
-            RootMsg::Frame(now_ms) => return self.next_frame(ctx, now_ms),
+            RootMsg::Frame(_) => Draws::Nothing,
             RootMsg::Printing(is_printing) => {
                 self.is_printing = is_printing;
                 Draws::All
@@ -219,19 +289,24 @@ impl Component for Root {
                     Some(Ok(None)) | None => self.dispatch(PageMsg::Exported),
                 }
             }
-            RootMsg::Language(code) => self.set_language(ctx, code),
-            RootMsg::HistoryBack => self.go_back(),
+            RootMsg::Header(msg) => self.press_header(ctx, msg),
+            RootMsg::HistoryMoved => self.follow_history(ctx),
+            RootMsg::Restore(screen) => self.restore(screen),
+            RootMsg::WentBack => self.went_back(),
+            RootMsg::FragmentChanged => self.open_fragment(),
             RootMsg::Panic => panic!("a deliberate panic"),
         };
+        if crate::app::practice::ui::app::is_requested() {
+            // The URL now belongs to the practice page, which is about to replace this one.
+            return false;
+        }
         let step = self.step_parameter();
         if view != (self.page.view_parameters(), self.page.protocol.selected(), step.clone()) {
             let mut parameters = self.page.view_parameters();
             parameters.extend(step.as_deref().map(|step| ("step", step)));
             address::set_view(&parameters);
         }
-        if self.screen() != screen {
-            address::set_overlay(self.screen());
-        }
+        self.record(&departure, cause);
         if self.page.look.panel == Panel::Lessons && panel != Panel::Lessons && self.lessons.is_empty() {
             Self::load_lessons(ctx);
         }
@@ -239,7 +314,7 @@ impl Component for Root {
             && self.page.look.panel != Panel::Narration
             && self.page.look.found_term.is_none()
         {
-            self.wants_focus = Some(".words [tabindex='-1'], .marks [tabindex='-1'], .what-if h1");
+            self.wants_focus = Some(".words [tabindex='-1'], .screen h1");
         }
         if is_new_step {
             self.wants_focus = Some(".step-form textarea");
@@ -264,8 +339,11 @@ impl Component for Root {
             Self::focus_opener(panel);
         }
         let is_open = self.page.session().is_some() && self.page.runs.progress().is_none();
+        if let Some(screen) = self.awaited_screen.take_if(|_| !self.awaits_lesson && !self.page.runs.is_replaying()) {
+            ctx.link().send_message(RootMsg::Restore(screen));
+        }
         if let Some(design) = self.experiment.take_if(|_| is_open) {
-            ctx.link().send_message(RootMsg::Page(PageMsg::WhatIf(what_if::model::state::WhatIfMsg::Link(design))));
+            ctx.link().send_message(RootMsg::Page(PageMsg::WhatIf(WhatIfMsg::Link(design))));
         }
         self.animate(ctx, browser::now_ms());
         // To read sizes now makes the browser lay the page out once more. While only time goes on, the next frame reads them for
@@ -291,37 +369,42 @@ impl Root {
         });
     }
 
-    fn set_language(&mut self, ctx: &Context<Self>, code: &str) -> Draws {
-        speak(code);
-        browser::set_language(code);
-        address::set_language(code);
-        self.lessons = Rc::default();
-        if self.page.school.course().is_some() || self.page.school.has_left() {
-            Self::load_lessons(ctx);
-        }
-        self.wants_focus = Some(".languages a");
-        self.dispatch(PageMsg::LanguageChanged)
+    /// The screen that covers the run, if there is one.
+    fn covering_screen(&self) -> Option<Html> {
+        let (page, on, send) = (&*self.page, &self.on_action, &self.on_page);
+        let (class, content) = match page.screen()? {
+            Screen::LogReport | Screen::LogReplay => return page.traced.as_deref().map(|traced| self.traced(traced)),
+            Screen::StateEditor => return None,
+            Screen::Help => ("reading marks", marks(page.look.found_term)),
+            Screen::ImportLogs => ("reading log-start", start::screen(send)),
+            Screen::WhatIf => {
+                let context = PanelContext { page, session: page.session()?, narration: &self.narration, on, send };
+                ("what-if", what_if::ui::screen::screen(&context))
+            }
+            Screen::Lessons => {
+                let finished: Rc<[String]> = finished(&Browser).into();
+                let unfinished = page.school.open_course().filter(|course| !course.is_over());
+                let open = unfinished.map(|course| (course.title().to_owned(), course.place()));
+                let list = html! {
+                    <Lessons all={self.lessons.clone()} {finished} earlier={Rc::from(page.runs.saved(&Browser))} {open} on={on.clone()} />
+                };
+                ("reading marks lessons", list)
+            }
+        };
+        Some(html! {
+            <main key={language().code()} class={classes!("screen", class)}>
+                { self.header() }
+                <div class="screen-body" key={class}>{ content }{ for page.notice.as_ref().map(|it| notice(it, on)) }</div>
+            </main>
+        })
     }
 
     fn content(&self, ctx: &Context<Self>) -> Html {
-        let on = self.on_action.clone();
         if self.awaits_lesson {
-            return html! { <main class="page"><header><p class="name">{ PRODUCT }</p>{ self.nav(ctx) }</header></main> };
+            return html! { <main key={language().code()} class="page">{ self.header() }</main> };
         }
-        if let Some(traced) = &self.page.traced {
-            return self.traced(traced);
-        }
-        if self.page.look.panel == Panel::Marks {
-            return marks(self.page.look.found_term, &on);
-        }
-        if let Some(session) = self.page.session().filter(|_| self.page.look.panel == Panel::Hunt) {
-            let (page, narration, send) = (&self.page, &self.narration, &self.on_page);
-            return what_if::ui::screen::screen(&PanelContext { page, session, narration, on: &on, send });
-        }
-        if self.page.look.panel == Panel::Lessons {
-            let finished: Rc<[String]> = finished(&Browser).into();
-            let on_earlier = ctx.link().callback(|msg| RootMsg::Page(PageMsg::Runs(msg)));
-            return html! { <Lessons all={self.lessons.clone()} {finished} earlier={Rc::from(self.page.runs.saved(&Browser))} {on_earlier} is_learning={self.page.school.course().is_some()} on={on} /> };
+        if let Some(screen) = self.covering_screen() {
+            return screen;
         }
         let is_asked =
             self.page.question().is_some() || self.page.school.course().is_some() && !self.page.school.has_task();
@@ -330,7 +413,7 @@ impl Root {
             self.page.look.chosen.is_some().then_some("acting"),
             self.layout_classes(),
             has_drawer(&self.page).then_some("reading"),
-            self.page.look.panel.is_new().then_some("setting-up"),
+            (self.page.look.panel == Panel::Situation).then_some("setting-up"),
             self.page.school.has_task().then_some("doing"),
             is_asked.then_some("learning"),
             self.page.beside.is_some().then_some("two"),
@@ -346,7 +429,7 @@ impl Root {
         html! {
             // Components cache their text, so a new language remounts them.
             <main key={language().code()} {class} data-rows={self.rows().to_string()} onclick={on_aside}>
-                { header(self.nav(ctx)) }
+                { self.header() }
                 { sidebar(&self.page, &self.narration, &self.on_action, &self.on_page) }
                 { toolbar(&self.page, &self.on_page) }
                 { self.stage(ctx) }
@@ -397,15 +480,7 @@ impl Root {
 
     /// Recomputes the data that the components show.
     fn refresh(&mut self) {
-        let theme = ["", "dark", "light"][self.page.choices.is_dark as usize];
-        let view = if browser::is_embedded() {
-            "embedded"
-        } else if self.page.choices.is_projector {
-            "projector"
-        } else {
-            ""
-        };
-        browser::set_root(theme, view);
+        settings::ui::apply(self.page.choices);
         self.leave_guard = self.page.has_unsaved_draft().then(ask_before_leaving);
         self.has_stale_panels = true;
         self.refresh_panels();

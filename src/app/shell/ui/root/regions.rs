@@ -1,4 +1,4 @@
-//! Renders the regions of the page: sidebar, navigation, cluster view and playback controls.
+//! Renders the regions of the page: cluster view and playback controls.
 
 use super::Root;
 use crate::app::branches::ui::comparison;
@@ -7,10 +7,9 @@ use crate::app::cluster::ui::context_menu::ContextMenu;
 use crate::app::cluster::ui::drawing::Stage;
 use crate::app::cluster::view::arrows::CROWDED;
 use crate::app::cluster::view::placement::Point;
+use crate::app::common::ui::browser;
 use crate::app::common::ui::local_link::local_note;
-use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::{self, language};
-use crate::app::embed::ui::OpenInFull;
 use crate::app::lessons::ui::handout::lesson_sheet;
 use crate::app::node_table::ui::legend::legend;
 use crate::app::node_table::ui::table::Table;
@@ -26,7 +25,6 @@ use crate::app::shell::model::view_state::{Asks, LookMsg, Panel};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::ui::TimeLine;
 use crate::app::timeline::view::other_branches;
-use crate::label;
 use crate::scenario::plain;
 use crate::session::Session;
 use std::rc::Rc;
@@ -38,31 +36,6 @@ const PRINT_REM: f64 = 42.0;
 const FEW_ROWS: usize = 3;
 
 impl Root {
-    pub(super) fn nav(&self, ctx: &Context<Self>) -> Html {
-        let button = |panel: Panel, says: String| {
-            let show = ctx.link().callback(move |_: MouseEvent| RootMsg::Page(PageMsg::Look(LookMsg::Show(panel))));
-            let is_on = self.page.look.panel == panel;
-            html! { <button type="button" class={is_on.then_some("on")} aria-expanded={is_on.to_string()} onclick={show}>{ says }</button> }
-        };
-        let fragment = || match self.page.walkthrough() {
-            Some(_) if !browser::fragment().is_empty() => Some(browser::fragment()),
-            Some(walkthrough) => walkthrough.link().ok(),
-            None => self.page.session().map(|session| session.run().to_link()),
-        };
-        let lesson = self.page.school.lesson().map(|course| (course.name(), course.start()));
-        html! {
-            <nav class="top">
-                if browser::is_embedded() {
-                    <OpenInFull href={address::of_full_page(lesson, &fragment().unwrap_or_default())} />
-                } else if self.page.session().is_some() {
-                    { button(Panel::Lessons, label!("lessons-title")) }
-                    { button(Panel::Share, label!("page-share")) }
-                    { button(Panel::Menu, label!("page-menu")) }
-                }
-            </nav>
-        }
-    }
-
     pub(super) fn stage(&self, ctx: &Context<Self>) -> Html {
         let (Some(scene), Some(floor)) = (&self.page.scene, &self.main.floor) else {
             return html! { <svg class="stage" ref={self.main.motion.stage()} /> };

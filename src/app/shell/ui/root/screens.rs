@@ -1,48 +1,238 @@
-//! Gives each screen that covers the run a history entry, so that the browser's Back button closes it.
+//! Keeps the screen and the browser's history in step, and handles the header.
 
-use super::Root;
-use crate::app::Draws;
-use crate::app::common::ui::address;
+use super::{Arrival, Root};
+use crate::app::common::ui::{address, browser};
 use crate::app::documents::model::state::Kind;
-use crate::app::import_logs::model::state::TraceMsg;
+use crate::app::embed::ui::OpenInFull;
+use crate::app::navigation::model::{NavigationMsg, Place, Screen};
+use crate::app::navigation::ui::header::{Header, HeaderMsg, Shared, focus_target};
+use crate::app::navigation::ui::history;
+use crate::app::practice::ui::app::is_requested;
+use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::settings::ui::set_language;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::view_state::Panel;
+use crate::app::shell::model::view_state::{LookMsg, Panel};
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::{Draws, what_if};
+use std::rc::Rc;
+use yew::prelude::*;
 
-const LESSONS: &str = "lessons";
+/// Why the screen may have changed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// The history entry has already changed.
+    History,
+    /// The user selected a place.
+    Navigation,
+    /// The user closed the screen.
+    Closing,
+    /// The practice page is about to add its own entry.
+    Leaving,
+    Other,
+}
+
+/// What the page showed before a message.
+pub(super) struct Departure {
+    screen: Option<Screen>,
+    place: Place,
+    href: String,
+}
 
 impl Root {
-    /// Whether the current history entry is the list of lessons, which stays when a lesson is opened from it.
-    pub(super) fn is_opened_from_lessons() -> bool {
-        address::overlay().is_some_and(|name| name == LESSONS)
-    }
-
-    /// The name of the screen that covers the run, if there is one.
-    pub(super) fn screen(&self) -> Option<&'static str> {
-        match self.page.look.panel {
-            _ if self.page.traced.is_some() => Some("logs"),
-            Panel::Lessons => Some(LESSONS),
-            Panel::Marks => Some("help"),
-            Panel::Hunt => Some("what_if"),
-            Panel::Situation => Some("state_editor"),
-            _ => None,
+    /// Shows what the user came for. A new model already has the run of the URL.
+    pub(super) fn arrive(&mut self, ctx: &Context<Self>, is_new: bool) {
+        match ctx.props().arrival {
+            Arrival::Header(place) => {
+                self.navigate(NavigationMsg::Go(place));
+                history::set_screen(self.page.screen());
+            }
+            _ if is_new => {
+                self.begin_lesson(ctx);
+                self.experiment = browser::query(what_if::model::state::PARAMETER);
+                let linked = address::take_parameter(Screen::PARAMETER).and_then(|name| Screen::named(&name));
+                // The state editor returns by itself, with its draft.
+                self.awaited_screen = linked.or_else(history::screen).filter(|it| *it != Screen::StateEditor);
+                // After a reload, the entry below is still the run's.
+                self.covers_run = linked.is_none() && history::screen() == Some(Screen::StateEditor);
+            }
+            Arrival::Link if browser::fragment().is_empty() => {
+                self.begin_lesson(ctx);
+                self.navigate(NavigationMsg::Show(None));
+            }
+            Arrival::Link => drop(self.open_fragment()),
+            Arrival::Load | Arrival::History => drop(self.follow_history(ctx)),
+        }
+        if ctx.props().arrival != Arrival::Load {
+            self.wants_focus = Some(".screen h1");
+            if self.page.screen() == Some(Screen::Lessons) || self.page.school.open_course().is_some() {
+                Self::load_lessons(ctx);
+            }
         }
     }
 
-    /// Handles the browser's Back button.
-    pub(super) fn go_back(&mut self) -> Draws {
-        match &self.page.traced {
-            Some(traced) if traced.shows_report => self.dispatch(PageMsg::Trace(TraceMsg::Close)),
-            Some(_) => {
-                // The replay has used up the entry, and the report needs one too.
-                address::set_overlay(self.screen());
-                self.dispatch(PageMsg::Trace(TraceMsg::Report))
+    /// Returns to a screen after a reload, and keeps the notice that the page started with.
+    pub(super) fn restore(&mut self, screen: Screen) -> Draws {
+        let notice = self.page.notice.clone();
+        self.navigate(NavigationMsg::Show(Some(screen)));
+        notice.map_or(Draws::All, |notice| self.dispatch(PageMsg::Tell(notice)))
+    }
+
+    pub(super) fn departure(&self) -> Departure {
+        // The lesson of a first visit is not in the URL.
+        let lesson = self.page.school.lesson().map(|course| (course.name(), course.start()));
+        let href = lesson.map_or_else(address::current, address::with_lesson);
+        Departure { screen: self.page.screen(), place: self.page.place(), href }
+    }
+
+    /// Adds a history entry for a new screen or place, or removes the entry of a screen that was closed.
+    pub(super) fn record(&mut self, from: &Departure, cause: Cause) {
+        let screen = self.page.screen();
+        if screen == from.screen && (cause != Cause::Navigation || self.page.place() == from.place) {
+            return;
+        }
+        gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+        if cause == Cause::Leaving || history::is_framed() || address::is_going_back() {
+            return;
+        }
+        // These screens lead to a run, and have then served their purpose.
+        let is_done =
+            cause == Cause::Other && matches!(from.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
+        let covers_run = std::mem::take(&mut self.covers_run);
+        if cause == Cause::History {
+            history::set_screen(screen);
+        } else if screen.is_none() && covers_run && (is_done || cause == Cause::Closing) {
+            address::go_back_keeping_url();
+        } else {
+            let href = address::current();
+            address::replace(&from.href);
+            history::push(&href, screen);
+            self.covers_run = from.screen.is_none() && screen.is_some();
+        }
+    }
+
+    /// Gives a screen that opened while the page was going back its entry.
+    pub(super) fn went_back(&mut self) -> Draws {
+        if let Some(screen) = self.page.screen() {
+            history::push(&address::current(), Some(screen));
+            self.covers_run = true;
+        }
+        Draws::Nothing
+    }
+
+    pub(super) fn navigate(&mut self, msg: NavigationMsg) -> Draws {
+        self.dispatch(PageMsg::Navigate(msg))
+    }
+
+    /// Shows what the current history entry names. A new fragment is opened separately.
+    pub(super) fn follow_history(&mut self, ctx: &Context<Self>) -> Draws {
+        if is_requested() {
+            return Draws::Nothing;
+        }
+        (self.popup, self.covers_run) = (None, false);
+        let (screen, lesson) = (history::screen(), browser::query("lesson"));
+        if self.page.open_editor() == Some(Kind::Table) && screen != Some(Screen::StateEditor) {
+            // The entry below the editor's still has the link with which the table arrived.
+            self.dispatch(PageMsg::LeaveEditor(Kind::Table));
+        }
+        let open = self.page.school.open_course().map(|course| course.name().to_owned());
+        if screen.is_some() {
+            address::set_lesson(self.page.school.lesson().map(|course| (course.name(), course.start())));
+            self.navigate(NavigationMsg::Show(screen))
+        } else if !browser::fragment().is_empty() || lesson.is_none() && self.page.school.lesson().is_none() {
+            self.navigate(NavigationMsg::Show(None))
+        } else if lesson.is_none() {
+            self.navigate(NavigationMsg::Go(Place::Sandbox))
+        } else if lesson == open {
+            self.navigate(NavigationMsg::ResumeLesson)
+        } else {
+            self.begin_lesson(ctx);
+            self.navigate(NavigationMsg::Show(None))
+        }
+    }
+
+    /// Opens the run in the fragment, below the screen of the history entry.
+    pub(super) fn open_fragment(&mut self) -> Draws {
+        let (fragment, screen) = (browser::fragment(), history::screen());
+        if is_requested() || fragment.is_empty() && browser::query("lesson").is_some() {
+            return Draws::Nothing;
+        }
+        let draws = self.dispatch(PageMsg::Runs(RunsMsg::Address(fragment)));
+        if screen.is_some() { self.navigate(NavigationMsg::Show(screen)) } else { draws }
+    }
+
+    pub(super) fn press_header(&mut self, ctx: &Context<Self>, msg: HeaderMsg) -> Draws {
+        match msg {
+            HeaderMsg::Go(Place::Practice) => {
+                address::replace(&self.departure().href);
+                self.navigate(NavigationMsg::Go(Place::Practice));
+                ctx.props().on_go.emit(Place::Practice);
+                return Draws::Nothing;
             }
-            None if self.page.open_editor() == Some(Kind::Table) => {
-                // The entry below the editor's still has the link with which the table arrived.
-                self.dispatch(PageMsg::LeaveEditor(Kind::Table))
+            HeaderMsg::Go(place) => {
+                (self.popup, self.awaits_lesson, self.awaited_screen) = (None, false, None);
+                if let Some(Kind::Table) = self.page.open_editor() {
+                    self.dispatch(PageMsg::LeaveEditor(Kind::Table));
+                }
+                self.navigate(NavigationMsg::Go(place));
             }
-            None if self.screen().is_some() => self.close_panel(),
-            None => Draws::Nothing,
+            HeaderMsg::Open(popup) => {
+                self.wants_focus = focus_target(self.popup, popup);
+                self.popup = popup;
+            }
+            HeaderMsg::ShareRun => {
+                self.popup = None;
+                self.dispatch(PageMsg::Look(LookMsg::Show(Panel::Share)));
+            }
+            HeaderMsg::Prefer(preference) => {
+                self.dispatch(PageMsg::Prefer(preference));
+                self.popup.take_if(|_| self.page.choices.is_projector);
+            }
+            HeaderMsg::Language(code) => {
+                set_language(code);
+                self.lessons = Rc::default();
+                if self.page.school.open_course().is_some() || self.page.screen() == Some(Screen::Lessons) {
+                    Self::load_lessons(ctx);
+                }
+                self.wants_focus = Some(".languages [aria-pressed=true]");
+                self.dispatch(PageMsg::LanguageChanged);
+            }
+        }
+        Draws::All
+    }
+
+    pub(super) fn header(&self) -> Html {
+        if browser::is_embedded() {
+            return self.embed_header();
+        }
+        let link =
+            |screen: Screen| Shared::Link(format!("{}?{}={}", browser::address(), Screen::PARAMETER, screen.name()));
+        let shared = match self.page.screen() {
+            Some(Screen::LogReport | Screen::LogReplay) => link(Screen::ImportLogs),
+            Some(screen) if screen != Screen::StateEditor => link(screen),
+            _ if self.page.session().is_none() => Shared::Link(browser::address()),
+            _ => Shared::Run { is_open: self.page.look.panel == Panel::Share },
+        };
+        let place = if self.awaits_lesson { Place::Lessons } else { self.page.place() };
+        Header { place, popup: self.popup, choices: self.page.choices, shared }
+            .view(&self.on_action.reform(RootMsg::Header))
+    }
+
+    /// An embed has no places. Its header leads back from a screen, and to the full page.
+    fn embed_header(&self) -> Html {
+        let fragment = match self.page.walkthrough() {
+            Some(_) if !browser::fragment().is_empty() => Some(browser::fragment()),
+            Some(walkthrough) => walkthrough.link().ok(),
+            None => self.page.session().map(|session| session.run().to_link()),
+        };
+        let lesson = self.page.school.lesson().map(|course| (course.name(), course.start()));
+        let close = self.on_page.reform(|_| PageMsg::Navigate(NavigationMsg::Show(None)));
+        html! {
+            <header class="embed-header">
+                if self.page.screen().is_some() {
+                    <button class="text-button" type="button" onclick={close}>{ crate::label!("page-back-to-the-run") }</button>
+                }
+                <nav><OpenInFull href={address::of_full_page(lesson, &fragment.unwrap_or_default())} /></nav>
+            </header>
         }
     }
 }

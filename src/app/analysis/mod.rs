@@ -1,5 +1,4 @@
-//! *Menu* and the display preferences.
+//! The side panel *Analysis*.
 
-pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub mod ui;

@@ -26,6 +26,14 @@ pub enum ChoicesMsg {
     Projector(bool),
 }
 
+/// A value that was selected in *Settings*.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Preference {
+    Dark(Wish),
+    Still(Wish),
+    Presentation(bool),
+}
+
 /// The display preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
@@ -53,7 +61,7 @@ impl Wish {
         (self as u8).to_string()
     }
 
-    /// What holds, where the system says so or not.
+    /// The effective value, given the system setting.
     #[must_use]
     pub const fn or(self, system: bool) -> bool {
         match self {
@@ -82,7 +90,7 @@ pub(crate) fn preview(outside: &dyn Outside) -> Option<(Choices, Kinds)> {
 }
 
 impl Choices {
-    /// What was kept, or what everybody begins with.
+    /// The stored preferences, or the defaults.
     #[must_use]
     pub fn kept(outside: &dyn Outside) -> Self {
         if let Some((choices, _)) = preview(outside) {
@@ -95,7 +103,7 @@ impl Choices {
         Self { is_dark, is_still, is_close: next() == Wish::Yes, is_projector: false }
     }
 
-    /// Chooses, and keeps it.
+    /// Applies a change and stores the result.
     pub fn update(&mut self, msg: ChoicesMsg, outside: &mut dyn Outside) {
         match msg {
             ChoicesMsg::NextTheme => self.is_dark = self.is_dark.next(),
@@ -103,6 +111,19 @@ impl Choices {
             ChoicesMsg::Close(is_close) => self.is_close = is_close,
             ChoicesMsg::Projector(is_projector) => self.is_projector = is_projector,
         }
+        self.store(outside);
+    }
+
+    pub(crate) fn prefer(&mut self, preference: Preference, outside: &mut dyn Outside) {
+        match preference {
+            Preference::Dark(wish) => self.is_dark = wish,
+            Preference::Still(wish) => self.is_still = wish,
+            Preference::Presentation(is_on) => self.is_projector = is_on,
+        }
+        self.store(outside);
+    }
+
+    fn store(self, outside: &mut dyn Outside) {
         let is_close = if self.is_close { Wish::Yes } else { Wish::No };
         outside.write(Slot::Choices, &[self.is_dark, self.is_still, is_close].map(Wish::word).join(" "));
     }

@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod header;
+pub mod history;

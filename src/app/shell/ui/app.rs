@@ -1,0 +1,94 @@
+//! The outermost component. It shows the practice page or the simulator, whichever the URL names, and keeps the other's
+//! state in memory.
+
+use super::root::{Arrival, Root};
+use crate::app::common::model::environment::Outside;
+use crate::app::common::ui::address;
+use crate::app::common::ui::browser::{self, Browser};
+use crate::app::navigation::model::Place;
+use crate::app::navigation::ui::history;
+use crate::app::practice::model::Request;
+use crate::app::practice::ui::app::{Practice, TAB_QUERY, is_requested};
+use crate::practice::Kind;
+use gloo_events::{EventListener, EventListenerOptions};
+use gloo_utils::{document, window};
+use yew::prelude::*;
+
+pub enum AppMsg {
+    /// The header leads from one of the two pages to the other.
+    Go(Place),
+    Follow(String),
+    HistoryMoved,
+}
+
+pub struct App {
+    is_practice: bool,
+    arrival: Arrival,
+    /// Counts the links that were followed. Each mounts its page again.
+    visit: u32,
+    /// The simulator's URL while the practice page is shown.
+    run_address: Option<String>,
+    _listeners: [EventListener; 2],
+}
+
+impl App {
+    fn open(&mut self, href: &str, arrival: Arrival) {
+        if !self.is_practice {
+            self.run_address = Some(address::current());
+        }
+        history::push(href, None);
+        self.mount(arrival);
+    }
+
+    fn mount(&mut self, arrival: Arrival) {
+        (self.is_practice, self.arrival) = (is_requested(), arrival);
+        self.visit += 1;
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    }
+}
+
+impl Component for App {
+    type Message = AppMsg;
+    type Properties = ();
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let (follow, moved) = (ctx.link().callback(AppMsg::Follow), ctx.link().callback(|()| AppMsg::HistoryMoved));
+        let options = EventListenerOptions::enable_prevent_default();
+        let listeners = [
+            EventListener::new_with_options(&document(), "click", options, move |event| {
+                history::link_target(event).into_iter().for_each(|href| follow.emit(href));
+            }),
+            EventListener::new(&window(), "popstate", move |_| moved.emit(())),
+        ];
+        Self { is_practice: is_requested(), arrival: Arrival::Load, visit: 0, run_address: None, _listeners: listeners }
+    }
+
+    fn update(&mut self, _: &Context<Self>, msg: AppMsg) -> bool {
+        match msg {
+            AppMsg::Go(Place::Practice) => {
+                let first = || address::of_practice(Some(Request::of(Kind::ALL[0])));
+                let href = Browser.tab_item(TAB_QUERY).map_or_else(first, |query| address::of_practice_query(&query));
+                self.open(&href, Arrival::Link);
+            }
+            AppMsg::Go(place) => {
+                let language = browser::query("lang");
+                let href = self.run_address.take().unwrap_or_else(|| address::of_practice(None));
+                self.open(&href, Arrival::Header(place));
+                language.inspect(|code| address::set_language(code));
+            }
+            AppMsg::Follow(href) => self.open(&href, Arrival::Link),
+            AppMsg::HistoryMoved if is_requested() == self.is_practice => return false,
+            AppMsg::HistoryMoved => self.mount(Arrival::History),
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (key, on_go) = (self.visit, ctx.link().callback(AppMsg::Go));
+        if self.is_practice {
+            html! { <Practice {key} takes_focus={key > 0} {on_go} /> }
+        } else {
+            html! { <Root {key} arrival={self.arrival} {on_go} /> }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! The changes that can be chosen, grouped by the topic of the rule that they change.
+
+use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
+
+/// The topics of the changes that the rulebooks attach to no single rule.
+const TOPICS: [(&str, &[&str]); 2] = [
+    ("quorums", &[QUORUM, "both_majorities", "removed_does_not_count", "only_voters"]),
+    ("reads", &["lease_and_restart", "lease_and_terms", "lease_and_transfer"]),
+];
+
+fn topic(name: &str, family: Family) -> &'static str {
+    if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
+        return topic;
+    }
+    let standard = Variant::named(name).map(Variant::standard_rule);
+    let rulebook = if standard.is_some() { Family::PAPER } else { family }.rulebook();
+    let found = rulebook
+        .iter()
+        .find(|(_, rules)| rules.iter().any(|&rule| Some(rule) == standard || rule.switch == Some(name)));
+    found.map_or("other", |(topic, _)| topic)
+}
+
+/// Each topic with the names of its changes. `family` is the protocol whose rules can be disabled.
+pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)> {
+    let variants = Variant::ALL.iter().map(|variant| variant.name());
+    let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
+    for name in [QUORUM].into_iter().chain(variants).chain(ProtocolSettings::rules(family)) {
+        let topic = topic(name, family);
+        match groups.iter_mut().find(|(other, _)| *other == topic) {
+            Some((_, names)) => names.push(name),
+            None => groups.push((topic, vec![name])),
+        }
+    }
+    groups
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_change_is_listed_once_under_the_topic_of_its_rule() {
+        for family in Family::ALL {
+            let groups = changes_by_topic(family);
+            let count: usize = groups.iter().map(|(_, names)| names.len()).sum();
+            assert_eq!(count, 1 + Variant::ALL.len() + ProtocolSettings::rules(family).len());
+            let (_, election) = groups.iter().find(|(topic, _)| *topic == "election").unwrap();
+            assert!(election.contains(&"longest_log_wins") && election.contains(&"one_vote"), "{election:?}");
+        }
+    }
+}

@@ -1,0 +1,156 @@
+// The header: the same on every screen, loses nothing, and works with Back and reload.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { act, button, chooseChange, elect, go, load, moment, ready, setting, until } from "./browser.mjs";
+import { LINKS, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+
+/** Each entry of the header, with an element that only its screen has. */
+const PLACES = { "Lessons": ".lessons", "Practice": ".exercise", "What if?": ".changes", "Check logs": ".log-start", "Help": ".glossary", "Sandbox": ".page .toolbar" };
+const current = (page) => page.locator(".places [aria-current]").textContent();
+
+async function expectPlace(page, name) {
+  await page.locator(PLACES[name]).waitFor();
+  assert.equal(await current(page), name);
+}
+
+async function violations(page) {
+  await page.evaluate(load("axe-core").source);
+  const result = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"], rules: { "label-content-name-mismatch": { enabled: false } } }));
+  return result.violations.map((it) => `${it.id}: ${it.nodes[0].html}`);
+}
+
+test("every screen has the same header in the same position [quick]", async (t) => {
+  const page = await visit(t, "?lesson=two-leaders", { real: true });
+  const header = () => page.locator(".header button:visible").evaluateAll((all) => all.map((it) => {
+    const { x, y, height } = it.getBoundingClientRect();
+    return [it.textContent, Math.round(x), Math.round(y), Math.round(height)];
+  }));
+  await page.locator(".lesson").waitFor();
+  await page.evaluate(() => document.fonts.ready);
+  const first = await header();
+  assert.deepEqual(first.map(([name]) => name), ["Lessons", "Sandbox", "Practice", "What if?", "Check logs", "Help", "Settings", "Share"]);
+  for (const name of Object.keys(PLACES)) {
+    await go(page, name);
+    await expectPlace(page, name);
+    assert.deepEqual(await header(), first, name);
+  }
+  await go(page, "Check logs");
+  for (const [name, selector] of [["Show an example", ".log-report"], ["Replay from the start", ".log-replay"]]) {
+    await button(page, name).click();
+    await page.locator(selector).waitFor();
+    assert.deepEqual(await header(), first, selector);
+  }
+});
+
+for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 760 }]) {
+  test(`axe finds nothing on the screens and in the header's panels at ${viewport.width} px`, async (t) => {
+    const page = await visit(t, "", { real: true, reducedMotion: "reduce", viewport, colorScheme: viewport.width < 800 ? "dark" : "light" });
+    for (const name of ["Practice", "What if?", "Check logs"]) {
+      await go(page, name);
+      await expectPlace(page, name);
+      assert.deepEqual(await violations(page), [], name);
+    }
+    await go(page, "Settings");
+    assert.deepEqual(await violations(page), []);
+    await button(page, "Share").click();
+    assert.deepEqual(await violations(page), []);
+  });
+}
+
+test("switching keeps the run, the lesson, the log, the verdict and the practice draft", async (t) => {
+  const page = await visit(t, "", { reducedMotion: "reduce" });
+  await elect(page);
+  await act(page, 2, /^Crash/);
+  const run = await moment(page);
+  await go(page, "What if?");
+  await chooseChange(page, "Voters compare logs only by length");
+  await button(page, "Find out").click();
+  await page.locator(".counterexample").waitFor({ timeout: 60_000 });
+  await go(page, "Check logs");
+  await button(page, "Show an example").click();
+  await page.locator(".log-report").waitFor();
+  await go(page, "Practice");
+  await page.getByRole("textbox").fill("77");
+  await go(page, "Lessons");
+  await page.getByRole("link", { name: /Can there be two leaders/ }).click();
+  await button(page, "two").click();
+  await until(page, "the answer", () => page.locator(".feedback.correct").isVisible());
+
+  await go(page, "Sandbox");
+  assert.equal(await moment(page), run);
+  await button(page, "Undo the crash").waitFor();
+  await go(page, "What if?");
+  assert.equal(await page.locator(".verdict").textContent(), "Unsafe");
+  await go(page, "Check logs");
+  await page.getByRole("heading", { name: "1 violation" }).waitFor();
+  await go(page, "Practice");
+  assert.equal(await page.getByRole("textbox").inputValue(), "77");
+  await go(page, "Lessons");
+  await page.locator(".feedback.correct").waitFor();
+});
+
+test("an attempt at a task and the sandbox's run stay apart, also after a reload", async (t) => {
+  const page = await visit(t, "", { reducedMotion: "reduce" });
+  await act(page, 4, /^Crash/);
+  const run = await moment(page);
+  await page.goto(`${page.url()}?lesson=who-leads&chapter=5`);
+  await act(page, 3, /^Crash/);
+  const crashed = (id) => page.getByRole("button", { name: new RegExp(`^Node ${id}, crashed`) });
+  await go(page, "Sandbox");
+  assert.equal(await moment(page), run);
+  await go(page, "Lessons");
+  await crashed(3).waitFor();
+  await page.reload();
+  await crashed(3).waitFor();
+  await go(page, "Sandbox");
+  assert.equal(await moment(page), run);
+});
+
+test("a shared run returns to the sandbox after a lesson, and survives a reload", async (t) => {
+  const page = await visit(t, LINKS.write, { real: true });
+  const run = await moment(page);
+  await go(page, "Lessons");
+  await page.getByRole("link", { name: /Can there be two leaders/ }).click();
+  await page.locator(".lesson").waitFor();
+  await go(page, "Sandbox");
+  assert.equal(await moment(page), run);
+  await page.reload();
+  await ready(page);
+  assert.equal(await moment(page), run);
+});
+
+test("Back, Forward and a reload return to the same place", async (t) => {
+  const page = await visit(t, "", { real: true, lessons: true });
+  const path = ["Sandbox", "What if?", "Practice", "Check logs", "Help"];
+  for (const name of path) {
+    await go(page, name);
+    await expectPlace(page, name);
+  }
+  for (const name of path.toReversed()) {
+    await expectPlace(page, name);
+    await page.goBack();
+  }
+  await page.getByText("Which node will time out first?").waitFor();
+  for (const name of path) {
+    await page.goForward();
+    await expectPlace(page, name);
+    await page.reload();
+    await expectPlace(page, name);
+  }
+});
+
+test("Share on a screen links to that screen, and settings apply in every place", async (t) => {
+  const page = await visit(t, "?practice=vote&seed=1", { real: true });
+  await setting(page, "Theme", "Dark");
+  await go(page, "What if?");
+  await expectPlace(page, "What if?");
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  await button(page, "Share").click();
+  const link = await page.getByLabel("Link to this page").inputValue();
+  await page.keyboard.press("Escape");
+  await page.locator(".share:focus").waitFor();
+  await expectPlace(await visit(t, link, { real: true, lessons: true }), "What if?");
+});

@@ -38,7 +38,7 @@ test("W05 W17 W18 images from a phone are complete, named and independent of inj
 test("an image contains the node table, in the page's font [quick]", async (t) => {
   const page = await visit(t, LINKS.repair, { real: true });
   // The table is drawn again once its width is measured, so the entry is found and read in one call.
-  await page.locator(".node-table .entry").first().waitFor();
+  await page.locator(".node-table [data-term]").first().waitFor();
   const font = await page.evaluate(() => getComputedStyle(document.querySelector(".node-table .entry")).fontFamily);
   await openShare(page);
   const viewer = await page.context().newPage();

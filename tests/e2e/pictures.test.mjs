@@ -123,14 +123,14 @@ for (const [name, [options, go]] of Object.entries(moments)) {
   });
 }
 
-test("the link preview shows an election with eight labelled messages", async () => {
+test("the link preview shows an election with eight messages", async () => {
   const it = await open(browser, `${server.address}?view=protocol`, { colorScheme: "light", reducedMotion: "no-preference" });
   for (const name of [/^Fire: Node 1/, /^Fire: Node 3/, /^Deliver: .*node 1 to node 4/, /^Deliver: .*node 3 to node 2/]) {
     await it.page.getByRole("button", { name }).click();
   }
   await it.page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
   const picture = await shoot(it.page);
-  assert.equal(await it.page.locator(".message-label").count(), 8);
+  assert.equal(await it.page.locator(".message").count(), 8);
   if (process.env.RAFTWERK_WRITE) await writeFile(new URL("../../docs/picture.png", import.meta.url), picture);
   await it.done();
 });

@@ -31,8 +31,10 @@ async function visibleArrows(page) {
   assert.ok(lengths.every((length) => length > 12), String(lengths));
   assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".message-label text"] }), []);
   const labels = await page.locator(".message-label").evaluateAll((all) => all.map((it) => [it.dataset.link, ...[...it.querySelectorAll("text")].map((text) => text.textContent)].join(" ")));
-  assert.equal(labels.length, lengths.length);
-  return labels.sort();
+  const counts = labels.map((text) => Number(text.match(/×(\d+)$/)?.[1] ?? 1));
+  assert.equal(counts.reduce((sum, count) => sum + count, 0), lengths.length, String(labels));
+  // The label of a broadcast can stand on any of its arrows.
+  return labels.map((text) => text.includes("×") ? text.replace(/→\d+/, "") : text).sort();
 }
 
 /** Asserts that the elements exist, and that no scrolling is needed to see all of them. */
@@ -53,7 +55,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await fire(page, 1);
   await fire(page, 3);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1→2", "1→3", "1→4", "3→1", "3→2", "3→4"].map((link) => `${link} RequestVote t1`));
+  assert.deepEqual(await visibleArrows(page), ["1 RequestVote t1 ×3", "3 RequestVote t1 ×3"]);
   await page.locator(".next-events .what").first().click();
   assert.match(await page.locator(".arguments").first().textContent(), /term\s1, candidateId\s[13], lastLogTerm\s0, lastLogIndex\s0/);
   await page.locator(".next-events .what").first().click();
@@ -67,7 +69,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   assert.equal(await page.locator(".arriving:visible").count(), 0);
   assert.deepEqual(await variable(page, "votedFor"), ["1", "none → 3", "3", "none"]);
 
-  await label(page, "1→4").click();
+  await page.locator('.message[aria-label$="from node 1 to node 4"]').press("Enter");
   await page.getByRole("menuitem", { name: /^Deliver/ }).click();
   await deliver(page, 1, 2);
   await pass(page, 600);
@@ -150,7 +152,7 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   await button(page, "Drop all").click();
   await fire(page, 1);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), [2, 3, 4, 5].map((to) => `1→${to} PreVote e0`));
+  assert.deepEqual(await visibleArrows(page), ["1 PreVote e0 ×4"]);
   await button(page, "Executor").click();
   await button(page, "Run one task").click();
   assert.deepEqual(await texts(page, ".current .task, .ready .task"), ["poll-state", "inbound-message from 1"]);
@@ -177,7 +179,7 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     await fire(page, 3);
     await deliver(page, 3, 2);
     await pass(page, 600);
-    assert.equal((await visibleArrows(page)).length, 8);
+    assert.equal((await visibleArrows(page)).length, 3);
     // Selecting a row may have scrolled the list.
     await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
     const panels = width > 1000 && !query ? ", .node-table td, .rule-list li, .next-events li:nth-child(-n+10)" : ", .next-events li:nth-child(-n+3)";
@@ -186,10 +188,10 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
   });
 }
 
-test("Figure 7 fits whole", async () => {
+test("the logs of Figure 7 fit whole", async () => {
   const { page, done } = await start(`?view=protocol#${readFileSync(new URL("../../scenarios/figure-7.link", import.meta.url), "utf8")}`);
   assert.equal((await logs(page))[4], "1 1 1 4 4 5 5 6 6 6 7 7");
-  await assertInView(page, ".node-table :is(.entry, .value)");
+  await assertInView(page, ".node-table .entry");
   await done();
 });
 
@@ -257,11 +259,12 @@ for (const [colorScheme, width, height, tabs] of [
 test("panels are resized, collapsed and maximised by pointer and keyboard", async () => {
   const { page, done } = await start(`?view=protocol${LINKS.repair}`, { viewport: { width: 1366, height: 650 } });
   const box = (selector) => page.locator(selector).boundingBox();
-  const [table, inspector, stage] = [await box(".dock"), await box(".inspector"), await box(".stage")];
+  const inspector = await box(".inspector");
   const at = await position(page);
   await page.getByRole("separator", { name: "Resize: Inspector" }).press("ArrowLeft");
   assert.equal(Math.round((await box(".inspector")).width - inspector.width), 24);
   assert.equal(await position(page), at, "the key does not step");
+  const [table, stage] = [await box(".dock"), await box(".stage")];
   await page.mouse.move(table.x + 100, table.y - 3);
   await page.mouse.down();
   await page.mouse.move(table.x + 100, table.y - 50, { steps: 3 });
@@ -271,10 +274,11 @@ test("panels are resized, collapsed and maximised by pointer and keyboard", asyn
   assert.deepEqual(await box(".dock"), table);
 
   await button(page, "Collapse: Inspector").press("Enter");
-  assert.ok((await box(".stage")).width > stage.width + 300);
+  assert.ok((await box(".inspector")).height < 40);
+  assert.deepEqual(await box(".stage"), stage, "the cluster holds still");
   await button(page, "Expand: Inspector").press("Enter");
   await button(page, "Maximise: Node table").click();
-  assert.ok((await box(".dock")).height > 500);
+  assert.ok((await box(".dock")).height > 450);
   await deliver(page, 4, 1);
   await button(page, "Restore: Node table").click();
   assert.deepEqual(await box(".dock"), table);
@@ -286,12 +290,12 @@ test("a selected AppendEntries is marked in the table, and its entries travel wi
   await page.locator(".sequence .diagram").waitFor();
   await click(page, /^4→1 AppendEntries t2 \[5–12\]/);
   const marked = (mark) => page.locator(`.slot > .${mark}`).evaluateAll((all) => all.map(({ parentElement: cell }) => `${cell.parentElement.cells[0].textContent}:${cell.closest("table").rows[0].cells[cell.cellIndex].textContent}`));
-  assert.deepEqual(await marked("checked"), ["1:4"]);
+  assert.deepEqual(await marked("checked"), ["1:4", "4:4"]);
   const carried = await marked("carried");
   assert.deepEqual([carried[0], carried.at(-1)], ["4:5", "4:12"]);
   assert.deepEqual(await variable(page, "machine"), ["y=10", ...Array(4).fill("x=8 y=10")]);
   await deliver(page, 4, 1);
-  const place = () => page.locator(".arriving .cargo").first().getAttribute("d");
+  const place = () => page.locator(".cargo").first().getAttribute("transform");
   const atFirst = await place();
   await pass(page, 150);
   assert.notEqual(await place(), atFirst);

@@ -2,18 +2,18 @@
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { act, button, headline, launch, load, open, pass, serve } from "./browser.mjs";
+import { button, headline, launch, load, open, pass, serve } from "./browser.mjs";
 
-const VIEWPORT = { width: 1180, height: 620 };
-const FRAME_MS = 90;
-const FRAMES_PER_STEP = 6;
-const REST_MS = 1_100;
+const VIEWPORT = { width: 1280, height: 620 };
+const FRAME_MS = 60;
+const FRAMES_PER_STEP = 10;
+const REST_MS = 800;
 
 const { GIFEncoder, applyPalette, quantize } = load("gifenc");
 const { PNG } = load("pngjs");
 const server = await serve();
 const browser = await launch();
-const { page, done } = await open(browser, `${server.address}?view=protocol`, { viewport: VIEWPORT, colorScheme: "light", reducedMotion: "no-preference" });
+const { page, done } = await open(browser, server.address, { viewport: VIEWPORT, colorScheme: "light", reducedMotion: "no-preference" });
 
 /** @type {{ pixels: Uint8Array, delay: number }[]} */
 const frames = [];
@@ -30,16 +30,18 @@ async function step(action) {
   }
 }
 
-const select = (name) => page.getByRole("button", { name }).first().click();
-const deliver = (from, to) => select(new RegExp(`^Deliver: .* from node ${from} to node ${to}$`));
+/** Steps until the headline matches. */
+async function stepUntil(pattern) {
+  for (let steps = 0; !pattern.test(await headline(page)); steps += 1) {
+    assert.ok(steps < 20, `the headline does not match ${pattern}`);
+    await step(button(page, "Step").click());
+  }
+}
 
 await capture(REST_MS);
-await step(select(/^Fire: Node 1/));
-for (const [from, to] of [[1, 2], [1, 3], [2, 1], [3, 1]]) await step(deliver(from, to));
-await step(button(page, "Until idle").click());
-await step(act(page, 1, /^Write here/));
-for (const [from, to] of [[1, 2], [1, 4], [2, 1], [4, 1]]) await step(deliver(from, to));
-assert.equal(await headline(page), "x = 1 is committed.");
+await stepUntil(/is the leader/);
+await step(button(page, "Write").click());
+await stepUntil(/^x = 1 is committed/);
 frames.at(-1).delay = 3 * REST_MS;
 await done();
 await Promise.all([browser.close(), server.close()]);

@@ -265,11 +265,14 @@ pub(crate) fn regenerate_lessons() -> Result<()> {
     run(cargo_test().args(["--test", "app", "lessons::"]))
 }
 
-/// Rewrites the first picture, the reference screenshots and the README's animation.
+/// Rewrites the first picture, the reference screenshots, the manual's pictures and the README's animation.
 pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
     let site = if quick { quick_site()? } else { release_site(None)? };
     step("taking the pictures", || {
         run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
+    })?;
+    step("drawing the manual's pictures", || {
+        run(node()?.arg("tests/e2e/record-guide.mjs").env("RAFTWERK_SITE", &site))
     })?;
     step("recording the animation", || run(node()?.arg("tests/e2e/record-animation.mjs").env("RAFTWERK_SITE", &site)))
 }

@@ -111,7 +111,7 @@ fn arrows_equal_the_messages_in_flight() {
 }
 
 #[test]
-fn any_two_candidates_of_five_have_eight_readable_labels() {
+fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
     for (one, other) in (1..=5).flat_map(|one| (1..one).map(move |other| (one, other))) {
         let mut session = cluster(Family::PAPER, 5);
         time_out(&mut session, one);
@@ -122,8 +122,9 @@ fn any_two_candidates_of_five_have_eight_readable_labels() {
                     (floor(&session, width, height), format!("{phase} of {one} and {other} at {width}"));
                 let layout = Arrows::new(&scene(&session), &floor, 0, &Arrows::default());
                 let labels = layout.arrows.iter().filter_map(|it| it.label.as_ref());
-                let is_named = |it: &&Label| it.title.contains("Vote") || ["✓", "✗"].contains(&it.detail.as_str());
-                assert_eq!(labels.filter(is_named).count(), 8, "{context}");
+                let is_named =
+                    |it: &&Label| it.title.starts_with("RequestVote") || ["✓", "✗"].contains(&it.detail.as_str());
+                assert_eq!(labels.filter(is_named).count(), if phase == "requests" { 2 } else { 8 }, "{context}");
                 assert_apart(&layout, &floor, &context);
             }
             bulk(&mut session, Bulk::Deliver(Scope::All));

@@ -17,6 +17,9 @@ const LOG_MIN_REM: f64 = 9.0;
 /// The room that the log keeps before the roles are left to the cluster view.
 const LOG_ROOMY_REM: f64 = 11.25;
 
+/// The longest log that takes precedence over the variables.
+const WHOLE_LOG_MAX: u64 = 13;
+
 /// A reason to draw attention to a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
@@ -127,6 +130,12 @@ impl NodeTable {
         if room < LOG_MIN_REM && outline.may_scroll {
             outline.trailing.append(&mut outline.leading);
             room = free - total(&outline.trailing[..outline.trailing.len().min(1)]);
+        }
+        // Short logs that diverge are shown whole, as in Figure 7, even if some variables move out of view.
+        let diverges =
+            |row| (0..end).any(|it| matches!(logs.slot(row, it).state, State::Conflicting | State::Superseded));
+        if outline.may_scroll && end <= WHOLE_LOG_MAX && (0..logs.rows()).any(diverges) {
+            room = room.max((ENTRY_MIN_REM * float(end) + 0.5).min(free));
         }
         let room = Room { width_rem: room, is_large: outline.is_large };
         let Choice { columns, has_commands, spare } = choose(logs, end, &outline.focus, outline.is_browsing, room);

@@ -1,0 +1,41 @@
+// Draws the pictures of the manual. Run by `cargo xtask fix pictures`.
+
+import { mkdir } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { ask, button, elect, launch, open, pass, serve } from "./browser.mjs";
+
+const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
+
+/** Cuts off the leader with one follower, and writes on both sides. */
+async function splitBrain(page) {
+  const write = (replica, value) => ask(page, { apply: { append: { replica, key: 0, value, count: 1 } } });
+  const stepUntil = async (selector, count) => { while (await page.locator(selector).count() < count) await ask(page, "step"); };
+  const leader = await elect(page);
+  await write(leader, "1");
+  await stepUntil(".slot > .committed", 5);
+  const minority = [leader, leader % 5 + 1];
+  await ask(page, { apply: { partition: { groups: [[1, 2, 3, 4, 5].filter((id) => !minority.includes(id)), minority] } } });
+  await write(leader, "2");
+  await stepUntil(".node.leader", 2);
+  await write(Number(await page.locator(`.node.leader:not([data-node="${leader}"])`).getAttribute("data-node")), "3");
+  await stepUntil(".slot > .committed", 8);
+}
+
+const PICTURES = {
+  "sandbox": ["", splitBrain],
+  "repair": ["?lesson=log-repair&chapter=2", (page) => page.locator(".legend .statement").waitFor()],
+  "what-if": ["", async (page) => { await page.getByRole("link", { name: "What if?" }).or(button(page, "What if?")).click(); }],
+};
+
+await mkdir(folder, { recursive: true });
+const server = await serve();
+const browser = await launch();
+for (const [name, [query, arrange]] of Object.entries(PICTURES)) {
+  const { page, done } = await open(browser, server.address + query, { viewport: { width: 1366, height: 650 }, colorScheme: "light", reducedMotion: "no-preference" });
+  await arrange(page);
+  await pass(page, 1_000);
+  await page.mouse.move(1, 1);
+  await page.screenshot({ path: `${folder}${name}.png`, animations: "disabled" });
+  await done();
+}
+await Promise.all([browser.close(), server.close()]);

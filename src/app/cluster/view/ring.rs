@@ -6,11 +6,13 @@ use super::placement::{
 };
 use super::shapes::on;
 
-/// Below this radius nodes stand in rows instead of a ring.
+/// Below this radius the nodes of a large cluster stand in rows instead of a ring.
 const RING_RADIUS_MIN: f64 = 12.0;
 /// The height of the buttons at the top right, in units of the root font size.
 const NAV_HEIGHT: f64 = 2.6;
 
+/// The least radius of a round ring, in rem.
+const ROUND_FROM_REM: f64 = 6.25;
 /// From this size of the area, in rem, there is a margin for the captions of the nodes.
 const CAPTIONS_FROM_REM: f64 = 20.0;
 
@@ -118,8 +120,9 @@ fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f6
         6 | 7 => 0.075,
         _ => 0.064,
     };
-    let largest = (share * ground.width.min(ground.height)).max(1.8 * ground.rem);
-    radii(largest, RING_RADIUS_MIN).find_map(|radius| {
+    let readable = (ground.height / 9.0).max(WORDS_FROM_REM * ground.rem).min(1.8 * ground.rem);
+    let largest = (share * ground.width.min(ground.height)).max(readable);
+    radii(largest, if count > CLEAR_LINKS_MAX { RING_RADIUS_MIN } else { 0.75 * RING_RADIUS_MIN }).find_map(|radius| {
         let ring = Ring::fit(count, ground, radius, stretch)?;
         has_room(&ring, radius, ground.rem).then_some((ring, radius))
     })
@@ -127,14 +130,13 @@ fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f6
 
 /// Places nodes clockwise on a ring, or in rows if no ring fits.
 pub(super) fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
-    let mut best: Option<(Ring, f64)> = None;
-    // A ring is round, unless the area is so low that its nodes would have no room for their words.
-    for stretch in [1.0, 1.25, 1.5, 2.0] {
-        if best.is_some_and(|(_, radius)| radius >= WORDS_FROM_REM * ground.rem || count > CLEAR_LINKS_MAX) {
-            break;
+    let mut best = largest_ring(count, ground, 1.0);
+    // A ring is round, unless the area is so low that its arrows would be too short to read.
+    if count <= CLEAR_LINKS_MAX && best.is_none_or(|(ring, _)| ring.half.1 < ROUND_FROM_REM * ground.rem) {
+        for stretch in [1.3, 1.6, 2.0, 2.5] {
+            let is_as_large = |&(_, radius): &(Ring, f64)| best.is_none_or(|(_, known)| radius >= known);
+            best = largest_ring(count, ground, stretch).filter(is_as_large).or(best);
         }
-        let is_larger = |&(_, radius): &(Ring, f64)| best.is_none_or(|(_, known)| radius > known + 1.0);
-        best = largest_ring(count, ground, stretch).filter(is_larger).or(best);
     }
     let Some((ring, radius)) = best else { return (rows(count, ground), None) };
     (Places { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))

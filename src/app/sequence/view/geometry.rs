@@ -66,7 +66,7 @@ impl<'a> Diagram<'a> {
     pub fn new(sequence: &'a Sequence, spacing: Spacing, (width, height): Point, rem: f64) -> Self {
         let font_size = 0.75 * rem;
         let rows = float(sequence.lifelines.len() as u64).max(1.0);
-        let row_height = ((height - 1.5 * rem) / rows).clamp(1.1 * rem, 3.0 * rem);
+        let row_height = ((height - 1.5 * rem) / rows).clamp(1.1 * rem, 8.0 * rem);
         let name_width = sequence.lifelines.iter().map(|line| text_width(&line.name)).fold(1.0, f64::max);
         let left = (name_width.min(8.0) + 0.8) * font_size;
         let first = left + 2.6 * rem;

@@ -456,9 +456,9 @@ fn a_layer_imports_only_lower_layers() {
     for (path, expected) in [
         ("crate::app::cluster::view::Scene", [true, true, true]),
         ("crate::app::Page", [false, true, true]),
-        ("crate::app::menu::model::Choices", [false, true, true]),
+        ("crate::app::settings::model::Choices", [false, true, true]),
         ("super::ui::Share", [false, false, true]),
-        ("crate::app::menu", [false, false, true]),
+        ("crate::app::settings", [false, false, true]),
         ("yew::Html", [false, false, true]),
         ("crate::compat::lanes", [false; 3]),
         ("crate::view::say", [false; 3]),

@@ -68,10 +68,18 @@ export const launch = ({ isFull = false } = {}) => load("playwright-core").chrom
   chromiumSandbox: isSandboxed,
 });
 
-/** Runs in the page, after the fake clock is installed. */
+/** Runs in the page, after the fake clock is installed. That clock's ids exceed 32 bits, so the page could not cancel a frame. */
 function useFrameRate(perSecond) {
-  window.requestAnimationFrame = (callback) => setTimeout(() => callback(performance.now()), 1_000 / perSecond);
-  window.cancelAnimationFrame = (id) => clearTimeout(id);
+  const request = perSecond ? (callback) => setTimeout(() => callback(performance.now()), 1_000 / perSecond) : window.requestAnimationFrame;
+  const pending = new Set();
+  let last = 0;
+  window.requestAnimationFrame = (callback) => {
+    const id = last += 1;
+    pending.add(id);
+    request((now) => { if (pending.delete(id)) callback(now); });
+    return id;
+  };
+  window.cancelAnimationFrame = (id) => { pending.delete(id); };
 }
 
 /** A page in a context of its own. `faults` collects what must not happen. With `real` its time is the real one. `before` is done first. */
@@ -83,7 +91,7 @@ export async function open(browser, address, { script, before, real = false, les
   const page = await context.newPage();
   if (!real) await page.clock.install({ time: 0 });
   // Without motion, nothing depends on the frame rate, and a lower one saves most of the drawing.
-  if (!real && options.reducedMotion !== "no-preference") await page.addInitScript(useFrameRate, 15);
+  if (!real) await page.addInitScript(useFrameRate, options.reducedMotion === "no-preference" ? 0 : 15);
   // A first visit begins with a lesson; most tests are of somebody who comes again.
   if (!lessons) await page.addInitScript(() => { try { if (window === top && !location.search.includes("embed")) localStorage.setItem("raftwerk.lessons.1", localStorage.getItem("raftwerk.lessons.1") ?? ""); } catch { /* It keeps nothing. */ } });
   if (script) await page.addInitScript(script);

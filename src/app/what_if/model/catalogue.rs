@@ -5,7 +5,7 @@ use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
 /// The topics of the changes that the rulebooks attach to no single rule.
 const TOPICS: [(&str, &[&str]); 2] = [
     ("quorums", &[QUORUM, "both_majorities", "removed_does_not_count", "only_voters"]),
-    ("reads", &["lease_and_restart", "lease_and_terms", "lease_and_transfer"]),
+    ("reads", &["lease_and_restart", "lease_and_terms", "lease_and_transfer", "run_once"]),
 ];
 
 fn topic(name: &str, family: Family) -> &'static str {

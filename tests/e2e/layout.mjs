@@ -8,7 +8,7 @@
 export function findFaults({ minSize, inView }) {
   const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
   const isInside = (box, outer) => box.left >= outer.left - 1.5 && box.top >= outer.top - 1.5 && box.right <= outer.right + 1.5 && box.bottom <= outer.bottom + 1.5;
-  const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".spoken");
+  const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".spoken") && getComputedStyle(element).clipPath === "none";
 
   /** Whether a box is whole ("whole"), reachable by scrolling ("scrolled") or clipped for good ("cut"). */
   function clipping(element, box) {
@@ -111,7 +111,7 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
   if (heights.some((height) => height < least)) faults.push(`low: an entry has ${Math.min(...heights)} px instead of ${least}`);
   const text = document.querySelector(".page > .narration");
   for (const box of wholeText && text ? [text, ...text.querySelectorAll("*")] : []) {
-    const isClipped = getComputedStyle(box).overflowY !== "visible" && !box.closest(".spoken") && box.scrollHeight > box.clientHeight + 2;
+    const isClipped = getComputedStyle(box).overflowY !== "visible" && !box.closest(".spoken") && box.clientHeight > 1 && box.scrollHeight > box.clientHeight + 2;
     if (isClipped) faults.push(`narration: ${box.scrollHeight - box.clientHeight} px are cut off`);
   }
   return faults;

@@ -144,7 +144,7 @@ test("the check finds small, cut, overlapping and missing text", async (t) => {
   await page.evaluate(() => {
     const [one, other, third] = document.querySelectorAll(".node");
     other.setAttribute("transform", one.getAttribute("transform"));
-    third.setAttribute("transform", "translate(0 100)");
+    third.setAttribute("transform", "translate(-400 100)");
     document.querySelector(".says").style.fontSize = "11px";
   });
   const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".tally"] });
@@ -169,7 +169,7 @@ test("the check finds a crossed node, a low entry, cut narration and a node that
 
 test("ten next events fit on a laptop, and no control moves from the start to the first write", async (t) => {
   const page = await visit(t, "?view=protocol", { viewport: LAPTOP });
-  const places = () => page.locator(".panel, .panel-tabs, .buttons, .moves > button:not(.clock), .next-events li:first-child > :first-child").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
+  const places = () => page.locator(".panel, .panel-tabs, .pending .buttons, .moves > button:not(.clock), .next-events li:first-child > :first-child").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
   const atStart = await places();
   for (const id of [1, 3]) await page.getByRole("button", { name: new RegExp(`^Fire: Node ${id}`) }).click();
   assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".next-events li:nth-child(10)", ".next-events li:nth-child(-n+10)"] }), []);

@@ -163,7 +163,7 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   await button(page, "Compare modes").click();
   await until(page, "a leader", async () => {
     await page.keyboard.press("ArrowRight");
-    return (await variable(page, "role"))[0].endsWith("leader");
+    return await page.locator('.node.leader[data-node="1"]').count() === 1;
   });
   assert.match((await texts(page, ".cancelled .task")).join(), /election timeout/);
   const [, separate, poll] = (await texts(page, ".executors th")).join().match(/^Separate events · (\d+) tasks run,One self-rescheduling poll · (\d+)/);
@@ -228,7 +228,7 @@ test("messages, bulk actions and rules work by keyboard", async () => {
   await rule("The winner becomes the leader").locator("summary").press("Enter");
   await button(rule("The winner becomes the leader"), "Run until it applies").press("Enter");
   await until(page, "the breakpoint", async () => await rule("The winner becomes the leader").getAttribute("aria-current") === "true");
-  assert.equal((await variable(page, "role"))[0], "leader");
+  assert.equal(await page.locator(".node.leader").getAttribute("data-node"), "1");
   await rule("voted for another node").locator("summary").press("Enter");
   await button(rule("voted for another node"), "What breaks without it?").press("Enter");
   await rule("voted for another node").getByText("This rule is disabled.").waitFor();

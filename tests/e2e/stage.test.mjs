@@ -68,12 +68,14 @@ test("nothing jumps while a partition heals and a log is repaired", async (t) =>
   const atStart = await page.evaluate(nodePlaces);
   const write = (replica, value) => ask(page, { apply: { append: { replica, key: 0, value, count: 1 } } });
   const deposed = await elect(page);
+  await write(deposed, "0");
+  while (await page.locator(".slot > .committed").count() < 5) await ask(page, "step");
   await act(page, deposed, /^Isolate/);
   await write(deposed, "1");
   const successor = page.locator(`.node.leader:not([data-node="${deposed}"])`);
   while (await successor.count() === 0) await ask(page, "step");
   await write(Number(await successor.getAttribute("data-node")), "2");
-  while (await page.locator(".slot > .committed").count() < 4) await ask(page, "step");
+  while (await page.locator(".slot > .committed").count() < 9) await ask(page, "step");
   assert.equal(await page.locator(".slot > .conflict").count(), 1);
   assert.deepEqual(await page.evaluate(nodePlaces), atStart);
   await page.locator(".partition").focus();
@@ -82,9 +84,22 @@ test("nothing jumps while a partition heals and a log is repaired", async (t) =>
   const statements = new Set();
   await film(page, async () => {
     for (const text of await page.locator(".legend .statement").allTextContents()) statements.add(text);
-    return new Set(await logs(page)).size === 1;
+    return new Set(await logs(page)).size === 1 && await page.locator(".cargo:not([data-landed])").count() === 0;
   });
-  assert.ok(statements.has("Consistency check at index 1: term 2 ≠ term 1 ✗"), [...statements].join("\n"));
+  assert.ok(statements.has("Consistency check at index 1: term 1 = term 1 ✓"), [...statements].join("\n"));
+});
+
+test("a failed consistency check marks both entries, and its response names the index", async (t) => {
+  const page = await visit(t, "?lesson=log-repair&chapter=1", { viewport: LAPTOP });
+  await page.locator(".lesson").waitFor();
+  const statement = page.locator(".legend .statement", { hasText: "≠" });
+  for (let steps = 0; await statement.count() === 0; steps += 1) {
+    assert.ok(steps < 40);
+    await ask(page, "step");
+  }
+  assert.match(await statement.textContent(), /^Consistency check at index 3: term \d+ ≠ term \d+ ✗$/);
+  assert.equal(await page.locator(".slot[data-offset='2'] > .checked").count(), 2);
+  await page.locator(".message-label", { hasText: "no match at index 3" }).waitFor();
 });
 
 test("nine nodes have clear links and readable entries, and 25 nodes show all their logs", async (t) => {

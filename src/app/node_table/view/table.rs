@@ -132,9 +132,11 @@ impl NodeTable {
             room = free - total(&outline.trailing[..outline.trailing.len().min(1)]);
         }
         // Short logs that diverge are shown whole, as in Figure 7, even if some variables move out of view.
-        let diverges =
-            |row| (0..end).any(|it| matches!(logs.slot(row, it).state, State::Conflicting | State::Superseded));
-        if outline.may_scroll && end <= WHOLE_LOG_MAX && (0..logs.rows()).any(diverges) {
+        let diverges = |offset: u64| {
+            let mut terms = (0..logs.rows()).filter_map(|row| logs.slot(row, offset).term);
+            terms.next().is_some_and(|first| terms.any(|term| term != first))
+        };
+        if outline.may_scroll && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
             room = room.max((ENTRY_MIN_REM * float(end) + 0.5).min(free));
         }
         let room = Room { width_rem: room, is_large: outline.is_large };

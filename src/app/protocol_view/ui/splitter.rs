@@ -9,7 +9,9 @@ use yew::prelude::*;
 const STEP_REM: f64 = 1.5;
 const MIN_REM: (f64, f64) = (19.0, 5.0);
 /// The largest part of the page's width and height that a frame can take.
-const MAX_SHARE: (f64, f64) = (0.38, 0.6);
+const MAX_SHARE: (f64, f64) = (0.3, 0.6);
+/// The column of the inspector also holds the table, so it may be wider.
+const TABLE_COLUMN_SHARE: f64 = 0.55;
 
 /// The edge of its frame on which a splitter lies.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,6 +62,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
             let Some((frame, page)) = surroundings(&handle) else { return };
             let whole = edge.extent(&page.get_bounding_client_rect());
             let (least, most) = if edge == Edge::Top { (MIN_REM.1, MAX_SHARE.1) } else { (MIN_REM.0, MAX_SHARE.0) };
+            let most = if edge == Edge::Left { TABLE_COLUMN_SHARE } else { most };
             let share = 100.0 * (size(&frame).max(least * browser::rem()) / whole).min(most);
             let unit = if edge == Edge::Top { "cqh" } else { "cqw" };
             let _ = page.style().set_property(props.property, &format!("{share:.2}{unit}"));

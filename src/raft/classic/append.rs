@@ -18,24 +18,27 @@ use crate::raft::request::Fault;
 impl ClassicReplica {
     /// Without the rule that the latest configuration in the log counts, another one may count now.
     pub(super) fn on_commit_moved(&mut self, cx: &mut Cx<'_>) {
-        if !cx.settings.has(Rule::ConfigFromLog) {
-            let before = self.servers;
-            self.go_by_members(cx);
-            if self.servers != before {
-                applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.servers.all()]);
+        if !self.options.enforces(Rule::ConfigFromLog) {
+            let before = self.voters;
+            self.apply_configuration(cx);
+            if self.voters != before {
+                applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.voters.all()]);
             }
         }
     }
 
     /// Adopts leaderCommit, up to the last index at which the log is known to match the leader's.
     fn follow_commit(&mut self, leader_commit: u64, matched: u64, cx: &mut Cx<'_>) {
-        let new =
-            leader_commit.min(if cx.settings.uses(Variant::CommitToLogEnd) { self.last_index() } else { matched });
-        if new > self.commit {
+        let new = leader_commit.min(if self.options.has_variant(Variant::CommitToLogEnd) {
+            self.last_index()
+        } else {
+            matched
+        });
+        if new > self.commit_index {
             applied!(
                 *self.options.stated(&rulebook::FOLLOWER_COMMIT),
                 ["leaderCommit" = leader_commit],
-                ["new" = new, "commitIndex" = self.commit]
+                ["new" = new, "commitIndex" = self.commit_index]
             );
             self.learn_commit(new, cx);
         }
@@ -44,11 +47,11 @@ impl ClassicReplica {
     /// In Figure 2, a request that fails the consistency check does not advance commitIndex.
     fn follow_commit_despite_mismatch(&mut self, leader_commit: u64, cx: &mut Cx<'_>) {
         let new = leader_commit.min(self.last_index());
-        if cx.settings.uses(Variant::CommitBeforeCheck) && new > self.commit {
+        if self.options.has_variant(Variant::CommitBeforeCheck) && new > self.commit_index {
             applied!(
                 *Variant::CommitBeforeCheck.rule(),
                 ["leaderCommit" = leader_commit],
-                ["new" = new, "commitIndex" = self.commit]
+                ["new" = new, "commitIndex" = self.commit_index]
             );
             self.learn_commit(new, cx);
         }
@@ -56,8 +59,8 @@ impl ClassicReplica {
 
     /// A leader says that everything up to `to` is committed, and this server has it.
     pub(super) fn learn_commit(&mut self, to: u64, cx: &mut Cx<'_>) {
-        if to > self.commit {
-            self.commit = to;
+        if to > self.commit_index {
+            self.commit_index = to;
             cx.note(Note::Committed { to, by_counting: false });
             cx.notify();
             self.on_commit_moved(cx);
@@ -67,9 +70,13 @@ impl ClassicReplica {
     /// Hears from whoever leads `term`, and follows it. False if that term is over, which the answer says.
     pub(super) fn hear_leader(&mut self, from: ReplicaId, term: u32, count: u8, round: u32, cx: &mut Cx<'_>) -> bool {
         let leads = matches!(self.role, Role::Leader { .. });
-        let is_rival = term == self.term && leads;
-        let is_stale = !check!(rulebook::LEADER_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]);
-        if is_stale && !leads && !cx.settings.has(Rule::RefuseOldTerm) {
+        let is_rival = term == self.current_term && leads;
+        let is_stale = !check!(
+            rulebook::LEADER_TERM,
+            term >= self.current_term,
+            ["term" = term, "currentTerm" = self.current_term]
+        );
+        if is_stale && !leads && !self.options.enforces(Rule::RefuseOldTerm) {
             return true;
         }
         if is_rival {
@@ -78,20 +85,20 @@ impl ClassicReplica {
         if is_stale || is_rival {
             cx.note(if is_rival { Note::Rival { from, term } } else { Note::Stale { from, term } });
             let outcome = AppendOutcome::Stale;
-            cx.send(from, ClassicMessage::Appended { term: self.term, count, outcome, round });
+            cx.send(from, ClassicMessage::Appended { term: self.current_term, count, outcome, round });
             return false;
         }
-        if term > self.term {
+        if term > self.current_term {
             self.become_follower(term, Some(from), Cause::HigherTerm, cx);
         } else if self.leader() != Some(from) {
             self.become_follower(term, Some(from), Cause::LeaderSpoke, cx);
         }
         applied!(*self.options.stated(&rulebook::FOLLOW_LEADER), ["leaderId" = from]);
-        if cx.settings.uses(Variant::ClearVoteOnAppend) && self.voted.take().is_some() {
+        if self.options.has_variant(Variant::ClearVoteOnAppend) && self.voted_for.take().is_some() {
             cx.persist();
         }
         self.heard_us = Some(cx.now_us);
-        self.arm_election(cx);
+        self.reset_election_timer(cx);
         true
     }
 
@@ -125,7 +132,7 @@ impl ClassicReplica {
             self.term_at(prev_index) == Some(prev_term),
             ["prevLogIndex" = prev_index],
             ["prevLogTerm" = prev_term, "own" = self.term_at(prev_index)]
-        ) || !cx.settings.has(Rule::CheckPrev))
+        ) || !self.options.enforces(Rule::CheckPrev))
             && self.may_follow(prev_index.min(self.last_index()), entries)
         {
             if !self.append(prev_index.min(self.last_index()), entries, cx) {
@@ -141,7 +148,7 @@ impl ClassicReplica {
         if let AppendOutcome::Matches { index } = outcome {
             applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
         }
-        cx.send(from, ClassicMessage::Appended { term: self.term, count, outcome, round });
+        cx.send(from, ClassicMessage::Appended { term: self.current_term, count, outcome, round });
     }
 
     /// Whether entries can stand after the one at `prev`. Terms never fall within a log; that entries come that would make them
@@ -159,26 +166,29 @@ impl ClassicReplica {
         let known = (prev..).zip(entries).take_while(is_known).count();
         let new = &entries[known..];
         let at = prev + known as u64;
-        if !cx.settings.has(Rule::CutAtConflict) && new.is_empty() && at.max(self.commit) < self.last_index() {
-            applied!(rulebook::CONFLICT, ["index" = at.max(self.commit) + 1]);
-            self.cut_log(at.max(self.commit), cx);
+        if !self.options.enforces(Rule::CutAtConflict)
+            && new.is_empty()
+            && at.max(self.commit_index) < self.last_index()
+        {
+            applied!(rulebook::CONFLICT, ["index" = at.max(self.commit_index) + 1]);
+            self.truncate_log(at.max(self.commit_index), cx);
         }
         if new.is_empty() {
             cx.note(Note::InStep { last: self.last_index() });
             return true;
         }
-        if at < self.commit {
-            check!(rulebook::KEEP_COMMITTED, false, ["index" = at + 1, "commitIndex" = self.commit]);
-            let fault = Fault::TruncationBelowHighWatermark { offset: at, high_watermark: self.commit };
+        if at < self.commit_index {
+            check!(rulebook::KEEP_COMMITTED, false, ["index" = at + 1, "commitIndex" = self.commit_index]);
+            let fault = Fault::TruncationBelowHighWatermark { offset: at, high_watermark: self.commit_index };
             cx.fail(fault);
             return false;
         }
         let cut = self.log.end_offset().saturating_sub(at);
         if cut > 0 {
             applied!(rulebook::CONFLICT, ["index" = at + 1], ["term" = new[0].epoch, "own" = self.term_at(at + 1)]);
-            self.cut_log(at, cx);
+            self.truncate_log(at, cx);
         }
-        if !cx.settings.has(Rule::EntriesOnDisk) {
+        if !self.options.enforces(Rule::EntriesOnDisk) {
             self.unsaved_from = Some(at);
         }
         applied!(rulebook::APPEND, ["index" = at + 1], ["entries" = new.len() as u64]);
@@ -191,7 +201,7 @@ impl ClassicReplica {
         }
         if self.members.latest() != members {
             applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.members.latest().1.voters]);
-            self.go_by_members(cx);
+            self.apply_configuration(cx);
         }
         cx.persist();
         let count = u8::try_from(new.len()).unwrap_or(u8::MAX);
@@ -204,12 +214,12 @@ impl ClassicReplica {
     }
 
     /// Deletes the entries after `last`, and the configurations that stand there.
-    fn cut_log(&mut self, last: u64, cx: &mut Cx<'_>) {
+    fn truncate_log(&mut self, last: u64, cx: &mut Cx<'_>) {
         self.log.truncate(last);
-        if cx.settings.has(Rule::ConfigRollsBack) && self.members.latest().0 > last {
+        if self.options.enforces(Rule::ConfigRollsBack) && self.members.latest().0 > last {
             self.members.truncate(last);
             applied!(rulebook::REVERT_CONFIGURATION, ["voters" = self.members.latest().1.voters]);
-            self.go_by_members(cx);
+            self.apply_configuration(cx);
         }
     }
 

@@ -33,10 +33,9 @@ fn changed(now: Configuration, how: MemberChange, who: ReplicaSet) -> Configurat
 }
 
 impl ClassicReplica {
-    /// The configuration that counts.
-    fn in_force(&self, cx: &Cx<'_>) -> Configuration {
+    fn current_configuration(&self) -> Configuration {
         let (_, latest) = self.members.latest();
-        if cx.settings.has(Rule::ConfigFromLog) { latest } else { self.members.as_of(self.commit).1 }
+        if self.options.enforces(Rule::ConfigFromLog) { latest } else { self.members.as_of(self.commit_index).1 }
     }
 
     /// The new members that are catching up.
@@ -49,10 +48,11 @@ impl ClassicReplica {
 
     /// Goes by the latest configuration: whom it asks, whom it counts and, as a leader, to whom it sends. A leader forgets what
     /// it knew of those who left.
-    pub(super) fn go_by_members(&mut self, cx: &mut Cx<'_>) {
-        let it = self.in_force(cx);
-        let voters = if cx.settings.has(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
-        self.servers = cx.settings.off.electors(voters);
+    pub(super) fn apply_configuration(&mut self, cx: &mut Cx<'_>) {
+        let it = self.current_configuration();
+        let voters =
+            if self.options.enforces(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
+        self.voters = self.options.electors(voters);
         let me = ReplicaSet::only(self.id);
         self.receivers = it.all().union(self.members.latest().1.all()).union(self.joining()).without(me);
         let next = self.last_index() + 1;
@@ -72,7 +72,7 @@ impl ClassicReplica {
     ) -> Result<Option<u64>, RequestError> {
         self.check_leading();
         let Role::Leader { first, .. } = self.role else { return Err(ChangeError::NotLeader.into()) };
-        if let Some(quorum) = cx.settings.off.quorum() {
+        if let Some(quorum) = self.options.quorum() {
             check!(FIXED_MEMBERSHIP, false, ["election" = quorum.election], ["commit" = quorum.commit]);
             return Err(RequestError::NoSuchThing);
         }
@@ -83,21 +83,21 @@ impl ClassicReplica {
         }
         let is_settled = check!(
             rulebook::ONE_CHANGE,
-            index <= self.commit && !now.is_joint(),
-            ["index" = index, "commitIndex" = self.commit],
+            index <= self.commit_index && !now.is_joint(),
+            ["index" = index, "commitIndex" = self.commit_index],
             ["joint" = now.is_joint()]
         );
         let joining = self.joining();
-        if !is_settled && cx.settings.has(Rule::OneChange)
+        if !is_settled && self.options.enforces(Rule::OneChange)
             || !check!(rulebook::NO_CATCH_UP, joining.is_empty(), ["catchingUp" = joining])
         {
             return Err(ChangeError::Busy.into());
         }
         if !check!(
             rulebook::CHANGE_AFTER_COMMIT,
-            self.commit >= first,
-            ["commitIndex" = self.commit, "firstIndexOfTerm" = first]
-        ) && cx.settings.has(Rule::ChangeAfterOwnEntry)
+            self.commit_index >= first,
+            ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first]
+        ) && self.options.enforces(Rule::ChangeAfterOwnEntry)
         {
             return Err(ChangeError::NothingCommitted.into());
         }
@@ -117,7 +117,7 @@ impl ClassicReplica {
             self.end_transfer(cx);
         }
         let new = next.voters.without(now.voters);
-        if new.is_empty() || !cx.settings.has(Rule::CatchUp) {
+        if new.is_empty() || !self.options.enforces(Rule::CatchUp) {
             self.append_change(next, cx);
             return Ok(None);
         }
@@ -131,7 +131,7 @@ impl ClassicReplica {
         self.duties.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new, &joiner) });
         applied!(rulebook::CATCH_UP, ["new" = new], ["index" = joiner.goal]);
         cx.note(Note::CatchingUp { whom: new, goal: joiner.goal });
-        self.go_by_members(cx);
+        self.apply_configuration(cx);
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         cx.arm(&mut self.timers, CATCH_UP, u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI);
         for id in new.iter() {
@@ -144,32 +144,32 @@ impl ClassicReplica {
     fn append_change(&mut self, next: Configuration, cx: &mut Cx<'_>) {
         self.duties.change = Some(Change::Appended);
         cx.disarm(&mut self.timers, CATCH_UP);
-        let old = if cx.settings.has(Rule::Joint) { next.old } else { ReplicaSet::default() };
+        let old = if self.options.enforces(Rule::Joint) { next.old } else { ReplicaSet::default() };
         self.append_members(Configuration { old, ..next }, cx);
     }
 
     fn append_members(&mut self, configuration: Configuration, cx: &mut Cx<'_>) {
-        self.log.append_batch(self.term, &[configuration.payload()]);
+        self.log.append_batch(self.current_term, &[configuration.payload()]);
         let index = self.last_index();
         self.members.push(index, configuration);
         cx.persist();
         applied!(rulebook::APPEND_CONFIGURATION, ["index" = index]);
         applied!(rulebook::LATEST_CONFIGURATION, ["voters" = configuration.voters]);
         cx.note(Note::Members { index, configuration });
-        self.go_by_members(cx);
+        self.apply_configuration(cx);
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         self.advance_commit(cx);
     }
 
     /// A server that is catching up has got an entry or a chunk.
-    pub(super) fn joiner_got_on(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
+    pub(super) fn on_joiner_progress(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let Some(Change::CatchingUp { joiners, .. }) = &mut self.duties.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         joiner.moved_us = cx.now_us;
         applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.goal]);
         let waits = joiners.iter().filter(|(_, joiner)| !joiner.is_ready).map(|(_, joiner)| joiner.moved_us);
-        let patience_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
-        let left_us = (waits.min().unwrap_or(cx.now_us) + patience_us).saturating_sub(cx.now_us);
+        let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
+        let left_us = (waits.min().unwrap_or(cx.now_us) + timeout_us).saturating_sub(cx.now_us);
         cx.arm(&mut self.timers, CATCH_UP, left_us);
         self.end_rounds(id, cx);
     }
@@ -207,7 +207,7 @@ impl ClassicReplica {
         cx.disarm(&mut self.timers, CATCH_UP);
         self.duties.change = None;
         cx.note(Note::ChangeEnded { how: ChangeEnd::TimedOut });
-        self.go_by_members(cx);
+        self.apply_configuration(cx);
     }
 
     /// Goes on with a change of the members once the latest configuration is committed: a joint one is followed by the new one
@@ -215,12 +215,12 @@ impl ClassicReplica {
     pub(super) fn follow_up_change(&mut self, cx: &mut Cx<'_>) {
         let Role::Leader { first, .. } = self.role else { return };
         let (index, latest) = self.members.latest();
-        if index > self.commit || self.commit < first {
+        if index > self.commit_index || self.commit_index < first {
             return;
         }
         if latest.is_joint() {
             if self.duties.transfer.is_none() {
-                applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit]);
+                applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit_index]);
                 self.append_members(Configuration { old: ReplicaSet::default(), ..latest }, cx);
             }
             return;
@@ -231,7 +231,7 @@ impl ClassicReplica {
         }
         if !latest.voters.contains(self.id) {
             applied!(rulebook::REMOVED_LEADER, ["voters" = latest.voters]);
-            self.become_follower(self.term, None, Cause::Removed, cx);
+            self.become_follower(self.current_term, None, Cause::Removed, cx);
         }
     }
 }

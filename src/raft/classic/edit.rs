@@ -10,7 +10,7 @@ impl ClassicReplica {
     pub(crate) fn accepts(&self, edit: StateEdit) -> bool {
         match (edit, &self.role) {
             (StateEdit::Candidate | StateEdit::Leader, Role::Follower { leader: None }) => {
-                self.voted == Some(self.id) && self.servers.contains(self.id)
+                self.voted_for == Some(self.id) && self.voters.contains(self.id)
             }
             (StateEdit::Progress { follower, next_index, match_index }, Role::Leader { .. }) => {
                 self.receivers.contains(follower)
@@ -27,10 +27,10 @@ impl ClassicReplica {
             StateEdit::Candidate => {
                 self.role = Role::Candidate(self.own_tally());
                 self.note_role(Some(RoleKind::Follower), Cause::Edited, cx);
-                self.ask_for_votes(self.term, (false, false), cx);
+                self.request_votes(self.current_term, (false, false), cx);
             }
             StateEdit::Leader => {
-                let first = self.log.end_offset_for_epoch(self.term.saturating_sub(1)).end_offset + 1;
+                let first = self.log.end_offset_for_epoch(self.current_term.saturating_sub(1)).end_offset + 1;
                 self.enter_leader_role(first, Cause::Edited, cx);
             }
             StateEdit::Progress { follower, next_index, match_index } => {

@@ -32,7 +32,7 @@ impl ClassicReplica {
         let Some(term) = self.term_at(index).filter(|_| is_new) else {
             return Err(RequestError::NothingNew);
         };
-        let sessions = if cx.settings.has(Rule::SessionsInSnapshot) { self.listener.sessions() } else { &[] };
+        let sessions = if self.options.enforces(Rule::SessionsInSnapshot) { self.listener.sessions() } else { &[] };
         self.snapshot = Some(Arc::new(Snapshot {
             last: (term, index),
             members: self.members.as_of(index),
@@ -53,7 +53,7 @@ impl ClassicReplica {
 
     /// Sends a follower the chunk that it lacks: of the snapshot that is on its way there, or of the latest one.
     pub(super) fn send_chunk(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
-        let (term, round, chunks) = (self.term, self.duties.round, cx.settings.snapshot_chunks);
+        let (term, round, chunks) = (self.current_term, self.duties.round, cx.settings.snapshot_chunks);
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let (Some(it), Some(latest)) = (progress.get_mut(peer), &self.snapshot) else { return };
         let Sending { snapshot, chunk } =
@@ -75,7 +75,7 @@ impl ClassicReplica {
         match sending.filter(|it| it.snapshot.last == last && it.chunk == asked) {
             Some(it) => {
                 it.chunk = stored;
-                self.joiner_got_on(from, cx);
+                self.on_joiner_progress(from, cx);
                 self.send_chunk(from, cx);
             }
             // The answer to another chunk than the last one proves only that the follower lives.
@@ -96,14 +96,14 @@ impl ClassicReplica {
             return;
         }
         let last = snapshot.last;
-        let brings_nothing = last.1 <= self.commit || self.term_at(last.1) == Some(last.0);
+        let brings_nothing = last.1 <= self.commit_index || self.term_at(last.1) == Some(last.0);
         let is_new = check!(
             rulebook::NEW_SNAPSHOT,
             !brings_nothing,
-            ["lastIncludedIndex" = last.1, "commitIndex" = self.commit],
+            ["lastIncludedIndex" = last.1, "commitIndex" = self.commit_index],
             ["lastIncludedTerm" = last.0, "own" = self.term_at(last.1)]
         );
-        if !is_new && cx.settings.has(Rule::KeepKnown) {
+        if !is_new && self.options.enforces(Rule::KeepKnown) {
             self.partial = None;
             applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.1]);
             cx.note(Note::SnapshotKnown { last: last.1 });
@@ -123,13 +123,13 @@ impl ClassicReplica {
             if stored < chunks {
                 applied!(rulebook::STORE_CHUNK, ["stored" = stored, "chunks" = chunks]);
                 cx.note(Note::ChunkStored { last: last.1, stored, chunks });
-                cx.send(from, ClassicMessage::Stored { term: self.term, round, last, chunk, stored });
+                cx.send(from, ClassicMessage::Stored { term: self.current_term, round, last, chunk, stored });
                 return;
             }
             self.install(snapshot, cx);
         }
-        let outcome = AppendOutcome::Matches { index: last.1.max(self.commit) };
-        cx.send(from, ClassicMessage::Appended { term: self.term, count: 0, outcome, round });
+        let outcome = AppendOutcome::Matches { index: last.1.max(self.commit_index) };
+        cx.send(from, ClassicMessage::Appended { term: self.current_term, count: 0, outcome, round });
     }
 
     fn install(&mut self, snapshot: &Arc<Snapshot>, cx: &mut Cx<'_>) {
@@ -137,11 +137,11 @@ impl ClassicReplica {
         applied!(rulebook::INSTALL_SNAPSHOT, ["lastIncludedIndex" = end_offset], ["lastIncludedTerm" = epoch]);
         self.partial = None;
         self.log = Log::after(EpochEnd { epoch, end_offset });
-        self.commit = end_offset;
+        self.commit_index = end_offset;
         self.listener.load(end_offset, &snapshot.map, &snapshot.sessions);
         self.members = Members::since(snapshot.members);
         self.snapshot = Some(Arc::clone(snapshot));
-        self.go_by_members(cx);
+        self.apply_configuration(cx);
         cx.persist();
         cx.notify();
         cx.note(Note::SnapshotInstalled { last: end_offset });

@@ -38,6 +38,12 @@ impl RuleOptions {
         self.disabled & (1 << rule as u8) != 0
     }
 
+    /// Whether a rule is enabled.
+    #[inline]
+    pub(super) const fn enforces(self, rule: Rule) -> bool {
+        !self.contains(rule)
+    }
+
     /// Disables or enables a rule.
     pub const fn set(&mut self, rule: Rule, is_off: bool) {
         if is_off {

@@ -44,11 +44,11 @@ impl ClassicReplica {
             self.answer(ticket, Answer::Transferring { to }, cx);
             return;
         }
-        self.log.append_batch(self.term, &[payload]);
+        self.log.append_batch(self.current_term, &[payload]);
         let index = self.last_index();
         self.waiting.push(Waiting { ticket, until: Until::Entry { index } });
         cx.persist();
-        applied!(rulebook::CLIENT_COMMAND, ["index" = index], ["term" = self.term]);
+        applied!(rulebook::CLIENT_COMMAND, ["index" = index], ["term" = self.current_term]);
         cx.note(Note::Took { index, count: 1 });
         self.advance_commit(cx);
     }
@@ -111,7 +111,7 @@ impl ClassicReplica {
     }
 
     fn may_hold_lease(&self, settings: &ClassicSettings) -> bool {
-        settings.reads == Reads::Lease && !(self.duties.has_told && settings.has(Rule::LeaseAndTransfer))
+        settings.reads == Reads::Lease && !(self.duties.has_told && self.options.enforces(Rule::LeaseAndTransfer))
     }
 
     /// When a leader's lease ends, by its own clock.
@@ -133,18 +133,18 @@ impl ClassicReplica {
         if self.duties.reads.is_empty()
             || !check!(
                 rulebook::READ_AFTER_COMMIT,
-                self.commit >= first,
-                ["commitIndex" = self.commit, "firstIndexOfTerm" = first]
-            ) && cx.settings.has(Rule::OwnEntryForReads)
+                self.commit_index >= first,
+                ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first]
+            ) && self.options.enforces(Rule::OwnEntryForReads)
         {
             return;
         }
-        let needs_round = cx.settings.has(Rule::RoundForReads);
+        let needs_round = self.options.enforces(Rule::RoundForReads);
         let has_lease = needs_round && self.has_lease(cx);
         let mut reads = std::mem::take(&mut self.duties.reads);
         reads.retain_mut(|read| {
             let is_new = read.begun.is_none();
-            let (index, round) = *read.begun.get_or_insert((self.commit, self.duties.round + 1));
+            let (index, round) = *read.begun.get_or_insert((self.commit_index, self.duties.round + 1));
             let is_ready = has_lease && is_new
                 || check_quorum(
                     self.options.stated(&rulebook::READ_QUORUM),
@@ -237,7 +237,7 @@ impl ClassicReplica {
     }
 
     /// The server follows somebody else from now on, or is in another term: it answers whoever waited for the leader.
-    pub(super) fn answer_orphans(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn abort_requests(&mut self, cx: &mut Cx<'_>) {
         let reads = std::mem::take(&mut self.duties.reads);
         if !reads.is_empty() || self.waiting.iter().any(|it| !matches!(it.until, Until::Applied { .. })) {
             applied!(rulebook::ABORT_REQUESTS);

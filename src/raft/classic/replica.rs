@@ -42,18 +42,19 @@ pub(super) const CATCH_UP: Timer = Timer::new(TimerKind::CatchUp);
 #[derive(Clone, Debug)]
 pub struct ClassicReplica {
     pub(super) id: ReplicaId,
-    /// Who decides, by the configuration in force.
-    pub(super) servers: Voters,
-    /// A copy of the options in the settings, for the decisions that are made without them.
+    /// The voters of the current configuration, with the quorum that elects a leader.
+    pub(super) voters: Voters,
+    /// The disabled and changed rules. Each message, poll and request copies them from its settings, which a caller can
+    /// vary to ask what a node would do under other rules.
     pub(super) options: RuleOptions,
-    /// To whom it would send as a leader.
+    /// The nodes to which it replicates as a leader.
     pub(super) receivers: ReplicaSet,
     pub(super) members: Members,
     pub(super) role: Role,
-    pub(super) term: u32,
-    pub(super) voted: Option<ReplicaId>,
+    pub(super) current_term: u32,
+    pub(super) voted_for: Option<ReplicaId>,
     pub(super) log: Log,
-    pub(super) commit: u64,
+    pub(super) commit_index: u64,
     /// When the leader of this term was last heard, in local microseconds.
     pub(super) heard_us: Option<u64>,
     pub(super) snapshot: Option<Arc<Snapshot>>,
@@ -87,13 +88,13 @@ impl ClassicReplica {
     /// currentTerm.
     #[must_use]
     pub const fn term(&self) -> u32 {
-        self.term
+        self.current_term
     }
 
     /// votedFor.
     #[must_use]
     pub const fn voted(&self) -> Option<ReplicaId> {
-        self.voted
+        self.voted_for
     }
 
     /// The index of its last entry; 0 without one.
@@ -105,7 +106,7 @@ impl ClassicReplica {
     /// commitIndex.
     #[must_use]
     pub const fn commit_index(&self) -> u64 {
-        self.commit
+        self.commit_index
     }
 
     /// The term of an entry; 0 before the first, `None` beyond the last. Of those that a snapshot stands for only the last is
@@ -149,12 +150,12 @@ impl ClassicReplica {
 
     /// Whether its own vote is all that it needs.
     fn decides_alone(&self) -> bool {
-        self.servers.is_majority(ReplicaSet::only(self.id))
+        self.voters.is_majority(ReplicaSet::only(self.id))
     }
 
     /// The voters, with the quorum that commits an entry or confirms a leader.
     pub(super) const fn committers(&self) -> Voters {
-        self.options.committers(self.servers)
+        self.options.committers(self.voters)
     }
 
     /// Checks that it may handle a request that only a leader accepts.
@@ -179,7 +180,7 @@ impl ClassicReplica {
 
     // Transitions.
 
-    pub(super) fn arm_election(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn reset_election_timer(&mut self, cx: &mut Cx<'_>) {
         let ClassicSettings { election_min_ms: min, election_max_ms: max, .. } = *cx.settings;
         let timeout_ms = min + cx.random.below(Purpose::Election, max.saturating_sub(min));
         cx.arm(&mut self.timers, ELECTION, u64::from(timeout_ms) * MICROS_PER_MILLI);
@@ -199,15 +200,15 @@ impl ClassicReplica {
         }
     }
 
-    /// Whether a later term leaves it as it was that a leader was heard just now: leases count on that.
-    const fn remembers_leader(cx: &Cx<'_>) -> bool {
-        matches!(cx.settings.reads, Reads::Lease) && cx.settings.has(Rule::LeaseAndTerms)
+    /// Whether the time of the last contact with a leader survives a new term. Leases depend on that.
+    const fn remembers_leader(&self, cx: &Cx<'_>) -> bool {
+        matches!(cx.settings.reads, Reads::Lease) && self.options.enforces(Rule::LeaseAndTerms)
     }
 
     /// Goes to a later term.
-    fn enter(&mut self, term: u32, voted: Option<ReplicaId>, cx: &mut Cx<'_>) {
-        (self.term, self.voted, self.partial) = (term, voted, None);
-        if !Self::remembers_leader(cx) {
+    fn enter_term(&mut self, term: u32, voted: Option<ReplicaId>, cx: &mut Cx<'_>) {
+        (self.current_term, self.voted_for, self.partial) = (term, voted, None);
+        if !self.remembers_leader(cx) {
             self.heard_us = None;
         }
         cx.persist();
@@ -215,10 +216,10 @@ impl ClassicReplica {
 
     /// Adopts a higher term from a message. The vote is cleared, and the election timer keeps running.
     fn adopt_term(&mut self, term: u32, cx: &mut Cx<'_>) {
-        applied!(*self.options.stated(&rulebook::HIGHER_TERM), ["term" = term, "currentTerm" = self.term]);
-        self.enter(term, self.voted.filter(|_| cx.settings.uses(Variant::KeepVoteAcrossTerms)), cx);
-        if cx.settings.uses(Variant::ResetOnHigherTerm) {
-            self.arm_election(cx);
+        applied!(*self.options.stated(&rulebook::HIGHER_TERM), ["term" = term, "currentTerm" = self.current_term]);
+        self.enter_term(term, self.voted_for.filter(|_| self.options.has_variant(Variant::KeepVoteAcrossTerms)), cx);
+        if self.options.has_variant(Variant::ResetOnHigherTerm) {
+            self.reset_election_timer(cx);
         }
     }
 
@@ -232,9 +233,9 @@ impl ClassicReplica {
             self.members.truncate(last);
         }
         Disk {
-            term: if uses(Variant::VolatileTerm) { self.log.last_epoch() } else { self.term },
-            voted: self.voted.filter(|_| !uses(Variant::VolatileVote)),
-            commit: if uses(Variant::PersistentCommit) { self.commit } else { 0 },
+            term: if uses(Variant::VolatileTerm) { self.log.last_epoch() } else { self.current_term },
+            voted: self.voted_for.filter(|_| !uses(Variant::VolatileVote)),
+            commit: if uses(Variant::PersistentCommit) { self.commit_index } else { 0 },
             log: self.log,
             members: self.members,
             snapshot: self.snapshot,
@@ -242,7 +243,7 @@ impl ClassicReplica {
     }
 
     /// Does a leader's duties no more, and tells whoever asked.
-    fn lay_down_duties(&mut self, cx: &mut Cx<'_>) {
+    fn stop_leader_work(&mut self, cx: &mut Cx<'_>) {
         for timer in [HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP] {
             cx.disarm(&mut self.timers, timer);
         }
@@ -253,49 +254,49 @@ impl ClassicReplica {
     }
 
     pub(super) fn note_role(&self, from: Option<RoleKind>, cause: Cause, cx: &mut Cx<'_>) {
-        let (to, term, leader) = (self.role.kind(), self.term, self.leader());
+        let (to, term, leader) = (self.role.kind(), self.current_term, self.leader());
         cx.note(Note::Became { from, to, term, cause, leader });
         cx.notify();
     }
 
     /// Becomes a follower in `term`: of `leader`, or of nobody yet. So it steps down, too.
     pub(super) fn become_follower(&mut self, term: u32, leader: Option<ReplicaId>, cause: Cause, cx: &mut Cx<'_>) {
-        assert!(term >= self.term, "term {term} after {}", self.term);
+        assert!(term >= self.current_term, "term {term} after {}", self.current_term);
         let (from, followed) = (self.role.kind(), self.leader());
-        if term > self.term {
+        if term > self.current_term {
             self.adopt_term(term, cx);
         }
         self.role = Role::Follower { leader };
         if from != RoleKind::Follower || followed != leader || cause == Cause::HigherTerm {
             self.note_role(Some(from), cause, cx);
-            self.answer_orphans(cx);
+            self.abort_requests(cx);
         }
         if from == RoleKind::Leader {
-            applied!(rulebook::STEP_DOWN, ["currentTerm" = self.term]);
-            self.lay_down_duties(cx);
+            applied!(rulebook::STEP_DOWN, ["currentTerm" = self.current_term]);
+            self.stop_leader_work(cx);
             self.duties = Duties::default();
-            self.arm_election(cx);
+            self.reset_election_timer(cx);
         }
     }
 
     /// Begins a campaign: with PreVote it asks first, else it stands at once.
-    fn campaign(&mut self, cx: &mut Cx<'_>) {
+    fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
         let from = self.role.kind();
-        if !self.members.may_campaign(self.id, self.commit) {
-            applied!(rulebook::NON_VOTER, ["voters" = self.servers.all()]);
+        if !self.members.may_campaign(self.id, self.commit_index) {
+            applied!(rulebook::NON_VOTER, ["voters" = self.voters.all()]);
             cx.note(Note::NoVote);
-            self.arm_election(cx);
+            self.reset_election_timer(cx);
             return;
         }
         if !cx.settings.rules.pre_vote || self.decides_alone() {
-            self.stand(Cause::ElectionTimeout, cx);
+            self.start_election(Cause::ElectionTimeout, cx);
             return;
         }
-        applied!(rulebook::PRE_VOTE, ["term" = self.term + 1]);
+        applied!(rulebook::PRE_VOTE, ["term" = self.current_term + 1]);
         self.role = Role::PreCandidate(self.own_tally());
-        self.arm_election(cx);
+        self.reset_election_timer(cx);
         self.note_role(Some(from), Cause::ElectionTimeout, cx);
-        self.ask_for_votes(self.term + 1, (true, false), cx);
+        self.request_votes(self.current_term + 1, (true, false), cx);
     }
 
     pub(super) const fn own_tally(&self) -> Tally {
@@ -303,30 +304,30 @@ impl ClassicReplica {
     }
 
     /// Raises the term, votes for itself and asks for votes (§5.2).
-    pub(super) fn stand(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+    pub(super) fn start_election(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
         assert_ne!(from, RoleKind::Leader, "a leader does not campaign");
-        self.enter(self.term + 1, Some(self.id), cx);
-        applied!(rulebook::START_ELECTION, ["currentTerm" = self.term], ["votedFor" = self.voted]);
+        self.enter_term(self.current_term + 1, Some(self.id), cx);
+        applied!(rulebook::START_ELECTION, ["currentTerm" = self.current_term], ["votedFor" = self.voted_for]);
         self.role = Role::Candidate(self.own_tally());
-        self.arm_election(cx);
+        self.reset_election_timer(cx);
         self.note_role(Some(from), cause, cx);
-        self.answer_orphans(cx);
+        self.abort_requests(cx);
         if self.decides_alone() {
             check_votes(
                 self.options.stated(&rulebook::MAJORITY_VOTES),
                 [ReplicaSet::only(self.id), ReplicaSet::default()],
-                self.servers,
+                self.voters,
             );
-            self.lead(Cause::OnlyServer, cx);
+            self.become_leader(Cause::OnlyServer, cx);
         } else {
-            self.ask_for_votes(self.term, (false, cause == Cause::Told), cx);
+            self.request_votes(self.current_term, (false, cause == Cause::Told), cx);
         }
     }
 
-    pub(super) fn ask_for_votes(&self, term: u32, (pre_vote, transfer): (bool, bool), cx: &mut Cx<'_>) {
+    pub(super) fn request_votes(&self, term: u32, (pre_vote, transfer): (bool, bool), cx: &mut Cx<'_>) {
         let last = self.last();
-        for peer in self.servers.others(self.id).iter() {
+        for peer in self.voters.others(self.id).iter() {
             cx.send(peer, ClassicMessage::RequestVote { term, last, pre_vote, transfer });
         }
     }
@@ -345,13 +346,13 @@ impl ClassicReplica {
         self.note_role(Some(from), cause, cx);
     }
 
-    pub(super) fn lead(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+    pub(super) fn become_leader(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
         assert_eq!(from, RoleKind::Candidate, "Leader from {from:?}");
         let first = self.last_index() + 1;
         self.enter_leader_role(first, cause, cx);
         if cx.settings.rules.no_op {
-            self.log.append_batch(self.term, &[Payload::NoOp]);
+            self.log.append_batch(self.current_term, &[Payload::NoOp]);
             cx.persist();
             applied!(rulebook::NO_OP, ["index" = self.last_index()]);
             cx.note(Note::NoOp { index: self.last_index() });
@@ -366,7 +367,7 @@ impl ClassicReplica {
         let Role::Leader { heard, .. } = &mut self.role else { return false };
         let have = small(heard.len());
         if !check_quorum(self.options.stated(&rulebook::CHECK_QUORUM), "heardFrom", *heard, servers) {
-            self.become_follower(self.term, None, Cause::QuorumLost, cx);
+            self.become_follower(self.current_term, None, Cause::QuorumLost, cx);
             return true;
         }
         *heard = ReplicaSet::only(self.id);
@@ -383,22 +384,23 @@ impl Replica for ClassicReplica {
 
     fn start(id: ReplicaId, replicas: u8, disk: Disk, cx: &mut Cx<'_>) -> Self {
         let Disk { term, voted, log, commit, members, snapshot } = disk;
+        let options = cx.settings.off;
         let members = if members.is_empty() { Members::since((0, cx.settings.initial(replicas))) } else { members };
         // What a snapshot stands for is committed.
         let known = snapshot.as_ref().map_or(0, |snapshot| snapshot.last.1);
         // With leases a server that starts again may have promised a leader to wait.
-        let may_have_heard = cx.settings.reads == Reads::Lease && cx.settings.has(Rule::LeaseAndRestart) && term > 0;
+        let may_have_heard = cx.settings.reads == Reads::Lease && options.enforces(Rule::LeaseAndRestart) && term > 0;
         let mut me = Self {
             id,
-            servers: Voters::default(),
-            options: cx.settings.off,
+            voters: Voters::default(),
+            options,
             receivers: ReplicaSet::default(),
             members,
             role: Role::Follower { leader: None },
             // An entry of a term says that the term was reached, whatever was written of it.
-            term: term.max(log.last_epoch()),
-            voted: voted.filter(|_| term >= log.last_epoch()),
-            commit: commit.max(known).min(log.end_offset()),
+            current_term: term.max(log.last_epoch()),
+            voted_for: voted.filter(|_| term >= log.last_epoch()),
+            commit_index: commit.max(known).min(log.end_offset()),
             log,
             heard_us: may_have_heard.then_some(cx.now_us),
             snapshot,
@@ -416,19 +418,20 @@ impl Replica for ClassicReplica {
         }
         applied!(
             *me.options.stated(&rulebook::RESTART),
-            ["currentTerm" = me.term],
-            ["votedFor" = me.voted],
-            ["commitIndex" = me.commit]
+            ["currentTerm" = me.current_term],
+            ["votedFor" = me.voted_for],
+            ["commitIndex" = me.commit_index]
         );
-        me.go_by_members(cx);
-        me.arm_election(cx);
+        me.apply_configuration(cx);
+        me.reset_election_timer(cx);
         me.note_role(None, Cause::Restart, cx);
         me
     }
 
     fn poll_state(&mut self, cx: &mut Cx<'_>) -> bool {
+        self.options = cx.settings.off;
         if self.timers.is_expired(ELECTION, cx.now_us) && !matches!(self.role, Role::Leader { .. }) {
-            self.campaign(cx);
+            self.on_election_timeout(cx);
             return true;
         }
         if self.timers.is_expired(CHECK_QUORUM, cx.now_us) && self.check_quorum(cx) {
@@ -445,6 +448,7 @@ impl Replica for ClassicReplica {
     }
 
     fn handle(&mut self, from: ReplicaId, message: ClassicMessage, cx: &mut Cx<'_>) {
+        self.options = cx.settings.off;
         match message {
             ClassicMessage::RequestVote { term, last, pre_vote, transfer } => {
                 self.on_vote_request(from, term, last, (pre_vote, transfer), cx);
@@ -473,7 +477,7 @@ impl Replica for ClassicReplica {
             ClassicMessage::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
             ClassicMessage::Transfer { to } => {
                 // Nobody waits for an answer.
-                if self.hand_over(to, cx).is_err() {
+                if self.transfer_leadership(to, cx).is_err() {
                     cx.note(Note::Late { from });
                 }
             }
@@ -483,14 +487,16 @@ impl Replica for ClassicReplica {
     }
 
     fn poll_listeners(&mut self, cx: &mut Cx<'_>) {
+        self.options = cx.settings.off;
         let before = self.listener.next_offset();
-        let rules = SessionRules { most: cx.settings.sessions_max.into(), runs_once: cx.settings.has(Rule::RunOnce) };
+        let rules =
+            SessionRules { most: cx.settings.sessions_max.into(), runs_once: self.options.enforces(Rule::RunOnce) };
         let every = u64::from(cx.settings.snapshot_every);
-        if before < self.commit {
-            applied!(rulebook::APPLY, ["commitIndex" = self.commit, "lastApplied" = before]);
+        if before < self.commit_index {
+            applied!(rulebook::APPLY, ["commitIndex" = self.commit_index, "lastApplied" = before]);
         }
         while let Some(entry) =
-            self.log.get(self.listener.next_offset()).filter(|_| self.listener.next_offset() < self.commit)
+            self.log.get(self.listener.next_offset()).filter(|_| self.listener.next_offset() < self.commit_index)
         {
             let applied = self.listener.apply(entry, rules);
             if !self.waiting.is_empty() {
@@ -512,24 +518,25 @@ impl Replica for ClassicReplica {
     }
 
     fn request(&mut self, request: UserRequest, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
+        self.options = cx.settings.off;
         match request {
             UserRequest::Resign { .. } | UserRequest::Upgrade { .. } => Err(RequestError::NoSuchThing),
             UserRequest::TakeSnapshot => self.take_snapshot(cx),
             UserRequest::ChangeMembers { how, who } => self.change_members(how, who, cx),
-            UserRequest::Transfer { to } => self.hand_over(to, cx),
+            UserRequest::Transfer { to } => self.transfer_leadership(to, cx),
             UserRequest::Ask { ticket, ask } => {
                 self.take_ask(ticket, ask, cx);
                 Ok(None)
             }
             UserRequest::Append { epoch, key, value, count } => {
-                if epoch > self.term {
+                if epoch > self.current_term {
                     return Err(AppendError::Ahead { epoch }.into());
                 }
                 if !self.check_leading() {
                     return Err(AppendError::NotLeader { epoch }.into());
                 }
-                if epoch < self.term {
-                    check!(rulebook::CURRENT_TERM, false, ["term" = epoch, "currentTerm" = self.term]);
+                if epoch < self.current_term {
+                    check!(rulebook::CURRENT_TERM, false, ["term" = epoch, "currentTerm" = self.current_term]);
                     return Err(AppendError::NotLeader { epoch }.into());
                 }
                 if let Some(to) = self.blocking_transfer(|_| true) {
@@ -542,10 +549,10 @@ impl Replica for ClassicReplica {
                     return Err(AppendError::TooLarge { count }.into());
                 }
                 for value in (0..count).map(|more| value.wrapping_add(more.into())) {
-                    self.log.append_batch(self.term, &[Payload::Set { key, value }]);
+                    self.log.append_batch(self.current_term, &[Payload::Set { key, value }]);
                 }
                 cx.persist();
-                applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.term]);
+                applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.current_term]);
                 cx.note(Note::Took { index: self.last_index(), count });
                 self.advance_commit(cx);
                 Ok(Some(self.last_index() - 1))
@@ -572,7 +579,7 @@ impl Replica for ClassicReplica {
 
     fn campaigns_on(&self) -> Option<Timer> {
         let waits = self.timers.deadline_us(ELECTION) != NEVER;
-        (waits && self.members.may_campaign(self.id, self.commit)).then_some(ELECTION)
+        (waits && self.members.may_campaign(self.id, self.commit_index)).then_some(ELECTION)
     }
 
     fn log(&self) -> &Log {
@@ -580,7 +587,7 @@ impl Replica for ClassicReplica {
     }
 
     fn stop(mut self, keep_unflushed: bool) -> Disk {
-        self.voted = self.voted.filter(|_| keep_unflushed || !self.is_vote_unsaved);
+        self.voted_for = self.voted_for.filter(|_| keep_unflushed || !self.is_vote_unsaved);
         if let Some(last) = self.unsaved_from.filter(|_| !keep_unflushed) {
             self.log.truncate(last.max(self.log.start().end_offset));
             self.members.truncate(last);
@@ -591,10 +598,10 @@ impl Replica for ClassicReplica {
     fn status(&self) -> Status {
         Status {
             role: self.role.kind(),
-            epoch: self.term,
+            epoch: self.current_term,
             leader: self.leader(),
-            voted: self.voted,
-            committed: Some(self.commit),
+            voted: self.voted_for,
+            committed: Some(self.commit_index),
             end_offset: self.log.end_offset(),
         }
     }
@@ -604,7 +611,7 @@ impl Replica for ClassicReplica {
             Role::PreCandidate(tally) | Role::Candidate(tally) => (tally.granted, tally.refused),
             Role::Follower { .. } | Role::Leader { .. } => (ReplicaSet::default(), ReplicaSet::default()),
         };
-        Votes { granted, refused, voters: self.servers }
+        Votes { granted, refused, voters: self.voters }
     }
 
     fn listener(&self) -> &Listener {
@@ -655,7 +662,7 @@ impl Replica for ClassicReplica {
         let Role::Leader { progress, heard, .. } = &self.role else { return None };
         let line = |(id, it): (ReplicaId, &Progress)| PeerView {
             id,
-            is_voter: self.servers.contains(id),
+            is_voter: self.voters.contains(id),
             matched: Some(if id == self.id { self.last_index() } else { it.matched }),
             next: Some(it.next - 1),
             heard_us: it.heard_us,
@@ -665,7 +672,7 @@ impl Replica for ClassicReplica {
     }
 
     fn may_campaign(&self) -> bool {
-        self.members.may_campaign(self.id, self.commit)
+        self.members.may_campaign(self.id, self.commit_index)
     }
 
     fn commits_from(&self) -> Option<u64> {
@@ -683,12 +690,12 @@ impl Replica for ClassicReplica {
     fn encode(&self, out: &mut Encoder) {
         // Links keep this digest: a new field is written only where it is not at its default.
         out.u8(self.id.0);
-        self.servers.encode(out);
+        self.voters.encode(out);
         self.role.encode(out);
-        out.u32(self.term);
-        out.u8(self.voted.map_or(u8::MAX, |id| id.0));
+        out.u32(self.current_term);
+        out.u8(self.voted_for.map_or(u8::MAX, |id| id.0));
         self.log.encode(out);
-        out.u64(self.commit);
+        out.u64(self.commit_index);
         out.option(self.heard_us);
         self.listener.encode(out);
         self.timers.encode(out);
@@ -712,8 +719,8 @@ impl Replica for ClassicReplica {
     }
 
     fn encode_persisted(&self, out: &mut Encoder) {
-        out.u32(self.term);
-        out.u8(self.voted.map_or(u8::MAX, |id| id.0));
+        out.u32(self.current_term);
+        out.u8(self.voted_for.map_or(u8::MAX, |id| id.0));
         out.u64(self.log.end_offset());
         out.u32(self.log.last_epoch());
     }

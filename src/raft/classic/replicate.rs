@@ -5,7 +5,7 @@
 
 use super::message::{AppendOutcome, ClassicMessage, Round};
 use super::note::{Cause, Note};
-use super::options::Revision;
+use super::options::{Revision, RuleOptions};
 use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
@@ -21,13 +21,13 @@ use crate::raft::voters::reached_by;
 /// With pipelining, the most unacknowledged AppendEntries with entries per follower.
 const WINDOW: u64 = 16;
 
-const fn is_pipelined(progress: &Progress, settings: &ClassicSettings) -> bool {
-    progress.is_streaming && settings.off.has_pipelining()
+const fn is_pipelined(progress: &Progress, options: RuleOptions) -> bool {
+    progress.is_streaming && options.has_pipelining()
 }
 
 /// Whether a leader uses a response that was sent in `term`: only if that is its own.
-fn accepts_response(term: u32, current: u32, settings: &ClassicSettings) -> bool {
-    if term < current && settings.uses(Variant::UseStaleResponses) {
+fn accepts_response(term: u32, current: u32, options: RuleOptions) -> bool {
+    if term < current && options.has_variant(Variant::UseStaleResponses) {
         applied!(*Variant::UseStaleResponses.rule(), ["term" = term, "currentTerm" = current]);
         return true;
     }
@@ -35,8 +35,8 @@ fn accepts_response(term: u32, current: u32, settings: &ClassicSettings) -> bool
 }
 
 /// In Figure 2, a late response never lowers matchIndex. Returns whether this one did.
-fn lower_match(progress: &mut Progress, (follower, index): (ReplicaId, u64), settings: &ClassicSettings) -> bool {
-    let is_lowered = settings.uses(Variant::MatchCanDecrease) && index < progress.matched;
+fn lower_match(progress: &mut Progress, (follower, index): (ReplicaId, u64), options: RuleOptions) -> bool {
+    let is_lowered = options.has_variant(Variant::MatchCanDecrease) && index < progress.matched;
     if is_lowered {
         applied!(
             *Variant::MatchCanDecrease.rule(),
@@ -57,7 +57,7 @@ impl ClassicReplica {
         let lacking: ReplicaSet = progress.iter().filter(|(_, it)| it.next <= last).map(|(id, _)| id).collect();
         let is_beat = self.timers.is_expired(HEARTBEAT, cx.now_us);
         if is_beat {
-            applied!(rulebook::HEARTBEAT, ["term" = self.term], ["leaderCommit" = self.commit]);
+            applied!(rulebook::HEARTBEAT, ["term" = self.current_term], ["leaderCommit" = self.commit_index]);
             self.begin_round(cx);
         }
         let mut told = 0;
@@ -86,7 +86,7 @@ impl ClassicReplica {
         let window = WINDOW * u64::from(settings.batch);
         let Role::Leader { progress, .. } = &self.role else { return false };
         let Some(it) = progress.get(peer) else { return false };
-        let may_send = || if is_pipelined(it, settings) { it.next - it.matched <= window } else { !it.is_waiting };
+        let may_send = || if is_pipelined(it, self.options) { it.next - it.matched <= window } else { !it.is_waiting };
         it.next <= self.last_index() && it.sending.is_none() && may_send()
     }
 
@@ -104,18 +104,18 @@ impl ClassicReplica {
         if count > 0 {
             applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);
         }
-        if is_pipelined(it, cx.settings) {
+        if is_pipelined(it, self.options) {
             if count > 0 {
                 applied!(rulebook::PIPELINE, ["follower" = peer], ["nextIndex" = it.next + count]);
             }
             it.next += count;
         } else {
             // In Figure 2, a heartbeat in flight does not delay a new entry.
-            it.is_waiting = count > 0 || cx.settings.off.has_pipelining();
+            it.is_waiting = count > 0 || self.options.has_pipelining();
         }
-        let is_acknowledged = prev_index <= it.matched && cx.settings.off.revision() != Revision::Original;
+        let is_acknowledged = prev_index <= it.matched && self.options.revision() != Revision::Original;
         let round = Round { number: self.duties.round, is_acknowledged }.into();
-        let (term, commit) = (self.term, self.commit);
+        let (term, commit) = (self.current_term, self.commit_index);
         let prev_term = self.term_at(prev_index).unwrap_or(0);
         cx.send(peer, ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round });
     }
@@ -125,46 +125,49 @@ impl ClassicReplica {
         let Role::Leader { progress, .. } = &self.role else { return };
         let last = self.last_index();
         let reached = |id: ReplicaId| if id == self.id { last } else { progress.get(id).map_or(0, |it| it.matched) };
-        let index = if cx.settings.has(Rule::RemovedDoesNotCount) || self.servers.contains(self.id) {
+        let index = if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
             self.committers().agreed(reached)
         } else {
             // As if its own copy were that of one of the voters.
-            let mut ends: Vec<u64> = self.servers.all().iter().chain([self.id]).map(reached).collect();
-            reached_by(self.servers.majority(), &mut ends)
+            let mut ends: Vec<u64> = self.voters.all().iter().chain([self.id]).map(reached).collect();
+            reached_by(self.voters.majority(), &mut ends)
         };
-        if last <= self.commit
+        if last <= self.commit_index
             || !check!(
                 *self.options.stated(&rulebook::MAJORITY_MATCH),
-                index > self.commit,
-                ["N" = index, "commitIndex" = self.commit]
+                index > self.commit_index,
+                ["N" = index, "commitIndex" = self.commit_index]
             )
         {
             return;
         }
         match self.term_at(index) {
             Some(term)
-                if check!(rulebook::OWN_TERM, term == self.term, ["log[N].term" = term, "currentTerm" = self.term])
-                    || !cx.settings.has(Rule::CountOwnTerm)
-                    || self.commits_without_own_term(index, cx) =>
+                if check!(
+                    rulebook::OWN_TERM,
+                    term == self.current_term,
+                    ["log[N].term" = term, "currentTerm" = self.current_term]
+                ) || !self.options.enforces(Rule::CountOwnTerm)
+                    || self.commits_without_own_term(index) =>
             {
                 applied!(rulebook::COMMIT, ["commitIndex" = index]);
-                self.commit = index;
+                self.commit_index = index;
                 cx.note(Note::Committed { to: index, by_counting: true });
                 cx.notify();
                 self.on_commit_moved(cx);
                 self.follow_up_change(cx);
                 self.serve_reads(cx);
             }
-            term => cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.term }),
+            term => cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.current_term }),
         }
     }
 
     /// Whether entries of earlier terms commit on their own because every node stores them all (§5.4.2).
-    fn commits_without_own_term(&self, index: u64, cx: &Cx<'_>) -> bool {
+    fn commits_without_own_term(&self, index: u64) -> bool {
         let Role::Leader { progress, first, .. } = &self.role else { return false };
-        let commits = cx.settings.uses(Variant::CommitIfOnAll)
+        let commits = self.options.has_variant(Variant::CommitIfOnAll)
             && index + 1 == *first
-            && self.members.latest().0 <= self.commit
+            && self.members.latest().0 <= self.commit_index
             && progress.iter().all(|(id, it)| id == self.id || it.matched >= index);
         if commits {
             applied!(*Variant::CommitIfOnAll.rule(), ["N" = index]);
@@ -184,7 +187,7 @@ impl ClassicReplica {
 
     /// Handles the term and the round of any response from a follower. False if the rest must be ignored.
     pub(super) fn hear_follower(&mut self, from: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
-        if term > self.term {
+        if term > self.current_term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
             return false;
         }
@@ -193,7 +196,7 @@ impl ClassicReplica {
             cx.note(Note::Late { from });
             return false;
         };
-        if !accepts_response(term, self.term, cx.settings) {
+        if !accepts_response(term, self.current_term, self.options) {
             cx.note(Note::Late { from });
             return false;
         }
@@ -224,11 +227,11 @@ impl ClassicReplica {
 
     fn on_match(&mut self, from: ReplicaId, index: u64, cx: &mut Cx<'_>) {
         let (last, base) = (self.last_index(), self.log.start().end_offset);
-        let has_pipelining = cx.settings.off.has_pipelining();
+        let has_pipelining = self.options.has_pipelining();
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(it) = progress.get_mut(from) else { return };
-        let index = if cx.settings.uses(Variant::MatchFromLogEnd) { last } else { index };
-        if lower_match(it, (from, index), cx.settings) {
+        let index = if self.options.has_variant(Variant::MatchFromLogEnd) { last } else { index };
+        if lower_match(it, (from, index), self.options) {
             cx.note(Note::Matched { by: from, index });
             return;
         }
@@ -256,8 +259,8 @@ impl ClassicReplica {
         );
         cx.note(Note::Matched { by: from, index });
         self.advance_commit(cx);
-        self.joiner_got_on(from, cx);
-        self.tell_successor(cx);
+        self.on_joiner_progress(from, cx);
+        self.send_timeout_now(cx);
     }
 
     /// A follower rejected the request whose prevLogIndex was `prev`.
@@ -271,7 +274,7 @@ impl ClassicReplica {
             return;
         }
         let retry_after = if prev > it.matched {
-            if is_pipelined(it, cx.settings) {
+            if is_pipelined(it, self.options) {
                 it.matched
             } else if prev + 1 == it.next {
                 hinted.min(prev - 1).max(it.matched)
@@ -286,7 +289,7 @@ impl ClassicReplica {
             hinted.min(prev.saturating_sub(1))
         } else {
             // The rejection may be older than the acknowledgement.
-            it.is_waiting &= !cx.settings.off.has_pipelining();
+            it.is_waiting &= !self.options.has_pipelining();
             applied!(rulebook::NO_PROGRESS, ["follower" = from]);
             cx.note(Note::Contradicts { by: from, matched: it.matched });
             return;

@@ -3,7 +3,6 @@
 use super::members::Configuration;
 use super::options::RuleOptions;
 use super::rule::Rule;
-use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
 
@@ -122,11 +121,6 @@ impl ClassicSettings {
     #[inline]
     pub const fn has(&self, rule: Rule) -> bool {
         !self.off.contains(rule)
-    }
-
-    #[inline]
-    pub(super) const fn uses(&self, variant: Variant) -> bool {
-        self.off.has_variant(variant)
     }
 
     /// The configuration that all servers are set to, of so many.

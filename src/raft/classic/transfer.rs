@@ -27,9 +27,15 @@ impl ClassicReplica {
     }
 
     /// Hands leadership over: to `to`, or to whoever has most of the log. Whoever does not lead passes the request on.
-    pub(super) fn hand_over(&mut self, to: Option<ReplicaId>, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
+    pub(super) fn transfer_leadership(
+        &mut self,
+        to: Option<ReplicaId>,
+        cx: &mut Cx<'_>,
+    ) -> Result<Option<u64>, RequestError> {
         let Role::Leader { progress, .. } = &self.role else {
-            let Some(leader) = self.known_leader() else { return Err(RequestError::NotLeader { epoch: self.term }) };
+            let Some(leader) = self.known_leader() else {
+                return Err(RequestError::NotLeader { epoch: self.current_term });
+            };
             applied!(rulebook::FORWARD_TRANSFER, ["target" = to]);
             cx.note(Note::PassedOn { to: leader });
             cx.send(leader, ClassicMessage::Transfer { to });
@@ -66,23 +72,23 @@ impl ClassicReplica {
         if is_behind {
             cx.arm(&mut self.timers, HEARTBEAT, 0);
         }
-        self.tell_successor(cx);
+        self.send_timeout_now(cx);
         Ok(None)
     }
 
     /// Tells the successor to stand, once it has the whole log.
-    pub(super) fn tell_successor(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn send_timeout_now(&mut self, cx: &mut Cx<'_>) {
         let last = self.last_index();
         let Role::Leader { progress, .. } = &self.role else { return };
         let Some(transfer) = self.duties.transfer.as_mut().filter(|transfer| !transfer.is_told) else { return };
         let has_all = progress.get(transfer.to).is_some_and(|it| {
             check!(rulebook::TRANSFER, it.matched == last, ["matchIndex" = it.matched, "lastLogIndex" = last])
         });
-        if has_all || !cx.settings.has(Rule::TransferWhenCaughtUp) {
+        if has_all || !self.options.enforces(Rule::TransferWhenCaughtUp) {
             (transfer.is_told, self.duties.has_told) = (true, true);
             applied!(rulebook::TIMEOUT_NOW, ["target" = transfer.to]);
             cx.note(Note::ToldToStand { to: transfer.to });
-            cx.send(transfer.to, ClassicMessage::TimeoutNow { term: self.term });
+            cx.send(transfer.to, ClassicMessage::TimeoutNow { term: self.current_term });
         }
     }
 
@@ -98,14 +104,18 @@ impl ClassicReplica {
 
     /// The leader wants this server to lead: it stands at once, whatever its timer says.
     pub(super) fn on_timeout_now(&mut self, from: ReplicaId, term: u32, cx: &mut Cx<'_>) {
-        if term > self.term {
+        if term > self.current_term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
         }
-        let is_current = check!(rulebook::CURRENT_TERM, term >= self.term, ["term" = term, "currentTerm" = self.term]);
-        if !is_current || matches!(self.role, Role::Leader { .. }) || !self.servers.contains(self.id) {
+        let is_current = check!(
+            rulebook::CURRENT_TERM,
+            term >= self.current_term,
+            ["term" = term, "currentTerm" = self.current_term]
+        );
+        if !is_current || matches!(self.role, Role::Leader { .. }) || !self.voters.contains(self.id) {
             cx.note(Note::Late { from });
             return;
         }
-        self.stand(Cause::Told, cx);
+        self.start_election(Cause::Told, cx);
     }
 }

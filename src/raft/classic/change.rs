@@ -54,7 +54,7 @@ impl ClassicReplica {
             if self.options.enforces(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
         self.voters = self.options.electors(voters);
         let me = ReplicaSet::only(self.id);
-        self.receivers = it.all().union(self.members.latest().1.all()).union(self.joining()).without(me);
+        self.receivers = it.all().union(self.members.latest_configuration().all()).union(self.joining()).without(me);
         let next = self.last_index() + 1;
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let new = Progress::unknown(next);
@@ -63,7 +63,18 @@ impl ClassicReplica {
         self.watch_quorum(cx);
     }
 
-    /// Begins a change that somebody asks for.
+    /// Without the rule that the latest configuration in the log counts, a commit can change the configuration.
+    pub(super) fn apply_committed_configuration(&mut self, cx: &mut Cx<'_>) {
+        if !self.options.enforces(Rule::ConfigFromLog) {
+            let before = self.voters;
+            self.apply_configuration(cx);
+            if self.voters != before {
+                applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.voters.all()]);
+            }
+        }
+    }
+
+    /// Starts a requested membership change.
     pub(super) fn change_members(
         &mut self,
         how: MemberChange,

@@ -2,7 +2,7 @@
 
 use super::note::Cause;
 use super::replica::{ClassicReplica, Cx};
-use super::state::{Progress, Role};
+use super::state::{Progress, Role, Tally};
 use crate::raft::edit::StateEdit;
 use crate::raft::projection::RoleKind;
 
@@ -25,9 +25,9 @@ impl ClassicReplica {
     pub(crate) fn edit(&mut self, edit: StateEdit, cx: &mut Cx<'_>) {
         match edit {
             StateEdit::Candidate => {
-                self.role = Role::Candidate(self.own_tally());
+                self.role = Role::Candidate(Tally::own_vote(self.id));
                 self.note_role(Some(RoleKind::Follower), Cause::Edited, cx);
-                self.request_votes(self.current_term, (false, false), cx);
+                self.request_votes(Cause::Edited, cx);
             }
             StateEdit::Leader => {
                 let first = self.log.end_offset_for_epoch(self.current_term.saturating_sub(1)).end_offset + 1;

@@ -3,13 +3,15 @@
 //! Each server takes its own and tells nobody. A leader whose log no longer has what a follower lacks sends its snapshot, one
 //! chunk after the other.
 
+use super::arguments::InstallSnapshot;
+use super::entry_id::EntryId;
 use super::members::Members;
 use super::message::{AppendOutcome, ClassicMessage};
 use super::note::Note;
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
 use super::rulebook;
-use super::snapshot::{Partial, Place, Sending, Snapshot};
+use super::snapshot::{Partial, Sending, Snapshot};
 use super::state::Role;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
@@ -20,7 +22,7 @@ use std::sync::Arc;
 impl ClassicReplica {
     /// The index of the last entry that its latest snapshot stands for; 0 without one.
     pub(super) fn snapshot_index(&self) -> u64 {
-        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last.1)
+        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index)
     }
 
     /// Takes a snapshot of what the state machine has applied, and forgets the entries that led there but for the last few.
@@ -62,17 +64,17 @@ impl ClassicReplica {
         applied!(
             rulebook::SEND_SNAPSHOT,
             ["follower" = peer],
-            ["nextIndex" = it.next, "lastIncludedIndex" = snapshot.last.1]
+            ["nextIndex" = it.next, "lastIncludedIndex" = snapshot.last_included().index]
         );
-        cx.note(Note::ChunkSent { to: peer, last: snapshot.last.1, chunk, chunks });
+        cx.note(Note::ChunkSent { to: peer, last: snapshot.last_included().index, chunk, chunks });
         cx.send(peer, ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks });
     }
 
     /// A follower says how many chunks it has stored: that is the next one to send.
-    pub(super) fn on_stored(&mut self, from: ReplicaId, last: Place, asked: u8, stored: u8, cx: &mut Cx<'_>) {
+    pub(super) fn on_stored(&mut self, from: ReplicaId, last: EntryId, asked: u8, stored: u8, cx: &mut Cx<'_>) {
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let sending = progress.get_mut(from).and_then(|it| it.sending.as_mut());
-        match sending.filter(|it| it.snapshot.last == last && it.chunk == asked) {
+        match sending.filter(|it| it.snapshot.last_included() == last && it.chunk == asked) {
             Some(it) => {
                 it.chunk = stored;
                 self.on_joiner_progress(from, cx);
@@ -83,57 +85,59 @@ impl ClassicReplica {
         }
     }
 
-    /// Takes a chunk of a snapshot; with the last one the log begins anew after it.
-    pub(super) fn on_chunk(
-        &mut self,
-        from: ReplicaId,
-        (term, round): (u32, u32),
-        snapshot: &Arc<Snapshot>,
-        (chunk, chunks): (u8, u8),
-        cx: &mut Cx<'_>,
-    ) {
-        if !self.hear_leader(from, term, 0, round, cx) {
-            return;
+    /// The receiver of InstallSnapshot (Figure 13).
+    pub(super) fn on_install_snapshot(&mut self, request: InstallSnapshot<'_>, cx: &mut Cx<'_>) {
+        let InstallSnapshot { term, leader_id, snapshot, chunk, chunks, round } = request;
+        let response = |term, outcome| ClassicMessage::Appended { term, count: 0, outcome, round };
+        if !self.check_leader_term(term, leader_id, cx) {
+            return cx.send(leader_id, response(self.current_term, AppendOutcome::Stale));
         }
-        let last = snapshot.last;
-        let brings_nothing = last.1 <= self.commit_index || self.term_at(last.1) == Some(last.0);
-        let is_new = check!(
-            rulebook::NEW_SNAPSHOT,
-            !brings_nothing,
-            ["lastIncludedIndex" = last.1, "commitIndex" = self.commit_index],
-            ["lastIncludedTerm" = last.0, "own" = self.term_at(last.1)]
-        );
-        if !is_new && self.options.enforces(Rule::KeepKnown) {
-            self.partial = None;
-            applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.1]);
-            cx.note(Note::SnapshotKnown { last: last.1 });
-            self.learn_commit(last.1, cx);
-        } else {
-            let is_same = |it: &Partial| (it.from, it.last) == (from, last);
-            if chunk == 0 && !self.partial.as_ref().is_some_and(is_same) {
-                self.partial = Some(Partial { from, last, stored: 0 });
-            }
-            let stored = match self.partial.as_mut().filter(|it| is_same(it)) {
-                Some(it) => {
-                    it.stored += u8::from(it.stored == chunk);
-                    it.stored
-                }
-                None => 0,
-            };
+        self.follow_leader(term, leader_id, cx);
+        let last = snapshot.last_included();
+        if self.check_new_snapshot(last) {
+            let stored = self.store_chunk(request);
             if stored < chunks {
                 applied!(rulebook::STORE_CHUNK, ["stored" = stored, "chunks" = chunks]);
-                cx.note(Note::ChunkStored { last: last.1, stored, chunks });
-                cx.send(from, ClassicMessage::Stored { term: self.current_term, round, last, chunk, stored });
-                return;
+                cx.note(Note::ChunkStored { last: last.index, stored, chunks });
+                let (term, last) = (self.current_term, snapshot.last);
+                return cx.send(leader_id, ClassicMessage::Stored { term, round, last, chunk, stored });
             }
             self.install(snapshot, cx);
+        } else {
+            self.partial = None;
+            applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.index]);
+            cx.note(Note::SnapshotKnown { last: last.index });
+            self.learn_commit(last.index, cx);
         }
-        let outcome = AppendOutcome::Matches { index: last.1.max(self.commit_index) };
-        cx.send(from, ClassicMessage::Appended { term: self.current_term, count: 0, outcome, round });
+        let index = last.index.max(self.commit_index);
+        cx.send(leader_id, response(self.current_term, AppendOutcome::Matches { index }));
+    }
+
+    /// Whether the log lacks the snapshot's last entry.
+    fn check_new_snapshot(&self, last: EntryId) -> bool {
+        check!(
+            rulebook::NEW_SNAPSHOT,
+            last.index > self.commit_index && self.term_at(last.index) != Some(last.term),
+            ["lastIncludedIndex" = last.index, "commitIndex" = self.commit_index],
+            ["lastIncludedTerm" = last.term, "own" = self.term_at(last.index)]
+        ) || !self.options.enforces(Rule::KeepKnown)
+    }
+
+    /// Stores a chunk if it is the next one. Returns the number of stored chunks of its snapshot.
+    fn store_chunk(&mut self, request: InstallSnapshot<'_>) -> u8 {
+        let (from, last) = (request.leader_id, request.snapshot.last_included());
+        let is_same = |it: &Partial| (it.from, it.last) == (from, last);
+        if request.chunk == 0 && !self.partial.as_ref().is_some_and(is_same) {
+            self.partial = Some(Partial { from, last, stored: 0 });
+        }
+        self.partial.as_mut().filter(|it| is_same(it)).map_or(0, |it| {
+            it.stored += u8::from(it.stored == request.chunk);
+            it.stored
+        })
     }
 
     fn install(&mut self, snapshot: &Arc<Snapshot>, cx: &mut Cx<'_>) {
-        let (epoch, end_offset) = snapshot.last;
+        let EntryId { term: epoch, index: end_offset } = snapshot.last_included();
         applied!(rulebook::INSTALL_SNAPSHOT, ["lastIncludedIndex" = end_offset], ["lastIncludedTerm" = epoch]);
         self.partial = None;
         self.log = Log::after(EpochEnd { epoch, end_offset });

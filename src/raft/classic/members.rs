@@ -100,6 +100,10 @@ impl Members {
         self.0.last().copied().unwrap_or_default()
     }
 
+    pub(super) fn latest_configuration(&self) -> Configuration {
+        self.latest().1
+    }
+
     /// The latest one up to an index.
     #[must_use]
     pub fn as_of(&self, index: u64) -> Placed {

@@ -1,41 +1,49 @@
-//! Raft as in the paper: leaders push.
+//! Raft as in the paper, in which the leader pushes entries to its followers.
 //!
-//! The words are the paper's: *term*, *index* (from 1), *commitIndex*, *nextIndex*, *matchIndex*. Sources: the extended
-//! paper (figure 2, §5, §8), and the dissertation for PreVote (§9.6) and CheckQuorum (§6.2). Section numbers in this
-//! folder's comments are the paper's unless the dissertation is named.
+//! The names are those of Figure 2 of the extended paper. Section numbers refer to that paper unless the dissertation is
+//! named. Start with the two receivers.
 //!
-//! | file | holds |
+//! | Figure 2 | File |
 //! | --- | --- |
-//! | `settings` | timeouts, backtracking, rules beyond the paper |
-//! | `message` | requests and answers |
-//! | `state` | roles, the transition table, what is kept on disk |
-//! | `replica` | the server itself: transitions, and what each role does when looked at |
-//! | `vote` | elections |
-//! | `replicate`, `append` | log replication on the leader and on a follower |
-//! | `members`, `change` | who belongs to the cluster, and how a leader changes that |
-//! | `snapshot`, `install` | what stands in the place of old entries, and how a follower gets it |
-//! | `transfer` | a leader hands over |
-//! | `reads`, `waiting` | reads that need no entry, and what clients wait for |
-//! | `duties` | what a leader keeps for all that |
-//! | `rule`, `options` | the rules that can be disabled, and the choices of a run |
-//! | `note` | reason codes |
+//! | RequestVote RPC | `request_vote` |
+//! | AppendEntries RPC | `append_entries` |
+//! | State, and rules for all servers | `replica`, `state` |
+//! | Rules for candidates | `election` |
+//! | Rules for leaders | `replicate` |
 //!
-//! The shared log counts offsets from 0: the entry with index `i` stands at offset `i - 1`, and the last index is the
-//! log's end offset, the commit index its exclusive one. Every entry is a batch of its own and is on disk before anything
-//! follows from it.
+//! | Other topic | File |
+//! | --- | --- |
+//! | Messages | `message`, `arguments`, `entry_id` |
+//! | PreVote | `pre_vote` |
+//! | Membership changes | `members`, `change` |
+//! | Snapshots | `snapshot`, `install` |
+//! | Leadership transfer | `transfer` |
+//! | Reads, and waiting clients | `reads`, `waiting` |
+//! | A leader's state for changes, transfers and reads | `duties` |
+//! | Settings, disabled rules and variants | `settings`, `options`, `rule`, `variant` |
+//! | Reason codes, and the rules that are displayed | `note`, `rulebook` |
+//! | Edits of the state | `edit` |
+//!
+//! The shared log counts offsets from 0, so the entry with index `i` has offset `i - 1`. The last index and commitIndex
+//! are therefore exclusive end offsets. Every entry is a batch of its own.
 
-mod append;
+mod append_entries;
+mod arguments;
 mod change;
 mod duties;
 mod edit;
+mod election;
+mod entry_id;
 mod install;
 mod members;
 pub(super) mod message;
 pub(super) mod note;
 mod options;
+mod pre_vote;
 mod reads;
 mod replica;
 mod replicate;
+mod request_vote;
 mod rule;
 pub(super) mod rulebook;
 mod settings;
@@ -43,7 +51,6 @@ mod snapshot;
 mod state;
 mod transfer;
 mod variant;
-mod vote;
 mod waiting;
 
 pub use members::{Configuration, Members};

@@ -1,10 +1,12 @@
-//! The server itself: its transitions, and what each role does when looked at.
+//! A node's state, the rules for all servers, and the dispatch of messages, timers and requests.
 //!
-//! Holds always: term, vote and log are on disk before anything is sent because of them; commitIndex is at most the last
-//! index; matchIndex < nextIndex; a leader never cuts or overwrites its own log. Times are drawn in whole milliseconds
-//! from [shortest, longest).
+//! Invariants: currentTerm, votedFor and the log are persisted before any message that depends on them is sent;
+//! commitIndex is at most the last index; matchIndex < nextIndex; a leader only appends to its log. Election timeouts are
+//! whole milliseconds in [shortest, longest).
 
+use super::arguments::{AppendEntries, InstallSnapshot, RequestVote, VoteResponse};
 use super::duties::{Change, Duties};
+use super::entry_id::EntryId;
 use super::members::Members;
 use super::message::{ClassicMessage, Round};
 use super::note::{Cause, ChangeEnd, Note};
@@ -13,14 +15,14 @@ use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
 use super::snapshot::{Partial, Place, Snapshot};
-use super::state::{Disk, Progress, Role, Tally};
+use super::state::{Disk, Progress, Role};
 use super::variant::Variant;
 use super::waiting::Waiting;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
-use crate::raft::checks::{applied, check, check_quorum, check_votes};
+use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::context::{Context, Purpose};
 use crate::raft::digest::Encoder;
-use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
+use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::{Listener, SessionRules};
 use crate::raft::log::{BATCH_ENTRIES, Log, Payload};
 use crate::raft::projection::{Fields, PeerView, Value};
@@ -33,7 +35,7 @@ use std::sync::Arc;
 
 pub(super) type Cx<'a> = Context<'a, ClassicSettings>;
 
-const ELECTION: Timer = Timer::new(TimerKind::Election);
+pub(super) const ELECTION: Timer = Timer::new(TimerKind::Election);
 pub(super) const HEARTBEAT: Timer = Timer::new(TimerKind::Heartbeat);
 const CHECK_QUORUM: Timer = Timer::new(TimerKind::CheckQuorum);
 pub(super) const TRANSFER: Timer = Timer::new(TimerKind::Transfer);
@@ -135,7 +137,7 @@ impl ClassicReplica {
     /// Where its log ends.
     #[must_use]
     pub fn last(&self) -> Place {
-        (self.term_at(self.last_index()).unwrap_or(0), self.last_index())
+        self.last_entry().into()
     }
 
     /// The leader it knows.
@@ -148,9 +150,31 @@ impl ClassicReplica {
         }
     }
 
-    /// Whether its own vote is all that it needs.
-    fn decides_alone(&self) -> bool {
-        self.voters.is_majority(ReplicaSet::only(self.id))
+    pub(super) const fn is_leader(&self) -> bool {
+        matches!(self.role, Role::Leader { .. })
+    }
+
+    pub(super) fn last_entry(&self) -> EntryId {
+        EntryId { term: self.term_at(self.last_index()).unwrap_or(0), index: self.last_index() }
+    }
+
+    /// The index of the last entry that compaction has discarded; 0 if there is none.
+    pub(super) fn log_start_index(&self) -> u64 {
+        self.log.start().end_offset
+    }
+
+    /// The last entry whose term and index are both at most those of `bound`, or else the start of the log.
+    pub(super) fn last_entry_within(&self, bound: EntryId) -> EntryId {
+        let start = self.log.start();
+        let mut indexes = (start.end_offset..=bound.index.min(self.last_index())).rev();
+        let found = indexes
+            .find_map(|index| Some(EntryId { term: self.term_at(index).filter(|&term| term <= bound.term)?, index }));
+        found.unwrap_or(EntryId { term: start.epoch, index: start.end_offset })
+    }
+
+    /// Checks that a message is not from an earlier term (§5.1).
+    pub(super) fn check_term(&self, term: u32) -> bool {
+        check!(rulebook::CURRENT_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
     }
 
     /// The voters, with the quorum that commits an entry or confirms a leader.
@@ -192,7 +216,7 @@ impl ClassicReplica {
         cx.arm(&mut self.timers, CHECK_QUORUM, window_us);
     }
 
-    /// With CheckQuorum a leader watches whether it hears a majority, as soon as there is anybody else.
+    /// Starts the CheckQuorum timer, unless the leader is a quorum by itself.
     pub(super) fn watch_quorum(&mut self, cx: &mut Cx<'_>) {
         let is_watching = self.timers.deadline_us(CHECK_QUORUM) != NEVER;
         if cx.settings.rules.check_quorum && !is_watching && !self.committers().is_majority(ReplicaSet::only(self.id)) {
@@ -205,8 +229,8 @@ impl ClassicReplica {
         matches!(cx.settings.reads, Reads::Lease) && self.options.enforces(Rule::LeaseAndTerms)
     }
 
-    /// Goes to a later term.
-    fn enter_term(&mut self, term: u32, voted: Option<ReplicaId>, cx: &mut Cx<'_>) {
+    /// Persists a higher term and the vote in it.
+    pub(super) fn enter_term(&mut self, term: u32, voted: Option<ReplicaId>, cx: &mut Cx<'_>) {
         (self.current_term, self.voted_for, self.partial) = (term, voted, None);
         if !self.remembers_leader(cx) {
             self.heard_us = None;
@@ -242,7 +266,7 @@ impl ClassicReplica {
         }
     }
 
-    /// Does a leader's duties no more, and tells whoever asked.
+    /// Stops a leader's timers and ends its membership change.
     fn stop_leader_work(&mut self, cx: &mut Cx<'_>) {
         for timer in [HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP] {
             cx.disarm(&mut self.timers, timer);
@@ -259,7 +283,7 @@ impl ClassicReplica {
         cx.notify();
     }
 
-    /// Becomes a follower in `term`: of `leader`, or of nobody yet. So it steps down, too.
+    /// Becomes a follower in `term`, whose leader may not be known yet. A leader steps down.
     pub(super) fn become_follower(&mut self, term: u32, leader: Option<ReplicaId>, cause: Cause, cx: &mut Cx<'_>) {
         assert!(term >= self.current_term, "term {term} after {}", self.current_term);
         let (from, followed) = (self.role.kind(), self.leader());
@@ -278,89 +302,6 @@ impl ClassicReplica {
             self.reset_election_timer(cx);
         }
     }
-
-    /// Begins a campaign: with PreVote it asks first, else it stands at once.
-    fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
-        let from = self.role.kind();
-        if !self.members.may_campaign(self.id, self.commit_index) {
-            applied!(rulebook::NON_VOTER, ["voters" = self.voters.all()]);
-            cx.note(Note::NoVote);
-            self.reset_election_timer(cx);
-            return;
-        }
-        if !cx.settings.rules.pre_vote || self.decides_alone() {
-            self.start_election(Cause::ElectionTimeout, cx);
-            return;
-        }
-        applied!(rulebook::PRE_VOTE, ["term" = self.current_term + 1]);
-        self.role = Role::PreCandidate(self.own_tally());
-        self.reset_election_timer(cx);
-        self.note_role(Some(from), Cause::ElectionTimeout, cx);
-        self.request_votes(self.current_term + 1, (true, false), cx);
-    }
-
-    pub(super) const fn own_tally(&self) -> Tally {
-        Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet(0) }
-    }
-
-    /// Raises the term, votes for itself and asks for votes (§5.2).
-    pub(super) fn start_election(&mut self, cause: Cause, cx: &mut Cx<'_>) {
-        let from = self.role.kind();
-        assert_ne!(from, RoleKind::Leader, "a leader does not campaign");
-        self.enter_term(self.current_term + 1, Some(self.id), cx);
-        applied!(rulebook::START_ELECTION, ["currentTerm" = self.current_term], ["votedFor" = self.voted_for]);
-        self.role = Role::Candidate(self.own_tally());
-        self.reset_election_timer(cx);
-        self.note_role(Some(from), cause, cx);
-        self.abort_requests(cx);
-        if self.decides_alone() {
-            check_votes(
-                self.options.stated(&rulebook::MAJORITY_VOTES),
-                [ReplicaSet::only(self.id), ReplicaSet::default()],
-                self.voters,
-            );
-            self.become_leader(Cause::OnlyServer, cx);
-        } else {
-            self.request_votes(self.current_term, (false, cause == Cause::Told), cx);
-        }
-    }
-
-    pub(super) fn request_votes(&self, term: u32, (pre_vote, transfer): (bool, bool), cx: &mut Cx<'_>) {
-        let last = self.last();
-        for peer in self.voters.others(self.id).iter() {
-            cx.send(peer, ClassicMessage::RequestVote { term, last, pre_vote, transfer });
-        }
-    }
-
-    /// `first` is the first index of this term.
-    pub(super) fn enter_leader_role(&mut self, first: u64, cause: Cause, cx: &mut Cx<'_>) {
-        let (from, next) = (self.role.kind(), self.last_index() + 1);
-        applied!(rulebook::BECOME_LEADER, ["nextIndex" = next]);
-        let everybody = self.receivers.union(ReplicaSet::only(self.id));
-        let progress = ById::of_each(everybody, &Progress::unknown(next));
-        self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first };
-        cx.disarm(&mut self.timers, ELECTION);
-        // The first heartbeat goes out as soon as the state is looked at (§5.2).
-        cx.arm(&mut self.timers, HEARTBEAT, 0);
-        self.watch_quorum(cx);
-        self.note_role(Some(from), cause, cx);
-    }
-
-    pub(super) fn become_leader(&mut self, cause: Cause, cx: &mut Cx<'_>) {
-        let from = self.role.kind();
-        assert_eq!(from, RoleKind::Candidate, "Leader from {from:?}");
-        let first = self.last_index() + 1;
-        self.enter_leader_role(first, cause, cx);
-        if cx.settings.rules.no_op {
-            self.log.append_batch(self.current_term, &[Payload::NoOp]);
-            cx.persist();
-            applied!(rulebook::NO_OP, ["index" = self.last_index()]);
-            cx.note(Note::NoOp { index: self.last_index() });
-        }
-        self.advance_commit(cx);
-    }
-
-    // Looking at the state.
 
     fn check_quorum(&mut self, cx: &mut Cx<'_>) -> bool {
         let (servers, need) = (self.committers(), small(self.committers().majority()));
@@ -387,7 +328,7 @@ impl Replica for ClassicReplica {
         let options = cx.settings.off;
         let members = if members.is_empty() { Members::since((0, cx.settings.initial(replicas))) } else { members };
         // What a snapshot stands for is committed.
-        let known = snapshot.as_ref().map_or(0, |snapshot| snapshot.last.1);
+        let known = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index);
         // With leases a server that starts again may have promised a leader to wait.
         let may_have_heard = cx.settings.reads == Reads::Lease && options.enforces(Rule::LeaseAndRestart) && term > 0;
         let mut me = Self {
@@ -451,14 +392,18 @@ impl Replica for ClassicReplica {
         self.options = cx.settings.off;
         match message {
             ClassicMessage::RequestVote { term, last, pre_vote, transfer } => {
-                self.on_vote_request(from, term, last, (pre_vote, transfer), cx);
+                let request = RequestVote { term, candidate_id: from, last_log: last.into(), is_transfer: transfer };
+                if pre_vote { self.on_pre_vote(request, cx) } else { self.on_request_vote(request, cx) }
             }
             ClassicMessage::Vote { term, asked, granted, pre_vote } => {
-                self.on_vote(from, term, asked, (granted, pre_vote), cx);
+                let response = VoteResponse { term, vote_granted: granted, voter_id: from, requested_term: asked };
+                if pre_vote { self.on_pre_vote_response(response, cx) } else { self.on_vote_response(response, cx) }
             }
             ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round } => {
                 let entries = records.as_ref().map_or(&[][..], |records| records.entries());
-                self.on_append(from, (term, round), (prev_term, prev_index), entries, commit, cx);
+                let prev_log = EntryId { term: prev_term, index: prev_index };
+                let request = AppendEntries { term, leader_id: from, prev_log, entries, leader_commit: commit, round };
+                self.on_append_entries(request, cx);
             }
             ClassicMessage::Appended { term, outcome, round, .. } => {
                 let Round { number, is_acknowledged } = round.into();
@@ -467,11 +412,12 @@ impl Replica for ClassicReplica {
                 }
             }
             ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
-                self.on_chunk(from, (term, round), &snapshot, (chunk, chunks), cx);
+                let request = InstallSnapshot { term, leader_id: from, snapshot: &snapshot, chunk, chunks, round };
+                self.on_install_snapshot(request, cx);
             }
             ClassicMessage::Stored { term, round, last, chunk, stored } => {
                 if self.hear_follower(from, term, round, cx) {
-                    self.on_stored(from, last, chunk, stored, cx);
+                    self.on_stored(from, last.into(), chunk, stored, cx);
                 }
             }
             ClassicMessage::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
@@ -622,7 +568,7 @@ impl Replica for ClassicReplica {
         put("lastApplied", Value::Number(self.listener.next_offset()));
         put("state machine", Value::Map(self.listener.map().to_vec()));
         if let Some(snapshot) = &self.snapshot {
-            put("snapshot up to", Value::Number(snapshot.last.1));
+            put("snapshot up to", Value::Number(snapshot.last_included().index));
             put("log after", Value::Number(self.log.start().end_offset));
         }
         let (index, members) = self.members.latest();
@@ -706,8 +652,8 @@ impl Replica for ClassicReplica {
         }
         if let Some(Partial { from, last, stored }) = self.partial {
             out.u8(from.0);
-            out.u32(last.0);
-            out.u64(last.1);
+            out.u32(last.term);
+            out.u64(last.index);
             out.u8(stored);
         }
         self.duties.encode(out);

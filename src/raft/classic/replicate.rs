@@ -3,6 +3,7 @@
 //! The leader has one request with entries in flight per follower, and repeats it with each heartbeat. With pipelining,
 //! it sends further entries without waiting once it knows where the logs match.
 
+use super::entry_id::EntryId;
 use super::message::{AppendOutcome, ClassicMessage, Round};
 use super::note::{Cause, Note};
 use super::options::{Revision, RuleOptions};
@@ -10,7 +11,6 @@ use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{Backtracking, ClassicSettings};
-use super::snapshot::Place;
 use super::state::{Progress, Role};
 use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
@@ -35,7 +35,7 @@ fn accepts_response(term: u32, current: u32, options: RuleOptions) -> bool {
 }
 
 /// In Figure 2, a late response never lowers matchIndex. Returns whether this one did.
-fn lower_match(progress: &mut Progress, (follower, index): (ReplicaId, u64), options: RuleOptions) -> bool {
+fn lower_match(progress: &mut Progress, follower: ReplicaId, index: u64, options: RuleOptions) -> bool {
     let is_lowered = options.has_variant(Variant::MatchCanDecrease) && index < progress.matched;
     if is_lowered {
         applied!(
@@ -154,7 +154,7 @@ impl ClassicReplica {
                 self.commit_index = index;
                 cx.note(Note::Committed { to: index, by_counting: true });
                 cx.notify();
-                self.on_commit_moved(cx);
+                self.apply_committed_configuration(cx);
                 self.follow_up_change(cx);
                 self.serve_reads(cx);
             }
@@ -176,12 +176,12 @@ impl ClassicReplica {
     }
 
     /// The prevLogIndex of the next attempt, given a follower's hint.
-    fn tried_next(&self, hint: Place, how: Backtracking) -> u64 {
-        match (how, hint) {
+    fn hinted_prev_index(&self, hint: EntryId, backtracking: Backtracking) -> u64 {
+        match backtracking {
             _ if self.options.has_variant(Variant::NextIndexFromStart) => 0,
-            (Backtracking::OneByOne, (_, index)) | (Backtracking::TermHint, (0, index)) => index,
-            (Backtracking::TermHint, (_, first)) => first.saturating_sub(1),
-            (Backtracking::TwoSidedHint, (term, index)) => self.last_not_above(index.min(self.last_index()), term).1,
+            Backtracking::TermHint if hint.term > 0 => hint.index.saturating_sub(1),
+            Backtracking::OneByOne | Backtracking::TermHint => hint.index,
+            Backtracking::TwoSidedHint => self.last_entry_within(hint).index,
         }
     }
 
@@ -220,7 +220,7 @@ impl ClassicReplica {
     ) {
         match outcome {
             AppendOutcome::Matches { index } => self.on_match(from, index, cx),
-            AppendOutcome::Refused { prev, hint } => self.on_mismatch(from, (prev, hint), is_acknowledged, cx),
+            AppendOutcome::Refused { prev, hint } => self.on_mismatch(from, prev, hint.into(), is_acknowledged, cx),
             AppendOutcome::Stale => ignore_response(from, cx),
         }
     }
@@ -231,7 +231,7 @@ impl ClassicReplica {
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(it) = progress.get_mut(from) else { return };
         let index = if self.options.has_variant(Variant::MatchFromLogEnd) { last } else { index };
-        if lower_match(it, (from, index), self.options) {
+        if lower_match(it, from, index, self.options) {
             cx.note(Note::Matched { by: from, index });
             return;
         }
@@ -247,7 +247,7 @@ impl ClassicReplica {
         // A response to an earlier heartbeat leaves the request with entries in flight.
         let is_awaited = has_pipelining || index >= it.next;
         (it.matched, it.next) = (index, it.next.max(index + 1));
-        if it.sending.as_ref().is_none_or(|sending| sending.snapshot.last.1 <= index || base <= index) {
+        if it.sending.as_ref().is_none_or(|sending| sending.snapshot.last_included().index <= index || base <= index) {
             it.sending = None;
             (it.is_streaming, it.is_waiting) = (true, it.is_waiting && !is_awaited);
         }
@@ -264,8 +264,8 @@ impl ClassicReplica {
     }
 
     /// A follower rejected the request whose prevLogIndex was `prev`.
-    fn on_mismatch(&mut self, from: ReplicaId, (prev, hint): (u64, Place), is_acknowledged: bool, cx: &mut Cx<'_>) {
-        let hinted = self.tried_next(hint, cx.settings.backtracking);
+    fn on_mismatch(&mut self, from: ReplicaId, prev: u64, hint: EntryId, is_acknowledged: bool, cx: &mut Cx<'_>) {
+        let hinted = self.hinted_prev_index(hint, cx.settings.backtracking);
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(it) = progress.get_mut(from) else { return };
         if it.sending.is_some() {

@@ -1,5 +1,6 @@
 //! What the state machine held at some entry, in the place of the entries that led there (§7).
 
+use super::entry_id::EntryId;
 use super::members::Placed;
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
@@ -24,15 +25,22 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
+    /// lastIncludedTerm and lastIncludedIndex.
+    pub(super) fn last_included(&self) -> EntryId {
+        self.last.into()
+    }
+
     pub(crate) fn contents(&self) -> SnapshotContents<'_> {
-        (EpochEnd { epoch: self.last.0, end_offset: self.last.1 }, &self.map)
+        let EntryId { term, index } = self.last_included();
+        (EpochEnd { epoch: term, end_offset: index }, &self.map)
     }
 
     pub(super) fn encode(&self, out: &mut Encoder) {
-        out.u32(self.last.0);
-        out.u64(self.last.1);
-        out.u64(self.members.0);
-        self.members.1.encode(out);
+        let (last, (members_index, configuration)) = (self.last_included(), self.members);
+        out.u32(last.term);
+        out.u64(last.index);
+        out.u64(members_index);
+        configuration.encode(out);
         for &(key, value) in &self.map {
             out.u32(key.into());
             out.u64(value);
@@ -51,10 +59,10 @@ pub struct Sending {
 
 /// A snapshot that is coming in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Partial {
+pub(super) struct Partial {
     pub from: ReplicaId,
-    /// The last entry that it stands for.
-    pub last: Place,
+    /// The last entry that it includes.
+    pub last: EntryId,
     /// How many of its chunks are stored.
     pub stored: u8,
 }

@@ -18,6 +18,7 @@ use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::log::Log;
 use crate::raft::projection::RoleKind;
 use crate::raft::replica::DiskContents;
+use crate::raft::voters::Voters;
 use std::sync::Arc;
 
 /// What a leader knows of a follower.
@@ -56,6 +57,17 @@ pub struct Tally {
     pub granted: ReplicaSet,
     /// Those who said no.
     pub refused: ReplicaSet,
+}
+
+impl Tally {
+    pub(super) const fn own_vote(id: ReplicaId) -> Self {
+        Self { granted: ReplicaSet::only(id), refused: ReplicaSet(0) }
+    }
+
+    /// Whether the voters that have not rejected the candidate are still a majority.
+    pub(super) fn can_win(self, voters: Voters) -> bool {
+        voters.is_majority(voters.all().without(self.refused))
+    }
 }
 
 /// A role with what belongs to it. Its timers are in the timer table.

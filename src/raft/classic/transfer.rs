@@ -107,12 +107,7 @@ impl ClassicReplica {
         if term > self.current_term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
         }
-        let is_current = check!(
-            rulebook::CURRENT_TERM,
-            term >= self.current_term,
-            ["term" = term, "currentTerm" = self.current_term]
-        );
-        if !is_current || matches!(self.role, Role::Leader { .. }) || !self.voters.contains(self.id) {
+        if !self.check_term(term) || matches!(self.role, Role::Leader { .. }) || !self.voters.contains(self.id) {
             cx.note(Note::Late { from });
             return;
         }

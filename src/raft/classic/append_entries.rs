@@ -1,0 +1,274 @@
+//! The receiver of AppendEntries (Figure 2, §5.3).
+//!
+//! [`on_append_entries`](ClassicReplica::on_append_entries) has the steps. The functions below it record each check for
+//! *Rules applied*, and contain the disabled rules and the variants.
+
+use super::arguments::AppendEntries;
+use super::entry_id::EntryId;
+use super::members::Configuration;
+use super::message::{AppendOutcome, ClassicMessage};
+use super::note::{Cause, Note};
+use super::replica::{ClassicReplica, Cx};
+use super::rule::Rule;
+use super::rulebook;
+use super::settings::Backtracking;
+use super::variant::Variant;
+use crate::raft::checks::{applied, check};
+use crate::raft::ids::ReplicaId;
+use crate::raft::log::Entry;
+use crate::raft::request::Fault;
+
+/// The end of a request's entries.
+#[derive(Clone, Copy)]
+struct Suffix<'a> {
+    /// The index of the entry that precedes them.
+    prev_index: u64,
+    entries: &'a [Entry],
+}
+
+impl ClassicReplica {
+    pub(super) fn on_append_entries(&mut self, request: AppendEntries<'_>, cx: &mut Cx<'_>) {
+        let AppendEntries { term, leader_id, prev_log, entries, leader_commit, .. } = request;
+
+        // 1. term must be at least currentTerm (§5.1).
+        if !self.check_leader_term(term, leader_id, cx) {
+            return self.respond_to_append(request, AppendOutcome::Stale, cx);
+        }
+        // All servers: adopt a higher term. Candidates: become a follower. Followers: reset the election timer (§5.2).
+        self.follow_leader(term, leader_id, cx);
+
+        // 2. The log must have an entry with prevLogTerm at prevLogIndex (§5.3).
+        if !self.check_consistency(request) {
+            return self.reject_mismatch(request, cx);
+        }
+
+        // 3. Truncate the log at the first entry that conflicts with a new one (§5.3).
+        let new = self.missing_entries(request);
+        let Some(deleted) = self.delete_conflicting_entries(new, cx) else { return };
+
+        // 4. Append the entries that the log lacks.
+        self.append_new_entries(new, deleted, cx);
+
+        // 5. Advance commitIndex to leaderCommit, but not past the last entry of this request.
+        let last_new_index = prev_log.index + entries.len() as u64;
+        self.follow_leader_commit(leader_commit, last_new_index, cx);
+
+        self.acknowledge(request, last_new_index, cx);
+    }
+
+    /// Whether a request from the leader of `term` is processed.
+    pub(super) fn check_leader_term(&self, term: u32, from: ReplicaId, cx: &mut Cx<'_>) -> bool {
+        if !check!(rulebook::LEADER_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
+            && (self.options.enforces(Rule::RefuseOldTerm) || self.is_leader())
+        {
+            cx.note(Note::Stale { from, term });
+            return false;
+        }
+        // Only a violation of Election Safety gives a term two leaders.
+        if term == self.current_term && self.is_leader() {
+            check!(rulebook::ONE_LEADER, false, ["leaderId" = from, "own" = self.id]);
+            cx.note(Note::Rival { from, term });
+            return false;
+        }
+        true
+    }
+
+    pub(super) fn follow_leader(&mut self, term: u32, leader_id: ReplicaId, cx: &mut Cx<'_>) {
+        if term < self.current_term {
+            // Step 1 is disabled.
+            return;
+        }
+        if term > self.current_term {
+            self.become_follower(term, Some(leader_id), Cause::HigherTerm, cx);
+        } else if self.leader() != Some(leader_id) {
+            self.become_follower(term, Some(leader_id), Cause::LeaderSpoke, cx);
+        }
+        applied!(*self.options.stated(&rulebook::FOLLOW_LEADER), ["leaderId" = leader_id]);
+        if self.options.has_variant(Variant::ClearVoteOnAppend) && self.voted_for.take().is_some() {
+            cx.persist();
+        }
+        self.heard_us = Some(cx.now_us);
+        self.reset_election_timer(cx);
+    }
+
+    /// Entries that a snapshot has replaced are committed, so they match those of the leader (§7).
+    fn check_consistency(&self, request: AppendEntries<'_>) -> bool {
+        let EntryId { term, index } = request.prev_log;
+        let matches = index < self.log_start_index()
+            || check!(
+                rulebook::CONSISTENCY,
+                self.term_at(index) == Some(term),
+                ["prevLogIndex" = index],
+                ["prevLogTerm" = term, "own" = self.term_at(index)]
+            );
+        (matches || !self.options.enforces(Rule::CheckPrev))
+            && self.check_term_order(self.entries_after_snapshot(request))
+    }
+
+    /// The terms in a log never decrease. Only a run with a changed rule has requests that fail this check.
+    fn check_term_order(&self, suffix: Suffix<'_>) -> bool {
+        let Some(first) = suffix.entries.first() else { return true };
+        self.term_at(suffix.prev_index).is_none_or(|own| {
+            first.epoch >= own || check!(rulebook::TERM_ORDER, false, ["term" = first.epoch, "own" = own])
+        })
+    }
+
+    fn entries_after_snapshot<'a>(&self, request: AppendEntries<'a>) -> Suffix<'a> {
+        let (prev_index, start) = (request.prev_log.index, self.log_start_index());
+        let replaced = usize::try_from(start.saturating_sub(prev_index)).unwrap_or(usize::MAX);
+        Suffix {
+            // Without the consistency check, prevLogIndex can be past the end of the log.
+            prev_index: prev_index.max(start).min(self.last_index()),
+            entries: request.entries.get(replaced..).unwrap_or_default(),
+        }
+    }
+
+    /// The entries of a request from the first one that the log does not have.
+    fn missing_entries<'a>(&self, request: AppendEntries<'a>) -> Suffix<'a> {
+        let Suffix { prev_index, entries } = self.entries_after_snapshot(request);
+        let is_stored = |&(index, entry): &(u64, &Entry)| self.term_at(index) == Some(entry.epoch);
+        let stored = (prev_index + 1..).zip(entries).take_while(is_stored).count();
+        Suffix { prev_index: prev_index + stored as u64, entries: &entries[stored..] }
+    }
+
+    /// Returns the number of conflicting entries. If one of them is committed, which takes a lost disk or a changed
+    /// rule, the node stops with a fault instead.
+    fn delete_conflicting_entries(&mut self, new: Suffix<'_>, cx: &mut Cx<'_>) -> Option<u64> {
+        let Some(first) = new.entries.first() else {
+            self.truncate_without_conflict(new.prev_index, cx);
+            return Some(0);
+        };
+        let index = new.prev_index + 1;
+        if index <= self.commit_index {
+            check!(rulebook::KEEP_COMMITTED, false, ["index" = index, "commitIndex" = self.commit_index]);
+            cx.fail(Fault::TruncationBelowHighWatermark { offset: new.prev_index, high_watermark: self.commit_index });
+            return None;
+        }
+        let conflicting = self.last_index() - new.prev_index;
+        if conflicting > 0 {
+            applied!(rulebook::CONFLICT, ["index" = index], ["term" = first.epoch, "own" = self.term_at(index)]);
+            self.truncate_log(new.prev_index, cx);
+        }
+        Some(conflicting)
+    }
+
+    /// In Figure 2, a request without a conflict deletes nothing, because it may have been delayed.
+    fn truncate_without_conflict(&mut self, last_new_index: u64, cx: &mut Cx<'_>) {
+        let last = last_new_index.max(self.commit_index);
+        if !self.options.enforces(Rule::CutAtConflict) && last < self.last_index() {
+            applied!(rulebook::CONFLICT, ["index" = last + 1]);
+            self.truncate_log(last, cx);
+        }
+    }
+
+    /// Deletes the entries after `last`, and reverts their configurations.
+    fn truncate_log(&mut self, last: u64, cx: &mut Cx<'_>) {
+        self.log.truncate(last);
+        let (latest_index, _) = self.members.latest();
+        if self.options.enforces(Rule::ConfigRollsBack) && latest_index > last {
+            self.members.truncate(last);
+            applied!(rulebook::REVERT_CONFIGURATION, ["voters" = self.members.latest_configuration().voters]);
+            self.apply_configuration(cx);
+        }
+    }
+
+    fn append_new_entries(&mut self, new: Suffix<'_>, deleted: u64, cx: &mut Cx<'_>) {
+        if new.entries.is_empty() {
+            return cx.note(Note::InStep { last: self.last_index() });
+        }
+        if !self.options.enforces(Rule::EntriesOnDisk) {
+            self.unsaved_from = Some(new.prev_index);
+        }
+        let first_index = new.prev_index + 1;
+        applied!(rulebook::APPEND, ["index" = first_index], ["entries" = new.entries.len() as u64]);
+        let members = self.members.latest();
+        for entry in new.entries {
+            self.log.append_batch(entry.epoch, &[entry.payload]);
+            if let Some(configuration) = Configuration::in_entry(entry.payload) {
+                self.members.push(self.last_index(), configuration);
+            }
+        }
+        if self.members.latest() != members {
+            applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.members.latest_configuration().voters]);
+            self.apply_configuration(cx);
+        }
+        cx.persist();
+        let count = u8::try_from(new.entries.len()).unwrap_or(u8::MAX);
+        cx.note(match deleted {
+            0 => Note::Appended { count, last: self.last_index() },
+            cut => Note::Overwrote { from: first_index, cut, count },
+        });
+    }
+
+    fn follow_leader_commit(&mut self, leader_commit: u64, last_new_index: u64, cx: &mut Cx<'_>) {
+        let limit = if self.options.has_variant(Variant::CommitToLogEnd) { u64::MAX } else { last_new_index };
+        let new = leader_commit.min(limit).min(self.last_index());
+        if new > self.commit_index {
+            applied!(
+                *self.options.stated(&rulebook::FOLLOWER_COMMIT),
+                ["leaderCommit" = leader_commit],
+                ["new" = new, "commitIndex" = self.commit_index]
+            );
+            self.learn_commit(new, cx);
+        }
+    }
+
+    /// Advances commitIndex to an index that the leader has reported as committed.
+    pub(super) fn learn_commit(&mut self, index: u64, cx: &mut Cx<'_>) {
+        if index > self.commit_index {
+            self.commit_index = index;
+            cx.note(Note::Committed { to: index, by_counting: false });
+            cx.notify();
+            self.apply_committed_configuration(cx);
+        }
+    }
+
+    fn acknowledge(&self, request: AppendEntries<'_>, last_new_index: u64, cx: &mut Cx<'_>) {
+        let index = last_new_index.max(self.log_start_index());
+        applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
+        self.respond_to_append(request, AppendOutcome::Matches { index }, cx);
+    }
+
+    fn reject_mismatch(&mut self, request: AppendEntries<'_>, cx: &mut Cx<'_>) {
+        let prev_log = request.prev_log;
+        if prev_log.index < self.log_start_index() {
+            // The request contradicts the snapshot, so no retry could succeed.
+            return;
+        }
+        self.commit_despite_mismatch(request.leader_commit, cx);
+        cx.note(Note::Mismatch { prev: prev_log.into(), has: self.term_at(prev_log.index).unwrap_or(0) });
+        let hint = self.backtracking_hint(prev_log, cx.settings.backtracking).into();
+        self.respond_to_append(request, AppendOutcome::Refused { prev: prev_log.index, hint }, cx);
+    }
+
+    /// In Figure 2, a request that fails the consistency check does not advance commitIndex.
+    fn commit_despite_mismatch(&mut self, leader_commit: u64, cx: &mut Cx<'_>) {
+        let new = leader_commit.min(self.last_index());
+        if self.options.has_variant(Variant::CommitBeforeCheck) && new > self.commit_index {
+            applied!(
+                *Variant::CommitBeforeCheck.rule(),
+                ["leaderCommit" = leader_commit],
+                ["new" = new, "commitIndex" = self.commit_index]
+            );
+            self.learn_commit(new, cx);
+        }
+    }
+
+    /// What a rejection tells the leader about this log. Term 0 means that only the index is given.
+    fn backtracking_hint(&self, prev_log: EntryId, backtracking: Backtracking) -> EntryId {
+        match backtracking {
+            Backtracking::OneByOne => EntryId { term: 0, index: prev_log.index.saturating_sub(1) },
+            Backtracking::TermHint => match self.term_at(prev_log.index) {
+                None => EntryId { term: 0, index: self.last_index() },
+                // The first index of the conflicting term.
+                Some(term) => EntryId { term, index: self.log.end_offset_for_epoch(term - 1).end_offset + 1 },
+            },
+            Backtracking::TwoSidedHint => self.last_entry_within(prev_log),
+        }
+    }
+
+    fn respond_to_append(&self, request: AppendEntries<'_>, outcome: AppendOutcome, cx: &mut Cx<'_>) {
+        let (term, count) = (self.current_term, u8::try_from(request.entries.len()).unwrap_or(u8::MAX));
+        cx.send(request.leader_id, ClassicMessage::Appended { term, count, outcome, round: request.round });
+    }
+}

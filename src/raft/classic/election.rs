@@ -1,0 +1,161 @@
+//! The rules for candidates (Figure 2, §5.2): starting an election, counting its votes, and becoming the leader.
+
+use super::arguments::VoteResponse;
+use super::message::ClassicMessage;
+use super::note::{Cause, Note};
+use super::replica::{ClassicReplica, Cx, ELECTION, HEARTBEAT, small};
+use super::rulebook;
+use super::settings::WhenRefused;
+use super::state::{Progress, Role, Tally};
+use super::variant::Variant;
+use crate::raft::checks::{applied, check, check_votes};
+use crate::raft::ids::{ById, ReplicaSet};
+use crate::raft::log::Payload;
+use crate::raft::projection::RoleKind;
+
+/// What a node is collecting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Phase {
+    PreVote,
+    Vote,
+}
+
+impl ClassicReplica {
+    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
+        if !self.members.may_campaign(self.id, self.commit_index) {
+            applied!(rulebook::NON_VOTER, ["voters" = self.voters.all()]);
+            cx.note(Note::NoVote);
+            self.reset_election_timer(cx);
+        } else if cx.settings.rules.pre_vote && !self.wins_alone() {
+            self.start_pre_vote(cx);
+        } else {
+            self.start_election(Cause::ElectionTimeout, cx);
+        }
+    }
+
+    fn wins_alone(&self) -> bool {
+        self.voters.is_majority(ReplicaSet::only(self.id))
+    }
+
+    /// Increments currentTerm, votes for itself, resets the election timer and sends RequestVote.
+    pub(super) fn start_election(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        let (from, tally) = (self.role.kind(), Tally::own_vote(self.id));
+        assert_ne!(from, RoleKind::Leader, "a leader starts no election");
+        self.enter_term(self.current_term + 1, Some(self.id), cx);
+        applied!(rulebook::START_ELECTION, ["currentTerm" = self.current_term], ["votedFor" = self.voted_for]);
+        self.role = Role::Candidate(tally);
+        self.reset_election_timer(cx);
+        self.note_role(Some(from), cause, cx);
+        self.abort_requests(cx);
+        if self.wins_alone() {
+            check_votes(self.options.stated(&rulebook::MAJORITY_VOTES), [tally.granted, tally.refused], self.voters);
+            self.become_leader(Cause::OnlyServer, cx);
+        } else {
+            self.request_votes(cause, cx);
+        }
+    }
+
+    pub(super) fn request_votes(&self, cause: Cause, cx: &mut Cx<'_>) {
+        let (term, last, transfer) = (self.current_term, self.last(), cause == Cause::Told);
+        for peer in self.voters.others(self.id).iter() {
+            cx.send(peer, ClassicMessage::RequestVote { term, last, pre_vote: false, transfer });
+        }
+    }
+
+    pub(super) fn on_vote_response(&mut self, response: VoteResponse, cx: &mut Cx<'_>) {
+        if response.term > self.current_term {
+            return self.become_follower(response.term, None, Cause::HigherTerm, cx);
+        }
+        if !self.counts_stale_vote(response) {
+            if !self.check_current_election(response.requested_term) {
+                return cx.note(Note::Late { from: response.voter_id });
+            }
+            if !matches!(self.role, Role::Candidate(_)) || response.term != self.current_term {
+                applied!(*if self.is_leader() { &rulebook::ALREADY_WON } else { &rulebook::LEFT_ELECTION });
+                return cx.note(Note::Late { from: response.voter_id });
+            }
+        }
+        if self.count_vote(response, Phase::Vote, cx) {
+            self.become_leader(Cause::MajorityGranted, cx);
+        }
+    }
+
+    pub(super) fn check_current_election(&self, term: u32) -> bool {
+        check!(
+            rulebook::CURRENT_ELECTION,
+            term == self.current_term,
+            ["term" = term, "currentTerm" = self.current_term]
+        )
+    }
+
+    /// Whether a vote counts although it is from an earlier election. In Figure 2 it never does.
+    fn counts_stale_vote(&self, response: VoteResponse) -> bool {
+        let counts = self.options.has_variant(Variant::CountStaleVotes)
+            && response.vote_granted
+            && response.requested_term < self.current_term
+            && matches!(self.role, Role::Candidate(_));
+        if counts {
+            applied!(
+                *Variant::CountStaleVotes.rule(),
+                ["term" = response.requested_term, "currentTerm" = self.current_term]
+            );
+        }
+        counts
+    }
+
+    /// Adds a response to the tally. Returns whether the node now has a majority.
+    pub(super) fn count_vote(&mut self, response: VoteResponse, phase: Phase, cx: &mut Cx<'_>) -> bool {
+        let (Role::PreCandidate(tally) | Role::Candidate(tally)) = &mut self.role else { return false };
+        let (from, granted, pre_vote) = (response.voter_id, response.vote_granted, phase == Phase::PreVote);
+        let (voters, could_win) = (self.voters, tally.can_win(self.voters));
+        if granted {
+            tally.granted.insert(from);
+        } else {
+            tally.refused.insert(from);
+        }
+        let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
+        let has_won = check_votes(self.options.stated(rule), [tally.granted, tally.refused], voters);
+        let have = tally.granted.intersection(voters.all()).len();
+        let need = if has_won && voters.both().is_some() { have } else { voters.needed_with(tally.granted) };
+        cx.note(Note::Counted { from, granted, pre_vote, have: small(have), need: small(need) });
+        if !has_won && could_win && !tally.can_win(voters) {
+            self.on_election_lost(cx);
+        }
+        has_won
+    }
+
+    fn on_election_lost(&mut self, cx: &mut Cx<'_>) {
+        match cx.settings.refused {
+            WhenRefused::Waits => cx.note(Note::Lost { term: self.current_term }),
+            WhenRefused::StepsDown => {
+                applied!(rulebook::CONCEDE);
+                self.become_follower(self.current_term, None, Cause::MajorityRefused, cx);
+            }
+        }
+    }
+
+    fn become_leader(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        assert_eq!(self.role.kind(), RoleKind::Candidate, "only a candidate becomes the leader");
+        self.enter_leader_role(self.last_index() + 1, cause, cx);
+        if cx.settings.rules.no_op {
+            self.log.append_batch(self.current_term, &[Payload::NoOp]);
+            cx.persist();
+            applied!(rulebook::NO_OP, ["index" = self.last_index()]);
+            cx.note(Note::NoOp { index: self.last_index() });
+        }
+        self.advance_commit(cx);
+    }
+
+    /// Initialises nextIndex and matchIndex. `first` is the first index of this term.
+    pub(super) fn enter_leader_role(&mut self, first: u64, cause: Cause, cx: &mut Cx<'_>) {
+        let (from, next) = (self.role.kind(), self.last_index() + 1);
+        applied!(rulebook::BECOME_LEADER, ["nextIndex" = next]);
+        let progress = ById::of_each(self.receivers.union(ReplicaSet::only(self.id)), &Progress::unknown(next));
+        self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first };
+        cx.disarm(&mut self.timers, ELECTION);
+        // The next poll sends the first heartbeat.
+        cx.arm(&mut self.timers, HEARTBEAT, 0);
+        self.watch_quorum(cx);
+        self.note_role(Some(from), cause, cx);
+    }
+}

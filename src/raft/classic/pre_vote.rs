@@ -1,0 +1,89 @@
+//! PreVote: a node asks whether it could win before it increments its term (dissertation §9.6).
+//!
+//! A pre-vote changes neither the term, the vote nor the timer of the node that grants it.
+
+use super::arguments::{RequestVote, VoteResponse};
+use super::election::Phase;
+use super::message::ClassicMessage;
+use super::note::{Cause, Note, Refusal};
+use super::replica::{ClassicReplica, Cx};
+use super::rule::Rule;
+use super::rulebook;
+use super::state::{Role, Tally};
+use crate::raft::checks::{applied, check};
+
+impl ClassicReplica {
+    pub(super) fn start_pre_vote(&mut self, cx: &mut Cx<'_>) {
+        let (from, term) = (self.role.kind(), self.current_term + 1);
+        applied!(rulebook::PRE_VOTE, ["term" = term]);
+        self.role = Role::PreCandidate(Tally::own_vote(self.id));
+        self.reset_election_timer(cx);
+        self.note_role(Some(from), Cause::ElectionTimeout, cx);
+        for peer in self.voters.others(self.id).iter() {
+            cx.send(peer, ClassicMessage::RequestVote { term, last: self.last(), pre_vote: true, transfer: false });
+        }
+    }
+
+    pub(super) fn on_pre_vote(&self, request: RequestVote, cx: &mut Cx<'_>) {
+        let (to, theirs, ours) = (request.candidate_id, request.last_log.into(), self.last_entry().into());
+        let refusal = self.pre_vote_refusal(request, cx);
+        // A granted pre-vote carries the requested term, and a rejection the voter's own.
+        let term = if refusal.is_none() { request.term } else { self.current_term };
+        match refusal {
+            None => {
+                applied!(rulebook::GRANT_PRE_VOTE, ["candidateId" = to]);
+                cx.note(Note::Granted { to, term, pre_vote: true, theirs, ours });
+            }
+            Some(why) => cx.note(Note::Refused { to, term, pre_vote: true, why, theirs, ours }),
+        }
+        cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: refusal.is_none(), pre_vote: true });
+    }
+
+    fn pre_vote_refusal(&self, request: RequestVote, cx: &Cx<'_>) -> Option<Refusal> {
+        if !self.check_term(request.term) {
+            return Some(Refusal::OldTerm);
+        }
+        if !self.check_no_leader_contact(&rulebook::PRE_VOTE_CONTACT, request.candidate_id, cx)
+            && self.options.enforces(Rule::PreVoteLease)
+        {
+            return Some(Refusal::LeaderLives);
+        }
+        // The vote in this term does not bind a pre-vote for a later one.
+        if request.term == self.current_term
+            && let Some(other) = self.conflicting_vote(request.candidate_id)
+        {
+            return Some(Refusal::VotedFor(other));
+        }
+        (!self.check_up_to_date(request.last_log)).then_some(Refusal::LogBehind)
+    }
+
+    pub(super) fn on_pre_vote_response(&mut self, response: VoteResponse, cx: &mut Cx<'_>) {
+        let VoteResponse { term, vote_granted, requested_term, .. } = response;
+        let next_term = self.current_term + 1;
+        // A granted pre-vote carries the next term. Any other higher term has really begun.
+        let is_granted_for_next_term = vote_granted && term == next_term;
+        if term > self.current_term && !is_granted_for_next_term {
+            return self.become_follower(term, None, Cause::HigherTerm, cx);
+        }
+        // A majority of pre-votes has already started the election in the requested term.
+        if requested_term == self.current_term && matches!(self.role, Role::Candidate(_) | Role::Leader { .. }) {
+            self.check_current_election(requested_term);
+            applied!(rulebook::ALREADY_WON);
+            return cx.note(Note::Late { from: response.voter_id });
+        }
+        if !check!(
+            rulebook::CURRENT_ELECTION,
+            requested_term == next_term,
+            ["term" = requested_term, "nextTerm" = next_term]
+        ) {
+            return cx.note(Note::Late { from: response.voter_id });
+        }
+        if !matches!(self.role, Role::PreCandidate(_)) || vote_granted && !is_granted_for_next_term {
+            applied!(rulebook::LEFT_ELECTION);
+            return cx.note(Note::Late { from: response.voter_id });
+        }
+        if self.count_vote(response, Phase::PreVote, cx) {
+            self.start_election(Cause::MajorityWould, cx);
+        }
+    }
+}

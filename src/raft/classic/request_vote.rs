@@ -1,0 +1,132 @@
+//! The receiver of RequestVote (Figure 2, §5.2, §5.4.1).
+//!
+//! [`on_request_vote`](ClassicReplica::on_request_vote) has the steps. The functions below it record each check for
+//! *Rules applied*, and contain the disabled rules and the variants.
+
+use super::arguments::RequestVote;
+use super::entry_id::EntryId;
+use super::message::ClassicMessage;
+use super::note::{Cause, Note, Refusal};
+use super::replica::{ClassicReplica, Cx};
+use super::rule::Rule;
+use super::rulebook;
+use super::variant::Variant;
+use crate::executor::MICROS_PER_MILLI;
+use crate::raft::checks::{ProtocolRule, applied, check};
+use crate::raft::ids::ReplicaId;
+
+impl ClassicReplica {
+    pub(super) fn on_request_vote(&mut self, request: RequestVote, cx: &mut Cx<'_>) {
+        // An addition to Figure 2, only with CheckQuorum (§6).
+        if self.protects_leader(request, cx) {
+            return cx.note(Note::Ignored { from: request.candidate_id, term: request.term });
+        }
+
+        // All servers: adopt a higher term, as a follower (§5.1).
+        if request.term > self.current_term {
+            self.become_follower(request.term, None, Cause::HigherTerm, cx);
+        }
+
+        // 1. term must be at least currentTerm (§5.1).
+        if !self.check_term(request.term) {
+            return self.reject_vote(request, Refusal::OldTerm, cx);
+        }
+
+        // 2. votedFor must be empty or candidateId (§5.2), ...
+        if let Some(other) = self.conflicting_vote(request.candidate_id) {
+            return self.reject_vote(request, Refusal::VotedFor(other), cx);
+        }
+        // ... and the candidate's log must be at least as up-to-date as this one (§5.4.1).
+        if !self.check_up_to_date(request.last_log) {
+            return self.reject_vote(request, Refusal::LogBehind, cx);
+        }
+        self.grant_vote(request, cx);
+    }
+
+    /// Whether the request is ignored because a leader is active (dissertation §4.2.3).
+    fn protects_leader(&self, request: RequestVote, cx: &Cx<'_>) -> bool {
+        if !cx.settings.rules.check_quorum || request.term <= self.current_term {
+            return false;
+        }
+        if request.is_transfer {
+            applied!(rulebook::TRANSFER_VOTE, ["candidateId" = request.candidate_id]);
+            return false;
+        }
+        !self.check_no_leader_contact(&rulebook::LEADER_CONTACT, request.candidate_id, cx)
+            && self.options.enforces(Rule::LeaseNeedsVotes)
+    }
+
+    pub(super) fn check_no_leader_contact(
+        &self,
+        rule: &'static ProtocolRule,
+        candidate: ReplicaId,
+        cx: &Cx<'_>,
+    ) -> bool {
+        let heard_us = if self.is_leader() { Some(cx.now_us) } else { self.heard_us };
+        check!(
+            *rule,
+            !self.hears_another_leader(candidate, cx.settings, cx.now_us),
+            ["leaderId" = self.leader()],
+            ["candidateId" = candidate],
+            ["sinceContactMs" = heard_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI)],
+            ["minTimeoutMs" = cx.settings.election_min_ms]
+        )
+    }
+
+    /// The other candidate that has this node's vote in the current term.
+    pub(super) fn conflicting_vote(&self, candidate: ReplicaId) -> Option<ReplicaId> {
+        let other = self.voted_for.filter(|&voted| voted != candidate);
+        check!(rulebook::ONE_VOTE, other.is_none(), ["votedFor" = self.voted_for], ["candidateId" = candidate]);
+        other.filter(|_| self.options.enforces(Rule::OneVote))
+    }
+
+    pub(super) fn check_up_to_date(&self, last_log: EntryId) -> bool {
+        let own = self.last_entry();
+        let is_up_to_date = if self.options.has_variant(Variant::LongestLogWins) {
+            last_log.index >= own.index
+        } else if self.options.has_variant(Variant::LastTermOnly) {
+            last_log.term >= own.term
+        } else if self.options.has_variant(Variant::StrictlyNewerLog) {
+            last_log > own
+        } else {
+            last_log >= own
+        };
+        check!(
+            *self.options.stated(&rulebook::UP_TO_DATE),
+            is_up_to_date,
+            ["lastLogTerm" = last_log.term, "own" = own.term],
+            ["lastLogIndex" = last_log.index, "own" = own.index]
+        ) || !self.options.enforces(Rule::CompareLogs)
+    }
+
+    fn grant_vote(&mut self, request: RequestVote, cx: &mut Cx<'_>) {
+        let RequestVote { term, candidate_id: to, last_log, .. } = request;
+        if self.voted_for.is_none() {
+            self.voted_for = Some(to);
+            self.is_vote_unsaved = !self.options.enforces(Rule::VoteOnDisk);
+            cx.persist();
+        }
+        applied!(*self.options.stated(&rulebook::GRANT_VOTE), ["votedFor" = self.voted_for]);
+        if !self.options.has_variant(Variant::NoResetOnVote) && !self.is_leader() {
+            self.reset_election_timer(cx);
+        }
+        cx.note(match self.voted_for.filter(|&before| before != to) {
+            Some(before) => Note::VotedAgain { to, before, term },
+            None => {
+                Note::Granted { to, term, pre_vote: false, theirs: last_log.into(), ours: self.last_entry().into() }
+            }
+        });
+        cx.send(to, ClassicMessage::Vote { term: self.current_term, asked: term, granted: true, pre_vote: false });
+    }
+
+    fn reject_vote(&mut self, request: RequestVote, why: Refusal, cx: &mut Cx<'_>) {
+        if self.options.has_variant(Variant::ResetOnAnyVoteRequest) && !self.is_leader() {
+            applied!(*Variant::ResetOnAnyVoteRequest.rule());
+            self.reset_election_timer(cx);
+        }
+        let (to, term) = (request.candidate_id, self.current_term);
+        let (theirs, ours) = (request.last_log.into(), self.last_entry().into());
+        cx.note(Note::Refused { to, term, pre_vote: false, why, theirs, ours });
+        cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: false, pre_vote: false });
+    }
+}

@@ -2,6 +2,7 @@
 //! erratum of 2015).
 
 use super::duties::{Change, Joiner};
+use super::leader_state::LeaderState;
 use super::members::Configuration;
 use super::note::{Cause, ChangeEnd, Note};
 use super::replica::{CATCH_UP, ClassicReplica, Cx, HEARTBEAT};
@@ -46,8 +47,7 @@ impl ClassicReplica {
         }
     }
 
-    /// Goes by the latest configuration: whom it asks, whom it counts and, as a leader, to whom it sends. A leader forgets what
-    /// it knew of those who left.
+    /// Derives the voters and the receivers from the configuration. A leader drops the progress of removed nodes.
     pub(super) fn apply_configuration(&mut self, cx: &mut Cx<'_>) {
         let it = self.current_configuration();
         let voters =
@@ -82,7 +82,9 @@ impl ClassicReplica {
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
         self.check_leading();
-        let Role::Leader { first, .. } = self.role else { return Err(ChangeError::NotLeader.into()) };
+        let Some(LeaderState { first_index, .. }) = self.leader_state() else {
+            return Err(ChangeError::NotLeader.into());
+        };
         if let Some(quorum) = self.options.quorum() {
             check!(FIXED_MEMBERSHIP, false, ["election" = quorum.election], ["commit" = quorum.commit]);
             return Err(RequestError::NoSuchThing);
@@ -106,8 +108,8 @@ impl ClassicReplica {
         }
         if !check!(
             rulebook::CHANGE_AFTER_COMMIT,
-            self.commit_index >= first,
-            ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first]
+            self.commit_index >= first_index,
+            ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first_index]
         ) && self.options.enforces(Rule::ChangeAfterOwnEntry)
         {
             return Err(ChangeError::NothingCommitted.into());
@@ -172,7 +174,7 @@ impl ClassicReplica {
         self.advance_commit(cx);
     }
 
-    /// A server that is catching up has got an entry or a chunk.
+    /// A joining node has acknowledged an entry or a chunk.
     pub(super) fn on_joiner_progress(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let Some(Change::CatchingUp { joiners, .. }) = &mut self.duties.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
@@ -188,8 +190,9 @@ impl ClassicReplica {
     /// Ends the rounds of a server that has come as far as their goals. One that was short enough is the last.
     fn end_rounds(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let last = self.last_index();
-        let Role::Leader { progress, .. } = &self.role else { return };
-        let matched = progress.get(id).map_or(0, |it| it.matched);
+        let Some(matched) = self.leader_state().map(|leader| leader.progress(id).map_or(0, |it| it.matched)) else {
+            return;
+        };
         let Some(Change::CatchingUp { next, joiners }) = &mut self.duties.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         let short_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
@@ -224,9 +227,9 @@ impl ClassicReplica {
     /// Goes on with a change of the members once the latest configuration is committed: a joint one is followed by the new one
     /// alone, and a leader that is in it no more steps down.
     pub(super) fn follow_up_change(&mut self, cx: &mut Cx<'_>) {
-        let Role::Leader { first, .. } = self.role else { return };
+        let Some(leader) = self.leader_state() else { return };
         let (index, latest) = self.members.latest();
-        if index > self.commit_index || self.commit_index < first {
+        if index > self.commit_index || self.commit_index < leader.first_index {
             return;
         }
         if latest.is_joint() {

@@ -34,9 +34,7 @@ impl ClassicReplica {
                 self.enter_leader_role(first, Cause::Edited, cx);
             }
             StateEdit::Progress { follower, next_index, match_index } => {
-                if let Role::Leader { progress, .. } = &mut self.role
-                    && let Some(it) = progress.get_mut(follower)
-                {
+                if let Some(it) = self.role.progress_mut(follower) {
                     let is_streaming = next_index == match_index + 1;
                     *it =
                         Progress { matched: match_index.into(), is_streaming, ..Progress::unknown(next_index.into()) };

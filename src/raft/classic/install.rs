@@ -12,7 +12,6 @@ use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
 use super::rulebook;
 use super::snapshot::{Partial, Sending, Snapshot};
-use super::state::Role;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
@@ -56,8 +55,7 @@ impl ClassicReplica {
     /// Sends a follower the chunk that it lacks: of the snapshot that is on its way there, or of the latest one.
     pub(super) fn send_chunk(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
         let (term, round, chunks) = (self.current_term, self.duties.round, cx.settings.snapshot_chunks);
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let (Some(it), Some(latest)) = (progress.get_mut(peer), &self.snapshot) else { return };
+        let (Some(it), Some(latest)) = (self.role.progress_mut(peer), &self.snapshot) else { return };
         let Sending { snapshot, chunk } =
             it.sending.get_or_insert_with(|| Sending { snapshot: Arc::clone(latest), chunk: 0 }).clone();
         (it.is_streaming, it.is_waiting) = (false, true);
@@ -72,8 +70,7 @@ impl ClassicReplica {
 
     /// A follower says how many chunks it has stored: that is the next one to send.
     pub(super) fn on_stored(&mut self, from: ReplicaId, last: EntryId, asked: u8, stored: u8, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let sending = progress.get_mut(from).and_then(|it| it.sending.as_mut());
+        let sending = self.role.progress_mut(from).and_then(|it| it.sending.as_mut());
         match sending.filter(|it| it.snapshot.last_included() == last && it.chunk == asked) {
             Some(it) => {
                 it.chunk = stored;

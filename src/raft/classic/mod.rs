@@ -9,7 +9,7 @@
 //! | AppendEntries RPC | `append_entries` |
 //! | State, and rules for all servers | `replica`, `state` |
 //! | Rules for candidates | `election` |
-//! | Rules for leaders | `replicate` |
+//! | Rules for leaders, and their volatile state | `replicate`, `leader_state` |
 //!
 //! | Other topic | File |
 //! | --- | --- |
@@ -35,6 +35,7 @@ mod edit;
 mod election;
 mod entry_id;
 mod install;
+mod leader_state;
 mod members;
 pub(super) mod message;
 pub(super) mod note;

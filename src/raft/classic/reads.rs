@@ -11,7 +11,6 @@ use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::state::Role;
 use super::waiting::{Read, Reader, Until, Waiting};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check, check_quorum};
@@ -67,7 +66,7 @@ impl ClassicReplica {
         if cx.settings.reads == Reads::Local {
             applied!(rulebook::LOCAL_READ);
             self.answer_read(ticket, key, cx);
-        } else if matches!(self.role, Role::Leader { .. }) {
+        } else if self.is_leader() {
             self.duties.reads.push(Read { reader: Reader::Client { ticket, key }, begun: None });
             self.serve_reads(cx);
             if self.duties.reads.iter().any(|read| read.begun.is_none()) {
@@ -88,10 +87,8 @@ impl ClassicReplica {
         self.answer(ticket, answer, cx);
     }
 
-    /// The nodes that have responded to a round or a later one, and the leader itself.
     fn confirming(&self, round: u32) -> ReplicaSet {
-        let Role::Leader { progress, .. } = &self.role else { return ReplicaSet::default() };
-        progress.iter().filter(|(id, it)| *id == self.id || it.round >= round).map(|(id, _)| id).collect()
+        self.leader_state().map_or_else(ReplicaSet::default, |leader| leader.confirming(round))
     }
 
     fn is_answered(&self, round: u32) -> bool {
@@ -129,12 +126,12 @@ impl ClassicReplica {
 
     /// Answers the reads that can be answered, and begins what the others need.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_>) {
-        let Role::Leader { first, .. } = self.role else { return };
+        let Some(leader) = self.leader_state() else { return };
         if self.duties.reads.is_empty()
             || !check!(
                 rulebook::READ_AFTER_COMMIT,
-                self.commit_index >= first,
-                ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first]
+                self.commit_index >= leader.first_index,
+                ["commitIndex" = self.commit_index, "firstIndexOfTerm" = leader.first_index]
             ) && self.options.enforces(Rule::OwnEntryForReads)
         {
             return;

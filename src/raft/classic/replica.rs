@@ -7,6 +7,7 @@
 use super::arguments::{AppendEntries, InstallSnapshot, RequestVote, VoteResponse};
 use super::duties::{Change, Duties};
 use super::entry_id::EntryId;
+use super::leader_state::LeaderState;
 use super::members::Members;
 use super::message::{ClassicMessage, Round};
 use super::note::{Cause, ChangeEnd, Note};
@@ -154,6 +155,11 @@ impl ClassicReplica {
         matches!(self.role, Role::Leader { .. })
     }
 
+    #[inline]
+    pub(super) fn leader_state(&self) -> Option<LeaderState<'_>> {
+        LeaderState::of(self.id, &self.role, self.last_index())
+    }
+
     pub(super) fn last_entry(&self) -> EntryId {
         EntryId { term: self.term_at(self.last_index()).unwrap_or(0), index: self.last_index() }
     }
@@ -190,7 +196,7 @@ impl ClassicReplica {
             Role::Candidate(_) => "candidate",
             Role::Leader { .. } => "leader",
         };
-        check!(rulebook::ONLY_LEADER, matches!(self.role, Role::Leader { .. }), ["state" = state])
+        check!(rulebook::ONLY_LEADER, self.is_leader(), ["state" = state])
     }
 
     /// Whether this server has heard a leader within the shortest election timeout, or leads itself. A candidate that was that leader
@@ -198,8 +204,7 @@ impl ClassicReplica {
     pub(super) fn hears_another_leader(&self, candidate: ReplicaId, settings: &ClassicSettings, now_us: u64) -> bool {
         let window_us = u64::from(settings.election_min_ms) * MICROS_PER_MILLI;
         self.leader() != Some(candidate)
-            && (matches!(self.role, Role::Leader { .. })
-                || self.heard_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < window_us))
+            && (self.is_leader() || self.heard_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < window_us))
     }
 
     // Transitions.
@@ -371,7 +376,7 @@ impl Replica for ClassicReplica {
 
     fn poll_state(&mut self, cx: &mut Cx<'_>) -> bool {
         self.options = cx.settings.off;
-        if self.timers.is_expired(ELECTION, cx.now_us) && !matches!(self.role, Role::Leader { .. }) {
+        if self.timers.is_expired(ELECTION, cx.now_us) && !self.is_leader() {
             self.on_election_timeout(cx);
             return true;
         }
@@ -622,10 +627,7 @@ impl Replica for ClassicReplica {
     }
 
     fn commits_from(&self) -> Option<u64> {
-        match &self.role {
-            Role::Leader { first, .. } => Some(first - 1),
-            Role::Follower { .. } | Role::PreCandidate(_) | Role::Candidate(_) => None,
-        }
+        self.leader_state().map(|leader| leader.first_index - 1)
     }
 
     fn loyal_to(&self, settings: &ClassicSettings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId> {

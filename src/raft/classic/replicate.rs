@@ -4,6 +4,7 @@
 //! it sends further entries without waiting once it knows where the logs match.
 
 use super::entry_id::EntryId;
+use super::leader_state::LeaderState;
 use super::message::{AppendOutcome, ClassicMessage, Round};
 use super::note::{Cause, Note};
 use super::options::{Revision, RuleOptions};
@@ -15,7 +16,7 @@ use super::state::{Progress, Role};
 use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
-use crate::raft::ids::{ReplicaId, ReplicaSet};
+use crate::raft::ids::ReplicaId;
 use crate::raft::voters::reached_by;
 
 /// With pipelining, the most unacknowledged AppendEntries with entries per follower.
@@ -51,17 +52,16 @@ fn lower_match(progress: &mut Progress, follower: ReplicaId, index: u64, options
 impl ClassicReplica {
     /// Sends entries to the followers that lack some, and heartbeats when they are due.
     pub(super) fn replicate(&mut self, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &self.role else { return };
+        let Some(leader) = self.leader_state() else { return };
         // Usually no follower lacks an entry.
-        let last = self.last_index();
-        let lacking: ReplicaSet = progress.iter().filter(|(_, it)| it.next <= last).map(|(id, _)| id).collect();
+        let lagging = leader.lagging();
         let is_beat = self.timers.is_expired(HEARTBEAT, cx.now_us);
         if is_beat {
             applied!(rulebook::HEARTBEAT, ["term" = self.current_term], ["leaderCommit" = self.commit_index]);
             self.begin_round(cx);
         }
         let mut told = 0;
-        let peers = if is_beat { self.receivers } else { self.receivers.intersection(lacking) };
+        let peers = if is_beat { self.receivers } else { self.receivers.intersection(lagging) };
         for peer in peers.iter() {
             let mut has_sent = false;
             while self.has_more_for(peer, cx.settings) {
@@ -84,16 +84,14 @@ impl ClassicReplica {
     /// Whether entries can be sent to a follower without waiting for a response.
     fn has_more_for(&self, peer: ReplicaId, settings: &ClassicSettings) -> bool {
         let window = WINDOW * u64::from(settings.batch);
-        let Role::Leader { progress, .. } = &self.role else { return false };
-        let Some(it) = progress.get(peer) else { return false };
+        let Some(it) = self.leader_state().and_then(|leader| leader.progress(peer)) else { return false };
         let may_send = || if is_pipelined(it, self.options) { it.next - it.matched <= window } else { !it.is_waiting };
         it.next <= self.last_index() && it.sending.is_none() && may_send()
     }
 
     /// Sends a follower its next entries, if any, or a snapshot if they are no longer in the log.
     fn send_append(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let Some(it) = progress.get_mut(peer) else { return };
+        let Some(it) = self.role.progress_mut(peer) else { return };
         let prev_index = it.next - 1;
         if it.sending.is_some() || prev_index < self.log.start().end_offset {
             self.send_chunk(peer, cx);
@@ -120,55 +118,54 @@ impl ClassicReplica {
         cx.send(peer, ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round });
     }
 
-    /// Commits up to the highest index that a majority stores, if that entry is from the current term.
+    /// Commits the highest index N that a majority stores, if that entry is from the current term (§5.3, §5.4.2).
     pub(super) fn advance_commit(&mut self, cx: &mut Cx<'_>) {
-        let Role::Leader { progress, .. } = &self.role else { return };
-        let last = self.last_index();
-        let reached = |id: ReplicaId| if id == self.id { last } else { progress.get(id).map_or(0, |it| it.matched) };
-        let index = if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
-            self.committers().agreed(reached)
-        } else {
-            // As if its own copy were that of one of the voters.
-            let mut ends: Vec<u64> = self.voters.all().iter().chain([self.id]).map(reached).collect();
-            reached_by(self.voters.majority(), &mut ends)
-        };
-        if last <= self.commit_index
-            || !check!(
-                *self.options.stated(&rulebook::MAJORITY_MATCH),
-                index > self.commit_index,
-                ["N" = index, "commitIndex" = self.commit_index]
-            )
-        {
+        let Some(leader) = self.leader_state().filter(|_| self.commit_index < self.last_index()) else { return };
+        let index = self.majority_match_index(leader);
+        let rule = self.options.stated(&rulebook::MAJORITY_MATCH);
+        if !check!(*rule, index > self.commit_index, ["N" = index, "commitIndex" = self.commit_index]) {
             return;
         }
-        match self.term_at(index) {
-            Some(term)
-                if check!(
-                    rulebook::OWN_TERM,
-                    term == self.current_term,
-                    ["log[N].term" = term, "currentTerm" = self.current_term]
-                ) || !self.options.enforces(Rule::CountOwnTerm)
-                    || self.commits_without_own_term(index) =>
-            {
-                applied!(rulebook::COMMIT, ["commitIndex" = index]);
-                self.commit_index = index;
-                cx.note(Note::Committed { to: index, by_counting: true });
-                cx.notify();
-                self.apply_committed_configuration(cx);
-                self.follow_up_change(cx);
-                self.serve_reads(cx);
-            }
-            term => cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.current_term }),
+        let term = self.term_at(index);
+        if !term.is_some_and(|term| self.check_own_term(leader, EntryId { term, index })) {
+            return cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.current_term });
         }
+        applied!(rulebook::COMMIT, ["commitIndex" = index]);
+        self.commit_index = index;
+        cx.note(Note::Committed { to: index, by_counting: true });
+        cx.notify();
+        self.apply_committed_configuration(cx);
+        self.follow_up_change(cx);
+        self.serve_reads(cx);
     }
 
-    /// Whether entries of earlier terms commit on their own because every node stores them all (§5.4.2).
-    fn commits_without_own_term(&self, index: u64) -> bool {
-        let Role::Leader { progress, first, .. } = &self.role else { return false };
+    fn majority_match_index(&self, leader: LeaderState<'_>) -> u64 {
+        if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
+            return self.committers().agreed(|id| leader.match_index(id));
+        }
+        // The removed leader counts its own copy as that of a voter.
+        let mut indexes: Vec<u64> =
+            self.voters.all().iter().chain([self.id]).map(|id| leader.match_index(id)).collect();
+        reached_by(self.voters.majority(), &mut indexes)
+    }
+
+    /// Whether an entry may be committed by counting its replicas.
+    fn check_own_term(&self, leader: LeaderState<'_>, entry: EntryId) -> bool {
+        check!(
+            rulebook::OWN_TERM,
+            entry.term == self.current_term,
+            ["log[N].term" = entry.term, "currentTerm" = self.current_term]
+        ) || !self.options.enforces(Rule::CountOwnTerm)
+            || self.commits_because_on_all(leader, entry.index)
+    }
+
+    /// Whether the entries of earlier terms commit because every node stores them all. Figure 2 has no such rule.
+    fn commits_because_on_all(&self, leader: LeaderState<'_>, index: u64) -> bool {
+        let (configuration_index, _) = self.members.latest();
         let commits = self.options.has_variant(Variant::CommitIfOnAll)
-            && index + 1 == *first
-            && self.members.latest().0 <= self.commit_index
-            && progress.iter().all(|(id, it)| id == self.id || it.matched >= index);
+            && index + 1 == leader.first_index
+            && configuration_index <= self.commit_index
+            && leader.is_on_all(index);
         if commits {
             applied!(*Variant::CommitIfOnAll.rule(), ["N" = index]);
         }
@@ -228,8 +225,7 @@ impl ClassicReplica {
     fn on_match(&mut self, from: ReplicaId, index: u64, cx: &mut Cx<'_>) {
         let (last, base) = (self.last_index(), self.log.start().end_offset);
         let has_pipelining = self.options.has_pipelining();
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let Some(it) = progress.get_mut(from) else { return };
+        let Some(it) = self.role.progress_mut(from) else { return };
         let index = if self.options.has_variant(Variant::MatchFromLogEnd) { last } else { index };
         if lower_match(it, from, index, self.options) {
             cx.note(Note::Matched { by: from, index });
@@ -266,8 +262,7 @@ impl ClassicReplica {
     /// A follower rejected the request whose prevLogIndex was `prev`.
     fn on_mismatch(&mut self, from: ReplicaId, prev: u64, hint: EntryId, is_acknowledged: bool, cx: &mut Cx<'_>) {
         let hinted = self.hinted_prev_index(hint, cx.settings.backtracking);
-        let Role::Leader { progress, .. } = &mut self.role else { return };
-        let Some(it) = progress.get_mut(from) else { return };
+        let Some(it) = self.role.progress_mut(from) else { return };
         if it.sending.is_some() {
             // Only the snapshot's responses matter until it has arrived.
             ignore_response(from, cx);

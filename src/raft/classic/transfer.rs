@@ -1,4 +1,4 @@
-//! Leadership transfer: a leader tells another server to stand at once (dissertation §3.10).
+//! Leadership transfer: a leader tells another node to start an election at once (dissertation §3.10).
 
 use super::duties::Transfer;
 use super::message::ClassicMessage;
@@ -6,11 +6,11 @@ use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx, HEARTBEAT, TRANSFER};
 use super::rule::Rule;
 use super::rulebook;
-use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::request::RequestError;
+use std::cmp::Reverse;
 
 impl ClassicReplica {
     /// The target of the transfer in progress, if that prevents a request.
@@ -26,13 +26,13 @@ impl ClassicReplica {
         self.leader()
     }
 
-    /// Hands leadership over: to `to`, or to whoever has most of the log. Whoever does not lead passes the request on.
+    /// Starts a transfer to `to`, or else to the voter with the highest matchIndex. A follower forwards the request.
     pub(super) fn transfer_leadership(
         &mut self,
         to: Option<ReplicaId>,
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
-        let Role::Leader { progress, .. } = &self.role else {
+        let Some(leader) = self.leader_state() else {
             let Some(leader) = self.known_leader() else {
                 return Err(RequestError::NotLeader { epoch: self.current_term });
             };
@@ -42,10 +42,9 @@ impl ClassicReplica {
             return Ok(None);
         };
         let (_, members) = self.members.latest();
-        let matched = |id: ReplicaId| progress.get(id).map_or(0, |it| it.matched);
         let others = members.voters.iter().filter(|&id| id != self.id);
-        // Of equals the first.
-        let best = || others.min_by_key(|&id| (u64::MAX - matched(id), id));
+        // The lowest id breaks a tie.
+        let best = || others.min_by_key(|&id| (Reverse(leader.match_index(id)), id));
         let (target, pending) = (to.or_else(best), self.duties.transfer.map(|transfer| transfer.to));
         // A transfer to the leader itself aborts the one in progress.
         if target == Some(self.id) && members.voters.contains(self.id) && pending.is_some() {
@@ -64,7 +63,7 @@ impl ClassicReplica {
         if pending == Some(to) {
             return Ok(None);
         }
-        let is_behind = matched(to) < self.last_index();
+        let is_behind = leader.match_index(to) < self.last_index();
         self.duties.transfer = Some(Transfer { to, is_told: false });
         cx.arm(&mut self.timers, TRANSFER, u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI);
         applied!(rulebook::START_TRANSFER, ["target" = to]);
@@ -76,12 +75,11 @@ impl ClassicReplica {
         Ok(None)
     }
 
-    /// Tells the successor to stand, once it has the whole log.
+    /// Sends TimeoutNow once the target has the whole log.
     pub(super) fn send_timeout_now(&mut self, cx: &mut Cx<'_>) {
         let last = self.last_index();
-        let Role::Leader { progress, .. } = &self.role else { return };
         let Some(transfer) = self.duties.transfer.as_mut().filter(|transfer| !transfer.is_told) else { return };
-        let has_all = progress.get(transfer.to).is_some_and(|it| {
+        let has_all = self.role.progress_mut(transfer.to).is_some_and(|it| {
             check!(rulebook::TRANSFER, it.matched == last, ["matchIndex" = it.matched, "lastLogIndex" = last])
         });
         if has_all || !self.options.enforces(Rule::TransferWhenCaughtUp) {
@@ -92,7 +90,7 @@ impl ClassicReplica {
         }
     }
 
-    /// Gives a transfer up: the leader takes writes again. Nobody is told.
+    /// Aborts the transfer, so that the leader accepts commands again.
     pub(super) fn end_transfer(&mut self, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, TRANSFER);
         if let Some(Transfer { to, .. }) = self.duties.transfer.take() {
@@ -102,12 +100,12 @@ impl ClassicReplica {
         }
     }
 
-    /// The leader wants this server to lead: it stands at once, whatever its timer says.
+    /// Starts an election without waiting for the election timeout.
     pub(super) fn on_timeout_now(&mut self, from: ReplicaId, term: u32, cx: &mut Cx<'_>) {
         if term > self.current_term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
         }
-        if !self.check_term(term) || matches!(self.role, Role::Leader { .. }) || !self.voters.contains(self.id) {
+        if !self.check_term(term) || self.is_leader() || !self.voters.contains(self.id) {
             cx.note(Note::Late { from });
             return;
         }

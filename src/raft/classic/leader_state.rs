@@ -1,0 +1,58 @@
+//! The volatile state of a leader (Figure 2), as a view of its [`Role`].
+
+use super::state::{Progress, Role};
+use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
+
+#[derive(Clone, Copy)]
+pub(super) struct LeaderState<'a> {
+    id: ReplicaId,
+    last_index: u64,
+    progress: &'a ById<Progress>,
+    /// The first index of the leader's term.
+    pub first_index: u64,
+}
+
+impl<'a> LeaderState<'a> {
+    /// The state of node `id`, if it is a leader.
+    #[inline]
+    pub fn of(id: ReplicaId, role: &'a Role, last_index: u64) -> Option<Self> {
+        let Role::Leader { progress, first, .. } = role else { return None };
+        Some(Self { id, last_index, progress, first_index: *first })
+    }
+
+    #[inline]
+    pub fn progress(self, follower: ReplicaId) -> Option<&'a Progress> {
+        self.progress.get(follower)
+    }
+
+    /// matchIndex, which for the leader itself is its last index.
+    #[inline]
+    pub fn match_index(self, id: ReplicaId) -> u64 {
+        if id == self.id { self.last_index } else { self.progress(id).map_or(0, |it| it.matched) }
+    }
+
+    /// Whether every node in the leader's configuration is known to store an entry.
+    pub fn is_on_all(self, index: u64) -> bool {
+        self.progress.iter().all(|(id, _)| self.match_index(id) >= index)
+    }
+
+    /// The nodes whose nextIndex is within the leader's log.
+    #[inline]
+    pub fn lagging(self) -> ReplicaSet {
+        self.progress.iter().filter(|(_, it)| it.next <= self.last_index).map(|(id, _)| id).collect()
+    }
+
+    /// The nodes that have responded to a round of heartbeats or to a later one, and the leader itself.
+    pub fn confirming(self, round: u32) -> ReplicaSet {
+        self.progress.iter().filter(|(id, it)| *id == self.id || it.round >= round).map(|(id, _)| id).collect()
+    }
+}
+
+impl Role {
+    /// A follower's nextIndex and matchIndex, if this is the role of a leader that replicates to it.
+    #[inline]
+    pub(super) fn progress_mut(&mut self, follower: ReplicaId) -> Option<&mut Progress> {
+        let Self::Leader { progress, .. } = self else { return None };
+        progress.get_mut(follower)
+    }
+}

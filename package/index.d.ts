@@ -17,7 +17,7 @@ export function hunt(options?: Wanted & Work<{ events: bigint; runs: bigint }>):
 /** Makes a run small that shows something at its moment: as few acts, nodes and events as still show it. */
 export function shrink(run: Simulation, options?: { condition?: Condition } & Work<{ acts: number }>): Promise<Simulation>;
 
-export type Preset = "cold_start" | "leader_crash" | "steady_writes" | "lossy_network" | "figure_16" | "current_moment";
+export type Preset = "cold_start" | "leader_crash" | "steady_writes" | "lossy_network" | "log_repair" | "figure_16" | "current_moment";
 
 /** How one of the compared clusters differs from the scenario. */
 export interface Setting {

@@ -231,6 +231,22 @@ impl Play {
         }
     }
 
+    /// Plays a script that was written for other rules, under which a message that it keeps may not exist.
+    pub fn play_possible(&mut self, events: &str) {
+        for event in events.split_whitespace() {
+            let is_possible = match (event.split_once('='), event.strip_prefix('~')) {
+                (Some((link, _)), _) => {
+                    matches!(digits(&link.replace('>', ""))[..], [from, to] if self.flies(from, to))
+                }
+                (_, Some(name)) => name.chars().all(|name| self.kept.contains_key(&name)),
+                _ => true,
+            };
+            if is_possible {
+                self.event(event);
+            }
+        }
+    }
+
     fn event(&mut self, event: &str) {
         let everybody = ReplicaSet::first(self.session.sim().replicas());
         if let Some((what, at)) = event.split_once('@') {
@@ -403,6 +419,8 @@ fn refused(why: RequestError) -> String {
         | RequestError::Change(ChangeError::NotLeader) => "NOT_LEADER".into(),
         RequestError::Change(ChangeError::Busy | ChangeError::LastNotCommitted) => "BUSY".into(),
         RequestError::Change(ChangeError::NothingCommitted) => "NOT_READY".into(),
+        RequestError::NothingNew => "NOTHING_NEW".into(),
+        RequestError::NoSuchThing => "UNSUPPORTED".into(),
         other => panic!("{other}"),
     }
 }

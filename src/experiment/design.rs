@@ -29,6 +29,8 @@ pub enum Preset {
     Figure16,
     /// The state of the base run commits a write.
     CurrentMoment,
+    /// A bare majority is running, and a write commits only after the leader has repaired one follower's log.
+    LogRepair,
 }
 
 impl Preset {
@@ -37,6 +39,7 @@ impl Preset {
         Self::LeaderCrash,
         Self::SteadyWrites,
         Self::LossyNetwork,
+        Self::LogRepair,
         Self::Figure16,
         Self::CurrentMoment,
     ];
@@ -49,6 +52,7 @@ impl Preset {
             Self::LeaderCrash => "leader_crash",
             Self::SteadyWrites => "steady_writes",
             Self::LossyNetwork => "lossy_network",
+            Self::LogRepair => "log_repair",
             Self::Figure16 => "figure_16",
             Self::CurrentMoment => "current_moment",
         }

@@ -11,6 +11,8 @@ use serde::{Deserialize, Serialize};
 pub const TRIAL_EVENTS_MAX: u64 = 200_000;
 /// The number of writes of the presets that write steadily.
 const STEADY_WRITES: u32 = 20;
+/// The number of entries that the follower lacks in [`Preset::LogRepair`].
+const MISSING_ENTRIES: usize = 30;
 /// The value of the first write, which distinguishes the writes from the entries of an initial state.
 const FIRST_VALUE: u64 = 1_001;
 
@@ -142,6 +144,12 @@ impl Player {
         match preset {
             Preset::ColdStart | Preset::CurrentMoment => Some(()),
             Preset::SteadyWrites | Preset::LossyNetwork => self.write(FIRST_VALUE - 1),
+            Preset::LogRepair => {
+                for replica in self.sim.ids().skip(usize::from(self.record.replicas / 2 + 1)) {
+                    self.apply(Command::Crash { replica, keep_unflushed: true });
+                }
+                Some(())
+            }
             Preset::LeaderCrash => {
                 self.write(FIRST_VALUE - 1)?;
                 // The followers catch up and the cluster becomes idle.
@@ -166,7 +174,9 @@ impl Player {
             Preset::SteadyWrites | Preset::LossyNetwork => {
                 (0..STEADY_WRITES).try_for_each(|number| self.write(FIRST_VALUE + u64::from(number)))
             }
-            Preset::ColdStart | Preset::LeaderCrash | Preset::CurrentMoment => self.write(FIRST_VALUE),
+            Preset::ColdStart | Preset::LeaderCrash | Preset::LogRepair | Preset::CurrentMoment => {
+                self.write(FIRST_VALUE)
+            }
         }
     }
 
@@ -182,6 +192,15 @@ impl Player {
                 high_watermark: None,
             };
             record.starts = (0..record.replicas.into()).map(start).collect();
+        }
+        if preset == Preset::LogRepair {
+            let lagging = record.replicas / 2;
+            let start = |node| Start {
+                log: vec![1; if node == lagging { 0 } else { MISSING_ENTRIES }],
+                epoch: 1,
+                ..Start::default()
+            };
+            record.starts = (0..record.replicas).map(start).collect();
         }
         let mut it = Self::new(record)?;
         let is_prepared = it.prepare(preset).is_some();

@@ -2,7 +2,7 @@
 
 #![allow(clippy::disallowed_types, reason = "the released generators create clusters without extensions")]
 
-use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, WhenRefused};
+use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Variant, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Record;
@@ -63,6 +63,12 @@ pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
         // Another leader is elected most easily where one more vote is enough.
         settings.newcomers = ReplicaSet::default();
         record.replicas = 3;
+    }
+    if let ProtocolSettings::Classic(settings) = &mut record.protocol
+        && settings.reads == Reads::Lease
+        && Variant::named(rule).is_some_and(|variant| !variant.supports_leases())
+    {
+        settings.reads = Reads::Index;
     }
     record.protocol.apply_change(rule).then_some(record)
 }

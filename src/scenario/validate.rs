@@ -312,6 +312,13 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
         if let Some(other) = variants.chain(disabled).next() {
             return conflict("variants", format!("{} and {other} change the same rule", variant.name()));
         }
+        if raft.reads == Reads::Lease && !variant.supports_leases() {
+            let says = format!(
+                "lease reads are not supported with {}, because a follower can time out during the lease",
+                variant.name()
+            );
+            return conflict("variants", says);
+        }
     }
     let Some(quorum) = raft.off.quorum() else { return Ok(()) };
     within("protocol.classic.quorum.election", quorum.election.into(), 1, replicas.into())?;

@@ -75,7 +75,9 @@ fn every_trial_opens_as_the_run_that_was_measured() {
     let mut moment = raft(5, json!({}));
     assert!(moment.elect(id(1)));
     moment.crash(1);
-    for preset in ["cold_start", "leader_crash", "steady_writes", "lossy_network", "figure_16", "current_moment"] {
+    for preset in
+        ["cold_start", "leader_crash", "steady_writes", "lossy_network", "log_repair", "figure_16", "current_moment"]
+    {
         let other = if preset == "figure_16" { json!({"pre_vote": true}) } else { json!({"protocol": "kraft"}) };
         let report =
             played(&moment.record(), json!({"preset": preset, "trials": 4, "seed": 9, "settings": [{}, other]}));
@@ -144,6 +146,10 @@ fn unsupported_combinations_of_changes_are_refused() {
             "volatile_term and volatile_vote change the same rule",
         ),
         (json!({"variants": ["longest_log_wins"], "off": ["compare_logs"]}), "change the same rule"),
+        (
+            json!({"variants": ["no_reset_on_append"], "reads": "lease", "rules": {"check_quorum": true}}),
+            "during the lease",
+        ),
         (json!({"quorum": {"election": 5, "commit": 2}}), "5 is not between 1 and 4"),
         (json!({"quorum": {"election": 3, "commit": 2}, "newcomers": [4]}), "fixed membership"),
     ] {

@@ -35,4 +35,5 @@ mod partial_connectivity;
 mod periodic_sync;
 mod properties;
 mod protocols;
+mod safe_changes;
 mod simulation;

@@ -43,10 +43,12 @@ fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, St
     json(name, &runs)
 }
 
-/// The first run that the search finds for an unsafe variant, shrunk. One needs a schedule that it does not find.
+/// The first run that the search finds for an unsafe variant, shrunk, or its script if it has one.
 fn counterexample(variant: Variant) -> (String, String) {
-    if variant == Variant::UseStaleResponses {
-        return (variant.name().to_owned(), plain(&Play::shown(5, raft::with_variant(variant), raft::STALE_RESPONSE)));
+    if let Some((_, given, events)) = raft::BREAKING_VARIANTS.iter().find(|script| script.0 == variant) {
+        let mut protocol = ProtocolSettings::Classic(raft::settings(given, None));
+        protocol.apply_change(variant.name());
+        return (variant.name().to_owned(), plain(&Play::shown(given.servers, protocol, events)));
     }
     let wanted = Wanted { family: Some(Family::PAPER), off: Some(variant.name().to_owned()), ..Wanted::default() };
     let found =

@@ -115,12 +115,19 @@ pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)>
     breaking.chain(HINDERING.iter().map(|(rule, given, events)| demo(*rule, given, *events))).collect()
 }
 
-/// Node 2 acknowledges index 3 in term 1. The response arrives in term 3, when node 1 has another entry there.
-pub const STALE_RESPONSE: &str =
-    "T1 * P1 P1 1>2 1>2 2>1x 2>1=a T3 *345 H3 *1345 T1 1>3 3>1 1>4 4>1 1>3 3>1 ~a K1 K3 T4 *245";
-
-pub fn with_variant(variant: Variant) -> ProtocolSettings {
-    let mut raft = usual();
-    raft.off.set_variant(variant, true);
-    ProtocolSettings::Classic(raft)
-}
+/// The scripts of the unsafe variants whose schedules a random search does not find.
+pub const BREAKING_VARIANTS: [(Variant, Given, &str); 2] = [
+    // Node 2 acknowledges index 3 in term 1. The response arrives in term 3, when node 1 has another entry there.
+    (
+        Variant::UseStaleResponses,
+        members(5, 5),
+        "T1 * P1 P1 1>2 1>2 2>1x 2>1=a T3 *345 H3 *1345 T1 1>3 3>1 1>4 4>1 1>3 3>1 ~a K1 K3 T4 *245",
+    ),
+    // Figure 8 with node 2 as S1. S5 is node 4, whose addition node 2 never learns of.
+    (
+        Variant::CommitIfOnAll,
+        Given { change: |raft| raft.rules.no_op = false, ..members(3, 4) },
+        "T1 * P1 * add4@1 *14 K1 U1 T2 *23 P2 x K2 T4 x T4 4>1 4>3 1>4 3>4 x P4 x K4 \
+         U2 T2 x T2 *123 K2 U4 T4 x T4 *134",
+    ),
+];

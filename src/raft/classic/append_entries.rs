@@ -88,7 +88,18 @@ impl ClassicReplica {
             cx.persist();
         }
         self.heard_us = Some(cx.now_us);
-        self.reset_election_timer(cx);
+        if !self.options.has_variant(Variant::NoResetOnAppend)
+            && !self.options.has_variant(Variant::NoResetOnRejectedAppend)
+        {
+            self.reset_election_timer(cx);
+        }
+    }
+
+    /// In Figure 2, [`follow_leader`](Self::follow_leader) has already reset the timer, before the consistency check.
+    pub(super) fn reset_timer_on_acceptance(&mut self, term: u32, cx: &mut Cx<'_>) {
+        if self.options.has_variant(Variant::NoResetOnRejectedAppend) && term == self.current_term {
+            self.reset_election_timer(cx);
+        }
     }
 
     /// Entries that a snapshot has replaced are committed, so they match those of the leader (§7).
@@ -223,7 +234,8 @@ impl ClassicReplica {
         }
     }
 
-    fn acknowledge(&self, request: AppendEntries<'_>, last_new_index: u64, cx: &mut Cx<'_>) {
+    fn acknowledge(&mut self, request: AppendEntries<'_>, last_new_index: u64, cx: &mut Cx<'_>) {
+        self.reset_timer_on_acceptance(request.term, cx);
         let index = last_new_index.max(self.log_start_index());
         applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
         self.respond_to_append(request, AppendOutcome::Matches { index }, cx);

@@ -90,6 +90,7 @@ impl ClassicReplica {
             return cx.send(leader_id, response(self.current_term, AppendOutcome::Stale));
         }
         self.follow_leader(term, leader_id, cx);
+        self.reset_timer_on_acceptance(term, cx);
         let last = snapshot.last_included();
         if self.check_new_snapshot(last) {
             let stored = self.store_chunk(request);

@@ -13,7 +13,7 @@ pub enum Impact {
     /// It is safe, but delays progress.
     Slower,
     Unsafe,
-    /// It is safe, but a cluster can stay without a leader forever.
+    /// It is safe, but a connected majority can fail to commit forever.
     NoProgress,
 }
 
@@ -93,18 +93,27 @@ variants! {
     ClearVoteOnAppend = "clear_vote_on_append", Unsafe, replaces FOLLOW_LEADER;
     CommitToLogEnd = "commit_to_log_end", Unsafe, replaces FOLLOWER_COMMIT;
     CommitBeforeCheck = "commit_before_check", Unsafe, extends FOLLOWER_COMMIT;
-    CommitIfOnAll = "commit_if_on_all", Safe, extends OWN_TERM;
+    CommitIfOnAll = "commit_if_on_all", Unsafe, extends OWN_TERM;
     MatchFromLogEnd = "match_from_log_end", Unsafe, replaces MATCH_INDEX;
     MatchCanDecrease = "match_can_decrease", Safe, extends MATCH_INDEX;
     NextIndexFromStart = "next_index_from_start", Safe, replaces NEXT_INDEX;
     CountStaleVotes = "count_stale_votes", Unsafe, extends CURRENT_ELECTION;
     UseStaleResponses = "use_stale_responses", Unsafe, extends CURRENT_TERM;
+    NoResetOnAppend = "no_reset_on_append", NoProgress, replaces FOLLOW_LEADER;
+    NoResetOnRejectedAppend = "no_reset_on_rejected_append", NoProgress, replaces FOLLOW_LEADER;
 }
 
 impl Variant {
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|variant| variant.name() == name)
+    }
+
+    /// Whether it can be combined with lease reads. A lease assumes that a follower which has responded to a heartbeat
+    /// starts no election for a whole timeout.
+    #[must_use]
+    pub const fn supports_leases(self) -> bool {
+        !matches!(self, Self::NoResetOnAppend | Self::NoResetOnRejectedAppend)
     }
 
     /// The changed rule.

@@ -579,7 +579,7 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
     }
 }
 
-const VARIANTS: [(Variant, wire::Variant); 20] = [
+const VARIANTS: [(Variant, wire::Variant); 22] = [
     (Variant::VolatileTerm, wire::Variant::VolatileTerm),
     (Variant::VolatileVote, wire::Variant::VolatileVote),
     (Variant::VolatileLog, wire::Variant::VolatileLog),
@@ -600,6 +600,8 @@ const VARIANTS: [(Variant, wire::Variant); 20] = [
     (Variant::NextIndexFromStart, wire::Variant::NextIndexFromStart),
     (Variant::CountStaleVotes, wire::Variant::CountStaleVotes),
     (Variant::UseStaleResponses, wire::Variant::UseStaleResponses),
+    (Variant::NoResetOnAppend, wire::Variant::NoResetOnAppend),
+    (Variant::NoResetOnRejectedAppend, wire::Variant::NoResetOnRejectedAppend),
 ];
 
 fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {

@@ -293,6 +293,10 @@ pub enum Variant {
     CountStaleVotes,
     /// A leader uses responses from earlier terms.
     UseStaleResponses,
+    /// AppendEntries does not reset the election timer.
+    NoResetOnAppend,
+    /// A rejected AppendEntries does not reset the election timer.
+    NoResetOnRejectedAppend,
 }
 
 /// The numbers of nodes that elect a leader and that commit an entry.

@@ -21,6 +21,7 @@ mod violations;
 
 use crate::properties::random::Random;
 use crate::seeds::seeds;
+use raftwerk::raft::Variant;
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::view::protocol::Transition;
@@ -57,7 +58,7 @@ fn audit_events(record: Record, report: &mut Report) {
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
     let random =
-        seeds(150).map(runs::random).chain(seeds(72).map(runs::changed)).chain(seeds(12).map(losses::split_brain));
+        seeds(150).map(runs::random).chain(seeds(78).map(runs::changed)).chain(seeds(12).map(losses::split_brain));
     for record in random.chain(runs::demonstrations()).chain(cases::records()) {
         audit_events(record, &mut report);
     }
@@ -69,7 +70,8 @@ fn rules_and_headlines_are_true_after_every_event() {
 fn forecasts_can_be_played_and_are_not_refuted() {
     let mut report = Report::default();
     let random = seeds(150).chain([cases::WIPED_VOTERS_SEED]).map(runs::random);
-    for record in random.chain(seeds(72).chain([cases::KEPT_VOTE_SEED]).map(runs::changed)) {
+    let kept_vote = runs::changed_by(Some(Variant::KeepVoteAcrossTerms), cases::KEPT_VOTE_SEED);
+    for record in random.chain(seeds(78).map(runs::changed)).chain([kept_vote]) {
         let mut random = Random::new(record.seed);
         let mut session = Session::open(record).expect("the run opens");
         session.seek(random.below(session.position().try_into().expect("a short run")).into());

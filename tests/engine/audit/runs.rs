@@ -98,18 +98,27 @@ pub fn random(seed: u64) -> Record {
 
 /// A Raft run with a rule variant or with separate quorum sizes.
 pub fn changed(seed: u64) -> Record {
+    changed_by(Variant::ALL.get(usize::try_from(seed).unwrap() % (Variant::ALL.len() + 4)).copied(), seed)
+}
+
+/// Without a variant, the run has separate quorum sizes.
+pub fn changed_by(variant: Option<Variant>, seed: u64) -> Record {
     let mut random = Random::new(seed);
     let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
     let mut record = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
-    let variant = Variant::ALL.get(usize::try_from(seed).unwrap() % (Variant::ALL.len() + 4));
     match (variant, &mut record.protocol) {
-        (Some(variant), protocol) => _ = protocol.apply_change(variant.name()),
+        (Some(variant), ProtocolSettings::Classic(raft)) => {
+            raft.off.set_variant(variant, true);
+            if raft.reads == Reads::Lease && !variant.supports_leases() {
+                raft.reads = Reads::Index;
+            }
+        }
         (None, ProtocolSettings::Classic(raft)) => {
             let [election, commit] = [(); 2].map(|()| 1 + u8::try_from(random.below(record.replicas.into())).unwrap());
             (raft.newcomers, raft.reads) = (ReplicaSet::default(), Reads::Index);
             raft.off.set_quorum(Some(Quorum::new(election, commit)));
         }
-        (None, ProtocolSettings::KRaft(_)) => unreachable!("the run is one of Raft"),
+        (_, ProtocolSettings::KRaft(_)) => unreachable!("the run is one of Raft"),
     }
     played(record, random)
 }

@@ -56,7 +56,9 @@ fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_c
 
 #[test]
 fn safe_variants_give_no_finding() {
-    for variant in Variant::ALL.iter().filter(|variant| variant.impact() != Impact::Unsafe) {
+    // The recordings have a fixed membership.
+    let is_safe = |&&variant: &&Variant| variant.impact() != Impact::Unsafe || variant == Variant::CommitIfOnAll;
+    for variant in Variant::ALL.iter().filter(is_safe) {
         for seed in seeds(4) {
             let lines = Recording::new(seed + 1_000, variant.name(), STEPS).lines(true);
             assert_clean(&check(&lines), &format!("{}, seed {seed}", variant.name()));

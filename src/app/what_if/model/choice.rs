@@ -85,6 +85,9 @@ impl Choice {
                 (Preset::Figure16, Measure::Leaderless)
             }
             Some(Variant::StrictlyNewerLog) => (Preset::ColdStart, Measure::Leaderless),
+            Some(Variant::NoResetOnAppend | Variant::NoResetOnRejectedAppend) => {
+                (Preset::LogRepair, Measure::CommitLatency)
+            }
             Some(Variant::NoResetOnVote) => (Preset::ColdStart, Measure::Terms),
             Some(Variant::MatchCanDecrease | Variant::NextIndexFromStart) => (Preset::LossyNetwork, Measure::Messages),
             _ if self.name == QUORUM => (Preset::SteadyWrites, Measure::CommitLatency),

@@ -17,7 +17,7 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
         work(&Task::new(&Run::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
         last
     };
-    for variant in [Variant::VolatileTerm, Variant::UseStaleResponses] {
+    for variant in [Variant::VolatileTerm, Variant::UseStaleResponses, Variant::CommitIfOnAll] {
         let report = last_report(variant);
         assert!(
             matches!(&report, Some(protocol::Report::Shrunk(it)) if it.says.ends_with("Safety is violated.")),
@@ -25,7 +25,7 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
         );
     }
     assert!(matches!(
-        last_report(Variant::CommitIfOnAll),
+        last_report(Variant::PersistentCommit),
         Some(protocol::Report::NotFound { events: 2_000_000.., .. })
     ));
 }
@@ -57,7 +57,7 @@ fn each_slower_variant_shows_its_harm_in_its_experiment() {
             all.iter().map(|it| it.1.unwrap_or(f64::INFINITY)).sum::<f64>() / all.len() as f64
         };
         let means: Vec<f64> = report.settings().map(mean).collect();
-        assert!(means[1] > 1.1 * means[0], "{variant:?}: {means:?}");
+        assert!(means[0].is_finite() && means[1] > 1.1 * means[0], "{variant:?}: {means:?}");
         assert_eq!(means[1].is_infinite(), variant.impact() == Impact::NoProgress, "{variant:?}: {means:?}");
     }
 }
@@ -100,10 +100,10 @@ fn c10_every_listed_change_has_a_counterexample_that_can_be_shrunk_or_else_an_ar
 
 /// Figure 8, in which S5 is a joining node that the leader's configuration lacks.
 #[test]
-fn commit_if_on_all_loses_a_committed_entry_to_a_joining_node_as_its_argument_says() {
+fn e19_commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_committed_entry() {
     let link = "1.AAEDAQIGAQQQAQ4ABAsCBQkFEQEaATQBPAEJyv5nwM8kAPynWgD8_J4CAJiTgwIACQwBAAEBFwECAQQcAQABBBcBAQIMAgACARcBAQQMBAADAQACABgAAAAJO5V5x9r6xJVXCN8BAK7f2wcBw5z7Qw3Qecrg";
     let session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
     assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.name()]);
     assert!(!session.sim().violations().is_empty());
-    assert!(argument(Variant::CommitIfOnAll.name()).contains("With membership changes it is unsafe"));
+    assert_eq!(Choice { name: Variant::CommitIfOnAll.name(), ..Choice::default() }.impact(), Impact::Unsafe);
 }

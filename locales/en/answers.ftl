@@ -48,9 +48,14 @@ answer-can-win = This node can win with the { $count ->
        *[other] votes
     } of { $nodes }.
 answer-can-win-after = This node can win after the timeout of { $after } for the previous leader, with the votes of { $nodes }.
+answer-timer-suppressed = But it does not time out while it hears from { $leader }, which cannot commit.
 answer-timer-cancelled = This node’s timer task was cancelled, so it starts no new election until the timer is set again.
 answer-loyal-voters = { $nodes } will not time out on the previous leader, and will therefore reject every pre-vote.
 answer-stale-leader = This leader is stale: { $leader } leads { $term }. It steps down when it learns of that.
+answer-deposed-leader = This leader is deposed and can commit no new { $entry_word }: { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } in a later { $term_word }. It steps down when it learns of that.
 answer-unaware = This node has not learned that it is a voter, so it never starts an election.
 answer-unaware-voters = { $count ->
         [one] { $nodes } has not learned of becoming a voter. It never times out on the previous leader, and rejects every pre-vote.

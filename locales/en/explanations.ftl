@@ -42,11 +42,13 @@ because-stopped = { $nodes } { $count ->
     } down or paused.
 because-is-observer = This node is not a voter, so it cannot start an election.
 because-too-few-in-reach = This node needs { $need } { GLOSSARY("vote", "votes") } but can exchange messages only with { $reach }.
+because-reaches-no-voter = This node needs { $need } { GLOSSARY("vote", "votes") } but cannot exchange messages with any other voter.
 because-log-behind = This node needs { $need } { GLOSSARY("vote", "votes") }, but { $ahead } { $count ->
         [one] has a more up-to-date log
        *[other] have more up-to-date logs
     }. Only { $rest } would vote for it.
 because-others-follow = { $voters } recently heard from the leader, { $leader }, and would prevent a new election.
+because-leader-rejects = { $leader } is the leader, and would not support a new election.
 because-votes-cast = This node needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. The node may win a later election.
 because-not-rejected = The request was not rejected.
 because-forgotten = That event is too far in the past. Rewind to it and ask again.
@@ -71,7 +73,7 @@ guarantee-leader-completeness = A leader’s log contains every { $entry_word } 
 guarantee-state-machine-safety = No two nodes apply different { $entries_word } at the same { $index_word }.
 guarantee-monotonic-epoch = A node’s { $term_word } never decreases.
 guarantee-monotonic-commit = A running node’s { $commit_word } never decreases.
-guarantee-high-watermark-on-majority = A majority of the voters has replicated the log up to the leader’s { $commit_word }.
+guarantee-high-watermark-on-majority = A quorum of the voters has replicated the log up to the leader’s { $commit_word }.
 guarantee-leader-high-watermark = A leader never sets its { $commit_word } below that of an earlier leader.
 guarantee-linearizable-reads = A read reflects every operation that completed before the read began.
 guarantee-exactly-once = A command in a client session is applied at most once, even if it is retried.

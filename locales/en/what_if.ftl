@@ -69,12 +69,8 @@ change-quorum = { $election } to elect, { $commit } to commit
 change-list = { $list }; { $next }
 view-changed = not { $protocol }: changed rules
 view-changed-rules = This run deviates from { $protocol }. { $changes }.
-word-majority = majority
-word-quorum = quorum
 rules-changed = Changed rule
 rules-what-if = What if? { $change }
-step-changed-comparison-granted = { $voter } grants the request of { $node }, whose log passes the changed comparison.
-step-changed-comparison-rejected = { $voter } rejects the request of { $node }, whose log fails the changed comparison.
 answer-changed-rule = This node cannot win: under the changed rules, too few nodes vote for it.
 answer-changed-comparison = This node cannot win: its log fails the changed comparison with that of { $nodes }.
 

@@ -69,12 +69,8 @@ change-quorum = { $election } 票当选，{ $commit } 份提交
 change-list = { $list }；{ $next }
 view-changed = 不是 { $protocol }：规则已改变
 view-changed-rules = 本次运行偏离了 { $protocol }。{ $changes }。
-word-majority = 多数派
-word-quorum = 法定人数
 rules-changed = 改变后的规则
 rules-what-if = 如果……？{ $change }
-step-changed-comparison-granted = { $voter } 同意{ $node } 的请求，后者的日志通过了改变后的比较。
-step-changed-comparison-rejected = { $voter } 拒绝{ $node } 的请求，后者的日志未通过改变后的比较。
 answer-changed-rule = 该节点无法当选：按改变后的规则，投票给它的节点太少。
 answer-changed-comparison = 该节点无法当选：按改变后的比较方式，它的日志不被{ $nodes } 接受。
 

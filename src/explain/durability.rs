@@ -58,9 +58,9 @@ pub(crate) fn segments(sim: &Sim) -> Vec<Segment> {
     all
 }
 
-/// Whether Raft's guarantees apply: all rules are enabled and have held, and no disk has been lost.
+/// Whether Raft's guarantees apply: no change endangers the log, safety has held, and no disk has been lost.
 pub(crate) fn has_guarantees(sim: &Sim) -> bool {
-    sim.settings().protocol.changes().is_empty() && sim.violations().is_empty() && !sim.has_lost_a_disk()
+    sim.settings().protocol.protects_log(sim.replicas()) && sim.violations().is_empty() && !sim.has_lost_a_disk()
 }
 
 /// Whether the argument applies: the cluster [`has_guarantees`], and no membership change is pending.

@@ -5,7 +5,7 @@
 
 use super::because::{Because, small};
 use super::trial::{Trial, is_counted, is_loyal_until_timer};
-use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
 use crate::sim::{PPM, Sim};
 
 /// The prospects of one node.
@@ -67,6 +67,23 @@ pub(crate) fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
         let is_in_touch = id == leader || delivers(sim, leader, id) && (is_pushed || delivers(sim, id, leader));
         is_running(sim, leader) && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader) && is_in_touch
     })
+}
+
+/// The voters in later terms, if a leader has no commit quorum without them.
+pub(crate) fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
+    let (term, voters) = (sim.status(leader)?.epoch, sim.settings().protocol.committers(sim.votes(leader)?.voters));
+    let later: ReplicaSet =
+        voters.all().iter().filter(|&id| sim.status(id).is_some_and(|it| it.epoch > term)).collect();
+    (!later.is_empty() && !voters.is_majority(voters.all().without(later))).then_some(later)
+}
+
+/// A leader without a connected commit quorum whose messages keep resetting a follower's election timer.
+pub(crate) fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
+    let (protocol, status) = (&sim.settings().protocol, sim.status(id)?);
+    let leader = status.leader.filter(|&leader| sim.status(leader).is_some_and(|it| it.epoch == status.epoch))?;
+    let voters = protocol.committers(sim.votes(leader)?.voters);
+    let resets_timer = protocol.variants().all(|variant| variant != Variant::NoResetOnAppend);
+    (resets_timer && has_active_leader(sim, id) && !voters.is_majority(reach(sim, leader, voters))).then_some(leader)
 }
 
 /// Whether a node leads or may campaign, and `available` includes a majority of its own voters.

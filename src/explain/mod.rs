@@ -18,7 +18,10 @@ mod trial;
 pub use ask::{Question, ask};
 pub use because::Because;
 pub use election::{Prospect, prospect, reach};
-pub(crate) use election::{has_active_leader, has_quorum, is_timer_cancelled, unaware_voters, wiped_voters};
+pub(crate) use election::{
+    deposing_voters, has_active_leader, has_quorum, is_timer_cancelled, suppressing_leader, unaware_voters,
+    wiped_voters,
+};
 pub(crate) use entry::{acknowledged, committed_entry, is_same, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
 pub use moment::{Change, Headline, Write, change, headline};

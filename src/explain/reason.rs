@@ -1,7 +1,7 @@
 //! Why a node is in its present state, for example why it leads. The menu of a node begins with the sentence for it.
 
 use super::because::Because;
-use super::election::{prospect, reach, wiped_voters};
+use super::election::{deposing_voters, prospect, reach, wiped_voters};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::Sim;
 
@@ -99,7 +99,8 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
     match status.role {
         RoleKind::Leader => {
             let voters = sim.settings().protocol.committers(voters);
-            let latest = sim.leader().map_or(0, |(_, epoch)| epoch);
+            let deposing = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
+            let latest = deposing.map(|it| it.epoch).fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
             let (reach, of) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
             match voters.lacking(reach) {
                 _ if latest > status.epoch => Reason::LeftBehind { epoch: latest },

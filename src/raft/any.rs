@@ -180,6 +180,22 @@ impl ProtocolSettings {
         }
     }
 
+    #[must_use]
+    pub const fn has_pre_vote(&self) -> bool {
+        match self {
+            Self::KRaft(settings) => settings.rules.pre_vote,
+            Self::Classic(settings) => settings.rules.pre_vote,
+        }
+    }
+
+    #[must_use]
+    pub const fn has_check_quorum(&self) -> bool {
+        match self {
+            Self::KRaft(settings) => settings.rules.check_quorum,
+            Self::Classic(settings) => settings.rules.check_quorum,
+        }
+    }
+
     /// Whether reads count on clocks that go nearly right.
     #[must_use]
     pub fn has_leases(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use super::any::{Family, ProtocolSettings};
 use super::checks::ProtocolRule;
-use super::classic::{Quorum, RuleOptions, Variant};
+use super::classic::{Impact, Quorum, Rule, RuleOptions, Variant};
 use super::voters::Voters;
 
 /// The name under which [`ProtocolSettings::changes`] lists separate quorum sizes.
@@ -87,6 +87,16 @@ impl ProtocolSettings {
         let options = self.options()?;
         let variant = options.variants().find(|variant| variant.standard_rule() == standard);
         variant.map(Variant::rule).or_else(|| Some(options.stated(standard)).filter(|&rule| rule != standard))
+    }
+
+    /// Whether the changes leave committed entries safe in a cluster of this size.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn protects_log(&self, replicas: u8) -> bool {
+        let Some(options) = self.options() else { return self.switched_off().is_empty() };
+        options.variants().all(|variant| variant.impact() != Impact::Unsafe)
+            && options.quorum().is_none_or(|quorum| quorum.intersects(replicas))
+            && !options.iter().any(Rule::protects_log)
     }
 
     /// Whether voters compare logs differently from the paper.

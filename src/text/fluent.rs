@@ -4,6 +4,7 @@
 //! strings, so every argument except a number passes through it as a private-use marker and is substituted afterwards.
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
+use super::changed_rules::counterpart;
 use super::sentence::{Art, Part, Sentence, Thing};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
@@ -22,7 +23,7 @@ pub(super) struct Source {
 
 macro_rules! language {
     ($code:literal, $name:literal) => {
-        language!($code, $name: "answers", "assignments", "controls", "events", "explanations", "help", "kraft", "names", "narration",
+        language!($code, $name: "answers", "assignments", "changed_rules", "controls", "events", "explanations", "help", "kraft", "names", "narration",
             "notices", "page", "practice", "protocol", "raft", "rules", "settings", "setup", "storage", "toolbar", "trace", "walkthrough",
             "what_if")
     };
@@ -163,7 +164,12 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
 fn resolve(code: &str, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
     let text = [index(code), 0].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
-        let text = bundle.format_pattern(bundle.get_message(id)?.value()?, arguments, &mut errors);
+        let counterpart = counterpart(id, |id| bundle.has_message(id));
+        let text = bundle.format_pattern(
+            bundle.get_message(counterpart.as_deref().unwrap_or(id))?.value()?,
+            arguments,
+            &mut errors,
+        );
         debug_assert!(errors.is_empty(), "message {id}: {errors:?}");
         Some(text)
     });

@@ -4,6 +4,7 @@
 
 mod answers;
 mod catalogue;
+mod changed_rules;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod extended;
 mod failure;
@@ -24,6 +25,7 @@ mod words;
 
 pub use self::page::{Around, PageTexts};
 pub(crate) use answers::Phrases;
+pub(crate) use changed_rules::with_changes;
 pub use failure::Failure;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};
 pub use languages::{Chinese, English, STABLE, TONGUES, Tongue};

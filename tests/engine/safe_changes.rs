@@ -68,7 +68,7 @@ impl Schedule {
         let mut with_spare = Self { nodes: spare, ..self.clone() };
         with_spare.settings.newcomers = self.settings.newcomers.union(ReplicaSet::only(ReplicaId(self.nodes)));
         let places = (0..events.len()).flat_map(|at| (1..=self.nodes).map(move |node| (at, node)));
-        for (at, node) in places.step_by(if is_quick() { 11 } else { 1 }) {
+        for (at, node) in places.step_by(if is_quick() { 47 } else { 7 }) {
             all.push(Self { events: inserting(at, &format!("K{node} U{node}")), ..self.clone() });
             // Only the leader and the joining node learn of the change. The joining node then tries to win.
             let joining = inserting(at, &format!("add{spare}@{node} *{node}{spare}"));

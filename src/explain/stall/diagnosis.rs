@@ -49,6 +49,7 @@ pub(crate) enum Cause {
     /// The leader's messages still suppress elections.
     IsolatedLeader {
         leader: ReplicaId,
+        has_check_quorum: bool,
         repair: Repair,
     },
     /// Every node that can reach a majority has an outdated log.
@@ -61,12 +62,17 @@ pub(crate) enum Cause {
     Disruptive {
         leader: ReplicaId,
         node: ReplicaId,
+        has_pre_vote: bool,
         repair: Repair,
     },
     RemovedNode(ReplicaId),
     Latency {
         round_trip: u64,
         timeout: u32,
+    },
+    /// The leader lasts, so no timeout is at fault.
+    SlowAcknowledgements {
+        round_trip: u64,
     },
     /// The heartbeat interval, or the time that a Fetch waits at the leader, against the timeout that it must beat.
     IdleInterval {

@@ -58,7 +58,11 @@ fn of_leader(sim: &Sim) -> Option<Cause> {
             .or_else(|| misdirected_client(sim, client, state.believes(), leader))
     });
     if !is_connected(sim, leader) {
-        Some(Cause::IsolatedLeader { leader, repair: repair(sim) })
+        Some(Cause::IsolatedLeader {
+            leader,
+            has_check_quorum: sim.settings().protocol.has_check_quorum(),
+            repair: repair(sim),
+        })
     } else if has_cancelled_timer(sim, leader) {
         Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
     } else if stuck_client.is_some() && !is_waiting {
@@ -105,23 +109,27 @@ fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     {
         return Some(Cause::RemovedNode(node));
     }
+    let has_pre_vote = sim.settings().protocol.has_pre_vote();
     window.iter().rev().filter(|mark| is_election(mark)).find_map(|mark| {
         let leader = mark.replica;
         let can_disrupt = |node| links(sim).any(|(from, to)| from == node && link_repair(sim, from, to).is_none());
-        candidates
-            .iter()
-            .filter(|&node| node != leader && can_disrupt(node))
-            .find_map(|node| Some(Cause::Disruptive { leader, node, repair: link_repair(sim, leader, node)? }))
+        candidates.iter().filter(|&node| node != leader && can_disrupt(node)).find_map(|node| {
+            Some(Cause::Disruptive { leader, node, has_pre_vote, repair: link_repair(sim, leader, node)? })
+        })
     })
 }
 
 /// A timeout that is too short for the network, or for the interval at which the leader is heard.
-fn of_timeouts(sim: &Sim) -> Option<Cause> {
+fn of_timeouts(sim: &Sim, symptom: Symptom) -> Option<Cause> {
     let Timing { shortest_timeout_ms: timeout, idle_interval_ms, idle_timeout_ms, .. } =
         sim.settings().protocol.timing();
     let latency = |from, to| u64::from(sim.link(from, to).latency_max_us);
     let round_trip = links(sim).map(|(from, to)| latency(from, to) + latency(to, from)).max().unwrap_or(0) / 1_000;
-    if round_trip >= timeout.into() {
+    // A KRaft follower abandons a Fetch that times out. A Raft leader accepts a response however late it is.
+    let only_waits = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
+    if round_trip >= timeout.into() && only_waits {
+        Some(Cause::SlowAcknowledgements { round_trip })
+    } else if round_trip >= timeout.into() {
         Some(Cause::Latency { round_trip, timeout })
     } else {
         (u64::from(idle_interval_ms) + round_trip >= idle_timeout_ms.into())
@@ -151,7 +159,7 @@ pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause
     };
     certain
         .or_else(|| of_disruption(sim, past))
-        .or_else(|| of_timeouts(sim))
+        .or_else(|| of_timeouts(sim, symptom))
         .or_else(|| nodes(sim, |id| has_cancelled_timer(sim, id)).map(Cause::CancelledTimers))
         .or_else(|| of_loss(sim))
         .or_else(|| nodes(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5).map(Cause::Clocks))

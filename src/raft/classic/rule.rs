@@ -95,6 +95,24 @@ impl Rule {
         Self::TransferWhenCaughtUp,
     ];
 
+    /// Whether a committed entry can be lost without it. The other rules protect reads, sessions or progress.
+    pub(crate) const fn protects_log(self) -> bool {
+        !matches!(
+            self,
+            Self::SessionsInSnapshot
+                | Self::RoundForReads
+                | Self::OwnEntryForReads
+                | Self::LeaseNeedsVotes
+                | Self::LeaseAndRestart
+                | Self::LeaseAndTerms
+                | Self::LeaseAndTransfer
+                | Self::PreVoteLease
+                | Self::RunOnce
+                | Self::CatchUp
+                | Self::TransferWhenCaughtUp
+        )
+    }
+
     /// Its name in files.
     #[must_use]
     pub const fn name(self) -> &'static str {

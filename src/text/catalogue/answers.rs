@@ -3,6 +3,7 @@
 use super::glossary;
 use super::locale::Localized;
 use crate::explain::{Because, Question};
+use crate::raft::ReplicaSet;
 use crate::sim::{Property, Violation};
 use crate::text::{Answers, Art, Events, Phrases, Sentence, Words};
 
@@ -77,14 +78,24 @@ impl<L: Localized> Answers for L {
                 self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by("Raft §5.2 · §5.4.1")
             }
             Because::IsObserver => say!(self, "because-is-observer").by(cite("KIP-595", "D §4.2.2")),
+            Because::TooFewInReach { reach, need }
+                if matches!(question, Question::WhyNotElected { replica } if reach.iter().all(|id| id == replica)) =>
+            {
+                say!(self, "because-reaches-no-voter", need).by("Raft §5.2")
+            }
             Because::TooFewInReach { reach, need } => {
                 say!(self, "because-too-few-in-reach", need, reach).by("Raft §5.2")
             }
             Because::LogBehind { ahead, rest, need } => {
                 say!(self, "because-log-behind", need, ahead, count = ahead.len(), rest).by("Raft §5.4.1")
             }
-            Because::OthersFollow { refusing: voters, leader } => {
-                say!(self, "because-others-follow", voters, leader).by(cite("KIP-996 · KAFKA-17641", "D §9.6"))
+            Because::OthersFollow { refusing, leader } => {
+                let voters = refusing.without(ReplicaSet::only(leader));
+                let sentences = [
+                    refusing.contains(leader).then(|| say!(self, "because-leader-rejects", leader)),
+                    (!voters.is_empty()).then(|| say!(self, "because-others-follow", voters, leader)),
+                ];
+                self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(cite("KIP-996 · KAFKA-17641", "D §9.6"))
             }
             Because::VotesAreGone { gone: voters, need } => {
                 say!(self, "because-votes-cast", need, voters, term_word = words.epoch).by("Raft §5.2")

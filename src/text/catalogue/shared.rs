@@ -25,10 +25,15 @@ pub fn voted_for_older(
     locale: Locale,
     node: ReplicaId,
     candidate: ReplicaId,
+    is_pre_vote: bool,
     theirs: Sentence,
     ours: Sentence,
 ) -> Sentence {
-    say!(locale, "event-voted-for-older", node, candidate, theirs, ours)
+    if is_pre_vote {
+        say!(locale, "event-pre-voted-for-older", node, candidate, theirs, ours)
+    } else {
+        say!(locale, "event-voted-for-older", node, candidate, theirs, ours)
+    }
 }
 
 pub fn voted_again(

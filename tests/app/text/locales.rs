@@ -116,7 +116,14 @@ fn the_code_uses_exactly_the_english_messages_and_arguments() {
             errors.push(format!("{id}: the code passes {passed:?}, the message uses {used:?}"));
         }
     }
-    let is_used = |id: &str| code.strings.contains(id) || COMPUTED.iter().any(|prefix| id.starts_with(prefix));
+    let is_used = |id: &str| match id.split_once("--") {
+        // A counterpart for changed rules gets the arguments of its standard message.
+        Some((standard, suffix)) => {
+            let passed = english.get(standard).map(|message| arguments(message));
+            code.strings.contains(suffix) && passed.is_some_and(|passed| arguments(&english[id]).is_subset(&passed))
+        }
+        None => code.strings.contains(id) || COMPUTED.iter().any(|prefix| id.starts_with(prefix)),
+    };
     errors.extend(english.keys().filter(|id| !is_used(id)).map(|id| format!("{id} is unused")));
     assert!(errors.is_empty(), "{errors:#?}");
 }

@@ -1,6 +1,9 @@
 //! The sentence below the headline describes what the last event changed.
 
-use super::facts::{Template, has_role, id, in_standard_terms, log, named_nodes, status, term, those, voter_sets};
+use super::facts::{
+    Template, has_role, id, in_standard_terms, is_running, log, named_nodes, status, term, those, voter_sets,
+};
+use super::replicas::Replicas;
 use super::report::Report;
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
 use raftwerk::session::Session;
@@ -14,6 +17,7 @@ struct Claim<'a> {
     before: &'a Sim,
     sim: &'a Sim,
     trace: &'a [TraceEvent],
+    replicas: &'a Replicas,
     parts: Vec<String>,
     /// The offset that the sentence links to.
     offset: Option<u64>,
@@ -54,7 +58,8 @@ impl Claim<'_> {
     }
 
     fn campaigns(&self) -> bool {
-        has_role(self.sim, self.node(0), RoleKind::Candidate)
+        // A node that is shutting down can stop in the same event.
+        status(self.sim, self.node(0)).is_none_or(|it| it.role == RoleKind::Candidate)
             && term(self.sim, self.node(0)) > term(self.before, self.node(0))
     }
 
@@ -90,7 +95,7 @@ impl Claim<'_> {
     }
 
     fn is_down_with(&self, left: u32) -> bool {
-        let up = those(self.sim, |node| status(self.sim, node).is_some() && self.sim.is_voter(id(node)));
+        let up = those(self.sim, |node| is_running(self.sim, node) && self.sim.is_voter(id(node)));
         status(self.sim, self.node(0)).is_none() && up.len() == left as usize
     }
 
@@ -101,6 +106,18 @@ impl Claim<'_> {
             let offset = end(self.sim).filter(|_| end(self.sim) > end(self.before))?.checked_sub(1)?;
             Some((offset, log(self.sim, node).get(offset)?.payload))
         })
+    }
+
+    /// Whether the committing leader has this many voters, of which enough have stored the committed entry.
+    fn is_replicated(&self) -> bool {
+        let has_committed = |&node: &u8| {
+            let end = |sim| status(sim, node).and_then(|it| it.committed);
+            end(self.sim) > end(self.before)
+        };
+        let Some(leader) = (1..=self.sim.replicas()).find(has_committed) else { return false };
+        let end = status(self.sim, leader).and_then(|it| it.committed).expect("it has committed");
+        let (voters, holders) = (&voter_sets(self.sim, leader)[0], self.replicas.of(self.sim, leader, end - 1));
+        voters.len() == self.number(1) as usize && (voters & &holders).len() >= self.number(0) as usize
     }
 
     /// The payload at an offset of the node's log, if the entry is new.
@@ -164,7 +181,8 @@ const BRIEFS: &[(&str, Check)] = &[
     ("{nodes} receives a vote from {nodes}.", |it| it.receives(Verdict::Granted)),
     ("{nodes} receives a rejection from {nodes}.", |it| it.receives(Verdict::Refused)),
     ("{nodes} votes for {nodes}. The protocol allows it only one vote in term {n}.", |it| {
-        it.grants() && it.is_in_term(2)
+        let votes_once = !it.sim.settings().protocol.changes().contains(&"one_vote");
+        votes_once && it.grants() && it.is_in_term(2)
     }),
     ("{nodes} is down. A majority requires {n} votes, but {n} {*} running.", |it| it.is_down_with(it.number(2))),
     ("{nodes} is down. That leaves {n} voter{*}.", |it| it.is_down_with(it.number(1))),
@@ -186,10 +204,16 @@ const BRIEFS: &[(&str, Check)] = &[
         it.followers(2) == (it.number(0) as usize, it.number(1) as usize)
     }),
     ("{nodes} is now in term {n}.", |it| it.is_in_term(1)),
-    ("A majority {*} has replicated the write. It is committed.", |it| {
-        matches!(it.committed(), Some((_, Payload::Set { .. })))
+    (r"A majority \(at least {n} of {n} voters\) has replicated the write. It is committed.", |it| {
+        it.is_replicated() && matches!(it.committed(), Some((_, Payload::Set { .. })))
     }),
-    ("A majority {*} has replicated {*} {n}. It is committed.", |it| it.committed().map(|it| it.0) == it.offset),
+    (r"A majority \(at least {n} of {n} voters\) has replicated {*} {n}. It is committed.", |it| {
+        it.is_replicated() && it.committed().map(|it| it.0) == it.offset
+    }),
+    ("The leader commits {*}, because it assumes that at least {n} of {n} voters have it.", |it| {
+        it.committed().is_some()
+    }),
+    ("{nodes} votes for {nodes} in term {n}.", |it| it.grants() && it.is_in_term(2)),
     ("{nodes} appends {*} to its log.", |it| it.appends_write()),
     ("{nodes} has the new configuration.", |it| it.has_changed_log()),
     ("{nodes}’s log has changed.", |it| it.has_changed_log()),
@@ -199,7 +223,7 @@ const BRIEFS: &[(&str, Check)] = &[
 ];
 
 /// Sentences without a template are those of the event list, and quote the replica's own reason.
-pub fn audit(session: &Session, before: &Sim, report: &mut Report) {
+pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| BRIEFS.iter().map(|it| Template::new(it.0)).collect());
     if last_moment(session).is_none_or(|(step, ..)| step != session.position()) {
         return;
@@ -213,7 +237,7 @@ pub fn audit(session: &Session, before: &Sim, report: &mut Report) {
     let found = TEMPLATES.iter().zip(BRIEFS).find_map(|(template, row)| Some((template.read(&text)?, row)));
     let Some((parts, (name, check))) = found else { return };
     report.reach(name, || text.clone());
-    if !check(&Claim { before, sim, trace: session.last_step(), parts, offset }) {
+    if !check(&Claim { before, sim, trace: session.last_step(), replicas, parts, offset }) {
         report.fault(session, format!("false: {name}"), || format!("{text} {:?}", session.last_step()));
     }
 }

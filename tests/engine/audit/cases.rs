@@ -280,7 +280,16 @@ pub fn records() -> impl Iterator<Item = Record> {
         with_variant("commit_if_on_all"),
         with_variant("match_can_decrease"),
     ];
-    let links = [SLOW_PRE_VOTE, CRASHED_KRAFT_LEADER, UNAWARE_VOTER, LATE_SNAPSHOT, LEARNERS].map(open_link);
+    let links = [
+        SLOW_PRE_VOTE,
+        CRASHED_KRAFT_LEADER,
+        UNAWARE_VOTER,
+        LATE_SNAPSHOT,
+        LEARNERS,
+        DEPOSED_WITHOUT_SUCCESSOR,
+        SUPPRESSED_TIMER,
+    ]
+    .map(open_link);
     runs.into_iter().chain(links).map(|run| run.record())
 }
 
@@ -348,6 +357,13 @@ fn disconnected_client() -> Session {
     run
 }
 
+/// Node 3 leads term 1 alone, and the majority is in term 2 without a leader.
+pub const DEPOSED_WITHOUT_SUCCESSOR: &str = "1.AAEDAQAAAwECBQEeAcCNtwEBFwEBAwAAAAHCCCgArrWNAgHT2MXICgLrhDhA";
+/// The followers hear the leader, which hears none of them.
+pub const SUPPRESSED_TIMER: &str = "1.AU2MoQ2AQBAEf__vDgQfGqAGKkBhkLRCHSQEg0RQA4YEhcDRAy1g8PDnfldMJpssHEwow7JvEMUfwwYTxYt1EGchliCkZAgHOnXd1ANJScjYQB_8_PZjvVxF2nZVmT5kjunOce7rl_wPUq6-A";
+pub const SLOW_ACKNOWLEDGEMENTS: &str =
+    "1.AU2KsQ2AIAAE_3kVC-MILuVCdlYOYBzAOIEJFaFgCRZgDKCjuOQuOYqAaEZtpPz1t7RVj_NdGwAsTZ-LwHpBYf_mh_DunhiTy0MBoxV9UA";
+
 /// A random run in which a KRaft node with a wiped disk has the votes to win, but cannot.
 pub const WIPED_VOTERS_SEED: u64 = 4522;
 /// A changed run in which a candidate keeps its own vote, so that the other node cannot win.
@@ -367,6 +383,7 @@ pub fn stalls() -> impl Iterator<Item = Record> {
         unrepaired_follower(),
         disconnected_client(),
         open_link(SLOW_PRE_VOTE),
+        open_link(SLOW_ACKNOWLEDGEMENTS),
         open_link(UNAWARE_VOTER),
     ];
     runs.into_iter().map(|run| run.record())

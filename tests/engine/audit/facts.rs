@@ -103,7 +103,7 @@ pub fn in_standard_terms(text: &str, sim: &Sim) -> String {
         return text.to_owned();
     }
     assert!(!text.contains("majority"), "{text}");
-    text.replace("quorum", "majority")
+    text.replace("an election quorum", "a quorum").replace("commit quorum", "quorum").replace("quorum", "majority")
 }
 
 /// All whole numbers in a text, in order.
@@ -134,7 +134,8 @@ impl Template {
 
     /// The text of each placeholder, if the sentence fits.
     pub fn read(&self, sentence: &str) -> Option<Vec<String>> {
-        let found = self.pattern.captures(sentence)?;
+        // Most sentences do not fit, and `is_match` finds that out faster.
+        let found = self.pattern.is_match(sentence).then(|| self.pattern.captures(sentence))??;
         Some(found.iter().skip(1).flatten().map(|it| it.as_str().to_owned()).collect())
     }
 }

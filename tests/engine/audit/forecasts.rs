@@ -1,7 +1,8 @@
 //! Each "can" of *Who can win* and *Safe entries* can be played, and no continuation refutes a "cannot", "safe" or "never".
 
 use super::facts::{
-    delivers, has_role, holders, id, is_running, is_same, leaders, log, named_nodes, numbers, status, term, those,
+    delivers, has_role, holders, id, is_running, is_same, leaders, log, named_nodes, numbers, status, suffices, term,
+    those, voter_sets,
 };
 use super::report::Report;
 use crate::properties::random::{Random, try_apply};
@@ -14,13 +15,17 @@ use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::say;
 
 /// A phrase of each verdict.
-const ELECTION_VERDICTS: [&str; 15] = [
+const ELECTION_VERDICTS: [&str; 19] = [
     "under the changed rules",
     "found no election",
     "can win with",
     "can win after",
     "already the leader",
     "is stale",
+    "is deposed",
+    "does not time out while",
+    "any other voter",
+    "would not support",
     "is down",
     "is paused",
     "exchange messages",
@@ -77,14 +82,40 @@ fn is_hopelessly_slow(sim: &Sim, node: u8) -> bool {
     sim.replicas() > 1 && those(sim, |other| other != node && !is_slow(other)).is_empty()
 }
 
+/// Whether the voters that are not past a leader's term are too few to commit.
+fn is_deposed(sim: &Sim, leader: u8) -> bool {
+    !suffices(sim, &those(sim, |node| term(sim, node) <= term(sim, leader)), &voter_sets(sim, leader), true)
+}
+
+/// Whether a leader commits a new write in its term once all faults are repaired.
+fn commits_again(session: &Session, leader: u8) -> bool {
+    let (mut run, was) = (session.clone(), session.status(leader));
+    for replica in session.sim().ids() {
+        let _ = run.act(Command::Resume { replica });
+    }
+    let _ = run.act(Command::Heal);
+    let _ = run.act(Command::Append { replica: id(leader), key: 0, value: 0, count: 1 });
+    (0..200).any(|_| {
+        let is = run.status(leader);
+        run.step() && is.epoch == was.epoch && is.committed > Some(was.end_offset)
+    })
+}
+
 fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'static str> {
     let (sim, reason) = (session.sim(), &row.reason);
     if row.subject.starts_with('✓') {
         if has_role(sim, node, RoleKind::Leader) {
-            return leaders(sim)
-                .iter()
-                .any(|&other| term(sim, other) > term(sim, node))
-                .then_some("✓ for a deposed leader");
+            let has_successor = leaders(sim).iter().any(|&other| term(sim, other) > term(sim, node));
+            return (has_successor || is_deposed(sim, node)).then_some("✓ for a deposed leader");
+        }
+        if let Some((_, leader)) = reason.split_once("while it hears from") {
+            let leader = *named_nodes(leader).first()?;
+            let peers = those(sim, |peer| {
+                is_running(sim, peer) && delivers(sim, peer, leader) && delivers(sim, leader, peer) || peer == leader
+            });
+            if !delivers(sim, leader, node) || suffices(sim, &peers, &voter_sets(sim, leader), true) {
+                return Some("no leader without a quorum suppresses the timer");
+            }
         }
         if is_hopelessly_slow(sim, node) && next_winner(sim, None).is_none() {
             return Some("✓ although no vote can arrive in time");
@@ -102,9 +133,25 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
     if row.subject.starts_with('?') {
         return sim.violations().is_empty().then_some("undetermined without a violation");
     }
-    if let Some((voters, leader)) = reason.split_once("recently heard") {
+    if reason.contains("is deposed") {
+        // A node that counts copies wrongly can commit anything.
+        let counts_correctly = sim.settings().protocol.protects_log(sim.replicas());
+        return (!is_deposed(sim, node) || counts_correctly && commits_again(session, node))
+            .then_some("a leader is not deposed");
+    }
+    if let Some((_, reached)) = reason.split_once("messages only with") {
+        if named_nodes(reached).iter().all(|&other| other == node) {
+            return Some("a node reaches only itself");
+        }
+    } else if let Some((leader, _)) = reason.split_once("is the leader, and") {
+        return (!has_role(sim, *named_nodes(leader).first()?, RoleKind::Leader))
+            .then_some("blames a leader that is gone");
+    } else if let Some((voters, leader)) = reason.split_once("recently heard") {
         let leader = *named_nodes(leader.split('.').next()?).first()?;
-        let is_in_touch = |&voter: &u8| voter == leader || delivers(sim, leader, voter);
+        let is_in_touch = |&voter: &u8| delivers(sim, leader, voter);
+        if named_nodes(voters).contains(&leader) {
+            return Some("a leader hears from itself");
+        }
         let is_active = is_running(sim, leader)
             && has_role(sim, leader, RoleKind::Leader)
             && named_nodes(voters).iter().any(is_in_touch);
@@ -132,6 +179,16 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
             .is_some_and(|(winner, won)| winner == node && (!is_about_term || won == term(sim, node)))
     };
     (refutes(None) || refutes(Some(node))).then_some("✗ but the node wins")
+}
+
+/// Checks the claims of a node's menu that depend on the rules.
+fn reason_fault(sim: &Sim, node: u8, reason: &str) -> Option<&'static str> {
+    let skips_resets =
+        sim.settings().protocol.changes().iter().any(|it| it.starts_with("no_reset") && it.ends_with("append"));
+    if reason.contains("whenever it hears") && skips_resets {
+        return Some("the timer is not always reset");
+    }
+    (reason.contains("can contact") && is_deposed(sim, node)).then_some("a deposed leader has a quorum")
 }
 
 /// The last entry of a row of *Safe entries*, with its offset.
@@ -213,12 +270,20 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
     let mut note = |row: &Forecast, verdicts: &[&str], fault: Option<&str>| {
         let text = format!("{} · {}", row.subject, row.reason);
         verdicts.iter().filter(|it| text.contains(**it)).for_each(|it| report.reach(it, || text.clone()));
-        if let Some(fault) = fault {
+        let has_quorum_sizes = session.settings().protocol.quorum().is_some();
+        let majority =
+            (has_quorum_sizes && text.contains("majority")).then_some("a majority under separate quorum sizes");
+        if let Some(fault) = fault.or(majority) {
             report.fault(session, format!("{:?}: {fault}", session.settings().protocol.family()), || text);
         }
     };
     for (node, row) in (1..).zip(elections(session)) {
         note(&row, &ELECTION_VERDICTS, election_fault(session, node, &row));
+    }
+    for node in 1..=session.sim().replicas() {
+        let reason = say::node_reason(session, id(node)).plain(&[]);
+        let row = Forecast { subject: format!("Node {node}"), reason, demonstration: None };
+        note(&row, &[], reason_fault(session.sim(), node, &row.reason));
     }
     let rows = entries(session);
     let later = if rows.is_empty() { Vec::new() } else { continuations(session, random) };

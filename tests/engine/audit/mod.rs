@@ -6,10 +6,12 @@
 mod briefs;
 mod cases;
 mod changes;
+mod decisions;
 mod facts;
 mod forecasts;
 mod headlines;
 mod losses;
+mod replicas;
 mod report;
 mod reported;
 mod runs;
@@ -34,18 +36,22 @@ fn audit_events(record: Record, report: &mut Report) {
     let mut session = Session::open(record.rewound()).expect("the run opens");
     let mut past = violations::Past::default();
     past.observe(session.sim());
+    let mut replicas = replicas::Replicas::default();
+    replicas.observe(session.sim());
     while session.position() < end && session.step_and_look() {
         let Transition { before, checks, .. } = Transition::last(&session).expect("an event has happened");
         let rows = applied_rules(&session, &checks);
+        replicas.observe(session.sim());
         verdicts::audit(&session, &before, &rows, report);
         // After a violation, the invariants that the replicas rely on no longer hold.
         if before.violations().is_empty() {
             changes::audit(&session, &before, &rows, report);
+            decisions::audit(&session, &before, &replicas, report);
         }
         match session.sim().violations().first() {
             None => {
                 headlines::audit(&session, report);
-                briefs::audit(&session, &before, report);
+                briefs::audit(&session, &before, &replicas, report);
             }
             Some(violation) if violation.step == session.position() => past.audit(&session, &before, report),
             Some(_) => {}
@@ -62,7 +68,8 @@ fn rules_and_headlines_are_true_after_every_event() {
     for record in random.chain(runs::demonstrations()).chain(cases::records()) {
         audit_events(record, &mut report);
     }
-    let sentences = headlines::expected().chain(briefs::expected()).chain(losses::expected());
+    let sentences =
+        headlines::expected().chain(briefs::expected()).chain(losses::expected()).chain(decisions::expected());
     report.finish(verdicts::expected().chain(sentences).chain(violations::expected()));
 }
 

@@ -2,12 +2,14 @@
 
 use super::cases;
 use super::facts::{headline, id};
-use crate::properties::script::{Script, kraft, open_link};
+use crate::properties::script::{Script, kraft, open_link, raft};
 use raftwerk::session::{Demonstration, Session};
 use raftwerk::sim::Command;
+use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::protocol::rules::applied_rules;
+use raftwerk::view::say;
 use serde_json::json;
 
 /// The rows of *Rules applied* for the last event.
@@ -124,7 +126,7 @@ fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     assert_eq!(
         headline(&run),
         "Writes are not committing: node 1 remains the leader, but cannot exchange messages with a majority. \
-         Restore the blocked links."
+         Restore the blocked links. With CheckQuorum, this leader would step down."
     );
     run.seek(early);
     assert_eq!(headline(&run), before);
@@ -145,4 +147,103 @@ fn e18_a_kraft_leader_whose_removal_timed_out_keeps_leading() {
         !run.sim().voters().contains(leader)
             && run.sim().committed_log().end_offset() == run.status(leader.0 + 1).end_offset
     );
+}
+
+#[test]
+fn e22_a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
+    let rows = lines(elections(&open_link(cases::DEPOSED_WITHOUT_SUCCESSOR)));
+    assert_eq!(
+        rows[2],
+        "✗ Node 3 · This leader is deposed and can commit no new entry: nodes 1, 2 are in a later term. \
+         It steps down when it learns of that."
+    );
+    let rows = lines(elections(&open_link("1.AWNkYmBgYGZkYmWsZDwwbSMTIwMzUICBUZ-jigHMf_m28wUnAAhp9vDw")));
+    assert!(rows[0].contains("Node 2 is the leader, and would not support a new election."), "{rows:#?}");
+    assert!(rows.iter().all(|row| !row.contains("2 recently heard")), "{rows:#?}");
+}
+
+#[test]
+fn e22_an_isolated_node_reaches_no_other_voter() {
+    let mut run = raft(3, json!({}));
+    for to in [1, 2] {
+        run.apply(json!({"set_cut": {"from": 3, "to": to, "is_cut": true}}));
+    }
+    assert_eq!(
+        lines(elections(&run))[2],
+        "✗ Node 3 · This node needs 2 votes but cannot exchange messages with any other voter."
+    );
+}
+
+#[test]
+fn e22_a_follower_of_a_leader_that_cannot_commit_never_times_out() {
+    assert_eq!(
+        lines(elections(&open_link(cases::SUPPRESSED_TIMER)))[0],
+        "✓ Node 1 · This node can win with the votes of nodes 1, 2, 3, 4, 5. \
+         But it does not time out while it hears from node 5, which cannot commit."
+    );
+}
+
+#[test]
+fn e23_counts_use_the_running_voters_and_the_committing_leader() {
+    let brief = |link| narration(&open_link(link), false).brief.plain(&[]);
+    assert_eq!(
+        brief("1.AWNkZmRgYGZkYmWSY2Q60LudkYFJhJGBmQEImA4FcygwgMQYP7Uua2EFAA85E9wA"),
+        "Node 3 is down. A majority requires 2 votes, but 1 voter is running."
+    );
+    let sole_voter = "1.AAEDAQEOAQwAAwECBQUeGQsBAQXAjbcBwIQ92aRSAAAFDAMAAQEXAQEDHAMBAQEcAwEBAgwDAAIBAAAABYKeMD5jCEUA2bbGAgHPgYeCBwqloyUQ";
+    assert_eq!(brief(sole_voter), "A majority (at least 1 of 1 voters) has replicated the write. It is committed.");
+}
+
+#[test]
+fn e23_a_rejected_vote_gives_the_reason_of_the_changed_rule() {
+    for (link, reason) in [
+        ("1.AAEDAQEQAQYAAwEBCAkAm712AY3N6dAPm6HkIQ", "log (empty) is not more up-to-date than the voter’s (empty)."),
+        (
+            "1.AAEDAQEQAQoAAwECBQEJAZu9dgEAAwAAAAAB-wgRAM7zxwEB4bGIYgILxaEg",
+            "names the voter itself, and a new term does not clear it.",
+        ),
+    ] {
+        let run = open_link(link);
+        let events: Vec<_> = run.recent().map(|(_, trace)| say::step(&run, trace, false)).collect();
+        assert!(events.iter().any(|event| event.ends_with(reason)), "{events:#?}");
+    }
+}
+
+#[test]
+fn e23_only_a_change_that_endangers_the_log_voids_its_guarantee() {
+    for (settings, is_guaranteed) in [
+        (json!({"quorum": {"election": 3, "commit": 1}}), true),
+        (json!({"variants": ["persistent_commit"]}), true),
+        (json!({"off": ["round_for_reads"]}), true),
+        (json!({"quorum": {"election": 2, "commit": 1}}), false),
+        (json!({"variants": ["commit_if_on_all"]}), false),
+        (json!({"off": ["compare_logs"]}), false),
+    ] {
+        let mut run = raft(3, settings.clone());
+        assert!(run.elect(id(1)));
+        run.append(1, 1);
+        run.run_ms(1_000);
+        assert_eq!(entries(&run)[0].reason.starts_with("Every future leader"), is_guaranteed, "{settings}");
+    }
+}
+
+#[test]
+fn e24_slow_acknowledgements_are_not_blamed_on_a_timeout() {
+    assert_eq!(
+        headline(&open_link(cases::SLOW_ACKNOWLEDGEMENTS)),
+        "Writes are not committing: a round trip takes up to 30120 ms, so the leader is still waiting for \
+         acknowledgements. Lower the latency."
+    );
+}
+
+#[test]
+fn e24_a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
+    let mut run = raft(3, json!({}));
+    assert!(run.elect(id(1)));
+    for (from, to) in [(1, 3), (3, 1)] {
+        run.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
+    }
+    run.run_ms(10_000);
+    assert!(headline(&run).ends_with("PreVote protects a leader against such elections."), "{}", headline(&run));
+    assert_eq!(narration(&run, false).lesson, Some("pre-vote"));
 }

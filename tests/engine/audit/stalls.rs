@@ -60,7 +60,7 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     numbers(&parts.join(" ")) == [running, need] && running < need
 }
 
-const CAUSES: [(&str, Check); 23] = [
+const CAUSES: [(&str, Check); 24] = [
     ("no voter is running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
     ("{n} of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
@@ -101,6 +101,10 @@ const CAUSES: [(&str, Check); 23] = [
         let [trip, timeout] = numbers(&parts.join(" "))[..] else { return false };
         let longest = links(sim).map(|link| link.latency_max_us as usize / 1_000).max().unwrap_or(0);
         timeout <= trip && longest <= trip && trip <= 2 * longest + 1
+    }),
+    ("a round trip takes up to {n} ms, so the leader is still waiting for acknowledgements", |sim, parts| {
+        let longest = links(sim).map(|link| link.latency_max_us as usize / 1_000).max().unwrap_or(0);
+        newest_leader(sim).is_some() && (longest..=2 * longest + 1).contains(&numbers(&parts[0])[0])
     }),
     ("heartbeats are {n} ms apart, but an election timeout can expire after {n} ms", |sim, parts| {
         let ProtocolSettings::Classic(raft) = &sim.settings().protocol else { return false };
@@ -291,9 +295,11 @@ fn follow(session: &mut Session, sentence: &str) -> bool {
         ["Submit", ..] => {
             leaders(sim).into_iter().map(|it| Command::Append { replica: id(it), key: 0, value: 1, count: 1 }).collect()
         }
-        ["Lower", "the", "latency,"] => {
+        ["Lower", "the", "latency," | "latency"] => {
             change_links(&|link| LinkConditions { latency_min_us: 5_000, latency_max_us: 15_000, ..link })
         }
+        ["With", "CheckQuorum,", ..] if !sim.settings().protocol.has_check_quorum() => Vec::new(),
+        ["PreVote", ..] if !sim.settings().protocol.has_pre_vote() => Vec::new(),
         ["Start", "a", "cluster"] => {
             *session = with_settings(session, sentence);
             Vec::new()
@@ -317,6 +323,7 @@ fn recovers_after_all_repairs(session: &Session) -> bool {
 
 pub fn audit(mut session: Session, report: &mut Report) {
     let text = headline(&session);
+    audit_facts(&session, &text.replace("epoch", "term"), report);
     if text.starts_with(SYMPTOMS[0]) && new_write_commits(&session) {
         report.fault(&session, "a write commits after all".into(), || text);
     }

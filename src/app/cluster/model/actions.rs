@@ -4,7 +4,7 @@ use crate::app::cluster::view::scene::next_value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::next_events::view::rows::duplicate;
 use crate::executor::in_order;
-use crate::explain::{Question, reason};
+use crate::explain::Question;
 use crate::label;
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
@@ -125,11 +125,7 @@ pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
     match chosen {
         Chosen::Node(id) => {
             let name = wording::node(session, id);
-            Some(Menu {
-                name,
-                reason: language().reason(words, reason(session.sim(), id)),
-                rows: node_rows(session, id),
-            })
+            Some(Menu { name, reason: wording::node_reason(session, id), rows: node_rows(session, id) })
         }
         Chosen::Message(message) => message_menu(session, message),
         Chosen::Entry(offset) => {

@@ -2,8 +2,8 @@
 
 use crate::explain::durability::has_guarantees;
 use crate::explain::{
-    Because, Prospect, Question, Reason, acknowledged, commit_status, has_active_leader, holders, is_superseded,
-    is_timer_cancelled, prospect, unaware_voters, wiped_voters,
+    Because, Prospect, Question, Reason, acknowledged, commit_status, deposing_voters, has_active_leader, holders,
+    is_superseded, is_timer_cancelled, prospect, suppressing_leader, unaware_voters, wiped_voters,
 };
 use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
 use crate::sim::Sim;
@@ -44,6 +44,7 @@ impl<'a> Answerer<'a> {
         let term = sim.status(id).map_or(0, |status| status.epoch);
         let (is_stale, unaware) = (sim.leader().is_some_and(|(_, latest)| latest > term), unaware_voters(sim));
         let is_asleep = because == Because::Nothing && is_timer_cancelled(sim, id);
+        let deposing = deposing_voters(sim, id).filter(|_| because == Because::Leads);
         let answer = match because {
             _ if is_asleep => tr!(in self.language, "answer-timer-cancelled"),
             Because::Nothing if !after.is_empty() => {
@@ -55,6 +56,15 @@ impl<'a> Answerer<'a> {
                 let (leader, term) = (self.say.nodes(ReplicaSet::only(leader)), self.say.term(term));
                 tr!(in self.language, "answer-stale-leader", leader = leader, term = term).by("Raft §5.1")
             }
+            Because::Leads if let Some(voters) = deposing => tr!(
+                in self.language,
+                "answer-deposed-leader",
+                nodes = self.say.nodes(voters),
+                count = voters.len(),
+                entry_word = words.entry,
+                term_word = words.epoch
+            )
+            .by("Raft §5.1"),
             Because::IsObserver if unaware.contains(id) => tr!(in self.language, "answer-unaware"),
             Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing }
                 if !refusing.iter().any(|voter| has_active_leader(sim, voter)) =>
@@ -86,10 +96,14 @@ impl<'a> Answerer<'a> {
             }
             _ => Sentence::default(),
         };
+        let can_be_elected = because == Because::Nothing && !is_asleep;
+        let suppressed = suppressing_leader(sim, id).filter(|_| can_be_elected).map(|leader| {
+            tr!(in self.language, "answer-timer-suppressed", leader = self.say.nodes(ReplicaSet::only(leader)))
+        });
         Candidacy {
             id,
-            can_win: because == Because::Nothing && !is_asleep || because == Because::Leads && !is_stale,
-            says: self.say.join([joint, answer]),
+            can_win: can_be_elected || because == Because::Leads && !is_stale && deposing.is_none(),
+            says: self.say.join([joint, answer].into_iter().chain(suppressed)),
         }
     }
 

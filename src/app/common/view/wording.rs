@@ -1,14 +1,14 @@
 //! Text about a run, with its protocol's terms and its node names. The current language is global state in this module.
 
 use super::answers::{Answerer, Candidacy};
-use crate::explain::{Because, Explanation, Question, Trigger, ask, entry_at, entry_on, explain_step};
-use crate::raft::{Ballot, QUORUM, ReplicaId, Variant};
+use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
+use crate::label;
+use crate::raft::{QUORUM, ReplicaId, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{Action, StepTrace};
 use crate::sim::{Command, TraceEvent};
 use crate::text::Phrases;
-use crate::text::{Language, Part, Sentence, TONGUES, Tongue, Words};
-use crate::{label, tr};
+use crate::text::{Language, Sentence, TONGUES, Tongue, Words, with_changes};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub const PRODUCT: &str = "Raftwerk";
@@ -44,33 +44,12 @@ pub fn words(session: &Session) -> &'static Words {
 /// A sentence about a run as plain text, with the names of its nodes.
 #[must_use]
 pub fn plain(session: &Session, sentence: &Sentence) -> String {
-    with_quorums(session, sentence.clone()).plain(session.names())
+    sentence.plain(session.names())
 }
 
-/// In a run with separate quorum sizes, a quorum takes the place of every majority.
-pub(crate) fn with_quorums(session: &Session, mut sentence: Sentence) -> Sentence {
-    if session.base().protocol.quorum().is_some() {
-        let (majority, quorum) = (label!("word-majority"), label!("word-quorum"));
-        for Part::Words(text) | Part::Thing(_, text) in &mut sentence.parts {
-            *text = text.replace(&majority, &quorum).into();
-        }
-    }
-    sentence
-}
-
-/// The sentence about a vote that a changed comparison of logs has decided. The usual one describes the paper's.
-fn changed_vote(session: &Session, explanation: &Explanation) -> Option<Sentence> {
-    let Trigger::Delivery { from, .. } = explanation.trigger else { return None };
-    let notes = [explanation.why, explanation.then].into_iter().flatten();
-    let (voter, message) =
-        notes.filter(|_| session.base().protocol.changes_log_comparison()).find_map(|(id, note)| {
-            match note.ballot()? {
-                Ballot::Granted => Some((id, "step-changed-comparison-granted")),
-                Ballot::LogBehind => Some((id, "step-changed-comparison-rejected")),
-                _ => None,
-            }
-        })?;
-    Some(tr!(message, voter = language().who(voter), node = language().who(from)).capital())
+/// Calls `write`, whose messages then describe the rules of this run.
+pub(crate) fn under_rules<T>(session: &Session, write: impl FnOnce() -> T) -> T {
+    with_changes(&session.base().protocol, write)
 }
 
 /// The name of a node in a heading: `Node 3`, or the name that somebody gave it.
@@ -88,10 +67,7 @@ pub fn short(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences about a step that has been explained.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    with_quorums(
-        session,
-        changed_vote(session, explanation).unwrap_or_else(|| language().step(words(session), explanation)),
-    )
+    under_rules(session, || language().step(words(session), explanation))
 }
 
 /// The sentences about a step, including its extended action and notes.
@@ -153,27 +129,35 @@ pub fn because(session: &Session, question: Question) -> Because {
 /// The answer to a question about this moment.
 #[must_use]
 pub fn answer(session: &Session, question: Question) -> Sentence {
-    match question {
+    under_rules(session, || match question {
         Question::WhyNotElected { replica } => answerer(session).candidacy(replica).says,
         Question::WhyNobodyElected => answerer(session).standings(),
         Question::WhyNotCommitted { offset } if let Some(entry) = entry_at(session.sim(), offset) => {
             answerer(session).entry(offset, entry)
         }
         _ => language().because(words(session), question, &because(session, question)),
-    }
+    })
+}
+
+/// Why a node is in its present state.
+#[doc(hidden)]
+#[must_use]
+pub fn node_reason(session: &Session, id: ReplicaId) -> Sentence {
+    under_rules(session, || language().reason(words(session), reason(session.sim(), id)))
 }
 
 /// Describes the entry that a node holds at an offset: which nodes have it, and why it is or is not committed.
 #[must_use]
 pub fn entry(session: &Session, id: ReplicaId, offset: u64) -> Option<Sentence> {
-    Some(answerer(session).entry(offset, entry_on(session.sim(), id, offset)?))
+    let entry = entry_on(session.sim(), id, offset)?;
+    Some(under_rules(session, || answerer(session).entry(offset, entry)))
 }
 
 /// For each node, whether it can win an election now and with whose votes.
 #[must_use]
 pub fn who_can_win(session: &Session) -> Vec<Candidacy> {
     let answerer = answerer(session);
-    session.sim().ids().map(|id| answerer.candidacy(id)).collect()
+    under_rules(session, || session.sim().ids().map(|id| answerer.candidacy(id)).collect())
 }
 
 fn answerer(session: &Session) -> Answerer<'_> {

@@ -42,6 +42,9 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
     let voters = match change {
         // A leader of a later term may have another configuration.
         Change::Elected { leader, .. } => sim.votes(leader).map_or_else(|| sim.voters(), |votes| votes.voters),
+        Change::Committed { leader, .. } if let Some(votes) = sim.votes(leader) => {
+            sim.settings().protocol.committers(votes.voters)
+        }
         _ if sim.leader().is_none() => sim.voters(),
         _ => sim.committers(),
     };
@@ -55,7 +58,7 @@ fn around(session: &Session, step: u64, change: Change) -> Around {
     };
     let knows = status.and_then(|status| status.leader);
     let runs = |leader: &ReplicaId| sim.replica(*leader).is_some();
-    let left: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some() && sim.is_voter(id)).collect();
+    let left: ReplicaSet = sim.ids().filter(|&id| runs(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
     Around {
         need: voters.needed_with(left),
         of: voters.all().len(),

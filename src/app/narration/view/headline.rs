@@ -119,6 +119,7 @@ const fn lesson(stall: Stall) -> Option<&'static str> {
         Cause::TooFewRunning { set: Some(_), .. } => Some("joint-consensus"),
         Cause::TooFewRunning { .. } | Cause::Partitioned => Some("how-many-may-fail"),
         Cause::NarrowTimeouts { .. } => Some("two-ask-at-once"),
+        Cause::Disruptive { has_pre_vote: false, .. } => Some("pre-vote"),
         Cause::OlderEntries => Some("old-entry"),
         _ => None,
     }

@@ -23,6 +23,9 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, words) = (phrases.0, phrases.1);
     let about = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
+    let with_option = |repair, is_enabled: bool, message: &str| {
+        phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message))))
+    };
     match cause {
         Cause::TooFewRunning { running, need, set, repair } => {
             let message = match set {
@@ -35,21 +38,26 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::LostDisks(nodes) => (about("stall-lost-disks", nodes), tr!("stall-no-repair")),
         Cause::Partitioned => (tr!("stall-partitioned"), advise(Repair::HealPartition)),
         Cause::Disconnected(repair) => (tr!("stall-disconnected"), advise(repair)),
-        Cause::IsolatedLeader { leader, repair } => {
-            (tr!("stall-isolated-leader", node = language.who(leader)), advise(repair))
-        }
+        Cause::IsolatedLeader { leader, has_check_quorum, repair } => (
+            tr!("stall-isolated-leader", node = language.who(leader)),
+            with_option(repair, has_check_quorum, "stall-check-quorum"),
+        ),
         Cause::OutdatedLog { node, ahead, repair } => {
             (tr!("stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)), advise(repair))
         }
         Cause::UnawareVoters(nodes) => (about("stall-unaware-voters", nodes), about("stall-restart", nodes)),
-        Cause::Disruptive { leader, node, repair } => {
-            (tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)), advise(repair))
-        }
+        Cause::Disruptive { leader, node, has_pre_vote, repair } => (
+            tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)),
+            with_option(repair, has_pre_vote, "stall-pre-vote"),
+        ),
         Cause::RemovedNode(node) => {
             (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
         }
         Cause::Latency { round_trip, timeout } => {
             (tr!("stall-latency", trip = round_trip, timeout = timeout), tr!("stall-lower-latency"))
+        }
+        Cause::SlowAcknowledgements { round_trip } => {
+            (tr!("stall-slow-acknowledgements", trip = round_trip), tr!("stall-reduce-latency"))
         }
         Cause::IdleInterval { interval, timeout } if words.pulls => {
             (tr!("stall-fetch-wait", interval = interval, timeout = timeout), tr!("stall-shorten-fetch-wait"))

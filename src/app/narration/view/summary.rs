@@ -54,7 +54,8 @@ pub fn last_moment(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));
     let last = last_moment(session);
-    let Summary { text: headline, lesson, loss } = summary(session, last.map(|(_, change, _)| change));
+    let Summary { text: headline, lesson, loss } =
+        wording::under_rules(session, || summary(session, last.map(|(_, change, _)| change)));
     let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
     let is_open = is_single && session.is_open();
@@ -64,16 +65,16 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     let brief = match last {
         _ if is_single => Sentence::default(),
         _ if loss.is_some() => loss.unwrap_or_default(),
-        Some((step, change, trace)) => brief(session, step, change, trace),
+        Some((step, change, trace)) => wording::under_rules(session, || brief(session, step, change, trace)),
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),
     };
     Narration {
-        headline: wording::with_quorums(session, headline),
+        headline,
         lesson,
         broken,
         is_at_break: broken == Some(session.position()),
-        brief: wording::with_quorums(session, brief),
+        brief,
         full: sentence.unwrap_or_default(),
         rule: trace.and_then(|trace| wording::rule(session, trace)),
     }

@@ -99,8 +99,8 @@ pub fn describe(locale: Locale, words: &Words, node: ReplicaId, note: &Note) -> 
         Note::Became { from, to, term, cause, leader } => {
             became(locale, node, (from, to), locale.term(words, term), cause, leader)
         }
-        Note::Granted { to, theirs, ours, .. } if theirs.is_behind(ours) => {
-            shared::voted_for_older(locale, node, to, log(theirs), log(ours)).by("Raft §5.4.1")
+        Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
+            shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("Raft §5.4.1")
         }
         Note::VotedAgain { to, before, term } => {
             shared::voted_again(locale, node, to, before, locale.term(words, term)).by("Raft §5.2")

@@ -1,0 +1,79 @@
+### Counterparts of the messages that a changed rule makes false. `src/text/changed_rules.rs` lists the suffixes.
+
+## Separate quorum sizes
+
+raft-pre-vote-won--quorum = { $node } has pre-votes from an election quorum. It becomes a { GLOSSARY("candidate", "candidate") } in { $term }, votes for itself and requests { GLOSSARY("vote", "votes") }.
+raft-elected--quorum = { $node } has votes from an election quorum. It becomes the { GLOSSARY("leader", "leader") } of { $term } and sends AppendEntries to the other nodes.
+event-only-voter--quorum = { $node }’s own vote is an election quorum, so it immediately becomes the { GLOSSARY("leader", "leader") } of { $term }.
+raft-quorum-lost--quorum = { $node } has not heard from a commit quorum within an { GLOSSARY("election-timeout", "election timeout") }. It steps down and stays in { $term }.
+raft-committed--quorum = { $node } advances its commitIndex to { $index } because a commit quorum has replicated the entry at that index.
+raft-older-term--quorum = A commit quorum has the entry at { $index }, but that entry is from { $term }. To commit it, { $node } must first replicate an entry from { $current } to a commit quorum.
+because-older-term--quorum = A commit quorum has { $entry }, which is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
+answer-too-slow--quorum = A round trip to an election quorum takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
+violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
+headline-replicated--quorum = { $write } is on { $nodes }, a commit quorum.
+brief-elected-alone--quorum = The node’s own vote forms an election quorum.
+brief-quorum-lost--quorum = { $node } is down. A quorum requires { $need } votes, but { $left } { $left ->
+        [one] voter is
+       *[other] voters are
+    } running.
+brief-bare-quorum--quorum = { $node } is down. That leaves { $left } { $left ->
+        [one] voter
+       *[other] voters
+    }, just enough for a quorum.
+brief-committed--quorum = A commit quorum (at least { $need } of { $voters } voters) has replicated the write. It is committed.
+brief-committed-entry--quorum = A commit quorum (at least { $need } of { $voters } voters) has replicated { $entry }. It is committed.
+stall-partitioned--quorum = no side of the partition has enough running voters for a quorum
+stall-disconnected--quorum = no voter can exchange messages with a quorum in both directions
+stall-isolated-leader--quorum = { $node } remains the leader, but cannot exchange messages with a commit quorum
+stall-outdated-log--quorum = { $node } can reach an election quorum, but its log is less up-to-date than that of { $nodes }
+reason-leads--quorum = This leader can contact a commit quorum: at least { $need } of the { $voters } voters.
+reason-minority--quorum = This node cannot contact a leader or an election quorum.
+
+## Votes
+
+brief-vote-granted--second-vote = { $voter } votes for { $to } in { $term }.
+rejection-own-vote--kept-vote = its votedFor names the voter itself, and a new term does not clear it
+rejection-voted--kept-vote = its votedFor names { $other }, and a new term does not clear it
+because-votes-cast--kept-vote = This node needs { $need } votes, but the votedFor of { $voters } names another node. The node may win a later election.
+raft-elected--stale-votes = { $node } has counted enough votes, which can include votes from earlier elections. It becomes the { GLOSSARY("leader", "leader") } of { $term } and sends AppendEntries to the other nodes.
+
+## Log comparisons
+
+event-voted-for-older--by-length = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the lengths.
+event-voted-for-older--by-term = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the last terms.
+event-pre-voted-for-older--by-length = { $node } grants a pre-vote to { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the lengths.
+event-pre-voted-for-older--by-term = { $node } grants a pre-vote to { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the last terms.
+rejection-log-behind--by-length = the candidate’s { GLOSSARY("log", "log") } ({ $theirs }) is shorter than the voter’s ({ $ours })
+rejection-log-behind--strictly-newer = the candidate’s { GLOSSARY("log", "log") } ({ $theirs }) is not more up-to-date than the voter’s ({ $ours })
+
+## Election timers
+
+reason-follows--no-reset = This node follows { $leader }, but the leader’s requests do not reset its timer.
+reason-follows--reset-on-acceptance = This node follows { $leader } and resets its timer whenever it accepts a request from the leader.
+raft-heartbeats--no-reset = { $node } sends a heartbeat to { $count } { $count ->
+        [one] node
+       *[other] nodes
+    }. Heartbeats do not reset election timers.
+
+## Replication and commits
+
+raft-matched--unverified-match = { $node } assumes that { $follower }’s { GLOSSARY("log", "log") } matches its own up to { $index } and updates matchIndex.
+raft-committed--unverified-match = { $node } advances its commitIndex to { $index } because enough matchIndex values have reached that index.
+raft-older-term--unverified-match = Enough matchIndex values have reached { $index }, but that entry is from { $term }. { $node } commits it only together with an entry from { $current }.
+brief-committed--unverified-match = The leader commits the write, because it assumes that at least { $need } of { $voters } voters have it.
+brief-committed-entry--unverified-match = The leader commits { $entry }, because it assumes that at least { $need } of { $voters } voters have it.
+raft-committed--self-count = { $node } advances its commitIndex to { $index } because enough nodes have the entry at that index. The leader counts itself, even if it is no longer a voter.
+brief-committed--self-count = At least { $need } nodes, counting the leader, have the write. It is committed.
+brief-committed-entry--self-count = At least { $need } nodes, counting the leader, have { $entry }. It is committed.
+raft-older-term--on-all = The entry at { $index } is on enough nodes, but is from { $term }. It commits with an entry from { $current }, or once every node has all of { $node }’s earlier entries.
+because-older-term--on-all = { $entry } is on enough nodes, but is from an older { $term_word }. It commits with the { $entry_word } of { $leader } at { $start }, or once every node has the whole log before that.
+raft-commit-learned--unverified-commit = { $node } advances its commitIndex to { $index } without knowing that its { GLOSSARY("log", "log") } matches the leader’s.
+raft-up-to-date--always-truncates = { $node } has nothing to append, and keeps no uncommitted entry after those of the request. Its last index is { $last }.
+
+## Membership changes and leadership transfer
+
+raft-members--committed-configuration = { $node } appends a configuration entry at { $index }. The entry takes effect only once it is { GLOSSARY("committed", "committed") }. { $members }
+raft-joint-voters--one-majority = { $old } and { $voters } form one voter set, of which any { GLOSSARY("majority", "majority") } decides.
+raft-transfer-waits--early-transfer = { $node } starts a leadership transfer to { $to } and stops accepting commands. It does not wait for the target to catch up.
+raft-timeout-now-sent--early-transfer = { $node } sends TimeoutNow to { $to }, whether or not that node’s { GLOSSARY("log", "log") } is up to date.

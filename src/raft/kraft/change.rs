@@ -41,13 +41,15 @@ const fn code(why: ChangeError) -> ErrorCode {
 }
 
 impl KRaftReplica {
-    /// Whether a node with the disk of that directory is a voter.
+    /// Whether the replica with this node id and directory id is a voter.
+    #[inline]
     pub(super) fn is_voter_key(&self, id: ReplicaId, directory: u16) -> bool {
         let info = self.membership.as_ref().and_then(|membership| membership.latest().get(id));
         self.voters.contains(id) && info.is_none_or(|info| info.directory == 0 || info.directory == directory)
     }
 
     /// Checks [`is_voter_key`](Self::is_voter_key), and shows the node under `name`.
+    #[inline]
     pub(super) fn check_voter(
         &self,
         rule: &'static ProtocolRule,
@@ -81,7 +83,7 @@ impl KRaftReplica {
         Address { directory: info.map_or(0, |info| info.directory), sender: self.sender(), ..Address::of(peer) }
     }
 
-    /// Reads the records from `from` on that say who votes.
+    /// Reads the voters records from offset `from` on.
     pub(super) fn read_voters(&mut self, from: u64, cx: &mut Cx<'_>) {
         if let Some(membership) = &mut self.membership
             && membership.read(&self.log, from)
@@ -90,7 +92,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Forgets what records said that were cut.
+    /// Reverts the voters records that were truncated.
     pub(super) fn forget_voters_from(&mut self, end: u64, cx: &mut Cx<'_>) {
         if let Some(membership) = &mut self.membership
             && membership.truncate(end)

@@ -10,7 +10,7 @@ use super::replica::{Cx, KRaftReplica, LONG_POLL};
 use super::rulebook;
 use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::checks::{applied, check, reevaluate};
+use crate::raft::checks::{applied, check, is_recording, reevaluate};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
@@ -124,8 +124,13 @@ impl KRaftReplica {
         }
     }
 
-    /// The high watermark is what a majority holds, once that includes this leader's first record (KAFKA-12619).
+    /// Advances the high watermark to the offset that a majority has reached, once that is past this leader's first record
+    /// (KAFKA-12619).
     pub(super) fn update_high_watermark(&mut self, cx: &mut Cx<'_>) {
+        // With the whole log committed, the computation is needed only to report its checks.
+        if self.high_watermark == Some(self.log.end_offset()) && !is_recording() {
+            return;
+        }
         let Role::Leader { epoch_start, followers, .. } = &self.role else {
             return;
         };

@@ -242,7 +242,7 @@ pub fn audit(session: &Session, report: &mut Report) {
         in_standard_terms(&narration.brief.plain(&[]), sim),
     );
     if !brief_is_true(sim, &brief) {
-        report.fault(session, "a false majority below the headline".into(), || brief);
+        report.fault(session, "a false majority below the headline".into(), || brief.clone());
     }
     if stalls::audit_facts(session, &text, report) || losses::audit(session, &text, &brief, report) {
         return;

@@ -8,7 +8,7 @@
 export function findFaults({ minSize, inView }) {
   const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
   const isInside = (box, outer) => box.left >= outer.left - 1.5 && box.top >= outer.top - 1.5 && box.right <= outer.right + 1.5 && box.bottom <= outer.bottom + 1.5;
-  const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".spoken") && getComputedStyle(element).clipPath === "none";
+  const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".spoken") && getComputedStyle(element).clipPath !== "inset(50%)";
 
   /** Whether a box is whole ("whole"), reachable by scrolling ("scrolled") or clipped for good ("cut"). */
   function clipping(element, box) {
@@ -61,7 +61,8 @@ export function findFaults({ minSize, inView }) {
     for (const quad of lines(node, size)) {
       const state = clipping(element, bounds(quad));
       if (state === "cut") faults.push(`cut: ${text}`);
-      if (state === "whole" && !isUnderSticky(element, bounds(quad))) texts.push({ text, quad, element });
+      // A travelling entry is opaque, and passes over other text.
+      if (state === "whole" && !element.closest(".cargo") && !isUnderSticky(element, bounds(quad))) texts.push({ text, quad, element });
     }
   }
   for (const [index, one] of texts.entries()) {

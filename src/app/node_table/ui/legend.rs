@@ -51,13 +51,8 @@ pub fn legend(table: &NodeTable) -> Html {
         .filter(|_| table.cells().all(|it| it.slot.state != State::Stored));
     let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
     let state = |state: State| {
-        let sample = match appearance(state) {
-            ("conflicting", _) => {
-                html! { <span class="sample"><i class="conflict" aria-hidden="true">{ "≠" }</i></span> }
-            }
-            (class, _) => html! { <span class={classes!("entry", class)} /> },
-        };
-        Some(html! { <li>{ sample }{ label!(appearance(state).1?) }</li> })
+        let (class, name) = appearance(state);
+        Some(html! { <li><span class={classes!("entry", class)} />{ label!(name?) }</li> })
     };
     let mark = |mark: Mark| {
         let name =

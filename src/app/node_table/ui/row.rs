@@ -88,7 +88,8 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
             } else {
                 <span {class}>{ content }</span>
             }
-            if matches!(cell.slot.state, State::Conflicting | State::Superseded) {
+            // The badge would cover the term of a small entry.
+            if state == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
                 <i class="conflict" aria-hidden="true">{ "≠" }</i>
             }
             <span class="spoken">{ spoken }</span>

@@ -98,9 +98,9 @@ for (const lang of ["en", "zh"]) {
         const page = await visit(t, chapters ? `?lang=${lang}&lesson=${name}&chapter=${index + 1}` : `?lang=${lang}&step=${index + 1}${await figure(t, name, lang)}`, { viewport: LAPTOP });
         await page.locator(".lesson").waitFor();
         const asks = chapters?.[index].asks;
-        const controls = [".lesson .do > *", ".node .body", ...(asks?.choices ? [".choices button"] : [])];
+        const controls = [".lesson .do > *", ".node .body"];
         for (const viewport of [LAPTOP, PHONE]) {
-          await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...selectors(words, false)]);
+          await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...(asks?.choices ? [".choices button"] : []), ...selectors(words, false)]);
         }
         if (asks) {
           // The first press plays towards the answer, and the second skips to it.

@@ -79,6 +79,7 @@ impl Reigns {
         self.reigns.iter_mut().for_each(|it| it.span_us.1 = it.span_us.1.min(next_us));
         self.campaigns.retain(|it| it.at_us <= now_us);
         self.acts_us.retain(|&at_us| at_us <= now_us);
+        self.known_us = self.known_us.min(now_us);
         self
     }
 }

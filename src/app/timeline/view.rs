@@ -8,6 +8,8 @@ use crate::sim::Marked;
 
 /// Into how many parts marks divide the line.
 const PARTS: u64 = 6;
+/// The length of a lesson's line at its start.
+const LESSON_SHORTEST_US: u64 = 500_000;
 /// The most rows of bars.
 const ROWS: usize = 3;
 
@@ -80,7 +82,8 @@ impl Reigns {
         self.campaigns.retain(|it| it.at_us <= now_us);
         self.acts_us.retain(|&at_us| at_us <= now_us);
         self.known_us = self.known_us.min(now_us);
-        self
+        let shortest_us = self.until_us.min(LESSON_SHORTEST_US);
+        self.fitted(shortest_us, now_us.saturating_add(now_us / 4))
     }
 }
 

@@ -6,7 +6,10 @@ use super::facts::{Nodes, Template, id, log, named_nodes, nodes, numbers, status
 use super::replicas::Replicas;
 use super::report::Report;
 use raftwerk::explain::{Explanation, Trigger};
-use raftwerk::raft::{Family, Payload, PeerView, Replica, RoleKind, Status, TaskKind, Timer, TimerKind, Verdict};
+use raftwerk::raft::classic::{Cause, Note};
+use raftwerk::raft::{
+    Either, Family, Payload, PeerView, Replica, RoleKind, Status, TaskKind, Timer, TimerKind, Verdict,
+};
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEvent, What};
 use raftwerk::view::say;
@@ -490,12 +493,16 @@ fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
 
 /// Whether an event ran several queued inputs. The states around it then do not show what each of them did.
 fn has_several_inputs(trace: &[TraceEvent]) -> bool {
-    let is_input = |event: &&TraceEvent| match event.what {
-        What::Task { kind: TaskKind::Timer(timer), .. } => timer.kind != TimerKind::Heartbeat,
-        What::Task { kind, .. } => matches!(kind, TaskKind::Message(_) | TaskKind::Arrival(_) | TaskKind::Request),
-        _ => false,
-    };
-    trace.iter().filter(is_input).count() > 1
+    let count = |test: fn(&What) -> bool| trace.iter().filter(|event| test(&event.what)).count();
+    let requests = count(|what| {
+        matches!(what, What::Task { kind: TaskKind::Message(_) | TaskKind::Arrival(_) | TaskKind::Request, .. })
+    });
+    let timers =
+        count(|what| matches!(what, What::Task { kind: TaskKind::Timer(it), .. } if it.kind != TimerKind::Heartbeat));
+    // The poll before a message can also find the election timer expired.
+    let timeouts =
+        count(|what| matches!(what, What::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. }))));
+    requests + timers.max(timeouts) > 1
 }
 
 pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {
@@ -516,7 +523,7 @@ pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut 
                 CHANGED.iter().filter(|it| text.contains(**it)).for_each(|it| report.reach(it, || text.clone()));
                 if !has_several_inputs(trace) && !check(&Claim { before, after, trace, replicas, node, parts }) {
                     let changes = after.settings().protocol.changes();
-                    report.fault(session, format!("false: {name}"), || format!("{changes:?} {text}"));
+                    report.fault(session, format!("false: {name}"), || format!("{changes:?} {text} {trace:?}"));
                 }
             }
             None if is_raft => {

@@ -63,14 +63,21 @@ fn audit_events(record: Record, report: &mut Report) {
 #[test]
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
-    let random =
-        seeds(150).map(runs::random).chain(seeds(78).map(runs::changed)).chain(seeds(12).map(losses::split_brain));
+    let random = seeds(150).map(runs::random).chain(seeds(78).map(runs::changed));
     for record in random.chain(runs::demonstrations()).chain(cases::records()) {
         audit_events(record, &mut report);
     }
-    let sentences =
-        headlines::expected().chain(briefs::expected()).chain(losses::expected()).chain(decisions::expected());
+    let sentences = headlines::expected().chain(briefs::expected()).chain(decisions::expected());
     report.finish(verdicts::expected().chain(sentences).chain(violations::expected()));
+}
+
+#[test]
+fn lost_writes_are_reported_truthfully_after_a_split_brain() {
+    let mut report = Report::default();
+    for record in seeds(12).map(losses::split_brain) {
+        audit_events(record, &mut report);
+    }
+    report.finish(losses::expected());
 }
 
 #[test]

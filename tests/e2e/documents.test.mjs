@@ -88,7 +88,7 @@ test("F03 a pasted column fills its column, and typed cells outlast an edit of t
   assert.deepEqual(await column(page, "name"), ["S1", "S2", "S3"]);
 });
 
-test("F03 with full storage, the browser asks before the draft is left for a lesson", async (t) => {
+test("F03 with full storage, the draft survives a lesson, and the browser asks before it is lost", async (t) => {
   const page = await visit(t);
   await write(page, "saved");
   await page.evaluate(() => {
@@ -99,10 +99,14 @@ test("F03 with full storage, the browser asks before the draft is left for a les
   await page.keyboard.insertText(" and more");
   await page.getByText("could not save this draft").waitFor();
   await go(page, "Lessons");
+  await page.locator("a[href*='lesson=two-leaders']").first().click();
+  await page.locator(".lesson").waitFor();
+  await go(page, "Practice");
+  await page.locator(".exercise").waitFor();
   const asked = page.waitForEvent("dialog").then(async (dialog) => { await dialog.dismiss(); return dialog.type(); });
-  await page.locator("a[href*='lesson=two-leaders']").first().click({ noWaitAfter: true });
+  await page.evaluate(() => { location.reload(); });
   assert.equal(await asked, "beforeunload");
-  await press(page, "Escape");
+  await go(page, "Sandbox");
   await menu(page, "Walkthrough");
   assert.deepEqual(await notes(page), ["saved and more"]);
 });

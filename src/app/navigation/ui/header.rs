@@ -6,7 +6,7 @@ use crate::app::common::view::wording::PRODUCT;
 use crate::app::navigation::model::Place;
 use crate::app::settings::model::{Choices, Preference};
 use crate::app::settings::ui::settings;
-use crate::app::share::ui::page_link::PageLink;
+use crate::app::share::ui::link::PageLink;
 use crate::label;
 use yew::prelude::*;
 

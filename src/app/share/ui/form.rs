@@ -2,7 +2,7 @@
 
 use super::downloads;
 use super::downloads::Format;
-use super::qr::Qr;
+use super::link::link_controls;
 use crate::app::common::model::fields::shown;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
@@ -21,11 +21,6 @@ use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
-
-/// Links above this length are cut off by some programs.
-const LONG: usize = 2_000;
-/// The page opens no longer link itself, so it makes none.
-const LONGEST: usize = crate::scenario::link::FRAGMENT_MAX;
 
 /// A walkthrough with its link and embed code, or with the reason why it has none.
 #[derive(Clone, PartialEq)]
@@ -163,26 +158,6 @@ pub fn Share(props: &ShareProps) -> Html {
             }
             <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} code={code.clone()} copied={copied.clone()} />
         </section>
-    }
-}
-
-pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
-    html! {
-        if link.len() > LONGEST {
-            <p class="note">{ language().link_is_long(link.len()) }</p>
-        } else {
-            if link.len() > LONG {
-                <p class="note">{ language().link_is_long(link.len()) }</p>
-            }
-            <div class="do">
-                <CopyButton class="button primary" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
-                <Qr link={link.to_owned()} />
-            </div>
-            <p class="field">
-                <label for="link">{ label.to_owned() }</label>
-                <input id="link" readonly=true value={link.to_owned()} />
-            </p>
-        }
     }
 }
 

@@ -2,5 +2,5 @@
 
 pub mod downloads;
 pub mod form;
-pub mod page_link;
+pub mod link;
 pub mod qr;

@@ -23,10 +23,11 @@ pub fn Picture(PictureProps { link }: &PictureProps) -> Html {
         let session = Session::from_run(Run::from_link(link).ok()??).ok()?;
         let offsets: Vec<u64> = session.sim().violations().iter().filter_map(|violation| violation.offset).collect();
         let width_rem = WIDTH_REM.min(browser::width_rem() - 4.0);
-        Some(Rc::new(node_table(
-            &session,
-            &Request { width_rem, is_large: true, offsets: &offsets, ..Request::default() },
-        )))
+        let mut table =
+            node_table(&session, &Request { width_rem, is_large: true, offsets: &offsets, ..Request::default() });
+        // They describe messages in flight, which the picture does not show.
+        table.notes.clear();
+        Some(Rc::new(table))
     });
     html! {
         if let Some(table) = &*table {

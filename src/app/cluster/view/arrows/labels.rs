@@ -74,7 +74,9 @@ impl Obstacles {
             );
         }
         let client = floor.client.filter(|_| scene.client.is_some());
-        areas.extend(client.map(|at| Area::level(at, (floor.client_radius() + 0.7 * rem, floor.client_radius() + 0.4 * rem))));
+        areas.extend(
+            client.map(|at| Area::level(at, (floor.client_radius() + 0.7 * rem, floor.client_radius() + 0.4 * rem))),
+        );
         areas
             .extend(floor.cuts.caption.map(|at| Area::level(at, (CAPTION_HALF_REM.0 * rem, CAPTION_HALF_REM.1 * rem))));
         let slow = scene.links.iter().filter(|link| link.takes.is_some());

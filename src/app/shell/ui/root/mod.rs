@@ -67,6 +67,8 @@ const PANEL_MS_PER_NODE: f64 = 20.0;
 thread_local! {
     /// The page's model, while no [`Root`] is mounted.
     static BEGUN: Cell<Option<Page>> = const { Cell::new(None) };
+    /// Keeps asking before an unsaved draft is lost, while no [`Root`] is mounted.
+    static LEAVE_GUARD: Cell<Option<EventListener>> = const { Cell::new(None) };
 }
 
 /// Creates the model. A first visit starts with a lesson; `www/early.js` makes the same decision before the first paint.
@@ -218,7 +220,7 @@ impl Component for Root {
             popup: None,
             lessons: Rc::default(),
             experiment: None,
-            leave_guard: None,
+            leave_guard: LEAVE_GUARD.take(),
             _listeners: listen(&ctx.link().callback(|msg: RootMsg| msg)),
         };
         root.arrive(ctx, is_new);
@@ -232,6 +234,7 @@ impl Component for Root {
 
     fn destroy(&mut self, _: &Context<Self>) {
         BEGUN.set(self.page.leave());
+        LEAVE_GUARD.set(self.leave_guard.take());
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: RootMsg) -> bool {

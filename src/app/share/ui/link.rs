@@ -1,0 +1,50 @@
+//! A link with its copy button and QR code. On a screen that shows no run, it is all that *Share* offers.
+
+use super::qr::Qr;
+use crate::app::common::ui::clipboard::CopyButton;
+use crate::app::common::view::wording::language;
+use crate::label;
+use yew::prelude::*;
+
+/// Links above this length are cut off by some programs.
+const LONG: usize = 2_000;
+/// The page cannot open a longer link, so it offers none.
+const LONGEST: usize = crate::scenario::link::FRAGMENT_MAX;
+
+pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
+    html! {
+        if link.len() > LONGEST {
+            <p class="note">{ language().link_is_long(link.len()) }</p>
+        } else {
+            if link.len() > LONG {
+                <p class="note">{ language().link_is_long(link.len()) }</p>
+            }
+            <div class="do">
+                <CopyButton class="button primary" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
+                <Qr link={link.to_owned()} />
+            </div>
+            <p class="field">
+                <label for="link">{ label.to_owned() }</label>
+                <input id="link" readonly=true value={link.to_owned()} />
+            </p>
+        }
+    }
+}
+
+#[derive(PartialEq, Eq, Properties)]
+pub struct PageLinkProps {
+    pub link: String,
+    /// Whether the screen is about imported logs, which no link contains.
+    pub has_logs: bool,
+}
+
+#[component]
+pub fn PageLink(PageLinkProps { link, has_logs }: &PageLinkProps) -> Html {
+    let copied = use_state_eq(String::new);
+    html! {
+        <>
+            { link_controls(link, &label!("share-page-link"), &copied) }
+            if *has_logs { <p class="note">{ label!("share-without-logs") }</p> }
+        </>
+    }
+}

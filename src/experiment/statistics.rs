@@ -2,6 +2,7 @@
 
 use super::design::Preset;
 use super::trial::Trial;
+use crate::executor::Order;
 use serde::Serialize;
 
 /// A quantity that is measured in each trial.
@@ -61,7 +62,7 @@ pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
         .filter(|(_, it)| it.is_limited || measure.of(it).is_some())
         .map(|(number, it)| (number, measure.of(it)))
         .collect();
-    all.sort_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
+    all.order_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
     all
 }
 

@@ -6,6 +6,7 @@
 //! knows the same and the same messages fly are one state.
 
 use super::play::{FoundRun, Shown};
+use crate::executor::Order;
 use crate::executor::in_order;
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
@@ -95,7 +96,7 @@ impl All {
                     let reign = leads.map(|status| (status.epoch, id));
                     next.leaders.extend(reign.filter(|reign| !next.leaders.contains(reign)));
                 }
-                next.leaders.sort_unstable();
+                next.leaders.order();
                 let broken = next.sim.violations().first().map(|violation| violation.property);
                 if broken.is_none() && !self.seen.insert(digest(&next)) {
                     continue;

@@ -4,6 +4,7 @@ use super::finding::{Cell, Finding, Problem};
 use super::invariants::check;
 use super::parse::{NO_VOTE, Node, State, last, parse};
 use super::table::{Column, Role, Row, Table};
+use crate::executor::Order;
 use crate::raft::{Family, StateEdit};
 use crate::scenario::{Code, InputError, Run, Start};
 use crate::session::Session;
@@ -103,7 +104,7 @@ fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
 fn roles(state: &State) -> Vec<Command> {
     // The safety checks would compare a stale leader with any later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
-    nodes.sort_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
+    nodes.order_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
     let roles = nodes.into_iter().filter_map(|node| match node.role {
         Role::Leader => Some((node.id, StateEdit::Leader)),
         Role::Candidate => Some((node.id, StateEdit::Candidate)),

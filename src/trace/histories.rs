@@ -5,6 +5,7 @@
 
 use super::import::{Format, Restart};
 use super::line::{Event, Known, Note, What};
+use crate::executor::Order;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::BTreeMap;
 
@@ -230,10 +231,10 @@ pub(super) fn split(
     }
     let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&index| &events[index]);
     let mut victories: Vec<_> = wins.filter(|it| it.now.role == Some(RoleKind::Leader)).filter_map(sighting).collect();
-    victories.sort_by_key(|it| it.at);
+    victories.order_by_key(|it| it.at);
     let log = Log { events, sequences: &sequences, format, directories, victories };
     let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| log.resets(sequence)).collect();
-    pending.sort_by_key(|reset| reset.at);
+    pending.order_by_key(|reset| reset.at);
     pending.truncate(RESETS_MAX);
 
     // The reason for each history, and where it starts in each node's sequence.

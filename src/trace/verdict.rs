@@ -9,6 +9,7 @@ use super::line::{Event, What};
 use super::printing::Misprint;
 use super::rpc;
 use super::violation::{Hint, Violation};
+use crate::executor::Order;
 use crate::raft::RoleKind;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -74,7 +75,7 @@ impl Verdict {
             });
             coverage.add_messages(events, calls, is_complete);
         }
-        violations.sort_by_key(|violation| violation.fault.event);
+        violations.order_by_key(|violation| violation.fault.event);
         violations.truncate(FAULTS_MAX);
         let hints = if is_own && section.clock.is_some() { rpc::hints(nodes, events, calls) } else { Vec::new() };
         Self { violations, total, hints, suspicions, coverage }

@@ -1,5 +1,6 @@
 //! The terms of the glossary.
 
+use crate::executor::Order;
 use crate::raft::Family;
 use crate::text::{Art, Language};
 use std::collections::BTreeMap;
@@ -31,7 +32,7 @@ pub(crate) struct Term {
 pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
     let mut vocabularies = Family::ALL.map(|family| language.words(family));
     // The paper's wording comes last, so it defines the terms that both protocols use.
-    vocabularies.sort_by_key(|words| !words.pulls);
+    vocabularies.order_by_key(|words| !words.pulls);
     let linked = vocabularies.into_iter().flat_map(|words| LINKED.map(|term| language.art(words, term)));
     let further = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
     linked.chain(further).enumerate().map(|(number, (name, meaning))| Term { number, name, meaning }).collect()

@@ -10,6 +10,7 @@ use super::ruler::{apply_rulers, take_rulers};
 use super::token::{Line, Token, number_at, word_at};
 use super::verdict::{Context, Verdict, key};
 use super::words::Word;
+use crate::executor::Order;
 use crate::raft::REPLICAS_MAX;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -150,7 +151,7 @@ pub fn read(lines: &[&Line], known: &mut Vec<Node>, reader: &mut Reader<'_>) -> 
     remove_spacers(&mut nodes, !rulers.is_empty());
     apply_rulers(&mut nodes, &rulers, reader);
     known.append(&mut nodes);
-    known.sort_by_key(|node| node.start);
+    known.order_by_key(|node| node.start);
     for (name, mut remark) in remarks {
         if let Some(node) = known.iter_mut().find(|it| key(it, reader) == name) {
             remark.keys.extend(remark.log.entries.drain(..).flat_map(|it| it.tokens));

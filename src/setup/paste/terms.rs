@@ -6,6 +6,7 @@ use super::reader::Reader;
 use super::reading::Choice;
 use super::token::{Line, Token, leaves};
 use super::words::Word;
+use crate::executor::Order;
 
 /// The order that the paste itself gives, as in "(term, index)".
 pub fn legend(lines: &[Line]) -> Option<Choice> {
@@ -75,7 +76,7 @@ pub fn resolve_pairs(nodes: &mut [Node], legend: Option<Choice>, reader: &mut Re
     }
     let logs: Vec<Vec<Entry>> = nodes.iter().map(|it| paired(&it.log)).collect();
     let mut orders = [Choice::IndexFirst, Choice::TermFirst].map(|order| (fit(&logs, order), order));
-    orders.sort_by_key(|&(fit, order)| std::cmp::Reverse((fit > 0 && legend == Some(order), fit)));
+    orders.order_by_key(|&(fit, order)| std::cmp::Reverse((fit > 0 && legend == Some(order), fit)));
     let [(best, first), (second_best, second)] = orders;
     let has_single_terms = logs.iter().flatten().any(|it| matches!(it.value, Value::Term(_)));
     if !has_pairs && (best < 2 || has_single_terms || reader.ask(&[first, Choice::NoPairs]) == Choice::NoPairs) {
@@ -131,7 +132,7 @@ pub fn resolve_digits(nodes: &mut [Node], reader: &mut Reader<'_>) {
     let has_names = nodes.iter().any(|it| !it.name.tokens.is_empty());
     let logs = nodes.iter().filter(|it| !has_names || !it.name.tokens.is_empty() || it.terms() > 1);
     let mut terms: Vec<u64> = logs.flat_map(|it| &it.log.entries).filter_map(term).collect();
-    terms.sort_unstable();
+    terms.order();
     let Some(&highest) = terms.last().filter(|&&highest| highest > 10) else { return };
     let split = |entry: &Entry| term(entry).map(|_| split_digits(&reader.text(&entry.tokens)));
     let is_single = nodes.iter().all(|it| it.terms() <= 1);

@@ -12,6 +12,7 @@
 //! Holds always: a plan that waits comes after every command on record.
 
 use super::cluster::Sim;
+use crate::executor::Order;
 mod cached;
 mod released;
 
@@ -133,7 +134,7 @@ impl History {
         }
         let mut plans: Vec<Plan<Action>> =
             missed.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
-        plans.sort_by_key(|plan| plan.at_us);
+        plans.order_by_key(|plan| plan.at_us);
         plans
     }
 
@@ -323,7 +324,7 @@ impl History {
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
         let mut all: Vec<(u64, Plan<Action>)> = skipped.chain(executed).chain(waiting).collect();
         // Plans of one instant keep their order.
-        all.sort_by_key(|&(step, plan)| (plan.at_us, step));
+        all.order_by_key(|&(step, plan)| (plan.at_us, step));
         *self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
@@ -331,7 +332,7 @@ impl History {
     pub fn schedule(&mut self, plan: Plan<Action>) {
         self.forget_ahead();
         self.plans.push_back(plan);
-        self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
+        self.plans.make_contiguous().order_by_key(|plan| plan.at_us);
     }
 
     /// Cancels a scheduled action.

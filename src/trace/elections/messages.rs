@@ -1,6 +1,7 @@
 //! The elections of a trace that has messages but no roles. A leader shows itself by its first request in a term.
 
 use super::election::{Cause, Election, Interval};
+use crate::executor::Order;
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Stage, stage};
 use crate::trace::import::{Format, Trace};
@@ -34,7 +35,7 @@ fn last_followed(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usiz
             _ => {}
         }
     }
-    followed.sort_unstable();
+    followed.order();
     followed[nodes - (nodes / 2).max(1)]
 }
 

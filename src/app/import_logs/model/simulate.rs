@@ -2,6 +2,7 @@
 
 use crate::app::import_logs::view::replay::voters;
 use crate::app::state_editor::view::finding;
+use crate::executor::Order;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
@@ -35,7 +36,7 @@ fn logs(replay: &Replay, ids: &[ReplicaId]) -> BTreeMap<ReplicaId, Vec<u32>> {
     let mind = |id: &ReplicaId| &replay.minds()[id.index()];
     let first = ids.iter().filter_map(|id| mind(id).last).max().unwrap_or(0).saturating_sub(ENTRIES);
     let mut ids = ids.to_vec();
-    ids.sort_by_key(|id| std::cmp::Reverse((mind(id).log.values().next_back(), mind(id).last)));
+    ids.order_by_key(|id| std::cmp::Reverse((mind(id).log.values().next_back(), mind(id).last)));
     let mut logs: Vec<Vec<u32>> = Vec::new();
     for id in &ids {
         let assumed = logs.first().filter(|_| !replay.knows_log(*id)).cloned();

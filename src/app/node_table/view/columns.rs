@@ -1,6 +1,7 @@
 //! Chooses which log positions get a column, and folds the stretches between them.
 
 use crate::app::cluster::view::shapes::text_width;
+use crate::executor::Order;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's font size, the padding of a cell with text, and the narrowest column, in rem.
@@ -122,7 +123,7 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
         terms.extend(found);
     }
     let mut states: Vec<_> = states.into_iter().collect();
-    states.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
+    states.order_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
     (states.into_iter().map(|(_, offset)| offset).collect(), terms.into_iter().rev().collect())
 }
 

@@ -6,6 +6,7 @@ use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::select::Select;
 use crate::app::what_if::model::state::{Activity, PARAMETER, Source, Tab, WhatIf, WhatIfMsg};
 use crate::app::what_if::view::{chart, wording};
+use crate::executor::Order;
 use crate::experiment::{Distribution, Measure, Report, Setting, Summary, Trial, published, ranked};
 use crate::label;
 use std::rc::Rc;
@@ -84,7 +85,7 @@ fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) ->
 fn shares(report: &Report) -> Html {
     let all: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
     let mut winners: Vec<u8> = all.iter().flat_map(|(_, it)| it.winners.iter().map(|winner| winner.node)).collect();
-    winners.sort_unstable();
+    winners.order();
     winners.dedup();
     let has_violations = all.iter().any(|(_, it)| it.violated.count > 0);
     let row = |(index, (setting, summary)): (usize, &(&Setting, Summary))| {

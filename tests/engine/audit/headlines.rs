@@ -261,7 +261,7 @@ pub fn audit(session: &Session, report: &mut Report) {
     };
     report.reach(name, || text.clone());
     if text.contains(" is on ") && !names_appended_write(session, &text, &brief) {
-        report.fault(session, "the headline is about another write than the line below it".into(), || brief);
+        report.fault(session, "the headline is about another write than the line below it".into(), || brief.clone());
     }
     if !check(&Claim { sim, parts, offset }) {
         report.fault(session, format!("false: {name}"), || text);

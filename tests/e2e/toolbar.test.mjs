@@ -1,0 +1,117 @@
+// The toolbar and the footer.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { act, ask, button, elect, load, moment, names, node, pass, position, until } from "./browser.mjs";
+import { LINKS, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const still = { reducedMotion: "reduce" };
+const hint = (page) => page.locator(".toolbar-hint [role=status]").textContent();
+const focused = (page) => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent);
+
+test("an action is done by keyboard, and the focus returns to its button [quick]", async (t) => {
+  const page = await visit(t, "", still);
+  await elect(page);
+  await button(page, "Crash").press("Enter");
+  assert.equal(await hint(page), "Select the node to crash.");
+  assert.match(await focused(page), /^Node 1,/);
+  await page.keyboard.press("Escape");
+  assert.deepEqual([await hint(page), await focused(page)], ["", "Crash"]);
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("3");
+  assert.match((await names(page))[2], /crashed/);
+  assert.equal(await focused(page), "Crash");
+
+  await button(page, "Partition").press("Enter");
+  assert.ok(await button(page, "Split").isDisabled());
+  await page.keyboard.press("Space");
+  await page.keyboard.press("2");
+  assert.equal(await hint(page), "Selected: nodes 1 and 2.");
+  await button(page, "Split").press("Enter");
+  assert.equal(await focused(page), "Heal");
+});
+
+test("the Set up menu skips its hidden entries, and Escape returns to its button", async (t) => {
+  const page = await visit(t, "", still);
+  await button(page, "Set up").press("Enter");
+  assert.equal(await focused(page), "New cluster");
+  await page.keyboard.press("ArrowUp");
+  assert.equal(await focused(page), "Compare with KRaft");
+  await page.keyboard.press("Escape");
+  assert.equal(await page.getByRole("menu").count(), 0);
+  assert.ok(await button(page, "Set up").evaluate((it) => it === document.activeElement));
+});
+
+for (const protocol of ["Raft", "KRaft"]) {
+  test(`Add node shows its steps in ${protocol}, and the run survives a reload`, async (t) => {
+    const page = await visit(t, "", still);
+    await button(page, protocol).click();
+    await elect(page);
+    await button(page, "Add node").click();
+    const hints = new Set();
+    await until(page, "the end of the addition", async () => hints.add(await hint(page)).has(""));
+    assert.match([...hints].join("\n"), /catching up[^]*is a voter/);
+    assert.match((await names(page))[5], /^Node 6, follower/);
+    const before = await moment(page);
+    await page.reload();
+    await node(page, 6).waitFor();
+    assert.equal(await moment(page), before);
+    await ask(page, { seek: "3" });
+    assert.deepEqual([(await names(page)).length, await page.locator(".node-table tbody tr").count()], [5, 5]);
+  });
+}
+
+test("a refused action says why, and changes nothing", async (t) => {
+  const page = await visit(t, "", still);
+  await act(page, 2, /^Isolate/);
+  const before = await moment(page);
+  await button(page, "Add node").click();
+  assert.equal(await hint(page), "Heal the partition before you add a node.");
+  await button(page.locator(".toolbar"), "Close").click();
+  assert.deepEqual([await hint(page), await moment(page)], ["", before]);
+});
+
+test("the speed control names the speed, and the timeline shows a second branch", async (t) => {
+  const page = await visit(t, "", still);
+  await button(page, "Adaptive").click();
+  await page.getByRole("menuitemradio", { name: "10× speed" }).click();
+  await button(page, "Play").click();
+  await pass(page, 2_000);
+  await button(page, "10× speed").waitFor();
+  assert.ok(parseFloat(await page.locator(".clock").textContent()) > 8);
+  await ask(page, { seek: String(await position(page) >> 1) });
+  assert.equal(await page.locator(".time .branch").count(), 0);
+  await button(page, "Write").click();
+  assert.equal(await page.locator(".time .branch").count(), 1);
+  await button(page, "Branches 2").click();
+  assert.equal(await page.locator(".futures li").count(), 2);
+});
+
+test("playback and the timeline are in view in lessons, embeds and presentations, on every screen", async (t) => {
+  for (const url of ["?lesson=who-leads", `?embed${LINKS.write}`, `?projector${LINKS.write}`]) {
+    const page = await visit(t, url, still);
+    await page.locator(".node").first().waitFor();
+    for (const [width, height] of [[1366, 650], [390, 760], [320, 640], [740, 360]]) {
+      await page.setViewportSize({ width, height });
+      await pass(page, 200);
+      const boxes = await page.locator("footer :is(.moves > button, .speed > button, .clock, .time)").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+      assert.equal(boxes.length, 6);
+      const isInView = (box) => box.width >= 24 && box.left >= 0 && box.right <= width && box.bottom <= height + 1;
+      assert.deepEqual(boxes.filter((box) => !isInView(box)), [], `${url} at ${width}x${height}`);
+    }
+  }
+});
+
+test("axe finds nothing with a hint or an open menu, on a laptop and on a phone", async (t) => {
+  for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 760 }]) {
+    const page = await visit(t, LINKS.write, { ...still, real: true, viewport });
+    await page.evaluate(load("axe-core").source);
+    for (const name of [/^(Set up|More)$/, "Adaptive", "Partition"]) {
+      await button(page, name).click();
+      const { violations } = await page.evaluate(() => globalThis.axe.run({ include: [[".toolbar"], ["footer"]] }, { resultTypes: ["violations"] }));
+      assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], String(name));
+      await page.keyboard.press("Escape");
+    }
+  }
+});

@@ -11,6 +11,7 @@ toolbar-hint-write = Select the leader to write to.
 toolbar-hint-crash = Select the node to crash.
 toolbar-hint-crash-or-restart = Select a node to crash it, or a crashed node to restart it.
 toolbar-hint-partition = Select the nodes of one side, or draw a line around them.
+toolbar-hint-selected = Selected: { $nodes }.
 toolbar-no-leader = { $node } cannot reach a leader. Play until its side elects one.
 toolbar-no-reads = KRaft does not serve client reads. Switch to Raft to read.
 toolbar-one-node = A partition needs at least two nodes. Add a node first.

@@ -11,6 +11,7 @@ toolbar-hint-write = 请选择要写入的领导者。
 toolbar-hint-crash = 请选择要使其崩溃的节点。
 toolbar-hint-crash-or-restart = 选择节点使其崩溃，或选择已崩溃的节点将其重启。
 toolbar-hint-partition = 请选择一侧的节点，或画线圈住它们。
+toolbar-hint-selected = 已选择：{ $nodes }。
 toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直到这一侧选出领导者。
 toolbar-no-reads = KRaft 不处理客户端读取。请切换到 Raft。
 toolbar-one-node = 网络分区至少需要两个节点。请先添加节点。

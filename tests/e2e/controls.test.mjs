@@ -192,23 +192,19 @@ test("a crash planned for a time comes at that time, is in the link, and can be 
 test("D14 D18 one goes on until something is so; where nothing can bring it about, that is said at once, and undo takes a search back", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  const clock = page.locator(".clock");
+  const runUntil = async (name) => {
+    await button(page, "Adaptive").click();
+    await page.getByRole("menuitem", { name }).click();
+  };
   const here = await position(page);
-  await clock.click();
-  await page.getByRole("menuitem", { name: "Next fault" }).click();
-  await page.getByText("The condition cannot be met").waitFor();
-  assert.equal(await position(page), here);
-  await clock.click();
-  await page.getByRole("menuitem", { name: "Next election" }).click();
+  await runUntil("Until the next leader is elected");
   await until(page, "a leader", async () => (await leaders(page)).length === 1);
+  const elected = await position(page);
+  await runUntil("Until there are two leaders");
+  await page.getByText("The condition cannot be met").waitFor();
+  assert.equal(await position(page), elected);
   await page.keyboard.press("Control+z");
   assert.equal(await position(page), here);
-  await clock.click();
-  await page.getByRole("menuitem", { name: "Next election" }).click();
-  await until(page, "a leader", async () => (await leaders(page)).length === 1);
-  await clock.click();
-  await page.getByRole("menuitem", { name: "Previous timer" }).click();
-  assert.equal((await leaders(page)).length, 0);
   await it.done();
 });
 
@@ -218,7 +214,7 @@ test("D06 D07 a new cluster keeps the run before, which can be gone back to; to 
   await elect(page);
   await act(page, 2, /^Crash/);
   const own = await moment(page);
-  await page.locator(".clock").click();
+  await button(page, "Adaptive").click();
   await page.getByRole("menuitem", { name: "Go to start" }).click();
   assert.equal(await position(page), 0);
   await ask(page, { seek: (await ask(page, "state")).length });
@@ -275,7 +271,7 @@ test("a leader hands over, a client reads, and a voter leaves, all at menus", as
   await until(page, "it stands because it was told to", says(/leadership transfer to|TimeoutNow/));
   await until(page, "it leads", async () => (await leaders(page)).some((name) => name.startsWith(`Node ${other},`)));
   // A leader reads and changes voters once it has committed something.
-  await button(page, /^Write x/).click();
+  await button(page, "Write").click();
   await until(page, "the write is done", async () => /is committed/.test(await headline(page)));
   await page.getByRole("button", { name: /^client/i }).first().click();
   await page.getByRole("menuitem", { name: /^Read/ }).click();

@@ -343,7 +343,7 @@ test("opening a link never destroys one's own run, and a bad one does not either
   await count(page, 3);
   // What is done in it is kept; one's own run is among the earlier ones.
   await act(page, 2, /^Crash/);
-  await menu(page, /^Branches/);
+  await menu(page, "Saved runs");
   await page.locator(".rows").getByRole("button", { name: /^Raft/ }).first().click();
   await count(page, 5);
   assert.equal(await moment(page), own);
@@ -366,7 +366,7 @@ test("another tab's work is not lost", async () => {
   await page.evaluate(() => dispatchEvent(new Event("pagehide")));
   await page.reload();
   await ready(page);
-  await menu(page, /^Branches/);
+  await menu(page, "Saved runs");
   await page.locator(".rows").getByRole("button", { name: /^Raft/ }).first().click();
   await page.getByRole("button", { name: /^Node 2, crashed/ }).waitFor();
   await it.done();

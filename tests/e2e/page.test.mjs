@@ -85,7 +85,7 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   const first = await elect(page);
   // The leader and a neighbour on the ring.
   await stroke(page, [first, first % 5 + 1]);
-  await button(page, "Heal partition").waitFor();
+  await button(page, "Heal").waitFor();
   await ask(page, "play");
   await until(page, "two leaders", async () => (await leaders(page)).length === 2);
   assert.match(await headline(page), /^Two leaders: node \d in term \d, node \d in term 1\.$/);
@@ -94,7 +94,7 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   await node(page, first).click();
   assert.match(await page.getByRole("menu").textContent(), /This leader/, "D19");
   await page.keyboard.press("Escape");
-  await button(page, "Heal partition").click();
+  await button(page, "Heal").click();
   await ask(page, "play");
   await until(page, "one leader", async () => (await leaders(page)).length === 1);
   await it.done();

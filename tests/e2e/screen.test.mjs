@@ -288,7 +288,7 @@ test("D08 a stroke ends wherever the pointer is let go, Escape drops it, and no 
   // Over the line of time.
   await page.mouse.move(one.x + one.width + 30, 700, { steps: 3 });
   await page.mouse.up();
-  await button(page, "Heal partition").waitFor();
+  await button(page, "Heal").waitFor();
   assert.equal(await page.evaluate(() => getSelection().toString()), "");
   await it.done();
 });

@@ -176,7 +176,7 @@ mod tests {
         let end_us = session.known_us();
         for at_us in [6_000_000, 4_000_000] {
             session.seek_time(at_us);
-            session.act(Command::Heal).unwrap();
+            session.act(Command::Pause { replica: ReplicaId(0) }).unwrap();
         }
         let starts = |session: &Session| other_branches(session).iter().map(|span| span.0).collect::<Vec<_>>();
         assert_eq!(starts(&session), [4_000_000, 4_000_000]);

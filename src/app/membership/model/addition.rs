@@ -6,7 +6,7 @@
 use super::configuration::Membership;
 use crate::app::cluster::view::scene::next_value;
 use crate::app::common::view::wording;
-use crate::explain::stall::without_quorum;
+use crate::explain::stall::{Cause, without_quorum};
 use crate::label;
 use crate::raft::{Family, MemberChange, Payload, REPLICAS_MAX, Replica, ReplicaId, ReplicaSet};
 use crate::session::{ActError, Session};
@@ -81,29 +81,35 @@ impl Addition {
     /// Starts a node in a copy of the run, and returns the copy at that moment, with the remaining steps as its future.
     pub fn plan(session: &Session) -> Result<(Session, Self), Refusal> {
         check(session)?;
-        let mut run = session.clone();
-        let node = run.start_new_node()?;
-        let start = run.position();
-        let mut addition = Self { node, phases: Vec::new(), end: start };
-        addition.simulate(&mut run)?;
-        run.seek(start);
-        Ok((run, addition))
+        let mut started = session.clone();
+        let node = started.start_new_node()?;
+        let attempt = |is_learner_first| {
+            let (mut run, mut addition) = (started.clone(), Self { node, phases: Vec::new(), end: 0 });
+            addition.simulate(&mut run, is_learner_first)?;
+            run.seek(started.position());
+            Ok((run, addition))
+        };
+        // On a slow network, a Raft leader gives up on a joining node. A learner has no deadline for catching up.
+        match attempt(false) {
+            Err(Refusal::Stuck(Phase::CatchUp)) if is_raft(session) => attempt(true),
+            outcome => outcome,
+        }
     }
 
-    fn simulate(&mut self, run: &mut Session) -> Result<(), Refusal> {
+    fn simulate(&mut self, run: &mut Session, is_learner_first: bool) -> Result<(), Refusal> {
         let timeout_us = run.base().protocol.longest_timeout_us();
         let (last_us, last_position) = (run.playhead_us() + TIMEOUTS_MAX * timeout_us, run.position() + EVENTS_MAX);
-        // The leader and term of the last request, and its time.
+        // The last request with its leader and term, and its time.
         let mut asked = None;
         loop {
-            let Some((phase, request)) = next_step(run, self.node) else {
+            let Some((phase, request)) = next_step(run, self.node, is_learner_first) else {
                 self.end = run.position();
                 return Ok(());
             };
             if self.phases.last().is_none_or(|&(_, last)| last != phase) {
                 self.phases.push((run.position(), phase));
             }
-            let (now_us, asking) = (run.playhead_us(), (run.leader(), phase));
+            let (now_us, asking) = (run.playhead_us(), (run.leader(), request));
             let is_pending = |&(last, at_us): &(_, u64)| last == asking && now_us < at_us + RETRY_TIMEOUTS * timeout_us;
             if let Some(request) = request.filter(|_| !asked.as_ref().is_some_and(is_pending)) {
                 run.act_without_undo(request)?;
@@ -142,7 +148,7 @@ fn check(session: &Session) -> Result<(), Refusal> {
         Err(Refusal::FixedVoters)
     } else if sim.groups().last() > 0 {
         Err(Refusal::Partitioned)
-    } else if without_quorum(sim).is_some() {
+    } else if without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. })) {
         Err(Refusal::NoQuorum)
     } else if sim.next_reserve().is_none() && events() > REPLAY_MAX {
         Err(Refusal::TooLong)
@@ -152,7 +158,7 @@ fn check(session: &Session) -> Result<(), Refusal> {
 }
 
 /// The current phase and the request that advances it, if one is due. `None` once the node's membership is committed.
-fn next_step(run: &Session, node: ReplicaId) -> Option<(Phase, Option<Command>)> {
+fn next_step(run: &Session, node: ReplicaId, is_learner_first: bool) -> Option<(Phase, Option<Command>)> {
     let sim = run.sim();
     let members = Membership::of(run).filter(|members| !sim.is_paused(members.leader));
     let Some((members, leader)) = members.and_then(|it| Some((it.clone(), sim.replica(it.leader)?))) else {
@@ -163,14 +169,20 @@ fn next_step(run: &Session, node: ReplicaId) -> Option<(Phase, Option<Command>)>
         let write = Command::Append { replica: members.leader, key: 0, value: next_value(sim), count: 1 };
         return Some((Phase::FirstCommit, (end <= offset).then_some(write)));
     }
+    let is_changing =
+        (committed..end).filter_map(|offset| leader.log().get(offset)).any(|it| is_configuration(it.payload));
     if members.voters.contains(node) {
-        let mut uncommitted = (committed..end).filter_map(|offset| leader.log().get(offset));
-        return uncommitted.any(|entry| is_configuration(entry.payload)).then_some((Phase::Configuration, None));
+        return is_changing.then_some((Phase::Configuration, None));
     }
-    // A Raft leader brings the node up to date when asked to add it. In KRaft, the node must have fetched the log first.
-    let has_fetched = sim.status(node).is_some_and(|status| status.end_offset >= committed);
-    let is_ready = has_fetched || run.base().protocol.family() == Family::PAPER;
-    Some((Phase::CatchUp, is_ready.then(|| members.change(MemberChange::Add, ReplicaSet::only(node)))))
+    // A Raft leader brings a new node up to date when asked to add it. An observer or a learner must have the log first.
+    let is_unknown = is_raft(run) && !members.learners.contains(node);
+    let is_ready = is_unknown || sim.status(node).is_some_and(|status| status.end_offset >= committed);
+    let how = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
+    Some((Phase::CatchUp, (is_ready && !is_changing).then(|| members.change(how, ReplicaSet::only(node)))))
+}
+
+fn is_raft(run: &Session) -> bool {
+    run.base().protocol.family() == Family::PAPER
 }
 
 const fn is_configuration(payload: Payload) -> bool {

@@ -48,6 +48,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
         }
     };
     let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
+    let has_reason = !narration.brief.is_empty() && !narration.full.is_empty() && !*is_going;
     let toggle = {
         let has_rule = has_rule.clone();
         Callback::from(move |_: MouseEvent| has_rule.set(!*has_rule))
@@ -62,20 +63,8 @@ pub fn Narration(props: &NarrationProps) -> Html {
             if narration.brief.is_empty() {
                 <p class="says" aria-live="polite">{ says(&narration.full) }</p>
             } else {
-                // While time goes on, the headline is enough to listen to.
-                <p class="says" aria-live={if *is_going { "off" } else { "polite" }}>
-                    { says(&narration.brief) }
-                    if !narration.full.is_empty() && !*is_going {
-                        { " " }
-                        <button class="button" type="button" aria-expanded={has_rule.to_string()} onclick={toggle}>{ label!("page-why") }</button>
-                    }
-                </p>
-                if *has_rule && !*is_going {
-                    <p class="note">{ says(&narration.full) }{ " " }<span class="source">{ narration.full.reference }</span></p>
-                    if let Some(rule) = narration.rule {
-                        <p class="note">{ rule }</p>
-                    }
-                }
+                // During playback, a screen reader announces only the headline.
+                <p class="says" aria-live={if *is_going { "off" } else { "polite" }}>{ says(&narration.brief) }</p>
             }
             if let Some(art) = art {
                 <p class="note" role="status">{ art.clone() }</p>
@@ -84,16 +73,25 @@ pub fn Narration(props: &NarrationProps) -> Html {
                 if *is_start {
                     <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
                 }
+                if has_reason {
+                    <button class="button" type="button" aria-expanded={has_rule.to_string()} onclick={toggle}>{ label!("page-why") }</button>
+                }
                 if let Some(undo) = undo {
                     <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
-                    <a class="button" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
+                    <a class="button quiet" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
                 }
                 if *has_lesson {
                     <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
                 }
             </p>
+            if has_reason && *has_rule {
+                <p class="note">{ says(&narration.full) }{ " " }<span class="source">{ narration.full.reference }</span></p>
+                if let Some(rule) = narration.rule {
+                    <p class="note">{ rule }</p>
+                }
+            }
         </>
     }
 }

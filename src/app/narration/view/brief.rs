@@ -35,7 +35,7 @@ fn place(change: Change) -> Option<ReplicaId> {
     }
 }
 
-fn around(session: &Session, step: u64, change: Change) -> Around {
+pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
     let at_step = |placed: &&Placed<Action>| placed.step == step || placed.step + 1 == step;
     let is_by_hand = |placed: &Placed<Action>| matches!(placed.command, Action::Command(Command::RunNow { .. }));
     let sim = session.sim();

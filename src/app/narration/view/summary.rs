@@ -1,6 +1,6 @@
 //! The headline, and a sentence about the last change. Both depend only on the run and the position.
 
-use super::brief::brief;
+use super::brief::{around, brief};
 use super::headline::{Summary, summary};
 use crate::app::common::view::wording;
 use crate::explain::{Change, change};
@@ -60,8 +60,12 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
     let is_open = is_single && session.is_open();
     let sentence = trace.map(|trace| wording::describe(session, trace, is_open));
-    // The usual sentence about a commit would seem to describe the lost write.
-    let loss = loss.filter(|_| matches!(last, None | Some((_, Change::Committed { .. } | Change::Role(_), _))));
+    // The usual sentence about replication or a commit would seem to describe the lost write.
+    let loss = loss.filter(|_| match last {
+        None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
+        Some((step, change @ Change::Log(_), _)) => !around(session, step, change).is_in_vain,
+        Some(_) => false,
+    });
     let brief = match last {
         _ if is_single => Sentence::default(),
         _ if loss.is_some() => loss.unwrap_or_default(),

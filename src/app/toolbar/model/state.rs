@@ -1,6 +1,7 @@
 //! The action that is waiting for its target, and the hint that goes with it.
 
 use crate::app::Page;
+use crate::app::common::view::wording;
 use crate::app::membership::model::addition::Addition;
 use crate::app::shell::model::shortcuts::Shortcut;
 use crate::label;
@@ -82,7 +83,10 @@ impl Page {
                 label!("toolbar-hint-crash")
             }
             Tool::Crash => label!("toolbar-hint-crash-or-restart"),
-            Tool::Partition => label!("toolbar-hint-partition"),
+            Tool::Partition if toolbar.picked.is_empty() => label!("toolbar-hint-partition"),
+            Tool::Partition => {
+                wording::plain(session, &wording::phrases(session).about("toolbar-hint-selected", toolbar.picked))
+            }
         });
         let progress = || toolbar.addition.as_ref().filter(|(_, branch)| *branch == session.branch())?.0.text(session);
         toolbar.refusal.clone().or(instruction).or_else(progress)

@@ -50,7 +50,7 @@ fn elected(family: Family) -> (Visit, ReplicaId) {
     let mut visit = Visit::new("");
     visit.send(PageMsg::SwitchProtocol(family));
     visit.until(Condition::Leaders(1));
-    visit.steps(30);
+    visit.steps(90);
     let leader = visit.run().leader().unwrap().0;
     (visit, leader)
 }

@@ -31,6 +31,7 @@ pub mod trace;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod entry {
+    pub use crate::app::common::ui::languages::load_language;
     pub use crate::app::shell::ui::startup::{begin, show};
     pub use crate::app::worker::ui::hunt;
 }

@@ -5,6 +5,11 @@ mod exports {
     use raftwerk::entry;
     use wasm_bindgen::prelude::*;
 
+    #[wasm_bindgen(js_name = loadLanguage)]
+    pub async fn load_language(code: String) -> Result<(), JsValue> {
+        entry::load_language(&code).await
+    }
+
     #[wasm_bindgen]
     pub fn begin() {
         entry::begin();

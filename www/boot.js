@@ -119,7 +119,7 @@ async function start() {
   const [program, glue, bridge] = await Promise.all([compile(response), import(here("js")), import("./bridge/index.js")]);
   await pause();
   await glue.default({ module_or_path: program });
-  await pause();
+  await Promise.all([pause(), glue.loadLanguage(document.documentElement.lang)]);
   glue.begin();
   await pause();
   glue.show();

@@ -10,13 +10,28 @@ const legacy = "raftwerk ";
 // A name with a hash in it stands for one content only. Leading zeros of the hash may be missing.
 const isHashed = (name) => /-[0-9a-f]{8,16}(_bg)?\.\w+$/.test(name);
 
-/** Fills the cache unless it is complete. Anything on the origin may have deleted it. */
-async function keep() {
+/**
+ * The language that a file belongs to. English is part of the page.
+ * @param {string} name
+ */
+const languageOf = (name) => name.match(/^(?:locales|lessons)\/([a-z]{2})[./]/)?.[1] ?? "en";
+
+/**
+ * Caches what is missing of the page and of the languages in use. Anything on the origin may have deleted the cache.
+ * @param {string} [language] A language that is in use from now on.
+ */
+async function keep(language = "en") {
   if (files.length < 2) return;
   const cache = await caches.open(ours + version);
-  if ((await cache.keys()).length >= files.length) return;
+  const used = new Set(["en", language]);
+  // A language stays in use across versions.
+  for (const name of files.filter((it) => it.endsWith("/first-lesson.json"))) {
+    if (await caches.match(name)) used.add(languageOf(name));
+  }
+  const kept = new Set((await cache.keys()).map(({ url }) => url));
+  const missing = files.filter((name) => used.has(languageOf(name)) && !kept.has(new URL(name, scope).href));
   const request = (name) => new Request(name, { cache: isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache" });
-  await cache.addAll(files.map(request));
+  await cache.addAll(missing.map(request));
 }
 
 async function isOurs(name) {
@@ -60,5 +75,5 @@ addEventListener("fetch", (event) => {
   // This fails without a network, and is retried on the next visit.
   if (event.request.mode === "navigate") event.waitUntil(keep().catch(() => {}));
 });
-// The visitor wants the newer version now.
-addEventListener("message", () => skipWaiting());
+// The page reports its language, or asks for the newer version.
+addEventListener("message", (event) => event.waitUntil(event.data?.language ? keep(event.data.language).catch(() => {}) : skipWaiting()));

@@ -214,6 +214,7 @@ navigation-places = Sections
 navigation-places-at = Sections: { $place }
 settings-title = Settings
 settings-language = Language
+settings-language-missing = The language could not be loaded. Check your connection and select it again.
 navigation-help = Help
 navigation-presentation = Presentation mode (Esc to exit)
 navigation-open-in-raftwerk = Open in Raftwerk

@@ -13,32 +13,74 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// The embedded files of a language.
+/// The wording of a language: the content of each of its files.
+type Wording = &'static [&'static str];
+
 pub(super) struct Source {
     pub code: &'static str,
     pub name: &'static str,
-    files: &'static [&'static str],
-    first_lesson: &'static str,
+    /// `None` if the page downloads the wording when the language is selected.
+    embedded: Option<Wording>,
 }
 
+macro_rules! files {
+    ($($file:literal),*) => {
+        /// The files in the folder of each language. The last is the text of the first lesson.
+        #[cfg(all(feature = "page", target_arch = "wasm32"))]
+        pub(crate) const FILES: &[&str] = &[$(concat!($file, ".ftl"),)* "first-lesson.json"];
+
+        macro_rules! embed {
+            ($code:literal) => {
+                Some(&[
+                    $(include_str!(concat!("../../locales/", $code, "/", $file, ".ftl")),)*
+                    include_str!(concat!("../../locales/", $code, "/first-lesson.json")),
+                ])
+            };
+        }
+    };
+}
+files!(
+    "answers",
+    "assignments",
+    "changed_rules",
+    "controls",
+    "events",
+    "explanations",
+    "help",
+    "kraft",
+    "names",
+    "narration",
+    "notices",
+    "page",
+    "practice",
+    "protocol",
+    "raft",
+    "rules",
+    "settings",
+    "setup",
+    "storage",
+    "toolbar",
+    "trace",
+    "walkthrough",
+    "what_if"
+);
+
+/// A language other than the fallback. The library and the package embed it, but the page does not.
 macro_rules! language {
     ($code:literal, $name:literal) => {
-        language!($code, $name: "answers", "assignments", "changed_rules", "controls", "events", "explanations", "help", "kraft", "names", "narration",
-            "notices", "page", "practice", "protocol", "raft", "rules", "settings", "setup", "storage", "toolbar", "trace", "walkthrough",
-            "what_if")
-    };
-    ($code:literal, $name:literal: $($file:literal),*) => {
         Source {
             code: $code,
             name: $name,
-            files: &[$(include_str!(concat!("../../locales/", $code, "/", $file, ".ftl"))),*],
-            first_lesson: include_str!(concat!("../../locales/", $code, "/first-lesson.json")),
+            embedded: if cfg!(all(feature = "page", target_arch = "wasm32")) { None } else { embed!($code) },
         }
     };
 }
 
 /// The languages of the page. The first is the fallback.
-pub(super) static LANGUAGES: &[Source] = &[language!("en", "English"), language!("zh", "中文")];
+pub(super) static LANGUAGES: &[Source] =
+    &[Source { code: "en", name: "English", embedded: embed!("en") }, language!("zh", "中文")];
+
+static DOWNLOADED: [OnceLock<Wording>; LANGUAGES.len()] = [const { OnceLock::new() }; LANGUAGES.len()];
 
 /// The code of the pseudo-language whose wording is frozen in `package.ftl`.
 pub(super) const PACKAGE: &str = "package";
@@ -113,8 +155,23 @@ pub(super) fn index(code: &str) -> usize {
     if code == PACKAGE { LANGUAGES.len() } else { LANGUAGES.iter().position(|it| it.code == code).unwrap_or(0) }
 }
 
+fn wording(index: usize) -> Option<Wording> {
+    LANGUAGES.get(index)?.embedded.or_else(|| DOWNLOADED[index].get().copied())
+}
+
+/// Whether the wording of a language is embedded or has been downloaded. Until then, its messages must not be used.
+pub(crate) fn is_available(code: &str) -> bool {
+    wording(index(code)).is_some()
+}
+
+/// Supplies the content of each of [`FILES`] for a language that is not embedded.
+#[cfg(all(feature = "page", target_arch = "wasm32"))]
+pub(crate) fn supply(code: &str, files: Vec<String>) {
+    DOWNLOADED[index(code)].get_or_init(|| files.into_iter().map(|file| &*file.leak()).collect::<Vec<_>>().leak());
+}
+
 pub(super) fn first_lesson(code: &str) -> &'static str {
-    LANGUAGES.get(index(code)).unwrap_or(&LANGUAGES[0]).first_lesson
+    wording(index(code)).or_else(|| wording(0)).and_then(<[_]>::last).copied().unwrap_or_default()
 }
 
 fn glossary_term(key: &str) -> Option<Art> {
@@ -156,7 +213,9 @@ fn parse(code: &str, files: &[&str]) -> FluentBundle<FluentResource> {
 fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     static BUNDLES: [OnceLock<FluentBundle<FluentResource>>; COUNT] = [const { OnceLock::new() }; COUNT];
     BUNDLES[index].get_or_init(|| match LANGUAGES.get(index) {
-        Some(language) => parse(language.code, language.files),
+        Some(language) => {
+            parse(language.code, wording(index).and_then(<[_]>::split_last).map_or(&[], |(_, messages)| messages))
+        }
         None => parse("en", &[include_str!("package.ftl")]),
     })
 }

@@ -15,6 +15,11 @@ export async function connectUpdates() {
     return;
   }
   if (!registration) return;
+  // The offline copy includes only the languages that have been used.
+  const root = document.documentElement;
+  const reportLanguage = async () => (await navigator.serviceWorker.ready).active?.postMessage({ language: root.lang });
+  new MutationObserver(reportLanguage).observe(root, { attributeFilter: ["lang"] });
+  void reportLanguage();
   // A tab from the first visit has no controller, so it watches the registration instead.
   const ownVersion = navigator.serviceWorker.controller ?? registration.active ?? registration.waiting ?? registration.installing;
   /** @param {ServiceWorker | null} worker */

@@ -16,9 +16,11 @@ pub const PRODUCT: &str = "Raftwerk";
 /// The place of the present language in [`TONGUES`].
 static PRESENT: AtomicUsize = AtomicUsize::new(0);
 
-/// From now on everything is said in the language of that code, if there is one.
+/// Selects the language of all text, unless the code is unknown or its wording has not been downloaded.
 pub fn speak(code: &str) {
-    if let Some(place) = TONGUES.iter().position(|tongue| tongue.code == code) {
+    if let Some(place) =
+        TONGUES.iter().position(|tongue| tongue.code == code && crate::text::fluent::is_available(code))
+    {
         PRESENT.store(place, Ordering::Relaxed);
     }
 }

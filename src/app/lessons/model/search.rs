@@ -15,7 +15,7 @@ use crate::lesson::Words;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, QUORUM, Variant};
 use crate::scenario::Run;
-use crate::text::{TONGUES, fluent};
+use crate::text::{TONGUES, Tongue, fluent};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
@@ -38,9 +38,14 @@ pub fn find(query: &str) -> [Vec<Hit>; 3] {
     if query.trim().is_empty() { Default::default() } else { [terms(query), rules(query), variants(query)] }
 }
 
+/// The languages that are searched: all whose wording is available.
+fn tongues() -> impl Iterator<Item = &'static Tongue> {
+    TONGUES.iter().filter(|tongue| fluent::is_available(tongue.code))
+}
+
 /// A message in all languages.
 fn translations(id: &str) -> String {
-    TONGUES.iter().map(|tongue| fluent::format(tongue.code, id, &[]).plain(&[]) + "\n").collect()
+    tongues().map(|tongue| fluent::format(tongue.code, id, &[]).plain(&[]) + "\n").collect()
 }
 
 /// Matches as the search for lessons does.
@@ -50,7 +55,7 @@ fn matches(query: &str, text: String) -> bool {
 
 /// The terms whose name matches, the shortest first, and then those whose definition does.
 fn terms(query: &str) -> Vec<Hit> {
-    let languages = TONGUES.each_ref().map(|tongue| all_terms(tongue.catalogue));
+    let languages: Vec<_> = tongues().map(|tongue| all_terms(tongue.catalogue)).collect();
     let ranked = glossary(language()).into_iter().filter_map(|term| {
         let translated = || languages.iter().map(|terms| &terms[term.number]);
         let name = translated().map(|it| it.name).filter(|&name| matches(query, name.into())).map(str::len).min();
@@ -69,8 +74,7 @@ fn rules(query: &str) -> Vec<Hit> {
             let (topic, protocol) = (format!("topic-{topic}"), language().words(family).protocol);
             let topics = translations(&topic);
             for &rule in rules {
-                let switch =
-                    rule.switch.into_iter().flat_map(|name| TONGUES.iter().map(|it| it.catalogue.switch(name)));
+                let switch = rule.switch.into_iter().flat_map(|name| tongues().map(|it| it.catalogue.switch(name)));
                 let switch: String = switch.map(|name| format!("{name}\n")).collect();
                 let text = translations(&message_id(rule));
                 if matches(query, format!("{text}{switch}{topics}{protocol} {} {}", rule.source, rule.id)) {

@@ -1,0 +1,34 @@
+//! Downloads the wording of a language that the page does not embed.
+
+use crate::text::fluent::{FILES, is_available, supply};
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::Response;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The global function, which a worker has too.
+    fn fetch(url: &str) -> Promise;
+}
+
+/// Makes a language available.
+///
+/// # Errors
+/// If one of its files cannot be downloaded.
+pub async fn load_language(code: &str) -> Result<(), JsValue> {
+    if is_available(code) {
+        return Ok(());
+    }
+    let requests: js_sys::Array = FILES.iter().map(|file| fetch(&format!("locales/{code}/{file}"))).collect();
+    let mut files = Vec::new();
+    for response in js_sys::Array::from(&JsFuture::from(Promise::all(&requests)).await?) {
+        let response: Response = response.dyn_into()?;
+        if !response.ok() {
+            return Err(js_sys::Error::new(&format!("{}: HTTP {}", response.url(), response.status())).into());
+        }
+        files.push(JsFuture::from(response.text()?).await?.as_string().unwrap_or_default());
+    }
+    supply(code, files);
+    Ok(())
+}

@@ -174,6 +174,8 @@ export async function go(page, name) {
 export async function setting(page, group, value) {
   await go(page, /^(Settings|设置)$/);
   await button(page.locator(".header").getByRole("group", { name: group }), value).click();
+  // A language is downloaded first.
+  if (group === "Language") await page.locator(".languages [aria-pressed=true]", { hasText: value }).waitFor();
   if (await page.locator(".header .drawer").count() > 0) await page.locator(".header .close").click();
 }
 

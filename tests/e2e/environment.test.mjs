@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { button, go, ready, serve, site, whatIf } from "./browser.mjs";
+import { button, go, ready, serve, setting, site, whatIf } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -103,6 +103,27 @@ test("W10 a deleted offline copy is restored, and another copy on the origin lea
   await page.context().setOffline(true);
   await page.goto(first);
   await ready(page);
+});
+
+test("Chinese is downloaded when it is first selected, and then works offline", async (t) => {
+  const { page } = await visitCopies(t);
+  assert.equal(await page.evaluate(async () => Boolean(await caches.match("lessons/zh.json") ?? await caches.match("locales/zh/page.ftl"))), false);
+  await setting(page, "Language", "中文");
+  await poll(page, async () => Boolean(await caches.match("lessons/zh.json")));
+  await page.context().setOffline(true);
+  await page.goto(new URL("?lesson=two-leaders", page.url()).href);
+  await page.locator(".lesson").getByText("领导者").first().waitFor();
+  await button(page, "设置").waitFor();
+});
+
+test("a language that cannot be downloaded is reported, and can be selected again", async (t) => {
+  const page = await visit(t, "", { before: (it) => it.route("**/locales/zh/page.ftl", (route) => route.abort(), { times: 1 }), real: true });
+  await button(page, "Settings").click();
+  await button(page, "中文").click();
+  await page.getByRole("alert").getByText("The language could not be loaded.").waitFor();
+  assert.equal(await page.locator("html").getAttribute("lang"), "en");
+  await button(page, "中文").click();
+  await button(page, "设置").waitFor();
 });
 
 test("W08 an update reloads only the tab that asks, and is offered to the first tab too", async (t) => {

@@ -30,6 +30,8 @@ async function doTasks(t, options) {
   };
   const setUpEntry = async (name) => { await openMenu(); await press(entry(name)); };
   const play = async () => { if (await button(page, "Play").isVisible()) await press(button(page, "Play")); };
+  /** On a phone, a panel covers the toolbar and the cluster. */
+  const uncover = async () => { if (!await toolbar.isVisible()) await press(button(page.locator(".drawer"), "Close")); };
   const says = (pattern) => until(page, String(pattern), async () => pattern.test(await headline(page)), 120);
   const leaderIds = async () => (await leaders(page)).map((name) => Number(name.match(/\d+/)[0]));
 
@@ -75,6 +77,7 @@ async function doTasks(t, options) {
   task("split vote");
   await setUpEntry("Network and clients");
   await press(button(page, "Align timeouts"));
+  await uncover();
   await play();
   await until(page, "a split vote", async () => (await names(page)).filter((name) => name.includes("candidate")).length === 5);
   assert.match(await page.locator(".narration .headline").textContent(), /^Split vote/);
@@ -86,8 +89,7 @@ async function doTasks(t, options) {
   assert.deepEqual(await names(shared), await names(page));
 
   task("seven nodes");
-  // On a phone, the panel covers the toolbar.
-  if (!await toolbar.isVisible()) await press(button(page, "Share"));
+  await uncover();
   await setUpEntry("New cluster");
   await press(button(page, "7"));
   await press(button(page, "Start"));

@@ -31,8 +31,8 @@ async function visibleArrows(page) {
   assert.ok(lengths.every((length) => length > 12), String(lengths));
   assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".message-label text"] }), []);
   const labels = await page.locator(".message-label").evaluateAll((all) => all.map((it) => [it.dataset.link, ...[...it.querySelectorAll("text")].map((text) => text.textContent)].join(" ")));
-  const counts = labels.map((text) => Number(text.match(/×(\d+)$/)?.[1] ?? 1));
-  assert.equal(counts.reduce((sum, count) => sum + count, 0), lengths.length, String(labels));
+  const senders = await page.locator(".arrows > .ask").evaluateAll((all) => all.map((it) => it.ariaLabel.replace(/ to .*/, "")));
+  assert.equal(labels.length, new Set(senders).size + lengths.length - senders.length, `each broadcast and response has a label: ${labels}`);
   // The label of a broadcast can stand on any of its arrows.
   return labels.map((text) => text.includes("×") ? text.replace(/→\d+/, "") : text).sort();
 }

@@ -123,7 +123,7 @@ fn fit(
     previous: Option<Label>,
     wording: &Wording,
     obstacles: &Obstacles,
-    font_size: f64,
+    font_sizes: [f64; 2],
 ) -> Option<Area> {
     if let Some(label) = previous.filter(|it| wording.texts.contains(&it.title)) {
         let area = Area { rect: label.rect, along: arrow.route.direction(arrow.label_at) };
@@ -133,7 +133,8 @@ fn fit(
     let beside = if arrow.flight.entries.is_empty() { ASIDE } else { ASIDE_CARGO };
     // As a last resort, the shortest text stands on the arrow.
     let on_arrow = wording.texts.last().filter(|_| arrow.flight.entries.is_empty()).map(|text| (text, 0.0));
-    wording.texts.iter().map(|text| (text, beside)).chain(on_arrow).find_map(|(title, aside)| {
+    let attempts = wording.texts.iter().map(|text| (text, beside)).chain(on_arrow);
+    attempts.flat_map(|attempt| font_sizes.map(|size| (attempt, size))).find_map(|((title, aside), font_size)| {
         let width = text_width(title) + if wording.mark.is_empty() { 0.0 } else { MARK_WIDTH };
         let half = (width * font_size / 2.0, 0.62 * font_size);
         let (part, area) = obstacles.find(&arrow.route, half, aside * font_size)?;
@@ -159,7 +160,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor) {
     }
     let mut obstacles = Obstacles::new(arrows, scene, floor);
     let rem = floor.ground().rem;
-    let font_size = (floor.radius * 0.36).clamp(0.75 * rem, 0.9375 * rem);
+    let font_sizes = [(floor.radius * 0.36).clamp(0.75 * rem, 0.9375 * rem), 0.75 * rem];
     let longest = arrows.iter().map(|arrow| arrow.route.length()).fold(0.0, f64::max);
     // In a broadcast, a long arrow has the most room, and the one that arrives last keeps the label longest.
     let order = in_order((0..arrows.len()).collect(), |&index: &usize| {
@@ -174,7 +175,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor) {
             continue;
         }
         let wording = Wording::new(&flight, scene, &labelled);
-        if let Some(area) = fit(&mut arrows[index], previous[index].clone(), &wording, &obstacles, font_size) {
+        if let Some(area) = fit(&mut arrows[index], previous[index].clone(), &wording, &obstacles, font_sizes) {
             obstacles.areas.push(area);
             labelled.push(flight);
         }

@@ -49,7 +49,7 @@ for (const viewport of SCREENS) {
     await page.locator(".rule-list", { hasNotText: "KIP-853" }).waitFor();
 
     await follow(page, "caps leaderCommit", "Rule variants");
-    assert.match(await page.locator(".what-if option:checked").first().textContent(), /caps leaderCommit/);
+    assert.match(await page.locator(".changes [aria-pressed=true]").first().textContent(), /caps leaderCommit/);
     assert.equal(await moment(page), run);
   });
 }
@@ -63,5 +63,5 @@ test("the Chinese page finds Chinese and English words, also during a lesson [qu
   await follow(page, "consistency check", "规则");
   assert.match(await target(page), /\p{Script=Han}/u);
   await follow(page, "日志末尾为", "规则变体");
-  assert.match(await page.locator(".what-if option:checked").first().textContent(), /leaderCommit 的上限/);
+  assert.match(await page.locator(".changes [aria-pressed=true]").first().textContent(), /leaderCommit 的上限/);
 });

@@ -2,10 +2,11 @@
 
 use super::keyboard::Key;
 use crate::app::common::ui::svg::Press;
-use crate::app::navigation::model::Screen;
+use crate::app::navigation::model::{Place, Screen};
 use crate::app::navigation::ui::header::HeaderMsg;
 use crate::app::share::ui::downloads::Format;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::shortcuts::Shortcut;
 use crate::raft::ReplicaSet;
 
 /// A browser event. It changes the model only by becoming a [`PageMsg`].
@@ -40,4 +41,30 @@ pub enum RootMsg {
     FragmentChanged,
     /// Panics, to test the crash screen.
     Panic,
+}
+
+/// Why the screen may have changed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    /// The history entry has already changed.
+    History,
+    /// The user selected a place.
+    Navigation,
+    /// The user closed the screen.
+    Closing,
+    /// The practice page is about to add its own entry.
+    Leaving,
+    Other,
+}
+
+impl RootMsg {
+    pub const fn cause(&self) -> Cause {
+        match self {
+            Self::HistoryMoved | Self::FragmentChanged | Self::Restore(_) => Cause::History,
+            Self::Header(HeaderMsg::Go(Place::Practice)) => Cause::Leaving,
+            Self::Header(HeaderMsg::Go(_)) | Self::Page(PageMsg::Navigate(_)) => Cause::Navigation,
+            Self::ClosePanel | Self::Key(Key::Shortcut(Shortcut::Escape)) => Cause::Closing,
+            _ => Cause::Other,
+        }
+    }
 }

@@ -6,7 +6,6 @@ mod model;
 pub mod regions;
 pub mod screens;
 
-use super::keyboard::Key;
 use super::listeners::{ask_before_leaving, listen};
 use super::panel::PanelContext;
 use super::sidebar::{has_drawer, sidebar};
@@ -29,7 +28,7 @@ use crate::app::lessons::ui::list::{self, All, Lessons};
 use crate::app::narration::ui::notice::notice;
 use crate::app::narration::view::summary::Narration;
 use crate::app::navigation::model::{Place, Screen};
-use crate::app::navigation::ui::header::{HeaderMsg, Popup};
+use crate::app::navigation::ui::header::Popup;
 use crate::app::playback::model::player::{Pace, TimeMsg};
 use crate::app::playback::model::speed::word_count;
 use crate::app::protocol_view::model::panels::Contents;
@@ -39,7 +38,6 @@ use crate::app::settings;
 use crate::app::settings::model::Choices;
 use crate::app::share::ui::downloads::take;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::shortcuts::Shortcut;
 use crate::app::shell::model::view_state::Panel;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::view::Reigns;
@@ -55,7 +53,6 @@ use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::document;
 use model::Model;
-use screens::Cause;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -243,13 +240,7 @@ impl Component for Root {
             return self.next_frame(ctx, now_ms);
         }
         let (panel, panel_id, departure) = (self.page.look.panel, self.page.look.panel_id(), self.departure());
-        let cause = match &msg {
-            RootMsg::HistoryMoved | RootMsg::FragmentChanged | RootMsg::Restore(_) => Cause::History,
-            RootMsg::Header(HeaderMsg::Go(Place::Practice)) => Cause::Leaving,
-            RootMsg::Header(HeaderMsg::Go(_)) | RootMsg::Page(PageMsg::Navigate(_)) => Cause::Navigation,
-            RootMsg::ClosePanel | RootMsg::Key(Key::Shortcut(Shortcut::Escape)) => Cause::Closing,
-            _ => Cause::Other,
-        };
+        let cause = msg.cause();
         let view = (self.page.view_parameters(), self.page.protocol.selected(), self.step_parameter());
         let is_new_step =
             matches!(msg, RootMsg::Page(PageMsg::Author(crate::app::walkthrough::model::editor::AuthorMsg::Add)));

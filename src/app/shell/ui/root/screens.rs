@@ -12,24 +12,10 @@ use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::settings::ui::set_language;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::view_state::{LookMsg, Panel};
-use crate::app::shell::ui::message::RootMsg;
+use crate::app::shell::ui::message::{Cause, RootMsg};
 use crate::app::{Draws, what_if};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// Why the screen may have changed.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Cause {
-    /// The history entry has already changed.
-    History,
-    /// The user selected a place.
-    Navigation,
-    /// The user closed the screen.
-    Closing,
-    /// The practice page is about to add its own entry.
-    Leaving,
-    Other,
-}
 
 /// What the page showed before a message.
 pub(super) struct Departure {

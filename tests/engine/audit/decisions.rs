@@ -115,7 +115,12 @@ impl Claim<'_> {
     }
 
     fn had_voted(&self, voted: u8, part: usize) -> bool {
-        self.is().voted == Some(id(voted)) && self.in_term(part) && self.was().epoch == self.is().epoch
+        let has_just_voted = self.trace.iter().any(|event| {
+            matches!(event.what, What::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate))
+        });
+        self.is().voted == Some(id(voted))
+            && self.in_term(part)
+            && (self.was().epoch == self.is().epoch || has_just_voted)
     }
 
     /// Whether the node has this many votes, or has left the election in the same event.
@@ -502,7 +507,9 @@ fn has_several_inputs(trace: &[TraceEvent]) -> bool {
     // The poll before a message can also find the election timer expired.
     let timeouts =
         count(|what| matches!(what, What::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. }))));
-    requests + timers.max(timeouts) > 1
+    // A single poll can handle both a timer and a message.
+    let deliveries = count(|what| matches!(what, What::Delivered { .. }));
+    requests.max(deliveries) + timers.max(timeouts) > 1
 }
 
 pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {

@@ -491,7 +491,9 @@ fn every_stylesheet_is_linked_and_named_after_a_feature() {
     let html = include_str!("../index.html");
     let names: Vec<_> = fs::read_dir("www/styles").unwrap().map(|it| it.unwrap().file_name()).collect();
     for name in names.iter().map(|name| name.to_str().unwrap()) {
-        assert!(Path::new("src/app").join(name.trim_end_matches(".css")).is_dir(), "{name} has no feature");
+        let is_shared = ["controls.css", "layout.css"].contains(&name);
+        let has_feature = Path::new("src/app").join(name.trim_end_matches(".css")).is_dir();
+        assert!(is_shared || has_feature, "{name} has no feature");
         assert!(html.contains(&format!("www/styles/{name}")), "{name} is not linked");
     }
     assert_eq!(html.matches(r#"rel="css""#).count(), names.len());

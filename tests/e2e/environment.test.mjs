@@ -157,7 +157,7 @@ test("F07 every screen offers an update, and the offer outlasts notices and a re
   await button(page, "Reload").waitFor({ state: "detached" });
   await practice.reload();
   await button(practice, "Reload").waitFor();
-  await practice.locator('button[lang="zh"]').click();
+  await setting(practice, "Language", "中文");
   await button(practice, "暂不更新").waitFor();
 
   await page.goto(`${home}?lang=en&lesson=added-later`);

@@ -86,10 +86,10 @@ async function doTasks(t, options) {
   await press(button(page, "Share"));
   await press(button(page, "Copy link"));
   const shared = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), { reducedMotion: "reduce" });
+  await uncover();
   assert.deepEqual(await names(shared), await names(page));
 
   task("seven nodes");
-  await uncover();
   await setUpEntry("New cluster");
   await press(button(page, "7"));
   await press(button(page, "Start"));

@@ -5,7 +5,6 @@ use crate::app::branches::model::comparison::Beside;
 use crate::app::branches::model::message::FuturesMsg;
 use crate::app::common::model::environment::Outside;
 use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::shell::model::view_state::Panel;
 
 impl Page {
     pub(crate) fn update_branches(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {
@@ -43,8 +42,8 @@ impl Page {
             }
             FuturesMsg::Compare(which) => {
                 self.beside = which.and_then(|which| Beside::new(session, which));
-                // Only the list of branches stays open, because more can be compared there.
-                if self.look.panel != Panel::Futures && self.beside.is_some() {
+                // An open panel would cover the second run.
+                if self.beside.is_some() {
                     self.look.close();
                 }
             }

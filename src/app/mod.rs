@@ -52,7 +52,7 @@ use crate::app::find_violation::model::search::Hunting;
 use crate::app::import_logs::model::state::Traced;
 use crate::app::lessons::model::progress::Bookmark;
 use crate::app::lessons::model::state::School;
-use crate::app::navigation::model::Navigation;
+use crate::app::navigation::model::state::Navigation;
 use crate::app::new_cluster::model::NewCluster;
 use crate::app::playback::model::player::Time;
 use crate::app::protocol_view::model::options::ProtocolView;

@@ -10,7 +10,7 @@ use crate::app::common::ui::controls::search_field;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::{language, tongue};
 use crate::app::lessons::model::search::find;
-use crate::app::navigation::model::NavigationMsg;
+use crate::app::navigation::model::state::NavigationMsg;
 use crate::app::practice::ui::cards;
 use crate::app::saved_runs::model::store::SavedRun;
 use crate::app::saved_runs::ui::list::saved_runs;

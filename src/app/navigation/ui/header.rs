@@ -3,7 +3,7 @@
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::close_button;
 use crate::app::common::view::wording::PRODUCT;
-use crate::app::navigation::model::Place;
+use crate::app::navigation::model::state::Place;
 use crate::app::settings::model::{Choices, Preference};
 use crate::app::settings::ui::settings;
 use crate::app::share::ui::link::PageLink;

@@ -2,7 +2,7 @@
 //! covers the run.
 
 use crate::app::common::ui::{address, browser};
-use crate::app::navigation::model::Screen;
+use crate::app::navigation::model::state::Screen;
 use gloo_utils::window;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MouseEvent, Url};

@@ -10,7 +10,7 @@ use crate::app::common::model::environment::Outside;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::view::wording::PRODUCT;
-use crate::app::navigation::model::Place;
+use crate::app::navigation::model::state::Place;
 use crate::app::navigation::ui::header::{Header, HeaderMsg, Popup, Shared, focus_target};
 use crate::app::practice::model::{Attempt, Progress, Request, name};
 use crate::app::settings;

@@ -9,7 +9,7 @@ use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::import_logs::model::state::TraceMsg;
 use crate::app::lessons::model::search::Target;
 use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::navigation::model::NavigationMsg;
+use crate::app::navigation::model::state::NavigationMsg;
 use crate::app::next_events::model::Bulk;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::frames::FrameMsg;

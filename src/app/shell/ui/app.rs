@@ -5,7 +5,7 @@ use super::root::{Arrival, Root};
 use crate::app::common::model::environment::Outside;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
-use crate::app::navigation::model::Place;
+use crate::app::navigation::model::state::Place;
 use crate::app::navigation::ui::history;
 use crate::app::practice::model::Request;
 use crate::app::practice::ui::app::{Practice, TAB_QUERY, is_requested};

@@ -2,7 +2,7 @@
 
 use super::keyboard::Key;
 use crate::app::common::ui::svg::Press;
-use crate::app::navigation::model::{Place, Screen};
+use crate::app::navigation::model::state::{Place, Screen};
 use crate::app::navigation::ui::header::HeaderMsg;
 use crate::app::share::ui::downloads::Format;
 use crate::app::shell::model::message::PageMsg;

@@ -8,7 +8,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::svg::Press;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::list;
-use crate::app::navigation::model::{NavigationMsg, Screen};
+use crate::app::navigation::model::state::{NavigationMsg, Screen};
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::share::ui::downloads;

@@ -27,7 +27,7 @@ use crate::app::lessons::model::state::{SchoolMsg, finished};
 use crate::app::lessons::ui::list::{self, All, Lessons};
 use crate::app::narration::ui::notice::notice;
 use crate::app::narration::view::summary::Narration;
-use crate::app::navigation::model::{Place, Screen};
+use crate::app::navigation::model::state::{Place, Screen};
 use crate::app::navigation::ui::header::Popup;
 use crate::app::playback::model::player::{Pace, TimeMsg};
 use crate::app::playback::model::speed::word_count;

@@ -4,7 +4,7 @@ use super::{Arrival, Root};
 use crate::app::common::ui::{address, browser};
 use crate::app::documents::model::state::Kind;
 use crate::app::embed::ui::OpenInFull;
-use crate::app::navigation::model::{NavigationMsg, Place, Screen};
+use crate::app::navigation::model::state::{NavigationMsg, Place, Screen};
 use crate::app::navigation::ui::header::{Header, HeaderMsg, Shared, focus_target};
 use crate::app::navigation::ui::history;
 use crate::app::practice::ui::app::is_requested;

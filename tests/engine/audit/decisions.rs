@@ -187,6 +187,9 @@ type Check = fn(&Claim<'_>) -> bool;
 
 /// The first part of most templates is the node itself.
 const ELECTIONS: &[(&str, Check)] = &[
+    ("{nodes} rejects a request from {nodes}. Both nodes are leaders of term {n}, {*}", |it| {
+        it.becomes(RoleKind::Leader, 2) && !it.after.violations().is_empty()
+    }),
     ("{nodes} starts as the leader in term {n}.", |it| it.becomes(RoleKind::Leader, 1)),
     ("{nodes} starts as a candidate in term {n} and requests votes.", |it| it.becomes(RoleKind::Candidate, 1)),
     ("{nodes} starts as a follower in term {n} and waits to hear from a leader.", |it| it.in_term(1)),

@@ -206,7 +206,8 @@ pub mod view {
     }
 
     pub mod narration {
-        pub use crate::app::narration::view::summary::{Narration, change_at, last_moment, narration};
+        pub use crate::app::narration::view::changes::{change_at, last_moment};
+        pub use crate::app::narration::view::summary::{Narration, narration};
     }
 
     pub mod place {

@@ -6,17 +6,17 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::settings::{Extensions, SimSettings};
 use std::sync::Arc;
 
-/// Excludes the reserve from the initial voters, and returns the number of nodes including it.
-pub(super) fn make_room(settings: &mut SimSettings, extensions: &Extensions) -> u8 {
-    let capacity = extensions.capacity(settings.replicas);
-    if capacity > settings.replicas {
-        let voters = settings.protocol.voters(settings.replicas).all();
-        settings.protocol.set_non_voters(ReplicaSet::first(capacity).without(voters));
-    }
-    capacity
-}
-
 impl Sim {
+    /// Excludes the reserve from the initial voters, and returns the number of nodes including it.
+    pub(super) fn set_aside_reserve(settings: &mut SimSettings, extensions: &Extensions) -> u8 {
+        let capacity = extensions.capacity(settings.replicas);
+        if capacity > settings.replicas {
+            let voters = settings.protocol.voters(settings.replicas).all();
+            settings.protocol.set_non_voters(ReplicaSet::first(capacity).without(voters));
+        }
+        capacity
+    }
+
     /// The number of nodes, including the reserve.
     #[must_use]
     pub fn capacity(&self) -> u8 {

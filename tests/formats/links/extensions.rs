@@ -1,11 +1,11 @@
 //! Links and files of runs that use extensions. `tests/golden/extensions.txt` has the format of `links.txt`.
 
 use crate::unsynced::{elected, lost_write, set_interval};
-use raftwerk::raft::Family;
+use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::link::{self, LinkError};
 use raftwerk::scenario::{Code, Run, command_from_json, from_json, v1};
 use raftwerk::session::Session;
-use raftwerk::sim::Plan;
+use raftwerk::sim::{Command, Plan};
 use serde_json::json;
 
 const LIST: &str = "tests/golden/extensions.txt";
@@ -13,6 +13,18 @@ const LIST: &str = "tests/golden/extensions.txt";
 fn line(name: &str, session: &Session) -> String {
     let digests = session.digests();
     format!("{name} {} {:016x} {:016x} {:016x}", session.run().to_link(), digests.state, digests.protocol, digests.run)
+}
+
+/// A cluster of three that has started the first of two reserve nodes.
+fn with_started_reserve() -> Session {
+    let scenario = json!({ "format": 1, "protocol": { "classic": {} }, "replicas": 3, "reserve_nodes": 2 });
+    let mut session = Session::from_run(Run::from_json(&scenario.to_string()).unwrap()).unwrap();
+    session.act(Command::Restart { replica: ReplicaId(3), is_wiped: false }).unwrap();
+    for _ in 0..50 {
+        session.step();
+    }
+    assert_eq!(session.sim().replicas(), 4);
+    session
 }
 
 /// The golden runs, each with its line.
@@ -24,10 +36,15 @@ pub fn golden() -> Vec<(String, Run)> {
 #[test]
 fn golden_links_give_the_same_runs_and_the_same_links() {
     let mut text = std::fs::read_to_string(LIST).unwrap();
-    for (name, family) in [("lost-write-classic", Family::Classic), ("lost-write-kraft", Family::KRaft)] {
+    let runs = [
+        ("lost-write-classic", lost_write(Family::Classic)),
+        ("lost-write-kraft", lost_write(Family::KRaft)),
+        ("reserve-node-classic", with_started_reserve()),
+    ];
+    for (name, session) in runs {
         if !text.contains(name) {
             assert!(raftwerk_course::files::is_updating(), "`cargo xtask fix` adds {name}");
-            text += &(line(name, &lost_write(family)) + "\n");
+            text += &(line(name, &session) + "\n");
             std::fs::write(LIST, &text).unwrap();
         }
     }

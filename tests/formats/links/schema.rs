@@ -210,6 +210,7 @@ impl Anything {
             "by" => 256,
             "attempts" => 100,
             "tasks" => 50,
+            "reserve_nodes" => 25,
             "key" => 65_536,
             "rate_ppm" => return u64::from(100_000 + self.draw(9_900_000)),
             "every_us" => return u64::from(1_000 + self.draw(1_000_000)),

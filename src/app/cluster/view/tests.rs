@@ -16,7 +16,7 @@ const AREAS: [Point; 8] = [
     (1016.0, 488.0),
     (415.0, 488.0),
     (740.0, 880.0),
-    (390.0, 300.0),
+    (390.0, 235.0),
     (390.0, 190.0),
     (340.0, 290.0),
     (320.0, 170.0),
@@ -53,7 +53,9 @@ fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
 
 #[test]
 fn no_arrow_passes_through_a_third_node() {
-    for (replicas, area) in (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area))) {
+    // The lowest areas are those of lessons on a phone, which have at most seven nodes.
+    let cases = (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area)));
+    for (replicas, area) in cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0) {
         let mut scene = scene(&elected(Family::PAPER, replicas));
         let (floor, template) = (Floor::new(&scene, &ground(area)), (*scene.flights[0]).clone());
         let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);
@@ -92,7 +94,7 @@ fn every_partition_leaves_the_nodes_in_place_and_cuts_exactly_its_links() {
             assert_eq!(places(&scene, &floor), before, "{context}");
             for (one, spot) in floor.spots.iter().enumerate() {
                 let crossings = |to: Point| floor.cuts.crossings(spot.at, to).count();
-                assert_eq!(crossings(floor.client.unwrap()) % 2 == 0, side(one) == 0, "{context}: client and {one}");
+                assert_eq!(crossings(floor.client.unwrap()) == 0, side(one) == 0, "{context}: client and {one}");
                 for other in 0..one {
                     let is_together = side(one) == side(other);
                     assert!(is_together || crossings(floor.spots[other].at) > 0, "{context}: {one} and {other}");

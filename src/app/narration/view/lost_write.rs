@@ -1,6 +1,6 @@
 //! A write that can never commit, because the cluster has committed conflicting entries.
 
-use super::summary::{STEPS_BACK, change_at};
+use super::changes::{STEPS_BACK, change_at};
 use crate::app::common::view::wording::language;
 use crate::explain::durability::has_guarantees;
 use crate::explain::{Change, committed_entry, is_superseded, stored_log};

@@ -1,6 +1,7 @@
 //! Projections of the run.
 
 pub(crate) mod brief;
+pub mod changes;
 mod headline;
 pub mod last_event;
 mod lost_write;

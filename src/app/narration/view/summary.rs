@@ -1,16 +1,12 @@
 //! The headline, and a sentence about the last change. Both depend only on the run and the position.
 
 use super::brief::{around, brief};
+use super::changes::last_moment;
 use super::headline::{Summary, summary};
 use crate::app::common::view::wording;
-use crate::explain::{Change, change};
+use crate::explain::Change;
 use crate::session::Session;
-use crate::sim::{Marked, TraceEvent};
 use crate::text::Sentence;
-
-/// How many steps before the present are searched for the last change. The number is fixed, so that the words do not
-/// depend on how many traces are kept.
-pub(super) const STEPS_BACK: u64 = 600;
 
 /// What is said of a moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,24 +24,6 @@ pub struct Narration {
     pub full: Sentence,
     /// The rule that the nodes followed, if there was one.
     pub rule: Option<&'static str>,
-}
-
-/// The change that a step made; `None` if the step was routine.
-#[must_use]
-pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<Change> {
-    let marks = session.marks();
-    let at = marks.partition_point(|mark| mark.step < step);
-    let mut here = marks[at..].iter().take_while(|mark| mark.step == step);
-    change(trace, here.any(|mark| matches!(mark.what, Marked::Committed { .. })))
-}
-
-/// The last change up to now: the position after its step, the change, and the trace of the step.
-#[must_use]
-pub fn last_moment(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
-    let here = session.begun();
-    let past = session.recent().rev().skip_while(|&(step, _)| step > here);
-    let mut near = past.take_while(|&(step, _)| step + STEPS_BACK > here);
-    near.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
 }
 
 /// The words for the present moment. `is_single` says that the visitor has just gone on by a single event. The words

@@ -5,7 +5,7 @@
 
 use super::speed::{float, speed, stands_ms};
 use crate::app::cluster::view::scene::Scene;
-use crate::app::narration::view::summary::{change_at, last_moment};
+use crate::app::narration::view::changes::{change_at, last_moment};
 use crate::executor::NEVER;
 use crate::explain::Change;
 use crate::raft::checks::{ProtocolRule, record};

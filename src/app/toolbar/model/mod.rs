@@ -1,5 +1,6 @@
 //! State and update logic.
 
+mod offers;
 pub mod state;
 #[cfg(test)]
 mod tests;

@@ -345,6 +345,9 @@ impl Anything {
             }
             if classic["reads"] == "lease" {
                 classic["rules"]["check_quorum"] = true.into();
+                let lets_follower_time_out =
+                    |it: &Value| it == "no_reset_on_append" || it == "no_reset_on_rejected_append";
+                classic["variants"].as_array_mut().expect("a list").retain(|it| !lets_follower_time_out(it));
             }
         }
     }

@@ -58,7 +58,7 @@ test("a setting is changed without retyping the state", async (t) => {
   assert.equal(await repair(), 3);
   await click(page, "Edit state");
   await click(page, "Load initial state");
-  await page.getByText("Settings", { exact: true }).click();
+  await page.locator(".state-editor").getByText("Settings", { exact: true }).click();
   await page.getByLabel("Backtracking").selectOption({ index: 1 });
   assert.equal(await repair(), 2);
 });
@@ -88,7 +88,7 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   for (const box of await page.locator(".membership input").all()) await box.click();
   await click(page, "Start joint change");
   await button(page, "Play").click();
-  await shows(page, /^old voters/);
+  await shows(page, /of 3 old voters/);
   await until(page, "a new leader", async () => /^Node [456] is the leader/.test(await headline(page)), 120);
   await menu(page, "Membership");
   await click(page, "Commit an entry");

@@ -32,7 +32,7 @@ test("W05 W17 W18 images from a phone are complete, named and independent of inj
   const lines = viewer.locator("svg > text");
   assert.equal((await lines.allTextContents()).join(" "), caption);
   assert.ok(await lines.evaluateAll((all) => all.every((line) => line.getBBox().x > 0 && getComputedStyle(line).direction === "ltr")));
-  for (const name of names) assert.equal(await viewer.locator("g text", { hasText: name }).count(), 1, name);
+  for (const name of names) assert.equal(await viewer.locator("g g text", { hasText: name }).count(), 1, name);
 });
 
 test("an image contains the node table, in the page's font [quick]", async (t) => {
@@ -43,8 +43,9 @@ test("an image contains the node table, in the page's font [quick]", async (t) =
   await openShare(page);
   const viewer = await page.context().newPage();
   await viewer.setContent(`${(await download(page, "Image (SVG)")).bytes}`);
-  const texts = viewer.locator("text").filter({ hasText: /^(y=20|conflicts with leader)$/ });
-  assert.deepEqual(await texts.evaluateAll((all) => all.map((text) => getComputedStyle(text).fontFamily)), [font, font]);
+  for (const hasText of [/^(t|term )2\b/, /^conflicts with leader$/]) {
+    assert.equal(await viewer.locator("text[dominant-baseline=central]").filter({ hasText }).last().evaluate((text) => getComputedStyle(text).fontFamily), font);
+  }
 });
 
 test("W05 a video from a phone has content", async (t) => {

@@ -88,13 +88,11 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(peer)]);
     visit.until(Condition::Leaders(2));
     visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
-    let mut briefs = std::collections::BTreeSet::new();
-    for _ in 0..60 {
-        visit.steps(1);
-        briefs.insert(visit.page.narration().unwrap().brief.plain(&[]));
-    }
-    assert_eq!(visit.headline(), "x = 2 will be lost when the partition heals.");
-    assert!(briefs.iter().any(|brief| brief.ends_with("committed x = 3 at the same index.")), "{briefs:#?}");
+    visit.steps(60);
+    // After a single step the page describes that event instead.
+    let narration = crate::app::narration::view::summary::narration(visit.run(), false);
+    assert_eq!(narration.headline.plain(&[]), "x = 2 will be lost when the partition heals.");
+    assert!(narration.brief.plain(&[]).ends_with("committed x = 3 at the same index."), "{narration:?}");
     visit.press(&[ToolbarMsg::Heal]);
     visit.steps(100);
     assert_eq!(visit.headline(), "x = 2 was lost.");

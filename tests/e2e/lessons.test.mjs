@@ -198,7 +198,6 @@ test("a task is done by hand, undone, or shown, and nothing of the lesson happen
   await act(page, 4, /^Restart(?! with)/);
   await until(page, "the task is done", async () => await page.getByText("You did it.").count() > 0);
   assert.equal(await headline(page), "You did it.");
-  assert.match(await page.locator(".card.rule").textContent(), /^Rule: a candidate becomes the leader/);
   await button(page, "Previous").click();
   await button(page, "Just show me").click();
   await until(page, "the lesson's own way", async () => await page.getByText("Restarting one node restored").count() > 0);

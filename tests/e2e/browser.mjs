@@ -181,6 +181,8 @@ export async function setting(page, group, value) {
 
 /** Selects an entry of the toolbar's *Set up* list. */
 async function setUp(page, name) {
+  // Some panels take the place of the toolbar.
+  if (!await page.locator(".set-up > button").isVisible() && await page.locator(".drawer .close").isVisible()) await page.locator(".drawer .close").click();
   await page.locator(".set-up > button").click();
   await page.getByRole("menuitem", { name }).click();
 }

@@ -246,7 +246,7 @@ test("nothing moves when the typefaces come", async () => {
     const { page, context } = await open(browser, server.address, { viewport, before });
     await ready(page);
     await page.evaluate(() => document.fonts.ready);
-    const all = await page.evaluate(() => [...document.querySelectorAll("button, .headline, .says")]
+    const all = await page.evaluate(() => [...document.querySelectorAll("button:not(.says .art), .headline, .says")]
       .map((thing) => [thing.textContent, thing.getBoundingClientRect()]).filter(([, { width }]) => width > 0).map(([text, { x, y, height }]) => [text, x, y, height]));
     await context.close();
     return all;

@@ -2,7 +2,7 @@
 
 import { mkdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { ask, button, elect, launch, open, pass, serve } from "./browser.mjs";
+import { ask, button, chooseChange, elect, go, launch, open, pass, serve } from "./browser.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
 
@@ -14,7 +14,7 @@ async function splitBrain(page) {
   await write(leader, "1");
   await stepUntil(".slot > .committed", 5);
   const minority = [leader, leader % 5 + 1];
-  await ask(page, { apply: { partition: { groups: [[1, 2, 3, 4, 5].filter((id) => !minority.includes(id)), minority] } } });
+  await ask(page, { apply: { partition: { groups: [minority] } } });
   await write(leader, "2");
   await stepUntil(".node.leader", 2);
   await write(Number(await page.locator(`.node.leader:not([data-node="${leader}"])`).getAttribute("data-node")), "3");
@@ -24,7 +24,12 @@ async function splitBrain(page) {
 const PICTURES = {
   "sandbox": ["", splitBrain],
   "repair": ["?lesson=log-repair&chapter=2", (page) => page.locator(".legend .statement").waitFor()],
-  "what-if": ["", async (page) => { await page.getByRole("link", { name: "What if?" }).or(button(page, "What if?")).click(); }],
+  "what-if": ["", async (page) => {
+    await go(page, "What if?");
+    await chooseChange(page, "Voters compare logs only by length");
+    await button(page, "Find out").click();
+    await page.locator(".node-table").waitFor({ timeout: 120_000 });
+  }],
 };
 
 await mkdir(folder, { recursive: true });

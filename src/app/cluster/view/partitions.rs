@@ -74,10 +74,12 @@ fn around(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
 }
 
 impl Cuts {
-    /// `sides` has the side of each position of the ring. Every stretch is cut off, except those on the side `open`,
-    /// which includes the inside of the ring.
+    /// `sides` has the side of each position of the ring. Every stretch is cut off, except those on the side of
+    /// the ring's inside, which is `open` unless the client is alone.
     pub fn new(sides: &[usize], open: usize, ring: Option<&Ring>, places: &Places, ground: &Ground) -> Self {
-        let count = sides.len();
+        let (count, is_client_alone) = (sides.len(), !sides.contains(&open));
+        let size = |side: &usize| sides.iter().filter(|&it| it == side).count();
+        let open = sides.iter().copied().max_by_key(size).filter(|_| is_client_alone).unwrap_or(open);
         let starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
         let mut seen = Vec::new();
         let mut letter = |&side: &usize| {
@@ -94,8 +96,7 @@ impl Cuts {
         };
         let stretches = starts.iter().zip(starts.iter().cycle().skip(1)).filter(|&(&start, _)| sides[start] != open);
         let mut lines: Vec<_> = stretches.map(|(&start, &next)| around(ring, edge(start), edge(next))).collect();
-        if !sides.contains(&open) {
-            // The client is alone on its side.
+        if is_client_alone {
             let (hub, size) = (ring.hub(), 0.75 * places.radius);
             let circle = (0..=SEGMENTS).map(|step| on(size, float(step) / float(SEGMENTS)));
             lines.push(circle.map(|(x, y)| (hub.0 + x, hub.1 + y)).collect());

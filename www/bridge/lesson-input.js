@@ -13,8 +13,8 @@ const SAME_SPOT_PX = 24;
 function describeControls(root) {
   const lesson = root.querySelector(".lesson");
   if (!lesson) return "";
-  const filled = lesson.querySelectorAll(".chapters .been").length;
-  return [filled, ...[...lesson.querySelectorAll(".do > *")].map(({ className }) => className)].join();
+  const chapter = lesson.querySelector("progress")?.value;
+  return [chapter, ...[...lesson.querySelectorAll(".do > *")].map(({ className }) => className)].join();
 }
 
 /** @param {Event} event */
@@ -48,7 +48,7 @@ export function guardLessonInput(root) {
     if (previous === controls || !previous) return;
     changedAt = performance.now();
     if (lastKeyTarget && document.hasFocus()) recoverFocus(root);
-  }).observe(root, { subtree: true, childList: true, attributeFilter: ["class"] });
+  }).observe(root, { subtree: true, childList: true, attributeFilter: ["class", "value"] });
 
   addEventListener("click", (event) => {
     // Keyboards and assistive technology click with a count of 0.

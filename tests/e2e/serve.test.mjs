@@ -11,7 +11,7 @@ import { createInterface } from "node:readline";
 import { buffer } from "node:stream/consumers";
 import { after, before, test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { go, launch, open, site } from "./browser.mjs";
+import { launch, open, site } from "./browser.mjs";
 
 const DESCRIPTORS = 1_024;
 const wasm = readdirSync(site).find((name) => /^raftwerk-page-.*\.wasm$/.test(name)) ?? "";
@@ -103,8 +103,8 @@ test("F06 without a service worker, a second lesson transfers under 100 kB", asy
   const { page, done } = await open(browser, `http://127.0.0.1:${relay.address().port}/?lesson=who-leads`, { real: true });
   await page.locator(".lesson").waitFor();
   const first = bytes;
-  await go(page, "Lessons");
-  await Promise.all([page.waitForEvent("load"), page.locator('a[href*="lesson=two-leaders"]').click()]);
+  // A link within the page would not load it again, so the second lesson is opened by its address.
+  await page.goto(new URL("?lesson=two-leaders", page.url()).href);
   await page.locator(".lesson").waitFor();
   await done();
   t.diagnostic(`the first lesson transferred ${first} bytes, and the second ${bytes - first}`);

@@ -294,7 +294,14 @@ fn headlines_and_conditions_agree_with_elections() {
             assert!(!sim.ids().any(|id| wins_later(sim, id)), "seed {seed}");
         }
         for node in say::who_can_win(&session) {
-            assert_eq!(session.holds(Condition::CanWin { node: node.id.0 + 1 }, 0), node.can_win, "seed {seed}");
+            // The condition holds for every leader, whereas the forecast excludes one that will be deposed.
+            let leads =
+                ask(sim, session.playhead_us(), [], Question::WhyNotElected { replica: node.id }) == Because::Leads;
+            assert_eq!(
+                session.holds(Condition::CanWin { node: node.id.0 + 1 }, 0),
+                node.can_win || leads,
+                "seed {seed}"
+            );
         }
     }
     coverage.require("split too_few no_majority");

@@ -2,7 +2,7 @@
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{is_quick, seeds};
-use raftwerk::explain::{Because, Headline, commit_status, headline, holders, prospect, reach, reason};
+use raftwerk::explain::{Because, Headline, Question, ask, commit_status, headline, holders, prospect, reach, reason};
 use raftwerk::hunt::Run;
 use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
 use raftwerk::session::{Condition, Session};

@@ -8,7 +8,7 @@ import { LINKS, setUp } from "./visitor.mjs";
 const visit = setUp();
 
 /** Each entry of the header, with an element that only its screen has. */
-const PLACES = { "Lessons": ".lessons", "Practice": ".exercise", "What if?": ".changes", "Check logs": ".log-start", "Help": ".glossary", "Sandbox": ".page .toolbar" };
+const PLACES = { "Lessons": ".lessons", "Practice": ".exercise", "What if?": ".changes", "Check logs": ".log-start", "Help": ".glossary", "Sandbox": ".page .toolbar.with-tools" };
 const current = (page) => page.locator(".places [aria-current]").textContent();
 
 async function expectPlace(page, name) {

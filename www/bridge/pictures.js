@@ -90,8 +90,11 @@ async function saveVideo({ name, title }, isPlaying) {
     let end = Infinity;
     while (performance.now() < end) {
       await new Promise(requestAnimationFrame);
+      const start = performance.now();
       frame = drawFrame() ?? frame;
       await paint(canvas, frame);
+      // Playback slows down when its frames are late, so it gets at least as much time as the recording.
+      await new Promise((resolve) => { setTimeout(resolve, performance.now() - start); });
       if (!isPlaying() && end === Infinity) end = performance.now() + LAST_FRAME_MS;
     }
   } finally {

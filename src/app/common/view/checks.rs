@@ -64,12 +64,13 @@ fn answered(mail: &Mail, from: ReplicaId) -> Option<(u64, bool)> {
     found.and_then(|(index, passed)| Some((index.checked_sub(1)?, passed)))
 }
 
-/// The check to point out: that of the selected message, or else the next one of a repair, failures first.
-pub fn current_check(sim: &Sim, selected: Option<FlightName>) -> Option<Check> {
+/// The check to point out: that of the selected message, or else the next one of a repair. The checks of
+/// `subject`, the node that the narration is about, come first, and then failures.
+pub fn current_check(sim: &Sim, selected: Option<FlightName>, subject: Option<ReplicaId>) -> Option<Check> {
     let checks = sim.flights().filter_map(|(key, flight)| {
         let is_selected = selected == Some((key.from, key.to, key.number, key.is_copy));
         let check = Check::of(sim, key.from, key.to, &flight.message).filter(|_| is_selected || selected.is_none())?;
         (is_selected || check.is_probe(sim)).then_some(check)
     });
-    checks.min_by_key(|check| (check.passes(), !check.is_answered))
+    checks.min_by_key(|check| (subject.is_some_and(|it| it != check.checker), check.passes(), !check.is_answered))
 }

@@ -7,7 +7,8 @@ use crate::app::cluster::view::arrows::CROWDED;
 use crate::app::common::view::checks::{Check, current_check};
 use crate::app::common::view::rpc::carried;
 use crate::app::common::view::wording::{self, language};
-use crate::explain::{entry_on, is_same, stored_log};
+use crate::app::narration::view::changes::last_moment;
+use crate::explain::{Change, entry_on, is_same, stored_log};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
@@ -51,6 +52,14 @@ pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)>
         offsets.filter(|&offset| old.get(offset) != new.get(offset)).map(move |offset| (id, offset))
     })
     .collect()
+}
+
+/// The node whose log the narration describes.
+fn last_log_change(session: &Session) -> Option<ReplicaId> {
+    match last_moment(session)? {
+        (_, Change::Log(node) | Change::Cut(node), _) => Some(node),
+        _ => None,
+    }
 }
 
 /// The entries that a message carries from the sender's log.
@@ -141,7 +150,7 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
 
     // In a large cluster some repair is nearly always under way, so only the selected message counts.
     let is_pointed_out = request.message.is_some() || usize::from(sim.replicas()) <= CROWDED;
-    let check = is_pointed_out.then(|| current_check(sim, request.message)).flatten();
+    let check = is_pointed_out.then(|| current_check(sim, request.message, last_log_change(session))).flatten();
     let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, Mark::Checked)));
     let message: Vec<_> =
         checked.chain(request.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();

@@ -149,7 +149,8 @@ impl NodeTable {
                 let marks = outline.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
                 if column.is_fold {
                     let state = if slot.state == last.state { slot.state } else { State::Mixed };
-                    return Cell { column, slot: Slot { state, term: None }, command: String::new(), marks };
+                    let term = slot.term.filter(|_| column.first == column.last);
+                    return Cell { column, slot: Slot { state, term }, command: String::new(), marks };
                 }
                 Cell { column, slot, command: logs.command(row, column.first, has_commands), marks }
             };

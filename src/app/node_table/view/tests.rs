@@ -108,7 +108,8 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
                 for cell in &row.cells {
                     let is_right = |offset| is_true(cell.slot.state, sim, committed, row.id, offset);
                     assert!((cell.column.first..=cell.column.last).all(is_right), "{context}: {:?} {cell:?}", row.id);
-                    let entry = log(sim, row.id).get(cell.column.first).filter(|_| !cell.column.is_fold);
+                    let entry =
+                        log(sim, row.id).get(cell.column.first).filter(|_| cell.column.first == cell.column.last);
                     assert_eq!(cell.slot.term, entry.map(|entry| entry.epoch), "{context}");
                     seen.insert(cell.slot.state);
                     folds += usize::from(cell.column.is_fold);

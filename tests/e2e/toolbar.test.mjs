@@ -49,9 +49,12 @@ for (const protocol of ["Raft", "KRaft"]) {
     await button(page, protocol).click();
     await elect(page);
     await button(page, "Add node").click();
-    const hints = new Set();
-    await until(page, "the end of the addition", async () => hints.add(await hint(page)).has(""));
-    assert.match([...hints].join("\n"), /catching up[^]*is a voter/);
+    const headlines = [];
+    await until(page, "the end of the addition", async () => {
+      headlines.push(await page.locator(".narration .headline").textContent());
+      return !headlines.at(-1).includes("6");
+    });
+    assert.match(headlines.join("\n"), /catching up[^]*is a voter/);
     assert.match((await names(page))[5], /^Node 6, follower/);
     const before = await moment(page);
     await page.reload();

@@ -7,10 +7,11 @@ use super::configuration::Membership;
 use crate::app::cluster::view::scene::next_value;
 use crate::app::common::view::wording;
 use crate::explain::stall::{Cause, without_quorum};
-use crate::label;
 use crate::raft::{Family, MemberChange, Payload, REPLICAS_MAX, Replica, ReplicaId, ReplicaSet};
 use crate::session::{ActError, Session};
 use crate::sim::Command;
+use crate::text::Sentence;
+use crate::{label, tr};
 
 /// How many of the longest timeouts the whole addition may take.
 const TIMEOUTS_MAX: u64 = 20;
@@ -128,14 +129,14 @@ impl Addition {
     }
 
     #[must_use]
-    pub fn text(&self, session: &Session) -> Option<String> {
-        let message = match self.phase_at(session.position())? {
+    pub fn headline(&self, position: u64) -> Option<Sentence> {
+        let message = match self.phase_at(position)? {
             Phase::Election => "add-node-election",
             Phase::FirstCommit => "add-node-first-commit",
             Phase::CatchUp => "add-node-catch-up",
             Phase::Configuration => "add-node-configuration",
         };
-        Some(label!(message, node = wording::node(session, self.node)))
+        Some(tr!(message, node = wording::language().who(self.node)).capital())
     }
 }
 

@@ -71,11 +71,16 @@ impl Page {
             None => {
                 let session = self.session()?;
                 let is_paused = !self.time.is_going();
-                Some(if self.look.is_close && is_paused && session.begun() > 0 {
+                let mut narration = if self.look.is_close && is_paused && session.begun() > 0 {
                     Narration { full: last_event(session), ..narration(session, true) }
                 } else {
                     narration(session, self.time.is_single() && is_paused)
-                })
+                };
+                let addition = self.addition().filter(|_| narration.broken.is_none());
+                if let Some(headline) = addition.and_then(|it| it.headline(session.position())) {
+                    (narration.headline, narration.lesson) = (headline, None);
+                }
+                Some(narration)
             }
         }
     }

@@ -3,6 +3,7 @@
 use super::state::{Tool, ToolbarMsg};
 use crate::app::Page;
 use crate::app::common::view::wording;
+use crate::app::membership::model::addition::Addition;
 use crate::app::shell::model::shortcuts::Shortcut;
 use crate::label;
 
@@ -22,7 +23,13 @@ impl Page {
         self.session().is_some() && self.school.course().is_none() && !self.look.panel.is_new()
     }
 
-    /// How to choose a target, why an action was refused, or how far the addition of a node is.
+    /// The addition of a node that is under way at the current position.
+    pub(crate) fn addition(&self) -> Option<&Addition> {
+        let ((addition, branch), session) = self.toolbar.addition.as_ref().zip(self.session())?;
+        (*branch == session.branch() && addition.phase_at(session.position()).is_some()).then_some(addition)
+    }
+
+    /// How to choose a target, or why an action was refused.
     pub(crate) fn toolbar_hint(&self) -> Option<String> {
         let (toolbar, session) = (&self.toolbar, self.session().filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
@@ -36,8 +43,7 @@ impl Page {
                 wording::plain(session, &wording::phrases(session).about("toolbar-hint-selected", toolbar.picked))
             }
         });
-        let progress = || toolbar.addition.as_ref().filter(|(_, branch)| *branch == session.branch())?.0.text(session);
-        toolbar.refusal.clone().or(instruction).or_else(progress)
+        toolbar.refusal.clone().or(instruction)
     }
 
     /// The meaning of a key while the toolbar shows a hint: a digit selects that node, and Escape cancels.

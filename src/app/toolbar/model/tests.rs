@@ -19,15 +19,15 @@ impl Visit {
         }
     }
 
-    /// Plays until playback stops, and returns each hint that was shown.
+    /// Plays until playback stops, and returns each headline that was shown while a node was being added.
     fn watch(&mut self) -> Vec<String> {
-        let mut hints = Vec::new();
+        let mut headlines = Vec::new();
         while self.page.is_moving() {
-            hints.extend(self.page.toolbar_hint());
+            headlines.extend(self.page.addition().map(|_| self.headline()));
             self.send(PageMsg::Tick(50.0));
         }
-        hints.dedup();
-        hints
+        headlines.dedup();
+        headlines
     }
 
     fn until(&mut self, condition: Condition) {
@@ -112,8 +112,9 @@ fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
             visit.page.narration().unwrap().brief.plain(&[]),
             "Node 6 starts with an empty log. It is not a voter yet."
         );
-        let hints = visit.watch();
-        assert_eq!(hints.len(), if family == Family::PAPER { 3 } else { 2 }, "{hints:?}");
+        let steps = visit.watch();
+        assert_eq!(steps.len(), if family == Family::PAPER { 3 } else { 2 }, "{steps:?}");
+        assert!(steps.iter().all(|step| step.starts_with("Node 6 ")), "{steps:?}");
         assert_eq!((visit.run().sim().voters().all().len(), visit.page.toolbar_hint()), (6, None));
 
         let reopened = Session::from_run(Run::from_link(&visit.run().run().to_link()).unwrap().unwrap()).unwrap();

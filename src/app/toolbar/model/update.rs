@@ -1,6 +1,6 @@
 //! Turns the toolbar's buttons and the selected nodes into actions.
 
-use super::state::{Tool, Toolbar, ToolbarMsg};
+use super::state::{Tool, ToolbarMsg};
 use crate::app::Page;
 use crate::app::cluster::model::actions::{Act, commands};
 use crate::app::common::model::environment::Outside;
@@ -29,8 +29,7 @@ impl Page {
         let (sim, can_split) = (session.sim(), self.can_split());
         self.look.chosen = None;
         let act = match (msg, self.toolbar.tool) {
-            (ToolbarMsg::Dismiss, None) => return self.toolbar = Toolbar::default(),
-            (ToolbarMsg::Dismiss, Some(_)) => return self.toolbar.cancel(),
+            (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
             (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
             (ToolbarMsg::Use(Tool::Write), _) if sim.groups().last() == 0 && leaders(sim).count() < 2 => Act::Write,
             (ToolbarMsg::Use(Tool::Partition), _) if sim.replicas() == 1 => {
@@ -66,13 +65,13 @@ impl Page {
     }
 
     fn add_node(&mut self, outside: &mut dyn Outside) {
-        let is_adding = self.toolbar.refusal.is_none() && self.toolbar.tool.is_none() && self.toolbar_hint().is_some();
+        let pending_end = self.addition().map(|addition| addition.end);
         let Some(session) = self.runs.session_mut() else { return };
         let branch = session.branch();
         // A second request continues where the first one ends.
         let mut start = session.clone();
-        if let Some((addition, _)) = self.toolbar.addition.as_ref().filter(|_| is_adding) {
-            start.seek(addition.end);
+        if let Some(end) = pending_end {
+            start.seek(end);
         }
         let addition = match Addition::plan(&start) {
             Ok((run, addition)) => {

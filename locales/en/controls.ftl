@@ -13,6 +13,7 @@ page-heal-partition = Heal partition
 page-heal = Heal
 page-why = Why?
 page-go-there = Go there
+page-replay-with = Replay with { $option }
 page-run-the-election = Run the election
 page-timeline = Timeline
 page-clock = Time, speed and navigation

@@ -72,6 +72,7 @@ headline-joint-pre-vote = { $node } has { $old } of { $old_need } required old p
 headline-joint-candidates = { $nodes } are candidates.
 headline-leads-alone = { $leader } is the only voter and is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
+headline-unapplied = { $write } is committed, but { $leader }, the leader, applies it only once an entry from { $term } commits.
 
 brief-elected-alone = The node’s own vote forms a majority.
 brief-elected = { $leader } won with at least { $need } of { $voters } votes.

@@ -13,6 +13,7 @@ page-heal-partition = 恢复网络
 page-heal = 恢复
 page-why = 为什么？
 page-go-there = 前往
+page-replay-with = 启用 { $option } 重放
 page-run-the-election = 开始选举
 page-timeline = 时间线
 page-clock = 时间、速度和跳转

@@ -6,6 +6,7 @@
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the released fields are those of a record")]
 
 use crate::app::common::model::fields::{read, shown};
+use crate::app::narration::view::stall::Safeguard;
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{Family, Form, ProtocolSettings, ReplicaSet};
@@ -449,6 +450,18 @@ pub(crate) fn switched(start: &Run, family: Family) -> Run {
         && run.starts.is_empty()
     {
         (kraft.voters_from, kraft.bootstrap) = (VoterSource::Log, Bootstrap::Voters);
+    }
+    run
+}
+
+/// The run from its start with an option enabled, and its actions scheduled for their times.
+pub(crate) fn with_safeguard(run: &Run, safeguard: Safeguard) -> Run {
+    let mut run = run.under(run.protocol.family()).into_new_run();
+    match (&mut run.protocol, safeguard) {
+        (ProtocolSettings::Classic(raft), Safeguard::CheckQuorum) => raft.rules.check_quorum = true,
+        (ProtocolSettings::Classic(raft), Safeguard::PreVote) => raft.rules.pre_vote = true,
+        (ProtocolSettings::KRaft(kraft), Safeguard::CheckQuorum) => kraft.rules.check_quorum = true,
+        (ProtocolSettings::KRaft(kraft), Safeguard::PreVote) => kraft.rules.pre_vote = true,
     }
     run
 }

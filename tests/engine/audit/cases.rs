@@ -288,6 +288,7 @@ pub fn records() -> impl Iterator<Item = Record> {
         LEARNERS,
         DEPOSED_WITHOUT_SUCCESSOR,
         SUPPRESSED_TIMER,
+        UNAPPLIED_WRITE,
     ]
     .map(open_link);
     runs.into_iter().chain(links).map(|run| run.record())
@@ -361,6 +362,9 @@ fn disconnected_client() -> Session {
 pub const DEPOSED_WITHOUT_SUCCESSOR: &str = "1.AAEDAQAAAwECBQEeAcCNtwEBFwEBAwAAAAHCCCgArrWNAgHT2MXICgLrhDhA";
 /// The followers hear the leader, which hears none of them.
 pub const SUPPRESSED_TIMER: &str = "1.AU2MoQ2AQBAEf__vDgQfGqAGKkBhkLRCHSQEg0RQA4YEhcDRAy1g8PDnfldMJpssHEwow7JvEMUfwwYTxYt1EGchliCkZAgHOnXd1ANJScjYQB_8_PZjvVxF2nZVmT5kjunOce7rl_wPUq6-A";
+/// The leader commits a write and crashes before it tells anyone.
+pub const UNAPPLIED_WRITE: &str =
+    "1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFAw0BDAOaqHMA2b0QAxncC_oBBQAaZQABAAEAAAAAA_f9eQi2BQDzs5gpAYu2jqwNiuJBCQ";
 pub const SLOW_ACKNOWLEDGEMENTS: &str =
     "1.AU2KsQ2AIAAE_3kVC-MILuVCdlYOYBzAOIEJFaFgCRZgDKCjuOQuOYqAaEZtpPz1t7RVj_NdGwAsTZ-LwHpBYf_mh_DunhiTy0MBoxV9UA";
 

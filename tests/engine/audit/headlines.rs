@@ -140,7 +140,7 @@ impl Claim<'_> {
 type Check = fn(&Claim<'_>) -> bool;
 
 /// Terms are called epochs in KRaft; the audit replaces that word first.
-const HEADLINES: [(&str, Check); 20] = [
+const HEADLINES: [(&str, Check); 21] = [
     ("There is no leader.", |it| leaders(it.sim).is_empty()),
     ("{nodes} is the leader in term {n}.", |it| leaders(it.sim) == it.nodes(0) && it.is_term_of(it.node(), 1)),
     ("{nodes} is the only voter and is the leader in term {n}.", |it| {
@@ -197,7 +197,19 @@ const HEADLINES: [(&str, Check); 20] = [
         };
         !those(it.sim, commits).is_empty()
     }),
+    ("{*} is committed, but {nodes}, the leader, applies it only once an entry from term {n} commits.", is_unapplied),
 ];
+
+fn is_unapplied(it: &Claim<'_>) -> bool {
+    let (sim, Some(offset), Some(leader)) = (it.sim, it.offset, it.nodes(1).first().copied()) else { return false };
+    let (log, known) = (log(sim, leader), status(sim, leader).and_then(|it| it.committed).unwrap_or(0));
+    let has_own_entry = (0..log.end_offset()).filter_map(|it| log.get(it)).any(|it| it.epoch == term(sim, leader));
+    leaders(sim) == it.nodes(1)
+        && it.is_term_of(leader, 2)
+        && sim.ever_committed(offset).is_some_and(|entry| it.names(entry))
+        && known <= offset
+        && !has_own_entry
+}
 
 fn needs_more_copies(it: &Claim<'_>) -> bool {
     it.write()

@@ -247,3 +247,11 @@ fn e24_a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
     assert!(headline(&run).ends_with("PreVote protects a leader against such elections."), "{}", headline(&run));
     assert_eq!(narration(&run, false).lesson, Some("pre-vote"));
 }
+
+#[test]
+fn c16_a_committed_write_awaits_an_entry_of_the_new_term() {
+    assert_eq!(
+        headline(&open_link(cases::UNAPPLIED_WRITE)),
+        "x = 1 is committed, but node 2, the leader, applies it only once an entry from term 2 commits."
+    );
+}

@@ -7,6 +7,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::lessons::model::card::{card, title};
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::card::show_card;
+use crate::app::narration::view::stall::Safeguard;
 use crate::app::narration::view::summary::Narration as Data;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -35,12 +36,15 @@ pub struct NarrationProps {
     pub has_lesson: bool,
     /// What taking back the last act is called, if there is one.
     pub undo: Option<String>,
+    /// The option with which the run can be replayed.
+    pub safeguard: Option<Safeguard>,
     pub on: Callback<RootMsg>,
 }
 
 #[component]
 pub fn Narration(props: &NarrationProps) -> Html {
-    let NarrationProps { title, narration, names, is_going, explained: art, is_start, has_lesson, undo, on } = props;
+    let NarrationProps { title, narration, names, is_going, explained: art, is_start, has_lesson, undo, safeguard, on } =
+        props;
     let has_rule = use_state_eq(|| false);
     let says = |sentence: &crate::text::Sentence| {
         html! {
@@ -72,6 +76,9 @@ pub fn Narration(props: &NarrationProps) -> Html {
             <p class="do">
                 if *is_start {
                     <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
+                }
+                if let Some(safeguard) = safeguard {
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ReplayWithSafeguard))}>{ label!("page-replay-with", option = safeguard.name()) }</button>
                 }
                 if has_reason {
                     <button class="button" type="button" aria-expanded={has_rule.to_string()} onclick={toggle}>{ label!("page-why") }</button>
@@ -113,6 +120,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
     html! {
         <Narration title={title(page, session)} narration={narration.clone()} names={Rc::from(session.names())}
-            is_going={page.time.is_going()} {explained} is_start={page.is_at_start()} {undo} {has_lesson} on={on.clone()} />
+            is_going={page.time.is_going()} {explained} is_start={page.is_at_start()} {undo} {has_lesson}
+            safeguard={page.offered_safeguard()} on={on.clone()} />
     }
 }

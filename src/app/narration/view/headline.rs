@@ -4,7 +4,7 @@
 //! that are not voters, and the two voter sets of a joint configuration.
 
 use super::lost_write::LostWrite;
-use super::stall;
+use super::stall::{self, Safeguard};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
 use crate::explain::{Change, Headline, Write, headline, holders};
@@ -20,6 +20,8 @@ pub(super) struct Summary {
     pub lesson: Option<&'static str>,
     /// Why the write in the headline is lost.
     pub loss: Option<Sentence>,
+    /// The disabled option that the headline recommends.
+    pub safeguard: Option<Safeguard>,
 }
 
 /// For the old and the new voters: how many of `some` are among them, how many they are, and their majority.
@@ -81,6 +83,21 @@ fn appended(sim: &Sim, node: ReplicaId) -> Option<Headline> {
         need: sim.committers().needed_with(voting),
         is_old: false,
     })
+}
+
+/// A write that an earlier leader committed, and that this one cannot apply because it has no entry of its own term.
+fn unapplied(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> Option<Sentence> {
+    let (log, known) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
+    let is_newest = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
+    if log.last_epoch() >= term || !is_newest || !sim.settings().protocol.changes().is_empty() {
+        return None;
+    }
+    let write = (known..sim.committed_log().end_offset()).rev().find_map(|offset| match log.get(offset)?.payload {
+        Payload::Set { key, value } => Some(Part::Thing(Thing::Entry(offset), language().write(key, value).into())),
+        _ => None,
+    })?;
+    let (write, leader) = (Sentence::from(write), language().who(leader));
+    Some(tr!("headline-unapplied", write = write, leader = leader, term = phrases.term(term)))
 }
 
 /// The violations whose property alone does not say what happened.
@@ -145,13 +162,19 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
         _ => diagnose(sim, past),
     };
     if let Some(stall) = stall {
-        return Summary { text: stall::describe(phrases, stall), lesson: lesson(stall), loss: None };
+        let safeguard = Safeguard::against(stall.cause);
+        return Summary { text: stall::describe(phrases, stall), lesson: lesson(stall), loss: None, safeguard };
     }
     let is_calm = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
     if let Some(lost) = is_calm.then(|| LostWrite::find(session)).flatten() {
         let loss = Some(lost.explanation(sim, phrases));
-        return Summary { text: lost.headline(), lesson: Some("two-leaders"), loss };
+        return Summary { text: lost.headline(), lesson: Some("two-leaders"), loss, safeguard: None };
+    }
+    if let Headline::Leads { leader, epoch, .. } = headline
+        && let Some(text) = unapplied(sim, phrases, leader, epoch)
+    {
+        return Summary { text, lesson: Some("old-entry"), loss: None, safeguard: None };
     }
     let text = specific(sim, phrases, &headline).unwrap_or_else(|| language().headline(phrases.1, &headline));
-    Summary { text, lesson: headline.lesson(), loss: None }
+    Summary { text, lesson: headline.lesson(), loss: None, safeguard: None }
 }

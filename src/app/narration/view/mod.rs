@@ -5,5 +5,5 @@ pub mod changes;
 mod headline;
 pub mod last_event;
 mod lost_write;
-mod stall;
+pub(crate) mod stall;
 pub mod summary;

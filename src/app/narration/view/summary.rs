@@ -3,6 +3,7 @@
 use super::brief::{around, brief};
 use super::changes::last_moment;
 use super::headline::{Summary, summary};
+use super::stall::Safeguard;
 use crate::app::common::view::wording;
 use crate::explain::Change;
 use crate::session::Session;
@@ -26,13 +27,18 @@ pub struct Narration {
     pub rule: Option<&'static str>,
 }
 
+/// The disabled option that the headline recommends.
+pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
+    summary(session, last_moment(session).map(|(_, change, _)| change)).safeguard
+}
+
 /// The words for the present moment. `is_single` says that the visitor has just gone on by a single event. The words
 /// are then about this event, even if it is routine.
 #[must_use]
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));
     let last = last_moment(session);
-    let Summary { text: headline, lesson, loss } =
+    let Summary { text: headline, lesson, loss, .. } =
         wording::under_rules(session, || summary(session, last.map(|(_, change, _)| change)));
     let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };

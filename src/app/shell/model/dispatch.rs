@@ -65,6 +65,7 @@ impl Page {
                     self.begin_run(switched(&start, family), outside);
                 }
             }
+            PageMsg::ReplayWithSafeguard => self.replay_with_safeguard(outside),
             PageMsg::Runs(msg) => self.open(msg, outside),
             PageMsg::Begin(run) => self.begin_run(*run, outside),
             PageMsg::Look(msg) => {
@@ -195,6 +196,7 @@ impl Page {
             | PageMsg::Author(_)
             | PageMsg::Demonstrate(_)
             | PageMsg::SwitchProtocol(_)
+            | PageMsg::ReplayWithSafeguard
             | PageMsg::Unplan(_)
             | PageMsg::Later(_)
             | PageMsg::Futures(_)

@@ -78,6 +78,8 @@ pub enum PageMsg {
     Bulk(Bulk),
     /// Restarts the cluster under this protocol.
     SwitchProtocol(crate::raft::Family),
+    /// Restarts a stalled run with the option that its headline recommends.
+    ReplayWithSafeguard,
     /// Starts recording a video from the first to the last of these events.
     Record(u64, u64),
     /// The video is complete.

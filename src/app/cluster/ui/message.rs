@@ -95,7 +95,8 @@ fn label_text(text: &str, mark: &str, font_size: f64, half_width: f64, angle: f6
                     y={px(0.35 * font_size)}>{ mark.to_owned() }</text>
             }
             if !text.is_empty() {
-                <text x={px(mark_width / 2.0)} y={px(0.33 * font_size)}>{ text.to_owned() }</text>
+                // The width of the text is an estimate, so it starts at the mark instead of being centred.
+                <text class={classes!((!mark.is_empty()).then_some("after-mark"))} x={px(if mark.is_empty() { 0.0 } else { mark_width - half_width })} y={px(0.33 * font_size)}>{ text.to_owned() }</text>
             }
         </>
     }

@@ -85,7 +85,10 @@ pub fn Node(props: &NodeProps) -> Html {
     let level =
         |level: usize| moved((0.0, -radius - 0.25 * rem - 1.1 * rem * f64::from(u8::try_from(level).unwrap_or(0))));
     let has_tally = node.votes.is_some() || !voters.is_empty();
-    let word_fits = has_word && text_width(node.word) * TEXT_REM * rem <= 2.1 * radius;
+    let word_width = text_width(node.word) * TEXT_REM * rem;
+    let word_fits = has_word && word_width <= 2.3 * radius;
+    // A word that is slightly too wide is condensed.
+    let word_length = (word_width > 1.85 * radius).then(|| px(1.85 * radius));
     // The caption says what has no room inside the node.
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
     let membership = badges.membership.as_deref().filter(|it| has_word && !(word_fits && *it == node.word));
@@ -108,7 +111,8 @@ pub fn Node(props: &NodeProps) -> Html {
             if node.is_paused {
                 <path class="bars" transform={moved(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={bars(radius * 0.3)} />
             } else if word_fits {
-                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}>{ node.word }</text>
+                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}
+                    textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
             }
             if node.term > 0 {
                 <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>

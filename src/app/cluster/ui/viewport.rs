@@ -6,6 +6,7 @@ use crate::app::cluster::view::placement::Ground;
 use crate::app::cluster::view::scene::Scene;
 use crate::app::common::ui::browser;
 use crate::app::details::view::causes::MessageId;
+use crate::raft::ReplicaSet;
 use std::rc::Rc;
 
 /// A stage and where everybody stands on it.
@@ -15,6 +16,8 @@ pub struct Viewport {
     pub motion: Motion,
     /// Who stands where, once the size of the stage is known.
     pub floor: Option<Rc<Floor>>,
+    /// The nodes that show their clock rate.
+    pub skewed: ReplicaSet,
     ground: Option<Ground>,
 }
 
@@ -26,7 +29,10 @@ impl Viewport {
         {
             self.floor = Some(Rc::new(Floor::new(scene, ground)));
         }
-        if let Some(floor) = &self.floor {
+        if let Some(floor) = &mut self.floor {
+            if floor.skewed != self.skewed {
+                Rc::make_mut(floor).skewed = self.skewed;
+            }
             self.motion.prepare(scene, floor, at_us, delivered);
         }
     }

@@ -5,7 +5,7 @@ use super::partitions::{Cuts, Group, Islands};
 use super::placement::{Ground, Measures, Point, SMALL, usual};
 use super::ring::arrange;
 use super::scene::{Link, Scene};
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
 use std::f64::consts::TAU;
 
@@ -74,6 +74,8 @@ pub struct Floor {
     /// A free place for a button that heals the partition, and which of its two texts fits there.
     pub mend: Option<(usize, Point)>,
     pub(crate) cuts: Cuts,
+    /// The nodes that show their clock rate, which labels must not cover.
+    pub(crate) skewed: ReplicaSet,
 }
 
 impl Plan {
@@ -137,6 +139,7 @@ impl Floor {
             lists: Vec::new(),
             mend: None,
             cuts: Cuts::new(&sides, open, ring.as_ref(), &places, ground),
+            skewed: ReplicaSet::default(),
             plan,
         }
     }

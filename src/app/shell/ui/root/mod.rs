@@ -485,13 +485,15 @@ impl Root {
         let at_us = self.page.playhead_us().unwrap_or(0);
         let run = self.page.session().filter(|_| self.page.time.pace() != Pace::Fast || !self.page.is_moving());
         self.main.motion.load(run.map(cargoes).unwrap_or_default());
+        let keeps_tally = self.page.references().is_some_and(|references| references.has_votes);
+        let session = self.page.session().filter(|_| !self.page.look.panel.is_new());
+        self.badges = session.map(|session| badges(session, keeps_tally)).unwrap_or_default().into();
+        let skewed = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some());
+        self.main.skewed = skewed.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
         self.main.show(scene, at_us, &delivered);
         if let Some(beside) = &self.page.beside {
             self.beside.show(beside.scene(), at_us, &[]);
         }
-        let keeps_tally = self.page.references().is_some_and(|references| references.has_votes);
-        let session = self.page.session().filter(|_| !self.page.look.panel.is_new());
-        self.badges = session.map(|session| badges(session, keeps_tally)).unwrap_or_default().into();
         let narration = self.page.narration().unwrap_or_default();
         if *self.narration != narration {
             // The names under the pointer are others now.

@@ -41,7 +41,7 @@ const EXACT: [&str; 7] = ["executor", "raft", "sim", "scenario", "explain", "ses
 /// The only files that may name a protocol, with all below them: its own folder, the two lists of protocols, and what is written
 /// anew for each: its part of the record, its section of the catalogue, its settings in the form. Everybody else handles what
 /// those lists put together.
-const NAMES_PROTOCOLS: [&[&str]; 15] = [
+const NAMES_PROTOCOLS: [&[&str]; 16] = [
     &["raft", "changes"],
     &["experiment", "design"],
     &["raft", "kraft"],
@@ -49,6 +49,7 @@ const NAMES_PROTOCOLS: [&[&str]; 15] = [
     &["raft", "any"],
     &["raft", "either"],
     &["raft", "rpc"],
+    &["raft", "writes"],
     &["scenario", "v1"],
     &["scenario", "validate"],
     &["scenario", "run"],

@@ -219,6 +219,13 @@ impl Log {
         (self.last_epoch(), self.end)
     }
 
+    /// The end of the entries that it shares with another log. Entries with the same offset and epoch are equal.
+    pub(crate) fn shared_end(&self, other: &Self) -> u64 {
+        let differs = |&offset: &u64| self.get(offset).zip(other.get(offset)).is_some_and(|(a, b)| a.epoch != b.epoch);
+        let end = self.end.min(other.end);
+        (0..end).rev().take_while(differs).last().unwrap_or(end)
+    }
+
     /// Whether it has an entry at `offset`.
     #[must_use]
     #[inline]

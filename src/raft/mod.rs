@@ -24,9 +24,11 @@ mod projection;
 mod replica;
 mod request;
 mod rpc;
+mod sync_limit;
 mod task;
 mod timers;
 mod voters;
+mod writes;
 
 #[doc(hidden)]
 pub use any::Timing;
@@ -54,3 +56,4 @@ pub use request::{Answer, AppendError, Ask, ChangeError, Ended, Fault, MemberCha
 pub use task::{Task, TaskError, TaskKind};
 pub use timers::{Armed, Timer, TimerKind, TimerTable};
 pub use voters::Voters;
+pub(crate) use writes::Writes;

@@ -6,6 +6,7 @@ use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
     BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
 };
+use crate::sim::Durations;
 use crate::sim::{Action, CLIENTS_MAX, Command, EventName, LinkConditions, PPM, client_number};
 
 /// A year in milliseconds would fit; an hour is more than anybody watches.
@@ -546,8 +547,14 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
     Ok(())
 }
 
-fn check_sync_interval(path: &str, interval_us: u32) -> Result<(), InputError> {
-    within(path, interval_us.into(), 0, u64::from(TIMEOUT_MS_MAX) * 1_000)
+fn check_duration(path: &str, duration_us: u32) -> Result<(), InputError> {
+    within(path, duration_us.into(), 0, u64::from(TIMEOUT_MS_MAX) * 1_000)
+}
+
+fn check_durations(path: &str, durations: Durations) -> Result<(), InputError> {
+    check_duration(&format!("{path}.sync_us"), durations.sync_us)?;
+    check_duration(&format!("{path}.apply_us"), durations.apply_us)?;
+    check_duration(&format!("{path}.snapshot_us"), durations.snapshot_us)
 }
 
 /// Like [`validate_command`], for any action.
@@ -559,9 +566,10 @@ pub(crate) fn validate_action(path: &str, action: &Action, replicas: u8) -> Resu
     }
     match action {
         Action::Command(command) => validate_command(path, command, replicas),
-        Action::SetSyncInterval { interval_us, .. } => {
-            check_sync_interval(&format!("{path}.interval_us"), *interval_us)
-        }
+        Action::SetSyncInterval { interval_us, .. } => check_duration(&format!("{path}.interval_us"), *interval_us),
+        Action::SetDurations { durations, .. } => check_durations(path, *durations),
+        Action::StallDisk { duration_us, .. } => check_duration(&format!("{path}.duration_us"), *duration_us),
+        Action::TakeBackup { .. } | Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } => Ok(()),
         _ => unreachable!("{action:?} has no validation"),
     }
 }
@@ -582,7 +590,8 @@ fn check_run(record: &Run) -> Result<(), InputError> {
     check_links("links", &record.links)?;
     let age_ms = record.client.poll_state_max_age_ms;
     within("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
-    check_sync_interval("disk.sync_interval_us", record.extensions.disk.sync_interval_us)?;
+    check_duration("disk.sync_interval_us", record.extensions.disk.sync_interval_us)?;
+    check_durations("disk", record.extensions.disk.durations)?;
     within("reserve_nodes", record.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
     let capacity = record.extensions.capacity(record.replicas);
     check_names(record)?;

@@ -1,6 +1,7 @@
 //! The entries of a history. [`Command`] is released and cannot gain variants, so new actions are added here.
 
 use super::command::{Command, Placed, Plan};
+use super::settings::Durations;
 use crate::raft::ReplicaId;
 
 /// Something that a user does to a run.
@@ -11,6 +12,17 @@ pub enum Action {
     Command(Command),
     /// Syncs a node's disk, and sets its [sync interval](super::DiskSettings::sync_interval_us) from now on.
     SetSyncInterval { replica: ReplicaId, interval_us: u32 },
+    /// Sets how long a node's work takes, including the work in progress.
+    SetDurations { replica: ReplicaId, durations: Durations },
+    /// No sync or snapshot of a node ends during the next `duration_us`. It replaces an earlier stall, so 0 ends one.
+    StallDisk { replica: ReplicaId, duration_us: u32 },
+    /// Copies a node's disk, and replaces its earlier backup.
+    TakeBackup { replica: ReplicaId },
+    /// Restarts a node that is down from its backup. Without one, the node stays down.
+    RestartFromBackup { replica: ReplicaId },
+    /// Restarts a node that is down without the damaged entry at `offset` and all later ones. If its log has no such
+    /// entry after its latest snapshot, the node stays down.
+    RestartTruncated { replica: ReplicaId, offset: u32 },
 }
 
 impl From<Command> for Action {
@@ -34,7 +46,12 @@ impl Action {
     pub const fn place(&self) -> ReplicaId {
         match *self {
             Self::Command(command) => command.place(),
-            Self::SetSyncInterval { replica, .. } => replica,
+            Self::SetSyncInterval { replica, .. }
+            | Self::SetDurations { replica, .. }
+            | Self::StallDisk { replica, .. }
+            | Self::TakeBackup { replica }
+            | Self::RestartFromBackup { replica }
+            | Self::RestartTruncated { replica, .. } => replica,
         }
     }
 
@@ -43,7 +60,12 @@ impl Action {
     pub const fn is_fault(&self) -> bool {
         match self {
             Self::Command(command) => command.is_fault(),
-            Self::SetSyncInterval { .. } => true,
+            Self::TakeBackup { .. } => false,
+            Self::SetSyncInterval { .. }
+            | Self::SetDurations { .. }
+            | Self::StallDisk { .. }
+            | Self::RestartFromBackup { .. }
+            | Self::RestartTruncated { .. } => true,
         }
     }
 
@@ -52,7 +74,12 @@ impl Action {
     pub const fn suits_any_run(&self) -> bool {
         match self {
             Self::Command(command) => command.suits_any_run(),
-            Self::SetSyncInterval { .. } => true,
+            Self::SetSyncInterval { .. }
+            | Self::SetDurations { .. }
+            | Self::StallDisk { .. }
+            | Self::TakeBackup { .. }
+            | Self::RestartFromBackup { .. }
+            | Self::RestartTruncated { .. } => true,
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::action::Action;
 use super::trace::TraceEvent;
+use super::work::WorkKind;
 use crate::raft::ReplicaId;
 use serde::Serialize;
 
@@ -11,7 +12,67 @@ use serde::Serialize;
 #[non_exhaustive]
 pub enum ExtendedNote {
     /// A crash reverted the disk to its last sync, which lacks this many of the log's entries.
-    LostUnsynced { synced_us: u64, entries: u64 },
+    LostUnsynced {
+        synced_us: u64,
+        entries: u64,
+    },
+    /// Work begins that will take `duration_us`, unless the durations change or the disk stalls.
+    WorkStarted {
+        work: WorkKind,
+        entries: u64,
+        duration_us: u64,
+        is_blocking: bool,
+    },
+    WorkFinished {
+        work: WorkKind,
+        duration_us: u64,
+    },
+    /// A message, or else a request, waits until the node is no longer busy.
+    TaskQueued {
+        work: WorkKind,
+        from: Option<ReplicaId>,
+    },
+    /// A message or a request was dropped, because `limit` others are waiting.
+    QueueFull {
+        limit: u32,
+    },
+    /// A task cannot run out of turn while its node is busy.
+    NodeBusy {
+        work: WorkKind,
+    },
+    /// Outgoing messages wait for work to end.
+    MessagesWithheld {
+        messages: u32,
+    },
+    /// Messages that were withheld are sent.
+    MessagesReleased {
+        messages: u32,
+    },
+    /// During a background sync, the node acknowledges only the entries before `end_offset`.
+    AcknowledgedSynced {
+        end_offset: u64,
+    },
+    /// A crash lost writes whose sync had not ended, among them this many entries. Nothing depended on them.
+    SyncInterrupted {
+        entries: u64,
+    },
+    /// The disk was replaced by its backup, which lacks this many entries from `offset` on.
+    BackupRestored {
+        taken_us: u64,
+        offset: u64,
+        entries: u64,
+    },
+    /// The node stays down, because it has no backup.
+    NoBackup,
+    /// The log lost this many entries from `offset` on.
+    LogDamaged {
+        offset: u64,
+        entries: u64,
+    },
+    /// The node stays down, because its log has no entry at `offset` after its latest snapshot.
+    EntryNotInLog {
+        offset: u64,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

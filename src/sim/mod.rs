@@ -16,6 +16,7 @@ mod network;
 mod random;
 mod settings;
 mod trace;
+mod work;
 
 pub use self::trace::{Mark, Marked, TraceEvent, What};
 pub use action::Action;
@@ -33,4 +34,5 @@ pub use invariants::{Property, Violation};
 pub use names::lost_name;
 pub use network::{DeliveryKey, Fate, Flight};
 pub use random::{DRAWS_PER_MESSAGE, PPM, Stream, scale};
-pub use settings::{DiskSettings, Extensions, LinkConditions, SimSettings};
+pub use settings::{DiskSettings, Durations, Extensions, LinkConditions, SimSettings, SyncMode};
+pub use work::{DiskLoss, LossCause, NodeWork, QUEUE_MAX, WaitingTask, Work, WorkKind};

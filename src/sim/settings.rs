@@ -66,4 +66,36 @@ pub struct DiskSettings {
     /// With 0, every write is synced before it is acknowledged, as Raft assumes. Otherwise the disk is synced at each
     /// multiple of this many microseconds, and a crash loses what was written since.
     pub sync_interval_us: u32,
+    pub durations: Durations,
+}
+
+/// How long a node's work takes, in microseconds. By default it takes no time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Durations {
+    /// A sync of the term, the vote and the log. A node with a sync interval does not wait for its syncs.
+    pub sync_us: u32,
+    /// Applying one entry to the state machine.
+    pub apply_us: u32,
+    /// Taking or installing a snapshot.
+    pub snapshot_us: u32,
+    pub sync_mode: SyncMode,
+}
+
+impl Durations {
+    #[must_use]
+    pub const fn new(sync_us: u32, apply_us: u32, snapshot_us: u32, sync_mode: SyncMode) -> Self {
+        Self { sync_us, apply_us, snapshot_us, sync_mode }
+    }
+}
+
+/// What a node does during a sync.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SyncMode {
+    /// Its executor runs no task, as in Kafka.
+    #[default]
+    Blocking,
+    /// Its executor keeps running, and only the messages that depend on the write wait.
+    Background,
 }

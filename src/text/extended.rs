@@ -18,9 +18,18 @@ impl Phrases<'_> {
                 tr!(in self.0, "action-sync-always", node = node).capital()
             }
             Action::SetSyncInterval { interval_us, .. } => {
-                let interval =
-                    if interval_us < 1_000_000 { self.0.span(interval_us) } else { self.0.time(interval_us.into()) };
+                let interval = self.duration(interval_us.into());
                 tr!(in self.0, "action-sync-periodically", node = node, interval = interval).capital()
+            }
+            Action::SetDurations { replica, durations } => self.durations(replica, durations),
+            Action::StallDisk { duration_us: 0, .. } => tr!(in self.0, "action-end-stall", node = node).capital(),
+            Action::StallDisk { duration_us, .. } => {
+                tr!(in self.0, "action-stall", node = node, duration = self.duration(duration_us.into())).capital()
+            }
+            Action::TakeBackup { .. } => tr!(in self.0, "action-take-backup", node = node).capital(),
+            Action::RestartFromBackup { .. } => tr!(in self.0, "action-restart-from-backup", node = node).capital(),
+            Action::RestartTruncated { offset, .. } => {
+                tr!(in self.0, "action-restart-truncated", node = node, entry = self.entry(offset.into())).capital()
             }
             _ => unreachable!("{action:?} has no sentence"),
         }
@@ -35,10 +44,47 @@ impl Phrases<'_> {
                     (_, false) => "note-lost-unsynced-entries",
                     (_, true) => "note-lost-unsynced-records",
                 };
-                tr!(in self.0, message, node = node, time = self.0.time(synced_us), count = entries).capital()
+                tr!(in self.0, message, node = node, time = self.0.time(synced_us), count = entries)
+            }
+            ExtendedNote::WorkStarted { work, entries, duration_us, is_blocking } => {
+                let message = if is_blocking { "note-work-blocks" } else { "note-work-in-background" };
+                tr!(in self.0, message, node = node, work = self.work(work, entries), duration = self.duration(duration_us))
+            }
+            ExtendedNote::WorkFinished { work, duration_us } => {
+                let (work, duration) = (self.work(work, 0), self.duration(duration_us));
+                tr!(in self.0, "note-work-finished", node = node, work = work, duration = duration)
+            }
+            ExtendedNote::TaskQueued { work, from: Some(from) } => {
+                tr!(in self.0, "note-message-queued", node = node, work = self.work(work, 0), from = self.0.who(from))
+            }
+            ExtendedNote::TaskQueued { work, from: None } => {
+                tr!(in self.0, "note-request-queued", node = node, work = self.work(work, 0))
+            }
+            ExtendedNote::QueueFull { limit } => tr!(in self.0, "note-queue-full", node = node, limit = limit),
+            ExtendedNote::NodeBusy { work } => tr!(in self.0, "note-node-busy", node = node, work = self.work(work, 0)),
+            ExtendedNote::MessagesWithheld { messages } => tr!(in self.0, "note-withheld", node = node, count = messages),
+            ExtendedNote::MessagesReleased { messages } => tr!(in self.0, "note-released", node = node, count = messages),
+            ExtendedNote::AcknowledgedSynced { end_offset } => {
+                tr!(in self.0, "note-acknowledged-synced", node = node, entry = self.entry(end_offset))
+            }
+            ExtendedNote::SyncInterrupted { .. } => tr!(in self.0, "note-sync-interrupted", node = node),
+            ExtendedNote::BackupRestored { taken_us, entries: 0, .. } => {
+                tr!(in self.0, "note-backup-restored", node = node, time = self.0.time(taken_us))
+            }
+            ExtendedNote::BackupRestored { taken_us, offset, entries } => {
+                let (time, lost) = (self.0.time(taken_us), self.entry_range(offset, entries));
+                tr!(in self.0, "note-backup-lacks", node = node, time = time, lost = lost)
+            }
+            ExtendedNote::NoBackup => tr!(in self.0, "note-no-backup", node = node),
+            ExtendedNote::LogDamaged { offset, entries } => {
+                tr!(in self.0, "note-log-damaged", node = node, lost = self.entry_range(offset, entries))
+            }
+            ExtendedNote::EntryNotInLog { offset } => {
+                tr!(in self.0, "note-entry-not-in-log", node = node, entry = self.entry(offset))
             }
             _ => unreachable!("{note:?} has no sentence"),
         }
+        .capital()
     }
 
     /// A scheduled action, and why it was skipped.

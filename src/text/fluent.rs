@@ -44,6 +44,7 @@ files!(
     "assignments",
     "changed_rules",
     "controls",
+    "disks",
     "events",
     "explanations",
     "help",

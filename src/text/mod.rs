@@ -6,6 +6,7 @@ mod answers;
 mod catalogue;
 mod changed_rules;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
+mod disks;
 mod extended;
 mod failure;
 #[doc(hidden)]

@@ -10,6 +10,8 @@
 #[path = "../common/seeds.rs"]
 mod seeds;
 
+#[path = "../common/slow_disks.rs"]
+mod slow_disks;
 #[path = "../common/unsynced.rs"]
 mod unsynced;
 

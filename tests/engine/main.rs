@@ -13,6 +13,8 @@ mod common;
 mod patience;
 #[path = "../common/seeds.rs"]
 mod seeds;
+#[path = "../common/slow_disks.rs"]
+mod slow_disks;
 #[path = "../common/unsynced.rs"]
 mod unsynced;
 
@@ -21,6 +23,7 @@ mod audit;
 mod branches;
 mod classic;
 mod determinism;
+mod disks;
 mod elections;
 mod executors;
 mod experiments;

@@ -11,6 +11,8 @@
 mod common;
 #[path = "../common/seeds.rs"]
 mod seeds;
+#[path = "../common/slow_disks.rs"]
+mod slow_disks;
 #[path = "../common/unsynced.rs"]
 mod unsynced;
 

@@ -6,6 +6,7 @@ use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 #[derive(Clone, Copy)]
 pub(super) struct LeaderState<'a> {
     id: ReplicaId,
+    /// The leader's last synced entry. It neither sends nor counts later ones.
     last_index: u64,
     progress: &'a ById<Progress>,
     /// The first index of the leader's term.
@@ -25,7 +26,7 @@ impl<'a> LeaderState<'a> {
         self.progress.get(follower)
     }
 
-    /// matchIndex, which for the leader itself is its last index.
+    /// matchIndex, which for the leader itself is the index of its last synced entry.
     #[inline]
     pub fn match_index(self, id: ReplicaId) -> u64 {
         if id == self.id { self.last_index } else { self.progress(id).map_or(0, |it| it.matched) }

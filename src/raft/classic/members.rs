@@ -123,7 +123,7 @@ impl Members {
     }
 
     /// Forgets those whose entries were cut: everything after `last`.
-    pub(super) fn truncate(&mut self, last: u64) {
+    pub(in crate::raft) fn truncate(&mut self, last: u64) {
         self.0.retain(|&(at, _)| at <= last);
     }
 

@@ -30,6 +30,7 @@ use crate::raft::projection::{Fields, PeerView, Value};
 use crate::raft::projection::{RoleKind, Status, Votes};
 use crate::raft::replica::Replica;
 use crate::raft::request::{AppendError, Ended, RequestError, UserRequest};
+use crate::raft::sync_limit::SyncLimit;
 use crate::raft::timers::{Timer, TimerKind, TimerTable};
 use crate::raft::voters::Voters;
 use std::sync::Arc;
@@ -73,6 +74,7 @@ pub struct ClassicReplica {
     pub(super) is_vote_unsaved: bool,
     /// Without the rule that entries are on disk before they are acknowledged: after which entry they are not.
     pub(super) unsaved_from: Option<u64>,
+    pub(in crate::raft) sync_limit: SyncLimit,
     has_ended: bool,
 }
 
@@ -98,6 +100,16 @@ impl ClassicReplica {
     #[must_use]
     pub const fn voted(&self) -> Option<ReplicaId> {
         self.voted_for
+    }
+
+    /// votedFor, unless the rule that persists it is disabled.
+    pub(in crate::raft) fn persistent_vote(&self) -> Option<ReplicaId> {
+        self.voted_for.filter(|_| !self.is_vote_unsaved)
+    }
+
+    /// Whether the entries that it appends are persisted before anything depends on them.
+    pub(in crate::raft) const fn persists_entries(&self) -> bool {
+        self.is_leader() || self.options.enforces(Rule::EntriesOnDisk)
     }
 
     /// The index of its last entry; 0 without one.
@@ -157,7 +169,7 @@ impl ClassicReplica {
 
     #[inline]
     pub(super) fn leader_state(&self) -> Option<LeaderState<'_>> {
-        LeaderState::of(self.id, &self.role, self.last_index())
+        LeaderState::of(self.id, &self.role, self.last_index().min(self.sync_limit.end))
     }
 
     pub(super) fn last_entry(&self) -> EntryId {
@@ -357,6 +369,7 @@ impl Replica for ClassicReplica {
             timers: TimerTable::new(replicas),
             is_vote_unsaved: false,
             unsaved_from: None,
+            sync_limit: SyncLimit::NONE,
             has_ended: false,
         };
         if let Some(snapshot) = &me.snapshot {
@@ -388,6 +401,10 @@ impl Replica for ClassicReplica {
         }
         if self.timers.is_expired(CATCH_UP, cx.now_us) {
             self.give_up_change(cx);
+        }
+        if self.sync_limit.has_advanced {
+            self.sync_limit.has_advanced = false;
+            self.advance_commit(cx);
         }
         self.replicate(cx);
         false
@@ -664,6 +681,7 @@ impl Replica for ClassicReplica {
         }
         out.later(1, u64::from(self.is_vote_unsaved), 0);
         out.later(2, self.unsaved_from.map_or(0, |last| last + 1), 0);
+        self.sync_limit.encode(out);
     }
 
     fn encode_persisted(&self, out: &mut Encoder) {

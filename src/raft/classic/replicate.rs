@@ -86,7 +86,7 @@ impl ClassicReplica {
         let window = WINDOW * u64::from(settings.batch);
         let Some(it) = self.leader_state().and_then(|leader| leader.progress(peer)) else { return false };
         let may_send = || if is_pipelined(it, self.options) { it.next - it.matched <= window } else { !it.is_waiting };
-        it.next <= self.last_index() && it.sending.is_none() && may_send()
+        it.next <= self.last_index().min(self.sync_limit.end) && it.sending.is_none() && may_send()
     }
 
     /// Sends a follower its next entries, if any, or a snapshot if they are no longer in the log.
@@ -97,7 +97,8 @@ impl ClassicReplica {
             self.send_chunk(peer, cx);
             return;
         }
-        let records = self.log.read_at_most(prev_index, cx.settings.batch);
+        let synced = u8::try_from(self.sync_limit.end.saturating_sub(prev_index)).unwrap_or(u8::MAX);
+        let records = self.log.read_at_most(prev_index, cx.settings.batch.min(synced));
         let count = records.as_ref().map_or(0, |records| records.entries().len() as u64);
         if count > 0 {
             applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);

@@ -94,6 +94,25 @@ impl KRaftReplica {
         // Before the flush, as in Kafka (spec 2.4).
         self.update_high_watermark(cx);
         self.flushed = self.log.end_offset();
-        self.complete_parked(cx);
+        if self.served_end() > before {
+            self.complete_parked(cx);
+        }
+    }
+
+    /// The end of the records that a leader serves. If its sync blocks, it serves them before the sync, as Kafka does.
+    pub(super) fn served_end(&self) -> u64 {
+        if self.sync_limit.is_background == Some(true) { self.sync_limit.end } else { u64::MAX }
+    }
+
+    /// A sync that took time has ended, so the leader counts its own copy of more records.
+    #[cold]
+    pub(super) fn on_synced(&mut self, cx: &mut Cx<'_>) {
+        self.sync_limit.has_advanced = false;
+        let before = self.high_watermark;
+        self.update_high_watermark(cx);
+        let end = self.log.end_offset().min(self.served_end());
+        if self.high_watermark != before || self.parked.iter().any(|fetch| fetch.offset.unsigned_abs() < end) {
+            self.complete_parked(cx);
+        }
     }
 }

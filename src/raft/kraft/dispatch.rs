@@ -269,6 +269,7 @@ impl Replica for KRaftReplica {
             out.u8(id.0);
             disk.encode(out);
         }
+        self.sync_limit.encode(out);
     }
 
     fn encode_persisted(&self, out: &mut Encoder) {

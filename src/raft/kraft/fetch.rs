@@ -12,7 +12,7 @@ use super::state::Role;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check, is_recording, reevaluate};
 use crate::raft::ids::ReplicaId;
-use crate::raft::log::Entry;
+use crate::raft::log::{Entry, Records};
 use crate::raft::request::Fault;
 use crate::raft::voters::reached_by;
 
@@ -109,7 +109,7 @@ impl KRaftReplica {
                 outcome: FetchOutcome::Diverging(known),
             };
         }
-        let records = self.log.read(offset);
+        let records = self.read_served(offset);
         // A read starts at a batch boundary, and the leader records that offset (spec 2.4).
         self.record_fetch(fetch.from, fetch.directory, self.log.batch_start(offset), cx);
         let count = records.as_ref().map_or(0, |records| records.entries().len());
@@ -122,6 +122,15 @@ impl KRaftReplica {
             high_watermark: self.high_watermark.map_or(-1, signed),
             outcome: FetchOutcome::Records(records),
         }
+    }
+
+    #[inline]
+    fn read_served(&self, offset: u64) -> Option<Records> {
+        if self.served_end() >= self.log.end_offset() {
+            return self.log.read(offset);
+        }
+        let start = self.log.get(offset).map(|_| self.log.batch_start(offset))?;
+        self.log.read_at_most(start, u8::try_from(self.served_end().saturating_sub(start)).unwrap_or(u8::MAX))
     }
 
     /// Advances the high watermark to the offset that a majority has reached, once that is past this leader's first record
@@ -137,14 +146,15 @@ impl KRaftReplica {
         // 0 stands for unknown; it never exceeds an epoch's start.
         let reached = |id: ReplicaId| {
             let follower = followers.get(id).filter(|follower| self.is_voter_key(id, follower.directory));
-            follower.and_then(|follower| follower.end_offset).unwrap_or(0)
+            let end = follower.and_then(|follower| follower.end_offset).unwrap_or(0);
+            if id == self.id { end.min(self.sync_limit.end) } else { end }
         };
         let majority = if cx.settings.rules.only_voters {
             self.voters.agreed(reached)
         } else {
             // As if every replica that fetches were a voter; what is needed stays.
             let mut ends: Vec<u64> = followers.iter().map(|(_, follower)| follower.end_offset.unwrap_or(0)).collect();
-            reached_by(self.voters.majority(), &mut ends)
+            reached_by(self.voters.majority(), &mut ends).min(self.sync_limit.end)
         };
         if !check!(
             rulebook::OWN_EPOCH,
@@ -277,6 +287,9 @@ impl KRaftReplica {
                 self.forget_voters_from(self.log.end_offset(), cx);
                 cx.note(Note::Truncated { end_offset: to });
             }
+            // The request named only the synced part of a log that already reaches the snapshot.
+            FetchOutcome::Snapshot(id)
+                if self.sync_limit.is_background.is_some() && (id.epoch, id.end_offset) <= self.log_position() => {}
             FetchOutcome::Snapshot(id) => self.begin_download(id, cx),
             FetchOutcome::Records(records) => {
                 let (mut count, before) = (0_u8, self.log.end_offset());

@@ -18,7 +18,7 @@ impl KRaftReplica {
             put("newest snapshot", Value::EpochEnd(snapshot.id));
             put("log start offset", Value::Number(self.log.start().end_offset));
         }
-        put("flushed to", Value::Number(self.flushed));
+        put("flushed to", Value::Number(self.flushed.min(self.sync_limit.end)));
         put("applied to", Value::Number(self.listener.next_offset()));
         put("state machine", Value::Map(self.listener.map().to_vec()));
         put("was told", Value::Told(self.listener.heard()));

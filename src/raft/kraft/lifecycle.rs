@@ -15,6 +15,7 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Listener;
 use crate::raft::log::Log;
 use crate::raft::request::{Ended, RequestError};
+use crate::raft::sync_limit::SyncLimit;
 use crate::raft::timers::{Timer, TimerTable};
 use crate::raft::voters::Voters;
 
@@ -42,6 +43,7 @@ impl KRaftReplica {
             stored: quorum,
             log,
             flushed,
+            sync_limit: SyncLimit::NONE,
             high_watermark,
             committed: high_watermark.unwrap_or(0),
             listener: Listener::default(),

@@ -115,6 +115,9 @@ impl KRaftReplica {
             applied!(rulebook::CHANGE_TIMEOUT);
             self.end_change(Err(ChangeError::TimedOut), cx);
         }
+        if self.sync_limit.has_advanced {
+            self.on_synced(cx);
+        }
         self.drain(cx);
         self.expire_parked(cx);
         if self.timers.is_expired(BEGIN_QUORUM, cx.now_us) {

@@ -14,6 +14,7 @@ use crate::raft::ids::ReplicaId;
 use crate::raft::listener::Listener;
 use crate::raft::log::Log;
 use crate::raft::request::Ended;
+use crate::raft::sync_limit::SyncLimit;
 use crate::raft::timers::{Timer, TimerKind, TimerTable};
 use crate::raft::voters::Voters;
 use std::sync::Arc;
@@ -45,6 +46,7 @@ pub struct KRaftReplica {
     pub(super) stored: QuorumRecord,
     pub(super) log: Log,
     pub(super) flushed: u64,
+    pub(in crate::raft) sync_limit: SyncLimit,
     /// Exclusive; `None` while unknown.
     pub(super) high_watermark: Option<u64>,
     /// The highest it has known since it started, whatever its role was: its log is never cut below that.

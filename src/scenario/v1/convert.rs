@@ -13,8 +13,8 @@ use crate::raft::{
 use crate::scenario::run::{Chapter, Run, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
 use crate::sim::{
-    Action, Alarm, CLIENTS_MAX, ClientOptions, Command, EventName, Extensions, FlightName, Groups, LinkConditions,
-    Placed, Plan, Writes, client_id, client_number,
+    Action, Alarm, CLIENTS_MAX, ClientOptions, Command, DiskSettings, Durations, EventName, Extensions, FlightName,
+    Groups, LinkConditions, Placed, Plan, SyncMode, Writes, client_id, client_number,
 };
 
 /// The format of this module.
@@ -213,8 +213,40 @@ pub(in crate::scenario) fn action_out(action: Action) -> wire::Command {
         Action::SetSyncInterval { replica, interval_us } => {
             wire::Command::SetSyncInterval { replica: shown(replica), interval_us }
         }
+        Action::SetDurations { replica, durations: Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } } => {
+            let (replica, sync_mode) = (shown(replica), sync_mode_out(sync_mode));
+            wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode }
+        }
+        Action::StallDisk { replica, duration_us } => wire::Command::StallDisk { replica: shown(replica), duration_us },
+        Action::TakeBackup { replica } => wire::Command::TakeBackup { replica: shown(replica) },
+        Action::RestartFromBackup { replica } => wire::Command::RestartFromBackup { replica: shown(replica) },
+        Action::RestartTruncated { replica, offset } => {
+            wire::Command::RestartTruncated { replica: shown(replica), offset }
+        }
         _ => unreachable!("{action:?} has no wire form"),
     }
+}
+
+#[deny(clippy::wildcard_enum_match_arm)]
+fn sync_mode_out(mode: SyncMode) -> wire::SyncMode {
+    match mode {
+        SyncMode::Blocking => wire::SyncMode::Blocking,
+        SyncMode::Background => wire::SyncMode::Background,
+        _ => unreachable!("{mode:?} has no wire form"),
+    }
+}
+
+const fn sync_mode_in(mode: wire::SyncMode) -> SyncMode {
+    match mode {
+        wire::SyncMode::Blocking => SyncMode::Blocking,
+        wire::SyncMode::Background => SyncMode::Background,
+    }
+}
+
+fn disk_out(disk: DiskSettings) -> wire::Disk {
+    let DiskSettings { sync_interval_us, durations, .. } = disk;
+    let Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } = durations;
+    wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode: sync_mode_out(sync_mode) }
 }
 
 fn command_out(command: Command) -> wire::Command {
@@ -332,6 +364,20 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
     let command = match *command {
         wire::Command::SetSyncInterval { replica, interval_us } => {
             return Ok(Action::SetSyncInterval { replica: id("replica", replica)?, interval_us });
+        }
+        wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode } => {
+            let durations = Durations::new(sync_us, apply_us, snapshot_us, sync_mode_in(sync_mode));
+            return Ok(Action::SetDurations { replica: id("replica", replica)?, durations });
+        }
+        wire::Command::StallDisk { replica, duration_us } => {
+            return Ok(Action::StallDisk { replica: id("replica", replica)?, duration_us });
+        }
+        wire::Command::TakeBackup { replica } => return Ok(Action::TakeBackup { replica: id("replica", replica)? }),
+        wire::Command::RestartFromBackup { replica } => {
+            return Ok(Action::RestartFromBackup { replica: id("replica", replica)? });
+        }
+        wire::Command::RestartTruncated { replica, offset } => {
+            return Ok(Action::RestartTruncated { replica: id("replica", replica)?, offset });
         }
         wire::Command::Crash { replica, keep_unflushed } => {
             Command::Crash { replica: id("replica", replica)?, keep_unflushed }
@@ -749,7 +795,7 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
             },
             poll_state_max_age_ms: *poll_state_max_age_ms,
         },
-        disk: wire::Disk { sync_interval_us: extensions.disk.sync_interval_us },
+        disk: disk_out(extensions.disk),
         reserve_nodes: extensions.reserve_nodes,
         starts: starts.iter().map(start_out).collect(),
         commands: commands.iter().map(placed).collect(),
@@ -790,7 +836,9 @@ pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputEr
         |it: wire::Chapter| Chapter { position: it.position.0, text: it.text, choices: it.choices, right: it.right };
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
     let mut extensions = Extensions::default();
-    extensions.disk.sync_interval_us = wire.disk.sync_interval_us;
+    let wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode } = wire.disk;
+    extensions.disk.sync_interval_us = sync_interval_us;
+    extensions.disk.durations = Durations::new(sync_us, apply_us, snapshot_us, sync_mode_in(sync_mode));
     extensions.reserve_nodes = wire.reserve_nodes;
     Ok(Run {
         title: wire.title,

@@ -124,6 +124,10 @@ sparse! {
 sparse! {
     DiskOption of Disk {
         SyncInterval(sync_interval_us: u32),
+        Sync(sync_us: u32),
+        Apply(apply_us: u32),
+        Snapshot(snapshot_us: u32),
+        SyncMode(sync_mode: wire::SyncMode),
     }
 }
 

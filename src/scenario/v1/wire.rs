@@ -807,6 +807,49 @@ pub enum Command {
         /// As `disk.sync_interval_us`.
         interval_us: u32,
     },
+    /// Sets how long a node's work takes, including the work in progress. The fields are as in `disk`.
+    SetDurations {
+        replica: u8,
+        #[serde(default)]
+        sync_us: u32,
+        #[serde(default)]
+        apply_us: u32,
+        #[serde(default)]
+        snapshot_us: u32,
+        #[serde(default)]
+        sync_mode: SyncMode,
+    },
+    /// Stalls a node's disk: no sync or snapshot ends before the stall does.
+    StallDisk {
+        replica: u8,
+        /// In microseconds, at most one hour. It replaces an earlier stall, so 0 ends one.
+        duration_us: u32,
+    },
+    /// Copies a node's disk, and replaces its earlier backup.
+    TakeBackup { replica: u8 },
+    /// Restarts a node that is down from its backup. Without one, the node stays down.
+    RestartFromBackup { replica: u8 },
+    /// Restarts a node that is down without a damaged entry and all later ones. If its log has no such entry after its
+    /// latest snapshot, the node stays down.
+    RestartTruncated {
+        replica: u8,
+        /// The damaged entry, counted from 0 in both protocols. KRaft also loses the rest of its batch.
+        offset: u32,
+    },
+}
+
+/// What a node does during a sync.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum SyncMode {
+    /// Its executor runs no task, as in Kafka.
+    #[default]
+    Blocking,
+    /// Its executor keeps running, and only the messages that depend on the write wait.
+    Background,
 }
 
 /// The settings of a disk.
@@ -819,6 +862,13 @@ pub struct Disk {
     /// With 0, every write is synced before it is acknowledged. Otherwise the disk is synced at each multiple of this
     /// many microseconds, and a crash loses what was written since. At most one hour.
     pub sync_interval_us: u32,
+    /// How long a sync takes, in microseconds. At most one hour. A node with a sync interval does not wait for it.
+    pub sync_us: u32,
+    /// How long applying one entry takes, in microseconds. At most one hour.
+    pub apply_us: u32,
+    /// How long taking or installing a snapshot takes, in microseconds. At most one hour.
+    pub snapshot_us: u32,
+    pub sync_mode: SyncMode,
 }
 
 impl Disk {

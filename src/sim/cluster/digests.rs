@@ -101,6 +101,15 @@ impl Sim {
         for sync in &self.syncs {
             sync.encode(out);
         }
+        out.later(2, self.workloads.len() as u64, 0);
+        for workload in &self.workloads {
+            workload.encode(out);
+        }
+        out.later(3, self.backups.len() as u64, 0);
+        for backup in &self.backups {
+            out.u8(backup.replica.0);
+            backup.disk.encode(out);
+        }
     }
 
     /// All three digests.

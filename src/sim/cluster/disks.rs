@@ -1,21 +1,15 @@
-//! Periodic syncs, and the data that a crash loses between them.
+//! What a disk holds after a crash, and periodic syncs.
 //!
-//! A sync is not an event. It is made at the start of the first step after its time, when the disk still has the content
-//! that it had then.
+//! A periodic sync is not an event. It is made at the start of the first step after its time, when the disk still has the
+//! content that it had then.
 
 use super::periodic_sync::PeriodicSync;
 use super::{Member, Sim};
-use crate::raft::{AnyDisk, Encoder, Log, ReplicaId};
-use crate::sim::action::Action;
-use crate::sim::extended_trace::{Extended, ExtendedNote};
+use crate::raft::{AnyDisk, Encoder, Replica, ReplicaId};
+use crate::sim::extended_trace::ExtendedNote;
+use crate::sim::work::{DiskLoss, LossCause};
+use std::ops::Range;
 use std::sync::Arc;
-
-/// The number of entries of `log` that `synced` lacks. Entries with the same offset and epoch are equal.
-fn missing_entries(log: &Log, synced: &Log) -> u64 {
-    let differs = |&offset: &u64| log.get(offset).zip(synced.get(offset)).is_some_and(|(a, b)| a.epoch != b.epoch);
-    let shared_end = log.end_offset().min(synced.end_offset());
-    log.end_offset() - shared_end + (0..shared_end).rev().take_while(differs).count() as u64
-}
 
 fn digest(disk: &AnyDisk) -> u64 {
     let mut out = Encoder::default();
@@ -30,20 +24,22 @@ impl Sim {
         self.syncs.iter().find(|sync| sync.replica == id).map_or(0, |sync| sync.interval_us)
     }
 
-    /// The actions that give a new cluster with the same [extensions](Self::extensions) their current values.
-    #[doc(hidden)]
+    /// The first loss of each kind on each node's disk, in order. A run with any is outside Raft's assumptions.
     #[must_use]
-    pub fn extension_changes(&self) -> Vec<Action> {
-        let changed = self.ids().filter(|&id| self.sync_interval_us(id) != self.extensions.disk.sync_interval_us);
-        changed
-            .map(|replica| Action::SetSyncInterval { replica, interval_us: self.sync_interval_us(replica) })
-            .collect()
+    pub fn disk_losses(&self) -> &[DiskLoss] {
+        &self.disk_losses
+    }
+
+    pub(super) fn record_loss(&mut self, replica: ReplicaId, cause: LossCause) {
+        if !self.disk_losses.iter().any(|loss| (loss.replica, loss.cause) == (replica, cause)) {
+            self.disk_losses.push(DiskLoss { replica, cause, step: self.steps + 1 });
+        }
     }
 
     /// What a node has written to its disk, synced or not.
-    fn written(&self, id: ReplicaId) -> AnyDisk {
+    pub(super) fn written(&self, id: ReplicaId) -> AnyDisk {
         match &self.members[id.index()] {
-            Member::Up(driver) => driver.clone().stop(false),
+            Member::Up(driver) => driver.client().replica().clone().stop(false),
             Member::Down { disk, .. } => disk.clone(),
             Member::Moving => unreachable!("a member moves only while it starts or stops"),
         }
@@ -62,33 +58,60 @@ impl Sim {
     #[cold]
     pub(super) fn make_due_syncs(&mut self) {
         for index in 0..self.syncs.len() {
-            if let Some(due_us) = self.syncs[index].due_us(self.now_us()) {
+            if let Some(due_us) = self.due_sync_us(&self.syncs[index], self.now_us()) {
                 self.syncs[index].disk = Arc::new(self.written(self.syncs[index].replica));
                 self.syncs[index].synced_us = due_us;
             }
         }
     }
 
-    /// Reverts the disk of a node that has just crashed to its last sync.
-    pub(super) fn lose_unsynced(&mut self, id: ReplicaId) {
-        let Some(sync) = self.syncs.iter().find(|sync| sync.replica == id) else { return };
-        let Member::Down { disk, status, .. } = &mut self.members[id.index()] else { return };
-        let synced = disk.reverted_to(&sync.disk);
-        if digest(&synced) == digest(disk) {
+    /// The time of the periodic sync that is due by `now_us`. A stalled disk skips its syncs.
+    pub(super) fn due_sync_us(&self, sync: &PeriodicSync, now_us: u64) -> Option<u64> {
+        sync.due_us(now_us).filter(|&due_us| self.stalled_until_us(sync.replica, due_us).is_none())
+    }
+
+    /// Stops a node. Unless `keep_unflushed`, its disk is left as it was at its last sync.
+    pub(super) fn crash(&mut self, id: ReplicaId, keep_unflushed: bool) {
+        let load = self.workloads.get(id.index()).filter(|load| !load.is_synced());
+        let synced = load.map(|load| Arc::clone(&load.synced.disk));
+        self.stop_member(id, keep_unflushed, None);
+        if keep_unflushed {
             return;
         }
-        let note = ExtendedNote::LostUnsynced {
-            synced_us: sync.synced_us,
-            entries: missing_entries(disk.log(), synced.log()),
-        };
-        let (before, kept) = (*status, synced.status_after_crash(*status));
+        let periodic = self.syncs.iter().find(|sync| sync.replica == id).cloned();
+        if let Some(PeriodicSync { synced_us, disk, .. }) = periodic {
+            if let Some(lost) = self.revert_disk(id, &disk) {
+                self.record_loss(id, LossCause::Unsynced);
+                self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
+            }
+        } else if let Some(lost) = synced.and_then(|disk| self.revert_disk(id, &disk)) {
+            self.watch.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
+            self.note(id, ExtendedNote::SyncInterrupted { entries: lost.end - lost.start });
+        }
+    }
+
+    /// Starts a node that is down. Its start includes a sync.
+    pub(super) fn restart(&mut self, id: ReplicaId) {
+        self.set_sync_interval(id, self.sync_interval_us(id));
+        self.start_member(id);
+    }
+
+    /// Gives the disk of a node that is down an earlier content. Returns the offsets of the entries that it loses, or
+    /// `None` if nothing changes.
+    pub(super) fn revert_disk(&mut self, id: ReplicaId, earlier: &AnyDisk) -> Option<Range<u64>> {
+        let Member::Down { disk, status, .. } = &mut self.members[id.index()] else { return None };
+        let reverted = disk.reverted_to(earlier);
+        if digest(&reverted) == digest(disk) {
+            return None;
+        }
+        let lost = disk.log().shared_end(reverted.log())..disk.log().end_offset();
+        let (before, kept) = (*status, reverted.status_after_crash(*status));
         *status = kept;
         status.leader = before.leader.filter(|_| kept.epoch == before.epoch);
         status.committed = before.committed.map(|end| end.min(kept.end_offset));
-        *disk = synced;
+        *disk = reverted;
         // The loss is intended. What it leads to is the violation.
         self.watch.lower_epoch(id, kept.epoch);
-        self.has_lost_a_disk = true;
-        self.trace_extended(id, Extended::Note(note));
+        Some(lost)
     }
 }

@@ -23,6 +23,9 @@ impl Sim {
 
     /// The part of [`carry_out_task`](Self::carry_out_task) for a task that may have changed something.
     fn carry_out_work(&mut self, id: ReplicaId, ran: Ran) {
+        if self.is_timed() {
+            self.begin_work(id, ran);
+        }
         let Ran { number, kind, queued_for_us, result } = ran;
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
         let after = driver.client().replica().status();

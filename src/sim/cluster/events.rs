@@ -1,7 +1,7 @@
 //! The pending events and their order.
 //!
-//! Events are ordered by time, node, class and number. The classes are timers, deliveries and standalone executor
-//! tasks, in that order, so a state poll precedes a message of the same instant.
+//! Events are ordered by time, node, class and number. The classes are the end of work, timers, deliveries and
+//! standalone executor tasks, in that order, so a state poll precedes a message of the same instant.
 
 use super::{Client, NextEvent, Sim};
 use crate::executor::{NEVER, in_order};
@@ -32,6 +32,7 @@ impl Sim {
                 // Of one time and replica: timers, deliveries, tasks.
                 std::cmp::Ordering::Equal => {
                     matches!(self.raft_client(best.1).and_then(Client::upcoming), Some((_, Upcoming::Task(..))))
+                        && self.leading_work_event(best.1).is_none()
                 }
                 std::cmp::Ordering::Greater => false,
             };
@@ -57,6 +58,11 @@ impl Sim {
             let (at_us, first) = state.first_alarm();
             let (.., number) = state.alarms().find(|&(_, alarm, _)| alarm == first)?;
             return Some(NextEvent { at_us, replica, name: EventName::Client { client, alarm: first, number } });
+        }
+        if self.is_timed()
+            && let Some((at_us, task)) = self.leading_work_event(replica)
+        {
+            return Some(NextEvent { at_us, replica, name: task_name(replica, task) });
         }
         let (at_us, upcoming) = self.raft_client(replica)?.upcoming()?;
         let name = match upcoming {
@@ -89,9 +95,13 @@ impl Sim {
             }));
         }
         for id in self.ids().filter(|&id| !self.is_paused(id)) {
+            if let Some((at_us, task)) = self.next_work_event(id) {
+                all.push(NextEvent { at_us, replica: id, name: task_name(id, task) });
+            }
+            let free_us = self.busy(id).map_or(0, |work| work.end_us);
             if let Some(client) = self.raft_client(id) {
                 all.extend(client.waking().map(|(timer, line)| NextEvent {
-                    at_us: client.clock().global_us(line.at_us),
+                    at_us: client.clock().global_us(line.at_us).max(free_us),
                     replica: id,
                     name: timer_name(id, timer, line),
                 }));
@@ -104,7 +114,7 @@ impl Sim {
                 };
                 let tasks = client.queue().into_iter().filter(|&(_, _, kind)| is_alone(kind));
                 all.extend(tasks.map(|(at_us, number, _)| NextEvent {
-                    at_us,
+                    at_us: at_us.max(free_us),
                     replica: id,
                     name: task_name(id, number),
                 }));
@@ -112,21 +122,24 @@ impl Sim {
         }
         let flights = self.network.flights();
         all.extend(flights.map(|(key, _)| NextEvent { at_us: key.at_us, replica: key.to, name: delivery_name(key) }));
+        // Tasks that have waited for work keep the order of their deadlines.
+        let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
+        let mut all = in_order(all, |event| {
+            let [class, a, b, c] = match event.name {
+                EventName::Timer { timer, number, .. } => {
+                    [1, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0)), number.into()]
+                }
+                EventName::Delivery { from, number, is_copy, .. } => [2, from.0.into(), number.into(), is_copy.into()],
+                EventName::Task { replica, number } if self.is_work(replica, number) => [0; 4],
+                EventName::Task { number, .. } => [3, 0, 0, number.into()],
+                EventName::Client { alarm, number, .. } => [1, alarm as u64, 0, number.into()],
+            };
+            [event.at_us.max(earliest_us), u64::from(event.replica.0) << 16 | class << 8 | a, b << 32 | c]
+        });
         for event in &mut all {
             event.at_us = event.at_us.max(self.now_us());
         }
-        in_order(all, |event| {
-            // Of one time and replica: timers, deliveries, tasks.
-            let [class, a, b, c] = match event.name {
-                EventName::Timer { timer, number, .. } => {
-                    [0, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0)), number.into()]
-                }
-                EventName::Delivery { from, number, is_copy, .. } => [1, from.0.into(), number.into(), is_copy.into()],
-                EventName::Task { number, .. } => [2, 0, 0, number.into()],
-                EventName::Client { alarm, number, .. } => [0, alarm as u64, 0, number.into()],
-            };
-            [event.at_us, u64::from(event.replica.0) << 16 | class << 8 | a, b << 32 | c]
-        })
+        all
     }
 }
 

@@ -257,11 +257,11 @@ impl Sim {
         }
     }
 
-    /// Whether a node has restarted with an empty disk.
+    /// Whether there are any [disk losses](Self::disk_losses).
     #[doc(hidden)]
     #[must_use]
     pub const fn has_lost_a_disk(&self) -> bool {
-        self.has_lost_a_disk
+        !self.disk_losses.is_empty()
     }
 
     /// How a replica's graceful shutdown ended, if that is why it is down.

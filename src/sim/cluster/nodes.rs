@@ -27,6 +27,7 @@ impl Sim {
                 driver.start(&mut env);
                 self.statuses[id.index()] = driver.client().replica().status();
                 self.members[id.index()] = Member::Up(driver);
+                self.assume_synced(id);
                 self.update_due(id);
                 self.carry_out_effects(id);
             }
@@ -54,6 +55,9 @@ impl Sim {
                 self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
                 self.watch.stopped(id);
                 self.desk.forget(id);
+                if let Some(load) = self.workloads.get_mut(id.index()) {
+                    load.abandon();
+                }
             }
             other => self.members[id.index()] = other,
         }
@@ -98,6 +102,9 @@ impl Sim {
         }
         let is_paused = self.is_paused(id);
         self.dues_us[id.index()] = match &self.members[id.index()] {
+            Member::Up(_) if !is_paused && self.is_timed() => {
+                self.next_work_event(id).map_or(NEVER, |(at_us, _)| at_us).min(self.next_task_us(id))
+            }
             Member::Up(driver) if !is_paused => driver.client().next_due_us(),
             Member::Up(_) | Member::Down { .. } | Member::Moving => NEVER,
         };

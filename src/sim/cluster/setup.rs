@@ -9,6 +9,7 @@ impl Sim {
     /// Applies an edit. A new leader's first heartbeat stays pending, so that further edits can precede it.
     pub(super) fn edit(&mut self, id: ReplicaId, edit: StateEdit) {
         self.with_raft_client(id, |client, env| client.edit(edit, env));
+        self.assume_synced(id);
         let Some(status) = self.status(id) else { return };
         self.watch_member(id, self.statuses[id.index()], status);
         self.statuses[id.index()] = status;

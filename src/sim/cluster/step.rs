@@ -9,12 +9,15 @@
 use super::{Client, NextEvent, Sim};
 use crate::raft::{AnyMessage, ReplicaId};
 use crate::sim::clients::client_number;
-use crate::sim::extended_trace::{Extended, ExtendedEvent};
+use crate::sim::extended_trace::{Extended, ExtendedEvent, ExtendedNote};
 use crate::sim::trace::{TraceEvent, What};
 
 impl Sim {
     /// Takes the next step, or what is left of an open one; false if nothing is left to do.
     pub fn step(&mut self) -> bool {
+        if self.is_timed() {
+            return self.step_task_by_task();
+        }
         let Some(replica) = self.open_on().or_else(|| self.begin_event(true)) else {
             return false;
         };
@@ -22,9 +25,22 @@ impl Sim {
         true
     }
 
+    /// Where work takes time, any task can end its step.
+    #[cold]
+    fn step_task_by_task(&mut self) -> bool {
+        let has_stepped = self.step_task();
+        while self.open.is_some() && self.step_task() {}
+        has_stepped
+    }
+
     /// Runs the next executor task and nothing more; false if nothing is left to do. The step stays open while tasks
     /// wait that belong to it.
     pub fn step_task(&mut self) -> bool {
+        let starts_with_task = self.open.is_some()
+            || !self.is_timed()
+            || self
+                .next_key()
+                .is_some_and(|(_, id, is_delivery)| !is_delivery && self.leading_work_event(id).is_none());
         let (replica, tasks) = match self.open {
             Some(open) => open,
             None => match self.begin_event(false) {
@@ -32,8 +48,11 @@ impl Sim {
                 None => return false,
             },
         };
-        self.run_task(replica, None);
+        if starts_with_task || !self.ends_step(replica) {
+            self.run_task(replica, None);
+        }
         let is_more = !self.is_paused(replica)
+            && !self.ends_step(replica)
             && self.raft_client(replica).is_some_and(|client| client.next_due_us() <= self.now_us());
         if is_more {
             self.open = Some((replica, tasks + 1));
@@ -55,6 +74,9 @@ impl Sim {
             self.wake_client(client);
         } else if let Some(NextEvent { name, .. }) = self.executor_event(replica) {
             self.trace(replica, What::Fired { event: name });
+            if self.is_timed() && self.leading_work_event(replica).is_some() {
+                self.advance_work(replica);
+            }
         }
         Some(replica)
     }
@@ -72,7 +94,7 @@ impl Sim {
     #[inline(always)]
     pub(super) fn finish(&mut self, touched: ReplicaId) {
         let is_due = |sim: &Self| sim.dues_us.get(touched.index()).is_some_and(|&due_us| due_us <= sim.time.now_us());
-        while is_due(self) && self.run_task(touched, None) {}
+        while is_due(self) && !(self.is_timed() && self.ends_step(touched)) && self.run_task(touched, None) {}
         self.close();
     }
 
@@ -91,9 +113,13 @@ impl Sim {
         self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, what });
     }
 
+    pub(super) fn note(&mut self, replica: ReplicaId, note: ExtendedNote) {
+        self.trace_extended(replica, Extended::Note(note));
+    }
+
     /// Runs one task of `id`: the one with that number, or the first if it is due. False if there was none.
     pub(super) fn run_task(&mut self, id: ReplicaId, number: Option<u64>) -> bool {
-        if self.is_paused(id) {
+        if self.is_paused(id) || self.is_timed() && self.busy(id).is_some() {
             return false;
         }
         let ran = self.with_driver(id, |driver, time, env, faults| match number {
@@ -104,6 +130,9 @@ impl Sim {
         });
         let Some((ran, is_quiet)) = ran.flatten() else { return false };
         self.carry_out_task(id, ran, is_quiet);
+        if self.is_timed() {
+            self.update_due(id);
+        }
         true
     }
 

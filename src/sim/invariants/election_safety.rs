@@ -11,6 +11,10 @@ pub(super) struct ElectionSafety {
 }
 
 impl ElectionSafety {
+    pub(super) fn forget_after(&mut self, replica: ReplicaId, epoch: u32) {
+        self.leaders.retain(|&(led, leader)| leader != replica || led <= epoch);
+    }
+
     pub(super) fn look(&mut self, step: u64, replica: ReplicaId, status: Status) -> Option<Violation> {
         if !matches!(status.role, RoleKind::Leader | RoleKind::Resigned) {
             return None;

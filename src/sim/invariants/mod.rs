@@ -127,6 +127,12 @@ impl Watch {
         self.monotonic.lower_epoch(replica, epoch);
     }
 
+    /// A replica crashed before it had synced any epoch after this one. If it led such an epoch, as its only voter, no
+    /// other node has learned of that.
+    pub(super) fn forget_epochs_after(&mut self, replica: ReplicaId, epoch: u32) {
+        self.election_safety.forget_after(replica, epoch);
+    }
+
     /// The entry at an offset that was ever seen committed.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {

@@ -1,5 +1,6 @@
 //! Links and files of runs that use extensions. `tests/golden/extensions.txt` has the format of `links.txt`.
 
+use crate::slow_disks::with_every_disk_action;
 use crate::unsynced::{elected, lost_write, set_interval};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::link::{self, LinkError};
@@ -40,6 +41,8 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
         ("lost-write-classic", lost_write(Family::Classic)),
         ("lost-write-kraft", lost_write(Family::KRaft)),
         ("reserve-node-classic", with_started_reserve()),
+        ("disk-actions-classic", with_every_disk_action(Family::Classic)),
+        ("disk-actions-kraft", with_every_disk_action(Family::KRaft)),
     ];
     for (name, session) in runs {
         if !text.contains(name) {
@@ -86,7 +89,24 @@ fn a_record_that_lacks_an_extension_does_not_pass_for_the_run() {
 #[test]
 fn an_invalid_extension_names_its_field() {
     let plan = |replica, interval_us| json!([{ "at_us": "1", "command": { "set_sync_interval": { "replica": replica, "interval_us": interval_us } } }]);
+    let scheduled = |command| json!([{ "at_us": "1", "command": command }]);
+    let long = 3_600_000_001_u32;
     for (field, value, path) in [
+        ("disk", json!({ "sync_us": long }), "disk.sync_us"),
+        ("disk", json!({ "apply_us": long }), "disk.apply_us"),
+        ("disk", json!({ "snapshot_us": long }), "disk.snapshot_us"),
+        ("disk", json!({ "sync_mode": "never" }), "disk.sync_mode"),
+        (
+            "plans",
+            scheduled(json!({ "set_durations": { "replica": 1, "apply_us": long } })),
+            "plans[0].command.apply_us",
+        ),
+        (
+            "plans",
+            scheduled(json!({ "stall_disk": { "replica": 1, "duration_us": long } })),
+            "plans[0].command.duration_us",
+        ),
+        ("plans", scheduled(json!({ "restart_from_backup": { "replica": 6 } })), "plans[0].command.replica"),
         ("disk", json!({ "sync_interval_us": 3_600_000_001_u32 }), "disk.sync_interval_us"),
         ("disk", json!({ "sync_interval_us": -1 }), "disk.sync_interval_us"),
         ("disk", json!({ "sync_ms": 1 }), "disk.sync_ms"),

@@ -1,6 +1,7 @@
 //! Text about a run, with its protocol's terms and its node names. The current language is global state in this module.
 
 use super::answers::{Answerer, Candidacy};
+use crate::explain::Trigger;
 use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
 use crate::label;
 use crate::raft::{QUORUM, ReplicaId, Variant};
@@ -76,8 +77,14 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
 pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
     let explanation = explain_step(trace, is_open);
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
+    // A message that waits for work, or the end of work, would otherwise be said to have no effect.
+    let is_told_by_notes = trace.notes().next().is_some()
+        && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
+        && explanation.calls.is_empty()
+        && explanation.refused.is_none();
     #[expect(clippy::disallowed_methods, reason = "the extended events are added here")]
-    let effects = (trace.action().is_none() || has_effects).then(|| sentence(session, &explanation));
+    let effects =
+        (trace.action().is_none() && !is_told_by_notes || has_effects).then(|| sentence(session, &explanation));
     let phrases = phrases(session);
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))

@@ -6,6 +6,7 @@ use crate::raft::{AnyKind, Form, MessageSummary, ReplicaId, TaskKind, Timer};
 use crate::session::Session;
 use crate::sim::{EventName, Sim};
 use crate::text::Sentence;
+use crate::tr;
 
 /// One line of the list.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,6 +25,19 @@ pub struct PendingItem {
     pub waits: Option<&'static str>,
 }
 
+/// The event that is named after a task whose work is in progress.
+fn end_of_work(session: &Session, replica: ReplicaId, task: u64) -> Option<Sentence> {
+    let sim = session.sim();
+    let node = sim.node_work(replica, sim.now_us());
+    let work =
+        node.busy.into_iter().chain(node.background_sync).filter(|it| it.task == task).min_by_key(|it| it.end_us)?;
+    Some(if node.fetch_due_us.is_some_and(|at_us| at_us < work.end_us) {
+        tr!("work-pending-fetch")
+    } else {
+        tr!("work-pending", work = wording::phrases(session).work(work.kind, work.entries))
+    })
+}
+
 /// The text of a line. For an event that is a task of an executor, it says what the task will do.
 fn event_text(session: &Session, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> String {
     let sim = session.sim();
@@ -31,7 +45,8 @@ fn event_text(session: &Session, name: &EventName, summary: Option<&MessageSumma
         EventName::Task { replica, number } => {
             let queue = tasks(sim, replica);
             let task = queue.into_iter().find(|task| task.number == u64::from(number));
-            task.map_or_else(Sentence::default, |task| language().pending_task(replica, task.says))
+            let says = task.map(|task| task.says).or_else(|| end_of_work(session, replica, number.into()));
+            says.map_or_else(Sentence::default, |says| language().pending_task(replica, says))
         }
         EventName::Timer { replica, timer, .. }
             if sim.raft_client(replica).is_some_and(|client| client.settings().form == Form::OnePoll) =>

@@ -1,0 +1,38 @@
+### 磁盘，以及需要时间的工作。
+
+action-sync-blocking = { $node } 此后同步磁盘需要 { $duration }，期间不运行任何任务。
+action-sync-background = { $node } 此后在后台同步磁盘，每次需要 { $duration }。
+action-apply-time = { $node } 此后应用每个{ $entry_word }需要 { $duration }。
+action-snapshot-time = { $node } 此后写入快照需要 { $duration }。
+action-no-durations = { $node } 此后同步、应用和写入快照都不耗时。
+action-stall = { $node } 的磁盘卡顿 { $duration }。
+action-end-stall = { $node } 的磁盘不再卡顿。
+action-take-backup = { $node } 的磁盘已备份。
+action-restart-from-backup = { $node } 被要求从备份重启。
+action-restart-truncated = { $node } 被要求在损坏的{ $entry } 处截断日志并重启。
+
+work-sync = 同步磁盘
+work-apply = 应用{ $entries_word }
+work-apply-entries = 应用 { $count } 个条目
+work-apply-records = 应用 { $count } 条记录
+work-snapshot = 写入快照
+work-entry-range = { $first } 至{ $last }
+work-pending = { $work }结束
+work-pending-fetch = 仅确认已同步记录的 Fetch
+
+note-work-blocks = { $node } 将忙于{ $work }，需要 { $duration }。
+note-work-in-background = { $node } 开始在后台{ $work }，需要 { $duration }。
+note-work-finished = { $node } 完成{ $work }，用时 { $duration }。
+note-message-queued = { $node } 正忙于{ $work }，来自{ $from } 的消息在队列中等待。
+note-request-queued = { $node } 正忙于{ $work }，该请求在队列中等待。
+note-queue-full = { $node } 的队列已达到上限 { $limit }，因此丢弃了一条消息或请求。
+note-node-busy = { $node } 正忙于{ $work }，该任务必须等待。
+note-withheld = { $node } 暂缓发送 { $count } 条消息，直到工作完成。
+note-released = { $node } 发出 { $count } 条暂缓的消息。
+note-acknowledged-synced = { $node } 尚未同步{ $entry }，因此只确认它之前的内容。
+note-sync-interrupted = { $node } 丢失了尚未同步的写入。这些写入都还没有被它确认。
+note-backup-restored = { $node } 的磁盘回到 { $time } 时的状态。
+note-backup-lacks = { $node } 的磁盘回到 { $time } 时的状态，丢失了{ $lost }。
+note-no-backup = { $node } 没有备份，因此保持宕机。
+note-log-damaged = { $node } 的磁盘丢失了{ $lost }。
+note-entry-not-in-log = { $node } 保持宕机，因为{ $entry } 不在其日志中，或已包含在快照中。

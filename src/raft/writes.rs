@@ -1,0 +1,121 @@
+//! What a replica has written, and which of its messages depend on a write, in terms that apply to both protocols.
+//!
+//! The simulation compares [`Writes`] before and after a task to find out how long the task takes.
+
+use super::any::{AnyDisk, AnyReplica};
+use super::classic::message::{AppendOutcome, ClassicMessage};
+use super::either::{AnyMessage, AnyNote, Either, of_each};
+use super::ids::ReplicaId;
+use super::kraft::message::{Body, FetchOutcome, KRaftMessage};
+use super::log::Log;
+use super::projection::RoleKind;
+use super::replica::Replica;
+use super::{classic, kraft};
+use crate::executor::MICROS_PER_MILLI;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Writes {
+    /// The persistent epoch, vote and leader.
+    pub election: (u32, Option<ReplicaId>, Option<ReplicaId>),
+    /// The last epoch and the end of the log.
+    pub log: (u32, u64),
+    /// False for an observer that does not flush, and for a follower whose rule to persist entries is disabled.
+    pub syncs_log: bool,
+    pub snapshot_end: u64,
+    pub applied: u64,
+}
+
+impl AnyReplica {
+    pub(crate) fn writes(&self) -> Writes {
+        let (election, syncs_log) = match self {
+            Self::KRaft(it) => {
+                let stored = it.stored();
+                ((stored.epoch, stored.voted, stored.leader), it.flushed() == it.log().end_offset())
+            }
+            Self::Classic(it) => ((it.term(), it.persistent_vote(), None), it.persists_entries()),
+        };
+        Writes {
+            election,
+            log: self.log().last(),
+            syncs_log,
+            snapshot_end: self.latest_snapshot().map_or(0, |(id, _)| id.end_offset),
+            applied: self.listener().next_offset(),
+        }
+    }
+
+    /// Sets the first offset that is not synced. Returns whether a state poll must follow.
+    pub(crate) fn set_sync_limit(&mut self, end: u64, is_background: bool) -> bool {
+        let status = self.status();
+        let limit = of_each!(self, it => &mut it.sync_limit);
+        let has_advanced = status.role == RoleKind::Leader && limit.end < end.min(status.end_offset);
+        (limit.end, limit.is_background) = (end, Some(is_background));
+        limit.has_advanced |= has_advanced;
+        has_advanced
+    }
+}
+
+impl AnyDisk {
+    /// Deletes the entry at `offset`, the rest of its batch and all later entries. False if the log has no such entry
+    /// after its latest snapshot.
+    pub(crate) fn truncate_at(&mut self, offset: u64) -> bool {
+        let snapshot_end = self.latest_snapshot().map_or(0, |(id, _)| id.end_offset);
+        if self.log().get(offset).is_none() || self.log().batch_start(offset) < snapshot_end {
+            return false;
+        }
+        self.log_mut().truncate(offset);
+        if let Self::Classic(disk) = self {
+            disk.members.truncate(disk.log.end_offset());
+        }
+        true
+    }
+}
+
+impl AnyNote {
+    pub(crate) const fn installs_snapshot(&self) -> bool {
+        matches!(
+            self,
+            Either::KRaft(kraft::note::Note::SnapshotLoaded { .. })
+                | Either::Classic(classic::note::Note::SnapshotInstalled { .. })
+        )
+    }
+}
+
+impl AnyMessage {
+    /// The end of the entries that it tells the leader are on disk; 0 if it is not an acknowledgement.
+    pub(crate) const fn acknowledged_end(&self) -> u64 {
+        match self {
+            Self::KRaft(KRaftMessage { body: Body::FetchRequest { offset, .. }, .. }) => offset.unsigned_abs(),
+            Self::Classic(ClassicMessage::Appended { outcome: AppendOutcome::Matches { index }, .. }) => *index,
+            _ => 0,
+        }
+    }
+
+    /// The same acknowledgement for only the entries of `log` before `end`; `None` if it cannot name the last of them.
+    pub(crate) fn acknowledging(&self, log: &Log, end: u64) -> Option<Self> {
+        let mut message = self.clone();
+        match &mut message {
+            Self::KRaft(KRaftMessage { body: Body::FetchRequest { offset, last_epoch, .. }, .. }) => {
+                let start = log.start();
+                let epoch = if end == start.end_offset { start.epoch } else { log.get(end.checked_sub(1)?)?.epoch };
+                (*offset, *last_epoch) = (end.try_into().ok()?, epoch.try_into().ok()?);
+            }
+            Self::Classic(ClassicMessage::Appended { outcome: AppendOutcome::Matches { index }, .. }) => *index = end,
+            _ => return None,
+        }
+        Some(message)
+    }
+
+    /// For a Fetch request, which is also the follower's sign of life: how long it may wait, in microseconds.
+    pub(crate) fn max_wait_us(&self) -> Option<u64> {
+        let Self::KRaft(KRaftMessage { body: Body::FetchRequest { max_wait_ms, .. }, .. }) = self else { return None };
+        Some(u64::from(max_wait_ms.unsigned_abs()) * MICROS_PER_MILLI)
+    }
+
+    /// Whether it is a Fetch response with records. Kafka's leader completes the waiting fetches before it flushes.
+    pub(crate) const fn serves_records(&self) -> bool {
+        matches!(
+            self,
+            Self::KRaft(KRaftMessage { body: Body::FetchResponse { outcome: FetchOutcome::Records(Some(_)), .. }, .. })
+        )
+    }
+}

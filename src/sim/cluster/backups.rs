@@ -1,0 +1,43 @@
+//! Restarts from a disk that has lost part of its content: an earlier backup, or a log with a damaged entry.
+
+use super::{Backup, Sim};
+use crate::raft::ReplicaId;
+use crate::sim::extended_trace::ExtendedNote;
+use crate::sim::work::LossCause;
+use std::sync::Arc;
+
+impl Sim {
+    pub(super) fn backup(&self, id: ReplicaId) -> Option<&Backup> {
+        self.backups.iter().find(|backup| backup.replica == id)
+    }
+
+    pub(super) fn take_backup(&mut self, replica: ReplicaId) {
+        let backup = Backup { replica, taken_us: self.now_us(), disk: Arc::new(self.written(replica)) };
+        self.backups.retain(|other| other.replica != replica);
+        self.backups.insert(self.backups.partition_point(|other| other.replica.0 < replica.0), backup);
+    }
+
+    pub(super) fn restart_from_backup(&mut self, id: ReplicaId) {
+        let Some(Backup { taken_us, disk, .. }) = self.backup(id).cloned() else {
+            return self.note(id, ExtendedNote::NoBackup);
+        };
+        if let Some(lost) = self.revert_disk(id, &disk) {
+            self.record_loss(id, LossCause::Backup);
+            self.note(
+                id,
+                ExtendedNote::BackupRestored { taken_us, offset: lost.start, entries: lost.end - lost.start },
+            );
+        }
+        self.restart(id);
+    }
+
+    pub(super) fn restart_truncated(&mut self, id: ReplicaId, offset: u64) {
+        let mut disk = self.written(id);
+        let Some(lost) = disk.truncate_at(offset).then(|| self.revert_disk(id, &disk)).flatten() else {
+            return self.note(id, ExtendedNote::EntryNotInLog { offset });
+        };
+        self.record_loss(id, LossCause::Damaged);
+        self.note(id, ExtendedNote::LogDamaged { offset: lost.start, entries: lost.end - lost.start });
+        self.restart(id);
+    }
+}

@@ -1,0 +1,75 @@
+//! Read access to the disks and the work of nodes.
+
+use super::Sim;
+use super::workload::Workload;
+use crate::raft::{Replica, ReplicaId};
+use crate::sim::action::Action;
+use crate::sim::settings::DiskSettings;
+use crate::sim::work::{NodeWork, WaitingTask};
+
+impl Sim {
+    /// The current settings of a node's disk.
+    #[must_use]
+    pub fn disk_settings(&self, id: ReplicaId) -> DiskSettings {
+        let durations = self.workloads.get(id.index()).map(|load| load.durations).unwrap_or_default();
+        DiskSettings { sync_interval_us: self.sync_interval_us(id), durations }
+    }
+
+    /// When a node's disk stall ends, if that is after `now_us`. Both are global microseconds.
+    #[must_use]
+    pub fn stalled_until_us(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
+        self.workloads.get(id.index()).map(|load| load.stalled_until_us).filter(|&until_us| until_us > now_us)
+    }
+
+    /// The offset of the first entry that a power failure would take from a running node at `now_us`.
+    #[must_use]
+    pub fn first_unsynced(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
+        let replica = self.replica(id)?;
+        let periodic = self.syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
+        let end = match (periodic, self.workloads.get(id.index())) {
+            (Some(sync), _) => replica.log().shared_end(sync.disk.log()),
+            (None, Some(load)) if !load.is_synced() => replica.log().shared_end(load.synced.disk.log()),
+            (None, _) => return None,
+        };
+        (end < replica.log().end_offset()).then_some(end)
+    }
+
+    /// A node's disk and executor at `now_us`, which is between the last event and the next one.
+    #[must_use]
+    pub fn node_work(&self, id: ReplicaId, now_us: u64) -> NodeWork {
+        let (load, client) = (self.workloads.get(id.index()), self.raft_client(id));
+        let queue = client.map(|client| client.queue()).unwrap_or_default();
+        let tasks = queue.into_iter().map(|(due_us, number, kind)| WaitingTask { number, kind, due_us });
+        let (ready, scheduled) = tasks.partition(|task| task.due_us <= now_us);
+        NodeWork {
+            disk: self.disk_settings(id),
+            stalled_until_us: self.stalled_until_us(id, now_us),
+            busy: self.busy(id),
+            background_sync: load.and_then(|load| load.sync_work().filter(|&work| Some(work) != load.busy())),
+            ready,
+            scheduled,
+            inbox: client.map_or(0, |client| client.inbox_len()),
+            withheld: load.map_or(0, |load| load.withheld.len()),
+            fetch_due_us: load.and_then(Workload::fallback_us),
+            first_unsynced: self.first_unsynced(id, now_us),
+            backup_us: self.backup(id).map(|backup| backup.taken_us),
+        }
+    }
+
+    /// The actions that give a new cluster with the same [extensions](Self::extensions) their current values.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn extension_changes(&self) -> Vec<Action> {
+        let initial = self.extensions.disk;
+        let changes = |replica| {
+            let DiskSettings { sync_interval_us: interval_us, durations } = self.disk_settings(replica);
+            let stall_us = self.stalled_until_us(replica, self.now_us()).map(|until_us| until_us - self.now_us());
+            [
+                (interval_us != initial.sync_interval_us).then_some(Action::SetSyncInterval { replica, interval_us }),
+                (durations != initial.durations).then_some(Action::SetDurations { replica, durations }),
+                stall_us.and_then(|it| Some(Action::StallDisk { replica, duration_us: it.try_into().ok()? })),
+            ]
+        };
+        self.ids().flat_map(changes).flatten().collect()
+    }
+}

@@ -1,0 +1,54 @@
+//! Phrases about disks and about work that takes time.
+
+use super::answers::Phrases;
+use super::sentence::Sentence;
+use crate::raft::ReplicaId;
+use crate::sim::{Durations, SyncMode, WorkKind};
+use crate::tr;
+
+#[deny(clippy::wildcard_enum_match_arm)]
+impl Phrases<'_> {
+    /// In seconds from one second on.
+    pub fn duration(self, us: u64) -> String {
+        match u32::try_from(us) {
+            Ok(us @ ..1_000_000) => self.0.span(us),
+            _ => self.0.time(us),
+        }
+    }
+
+    /// What a node is doing, such as "syncing its disk". With 0 `entries`, their number is left out.
+    pub fn work(self, kind: WorkKind, entries: u64) -> Sentence {
+        match kind {
+            WorkKind::Sync => tr!(in self.0, "work-sync"),
+            WorkKind::Apply if entries == 0 => tr!(in self.0, "work-apply", entries_word = self.1.entries),
+            WorkKind::Apply if self.1.pulls => tr!(in self.0, "work-apply-records", count = entries),
+            WorkKind::Apply => tr!(in self.0, "work-apply-entries", count = entries),
+            WorkKind::Snapshot => tr!(in self.0, "work-snapshot"),
+            _ => unreachable!("{kind:?} has no phrase"),
+        }
+    }
+
+    /// At least one entry, from `offset` on.
+    pub(super) fn entry_range(self, offset: u64, count: u64) -> Sentence {
+        if count == 1 {
+            return self.entry(offset);
+        }
+        tr!(in self.0, "work-entry-range", first = self.entry(offset), last = self.entry(offset + count - 1))
+    }
+
+    pub(super) fn durations(self, id: ReplicaId, durations: Durations) -> Sentence {
+        let node = || self.0.who(id);
+        let sync =
+            if durations.sync_mode == SyncMode::Background { "action-sync-background" } else { "action-sync-blocking" };
+        let parts = [
+            (sync, durations.sync_us),
+            ("action-apply-time", durations.apply_us),
+            ("action-snapshot-time", durations.snapshot_us),
+        ];
+        let describe = |(message, us): (&str, u32)| {
+            (us > 0).then(|| tr!(in self.0, message, node = node(), duration = self.duration(us.into()), entry_word = self.1.entry).capital())
+        };
+        let all = self.join(parts.into_iter().filter_map(describe));
+        if all.is_empty() { tr!(in self.0, "action-no-durations", node = node()).capital() } else { all }
+    }
+}

@@ -1,0 +1,5 @@
+//! Work that takes time, and disks that lose data.
+
+mod data_loss;
+mod durations;
+mod random;

@@ -75,6 +75,8 @@ table-voter-new = new voter
 table-voter-both = old + new
 table-learner = learner
 table-observer = observer
+table-unsynced = not synced
+sequence-waiting = { $timer } due, waiting
 table-non-member = non-member
 table-voters = voters { $nodes }
 table-learners = learners { $nodes }
@@ -182,17 +184,26 @@ executor-idle =
        *[other] { $count } idle polls
     }
 executor-finished = Finished
-executor-current = Current
 executor-ready = Ready
+executor-running = Running
+executor-due-in = in { $time }
+executor-waited = waited { $time }
+executor-more = and { $count } more
+executor-background = in the background
+executor-withheld = { $count } outgoing { $count ->
+        [one] message waits
+       *[other] messages wait
+    }
+executor-phases = The phases of a poll
+executor-poll-state = state
+executor-poll-listeners = listeners
+executor-diverged-by-work = The modes differ here, because work takes time. A poll is one task, so its messages wait for all of its work. With separate events, they leave before the next task applies entries.
 executor-scheduled = Scheduled
 executor-cancelled = Cancelled
-executor-empty = empty
 executor-down = stopped
 executor-last = Last task
 executor-dropped = Dropped
-executor-waiting = Waiting
 executor-cancel = Cancel the task “{ $task }”
-executor-queue = Messages
 executor-messages = RaftMessageQueue: { $count ->
         [0] empty
        *[other] { $count } waiting
@@ -202,7 +213,7 @@ executor-phase-state = Check the state and the timers.
 executor-phase-wait = Wait on the RaftMessageQueue, then handle at most one message.
 executor-phase-listeners = Notify the listeners.
 executor-virtual-wait = In Kafka the wait blocks. In virtual time it is a task for the next deadline, which runs earlier if a message arrives.
-executor-no-queue = There is no RaftMessageQueue, and no task waits. Each message and each timer is a task.
+executor-no-queue = There is no RaftMessageQueue to wait on. Each message and each timer is a task.
 executor-diverged = The two executor modes produce different states at this event.
 executor-too-long = The comparison covers the first { $count } events of a run.
 task-message = inbound-message from { $from }

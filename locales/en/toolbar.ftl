@@ -36,3 +36,36 @@ add-node-no-commit = No node was added, because the leader could not commit.
 new-cluster-state = Initial state
 new-cluster-empty = Empty logs
 saved-none = There are no other saved runs in this browser.
+
+## The Disks panel, and a node's work in pictures.
+
+disks = Disks
+disks-menu = Disk…
+disks-node = Node
+disks-all-nodes = All nodes
+disks-differ = The nodes have different settings. These are the first node’s.
+disks-durations = Durations
+disks-sync-mode = During a sync
+disks-blocking = Blocking sync
+disks-background = Background sync
+disks-sync-time = Sync time
+disks-apply-time = Apply time per entry
+disks-snapshot-time = Snapshot time
+disks-set-durations = Set durations
+disks-stall = Stall the disk for
+disks-end-stall = End the stall
+disks-data-loss = Data loss
+disks-outside-assumptions = Raft assumes that a disk keeps what its node has acknowledged. With a sync interval above 0, a backup or a damaged entry, it does not.
+disks-sync-interval = Sync interval
+disks-power-failure = Power failure
+disks-back-up = Back up
+disks-restore = Restart from backup
+disks-backup-time = The backup is from { $time }.
+disks-damaged-entry = Damaged entry
+disks-damage = Damage it and restart
+disks-work-sync = sync
+disks-work-apply = apply
+disks-work-snapshot = snapshot
+disks-stalled = disk stalled
+disks-progress = { $work }: { $elapsed } of { $total }
+disks-queued = { $work }, { $count } queued

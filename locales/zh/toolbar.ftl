@@ -36,3 +36,36 @@ add-node-no-commit = 未添加节点，因为领导者无法提交。
 new-cluster-state = 初始状态
 new-cluster-empty = 空日志
 saved-none = 此浏览器中没有其他已保存的运行。
+
+## The Disks panel, and a node's work in pictures.
+
+disks = 磁盘
+disks-menu = 磁盘…
+disks-node = 节点
+disks-all-nodes = 所有节点
+disks-differ = 各节点的设置不同。这里显示第一个节点的设置。
+disks-durations = 耗时
+disks-sync-mode = 同步期间
+disks-blocking = 阻塞同步
+disks-background = 后台同步
+disks-sync-time = 同步耗时
+disks-apply-time = 每个条目的应用耗时
+disks-snapshot-time = 快照耗时
+disks-set-durations = 设置耗时
+disks-stall = 磁盘停顿时长
+disks-end-stall = 结束停顿
+disks-data-loss = 数据丢失
+disks-outside-assumptions = Raft 假定磁盘会保留节点已确认的内容。同步间隔大于 0、恢复备份或条目损坏时，这一假定不成立。
+disks-sync-interval = 同步间隔
+disks-power-failure = 断电
+disks-back-up = 备份
+disks-restore = 从备份重启
+disks-backup-time = 备份时间为 { $time }。
+disks-damaged-entry = 损坏的条目
+disks-damage = 损坏并重启
+disks-work-sync = 同步
+disks-work-apply = 应用
+disks-work-snapshot = 快照
+disks-stalled = 磁盘停顿
+disks-progress = { $work }：{ $elapsed } / { $total }
+disks-queued = { $work }，{ $count } 个排队

@@ -10,6 +10,7 @@ pub mod branches;
 pub mod cluster;
 pub mod common;
 pub mod details;
+pub mod disks;
 pub mod documents;
 pub mod embed;
 pub mod executor;

@@ -155,11 +155,11 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   assert.deepEqual(await visibleArrows(page), ["1 PreVote e0 ×4"]);
   await button(page, "Executor").click();
   await button(page, "Run one task").click();
-  assert.deepEqual(await texts(page, ".current .task, .ready .task"), ["poll-state", "inbound-message from 1"]);
+  assert.deepEqual(await texts(page, ".ready .task, .current .task"), ["inbound-message from 1", "poll-state"]);
   await button(page, "Run one task").click();
   assert.deepEqual(await texts(page, ".current .task"), ["inbound-message from 1"]);
   await assertInView(page, ".current .task");
-  assert.match((await texts(page, ".scheduled .task")).join(), /election timeout · \d\.\d+ s/);
+  assert.match((await texts(page, ".scheduled .task")).join(), /election timeout in \d[\d.,]* m?s/);
   await button(page, "Compare modes").click();
   await until(page, "a leader", async () => {
     await page.keyboard.press("ArrowRight");

@@ -10,6 +10,7 @@ use crate::app::common::ui::svg::{hue, look, px};
 use crate::app::common::view::wording;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::protocol_view::model::options::ProtocolMsg;
+use crate::app::sequence::view::activity::Activity;
 use crate::app::sequence::view::content::{End, Lifeline, Message, Sequence};
 use crate::app::sequence::view::geometry::{Diagram, Spacing, Text};
 use crate::app::shell::model::message::PageMsg;
@@ -22,6 +23,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct SequenceProps {
     pub sequence: Rc<Sequence>,
+    pub activity: Rc<Activity>,
     pub spacing: Spacing,
     pub size: Point,
     pub rem: f64,
@@ -77,10 +79,40 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
     }
 }
 
+/// A bar for each piece of work, which is hollow after the current event, and a dotted line for each waiting timer.
+fn activity(activity: &Activity, diagram: &mut Diagram<'_>, here: u64) -> (Html, Vec<Text>) {
+    let (now, size) = (diagram.x(here), diagram.font_size);
+    let (mut shapes, mut texts) = (Vec::new(), Vec::new());
+    // The work in progress is labelled first.
+    let (current, other): (Vec<_>, Vec<_>) = activity.spans.iter().partition(|span| span.covers(here));
+    for span in current.into_iter().chain(other) {
+        let start = span.start.map_or(diagram.left, |step| diagram.x(step));
+        let end = span.end.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
+        let (y, half) = (diagram.y(span.node), if span.is_blocking { 0.7 * size } else { 0.3 * size });
+        let bar = |class: &'static str, from: f64, to: f64| {
+            html! { if from < to { <rect {class} x={px(from)} y={px(y - half)} width={px(to - from)} height={px(2.0 * half)} rx="3" /> } }
+        };
+        shapes.extend([bar("work", start, end.min(now)), bar("work remaining", start.max(now), end)]);
+        let places = [0.0, 1.4 * size, -1.4 * size].map(|aside| (start.midpoint(end), y + aside));
+        if span.covers(here) || end - start > 5.0 * size {
+            texts.extend(diagram.place(span.text.clone(), &places[usize::from(!span.is_blocking)..]));
+        }
+    }
+    for timer in &activity.timers {
+        let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * size);
+        let end = now.max(x + size);
+        shapes.push(html! { <g class="waiting"><circle cx={px(x)} cy={px(y)} r="3.5" /><path d={format!("M{} {}H{}", px(x), px(y), px(end))} /></g> });
+        let places = [-0.8 * size, 2.5 * size].map(|aside| (x.midpoint(end), (y + aside).max(0.6 * size)));
+        texts.extend(diagram.place(timer.text.clone(), &places));
+    }
+    (shapes.into_iter().collect(), texts)
+}
+
 #[component]
 pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let sequence = &props.sequence;
-    let diagram = Diagram::new(sequence, props.spacing, props.size, props.rem);
+    let mut diagram = Diagram::new(sequence, props.spacing, props.size, props.rem);
+    let (work, work_texts) = activity(&props.activity, &mut diagram, sequence.here);
     let (element, active) = (use_node_ref(), active(sequence));
     // Scrolling forces a layout, so it is done only for a diagram that is taller than its panel.
     use_effect_with((active.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
@@ -97,11 +129,12 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
             <svg height={px(diagram.size.1.floor())} font-size={px(diagram.font_size)}>
                 <g aria-hidden="true">
                     { for sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active == Some(line.id))) }
+                    { work }
                     <path class="cursor" d={format!("M{} 0V{}", px(diagram.x(sequence.here)), px(diagram.size.1 - props.rem))} />
                 </g>
                 <g>{ for arrows().map(|(message, (route, _))| arrow(message, route, props)) }</g>
                 <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(text).chain(labels(true)) }</g>
-                <g aria-hidden="true">{ for diagram.notes.iter().map(text).chain(labels(false)) }</g>
+                <g aria-hidden="true">{ for diagram.notes.iter().chain(&work_texts).map(text).chain(labels(false)) }</g>
             </svg>
         </div>
     }

@@ -12,6 +12,7 @@ use crate::app::cluster::view::scene::Scene;
 use crate::app::cluster::view::shapes::{fuse, moved, on};
 use crate::app::common::ui::browser;
 use crate::app::details::view::causes::MessageId;
+use crate::app::disks::view::percent;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -35,6 +36,8 @@ pub struct FuseRefs {
     pub line: NodeRef,
     /// The spark at its end.
     pub spark: NodeRef,
+    /// The bar that shows the progress of its work.
+    pub work: NodeRef,
 }
 
 /// The elements of a message that move.
@@ -65,6 +68,8 @@ struct Moving {
 struct Parts {
     nodes: Vec<FuseRefs>,
     burning: Vec<Burning>,
+    /// The start and the end of each node's work, by id.
+    work_us: Vec<Option<(u64, u64)>>,
     flights: BTreeMap<Key, Moving>,
     /// What `arrows` was laid out for.
     prepared: Option<(Scene, Rc<Floor>)>,
@@ -155,6 +160,11 @@ impl Motion {
         self.parts.borrow_mut().cargoes = cargoes;
     }
 
+    /// Says when the work of each node began and will end.
+    pub fn load_work(&self, work_us: Vec<Option<(u64, u64)>>) {
+        self.parts.borrow_mut().work_us = work_us;
+    }
+
     /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be animated.
     pub fn prepare(&self, scene: &Scene, floor: &Rc<Floor>, at_us: u64, delivered: &[MessageId]) {
         let parts = &mut *self.parts.borrow_mut();
@@ -226,6 +236,11 @@ impl Motion {
     pub fn draw(&self, scene: &Scene, floor: &Floor, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let mut parts = self.parts.borrow_mut();
         let mut goes_on = false;
+        for (node, refs) in scene.nodes.iter().zip(&parts.nodes) {
+            if let Some(&Some((start_us, end_us))) = parts.work_us.get(node.id.index()) {
+                set(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
+            }
+        }
         for (place, node) in scene.nodes.iter().enumerate() {
             let (Some(it), Some(refs), Some(spot)) =
                 (node.fuse, parts.nodes.get(place).cloned(), floor.spots.get(place))

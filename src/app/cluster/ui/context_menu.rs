@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 /// The least distance from the edge of the page, in pixels.
 const EDGE: f64 = 8.0;
+const DISK_KEY: &str = "K";
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ContextMenuProps {
@@ -22,6 +23,8 @@ pub struct ContextMenuProps {
     pub stage: NodeRef,
     /// A row was pressed: what it does; nothing for *All details*.
     pub on_act: Callback<Option<Act>>,
+    /// Opens *Disks* for the selected node.
+    pub on_disk: Option<Callback<()>>,
 }
 
 /// Puts the menu against its subject, on the outside of the ring if it fits there. After a click the focus is on the menu
@@ -48,14 +51,14 @@ fn open(menu: &NodeRef, stage: &NodeRef, floor: &Floor, at: Point) {
 
 #[component]
 pub fn ContextMenu(props: &ContextMenuProps) -> Html {
-    let ContextMenuProps { menu, title, names, on_act, .. } = props;
+    let ContextMenuProps { menu, title, names, on_act, on_disk, .. } = props;
     let element = use_node_ref();
     use_effect_with((props.at, props.floor.clone(), menu.name.clone()), {
         let (element, stage) = (element.clone(), props.stage.clone());
         move |(at, floor, _)| open(&element, &stage, floor, *at)
     });
     let press = {
-        let (menu, on_act, element) = (menu.clone(), on_act.clone(), element.clone());
+        let (menu, on_act, on_disk, element) = (menu.clone(), on_act.clone(), on_disk.clone(), element.clone());
         Callback::from(move |event: KeyboardEvent| {
             let key = event.key().to_ascii_uppercase();
             if event.ctrl_key() || event.meta_key() || event.alt_key() {
@@ -68,6 +71,10 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 event.prevent_default();
                 event.stop_propagation();
                 on_act.emit(row.act);
+            } else if let Some(on_disk) = on_disk.as_ref().filter(|_| key == DISK_KEY) {
+                event.prevent_default();
+                event.stop_propagation();
+                on_disk.emit(());
             }
         })
     };
@@ -83,7 +90,11 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 if let Some(title) = title { <b class="subject">{ title.clone() }</b> }
                 { menu.reason.plain(names) }
             </p>
-            { for menu.rows.iter().map(row) }
+            { for menu.rows.iter().filter(|it| it.act.is_some()).map(row) }
+            if let Some(on_disk) = on_disk {
+                <button type="button" role="menuitem" onclick={on_disk.reform(|_| ())}>{ crate::label!("disks-menu") }<kbd>{ DISK_KEY }</kbd></button>
+            }
+            { for menu.rows.iter().filter(|it| it.act.is_none()).map(row) }
         </div>
     }
 }

@@ -77,7 +77,13 @@ pub fn Node(props: &NodeProps) -> Html {
         is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
     );
-    let hints = [Some(&node.hint), Some(&badges.tally), badges.membership.as_ref(), badges.clock.as_ref()];
+    let hints = [
+        Some(&node.hint),
+        Some(&badges.tally),
+        badges.membership.as_ref(),
+        badges.clock.as_ref(),
+        badges.work.as_ref(),
+    ];
     let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
     let plates = [Some(name).filter(|name| !name.is_empty() && **name != node.label), badges.clock.as_ref()];
@@ -93,8 +99,11 @@ pub fn Node(props: &NodeProps) -> Html {
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
     let membership = badges.membership.as_deref().filter(|it| has_word && !(word_fits && *it == node.word));
     let caption = membership.or(role);
-    let caption_y =
-        if *is_upper && plates.is_empty() && !has_tally { -it.ring - 0.3 * rem } else { tag_y + 1.35 * rem };
+    let caption_y = if *is_upper && plates.is_empty() && !has_tally && badges.work.is_none() {
+        -it.ring - 0.3 * rem
+    } else {
+        tag_y + 1.35 * rem
+    };
     let id_size = (radius * (0.76 - 0.13 * (long(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
         <g {class} ref={refs.node.clone()} transform={moved(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
@@ -128,8 +137,11 @@ pub fn Node(props: &NodeProps) -> Html {
             if let Some(letter) = side {
                 <g class="side" transform={moved((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
             }
+            if let Some(work) = &badges.work {
+                <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
+            }
             if has_tally {
-                <g class="tally" transform={level(plates.len())}>{ tally(node, voters, rem) }</g>
+                <g class="tally" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ tally(node, voters, rem) }</g>
             }
             if let Some(points_left) = *flag {
                 { flag_of(spot, rem, points_left) }
@@ -161,6 +173,20 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
         <>
             <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(if is_round { height / 2.0 } else { 3.0 })} />
             <text y={px(0.33 * size)}>{ text.to_owned() }</text>
+        </>
+    }
+}
+
+/// A plate whose lower edge is a progress bar. The frame loop fills the bar.
+fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
+    let size = TEXT_REM * rem;
+    let half = (text_width(text) + 1.0) * size / 2.0;
+    html! {
+        <>
+            { plate(text, rem, false) }
+            if has_progress {
+                <path ref={bar.clone()} pathLength="100" d={format!("M{} {}H{}", px(-half), px(0.7 * size), px(half))} />
+            }
         </>
     }
 }

@@ -16,8 +16,8 @@ pub struct Viewport {
     pub motion: Motion,
     /// Who stands where, once the size of the stage is known.
     pub floor: Option<Rc<Floor>>,
-    /// The nodes that show their clock rate.
-    pub skewed: ReplicaSet,
+    /// The nodes that show their clock rate or their work.
+    pub badged: ReplicaSet,
     ground: Option<Ground>,
 }
 
@@ -30,8 +30,8 @@ impl Viewport {
             self.floor = Some(Rc::new(Floor::new(scene, ground)));
         }
         if let Some(floor) = &mut self.floor {
-            if floor.skewed != self.skewed {
-                Rc::make_mut(floor).skewed = self.skewed;
+            if floor.badged != self.badged {
+                Rc::make_mut(floor).badged = self.badged;
             }
             self.motion.prepare(scene, floor, at_us, delivered);
         }

@@ -1,7 +1,8 @@
-//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, its clock rate
-//! and its membership.
+//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, its clock rate,
+//! its membership and its work.
 
 use crate::app::common::view::wording::{self, language};
+use crate::app::disks::view::work_badge;
 use crate::label;
 use crate::raft::{LocalClock, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::Session;
@@ -18,6 +19,10 @@ pub struct Badges {
     pub clock: Option<String>,
     /// Its part in the configuration, unless it is an ordinary voter.
     pub membership: Option<String>,
+    /// Its work and its queue, or that its disk is stalled.
+    pub work: Option<String>,
+    /// When that work began and will end, in global microseconds.
+    pub work_us: Option<(u64, u64)>,
 }
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
@@ -78,7 +83,10 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
         };
         let names = || votes.iter().map(|id| wording::short(session, id)).collect::<Vec<_>>().join(", ");
         let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
+        let state = sim.node_work(id, session.playhead_us());
         Badges {
+            work: work_badge(&state),
+            work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
             voters: votes.iter().collect(),
             tally: if votes.is_empty() { String::new() } else { label!("node-votes", nodes = names()) },
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),

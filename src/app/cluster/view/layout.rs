@@ -74,8 +74,8 @@ pub struct Floor {
     /// A free place for a button that heals the partition, and which of its two texts fits there.
     pub mend: Option<(usize, Point)>,
     pub(crate) cuts: Cuts,
-    /// The nodes that show their clock rate, which labels must not cover.
-    pub(crate) skewed: ReplicaSet,
+    /// The nodes that show their clock rate or their work, which labels must not cover.
+    pub(crate) badged: ReplicaSet,
 }
 
 impl Plan {
@@ -139,7 +139,7 @@ impl Floor {
             lists: Vec::new(),
             mend: None,
             cuts: Cuts::new(&sides, open, ring.as_ref(), &places, ground),
-            skewed: ReplicaSet::default(),
+            badged: ReplicaSet::default(),
             plan,
         }
     }

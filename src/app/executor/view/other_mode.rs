@@ -66,6 +66,14 @@ fn follow_step(sim: &mut Sim, step: StepTrace<'_>, tasks: u32, trace: &mut Vec<T
         }
     } else if let Some(cause) = step.events.first() {
         follow(sim, cause, tasks, trace);
+    } else if let Some(end_of_work) = step.extended.first().map(|event| (event.at_us, event.replica)) {
+        while let Some(next) = sim.next_event().map(|it| (it.at_us, it.replica)).filter(|&it| it <= end_of_work) {
+            sim.step();
+            trace.extend_from_slice(sim.last_step());
+            if next == end_of_work {
+                break;
+            }
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The event executor of each node: its queues, and what the last event did to them.
 
 use crate::app::common::view::wording::{self, language};
+use crate::app::disks::view::Progress;
 use crate::raft::{Form, ReplicaId, TaskKind};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEvent, What};
@@ -39,12 +40,19 @@ pub(crate) struct NodeExecutor {
     pub queued_messages: usize,
     /// The message that the current event took from that queue.
     pub taken_message: Option<String>,
+    /// The task whose work blocks the executor.
+    pub busy: Option<(String, Progress)>,
+    pub background_sync: Option<Progress>,
+    /// The number of outgoing messages that wait for that work.
+    pub withheld: usize,
 }
 
 /// The executors of all nodes in one executor mode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Mode {
     pub form: Form,
+    /// The time of the picture, in global microseconds.
+    pub now_us: u64,
     pub nodes: Vec<NodeExecutor>,
 }
 
@@ -54,6 +62,7 @@ struct Reader<'a> {
     sim: &'a Sim,
     before: Option<&'a Sim>,
     trace: &'a [TraceEvent],
+    now_us: u64,
 }
 
 impl Reader<'_> {
@@ -82,10 +91,15 @@ impl Reader<'_> {
         self.trace.iter().filter_map(task).collect()
     }
 
+    /// The tasks of an idle node run when they are due, so only a busy node has tasks that became due since the event.
+    fn ready_until_us(&self, id: ReplicaId) -> u64 {
+        if self.sim.node_work(id, self.now_us).busy.is_some() { self.now_us } else { self.sim.now_us() }
+    }
+
     fn running(&self, id: ReplicaId) -> Option<Queues> {
         let (client, ran) = (self.sim.raft_client(id)?, self.ran(id));
         let (ready, scheduled): (Vec<Task>, Vec<Task>) =
-            client.queue().into_iter().map(|it| self.task(it)).partition(|it| it.due_us <= self.sim.now_us());
+            client.queue().into_iter().map(|it| self.task(it)).partition(|it| it.due_us <= self.ready_until_us(id));
         let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
         let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|it| it.number != number);
         let cancelled = waiting.into_iter().filter(|it| is_gone(it.1)).map(|it| self.task(it)).collect();
@@ -116,6 +130,8 @@ impl Reader<'_> {
             _ => None,
         });
         let message = |from| wording::plain(self.session, &tr!("executor-message-taken", from = language().mark(from)));
+        let work = self.sim.node_work(id, self.now_us);
+        let progress = |work| Progress::of(work, self.now_us);
         NodeExecutor {
             id,
             name: wording::node(self.session, id),
@@ -124,6 +140,9 @@ impl Reader<'_> {
             can_cancel: client.is_some() && !self.sim.is_paused(id),
             queued_messages,
             taken_message: delivered.map(message),
+            busy: work.busy.map(|it| (self.task((it.start_us, it.task, it.task_kind)).name, progress(it))),
+            background_sync: work.background_sync.map(progress),
+            withheld: work.withheld,
         }
     }
 }
@@ -131,8 +150,9 @@ impl Reader<'_> {
 impl Mode {
     /// The executors of `sim`, whose last event started from `before` and left `trace`.
     pub(crate) fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
-        let reader = Reader { session, sim, before, trace };
-        Self { form: sim.settings().client.form, nodes: sim.ids().map(|id| reader.node(id)).collect() }
+        let now_us = session.playhead_us().max(sim.now_us());
+        let reader = Reader { session, sim, before, trace, now_us };
+        Self { form: sim.settings().client.form, now_us, nodes: sim.ids().map(|id| reader.node(id)).collect() }
     }
 }
 

@@ -1,10 +1,10 @@
 //! The *Network and clients* panel: links, clients, election timers and scheduled actions.
 
 use super::link_conditions::conditions;
+use super::schedule::schedule;
 use crate::app::cluster::model::actions::Chosen;
-use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::number_form::{Field, Numbers};
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::details::model::Purpose;
 use crate::app::details::ui::number;
 use crate::app::shell::model::message::PageMsg;
@@ -12,8 +12,7 @@ use crate::app::shell::model::view_state::{LookMsg, Panel};
 use crate::app::shell::ui::panel::{PanelContext, back};
 use crate::explain::Question;
 use crate::label;
-use crate::sim::{Action, ClientOptions, Command, Plan, Writes, client_id};
-use crate::text::Sentence;
+use crate::sim::{ClientOptions, Command, Writes, client_id};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,21 +24,8 @@ const CLIENTS: [(Writes, &str); 3] = [
 ];
 
 pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
-    let pending = session.scheduled().iter().map(|plan| (wording::phrases(session).scheduled(plan, None), Some(*plan)));
-    let missed = session.skipped().map(|(plan, why)| (wording::phrases(session).scheduled(&plan, Some(&why)), None));
     let answer = page.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
     let do_it = |command: Command| send.reform(move |_: MouseEvent| PageMsg::perform([command]));
-    let plan = |(says, plan): (Sentence, Option<Plan<Action>>)| {
-        html! {
-            <li>
-                { wording::plain(session, &says) }
-                if let Some(plan) = plan {
-                    { " " }
-                    <button class="button" type="button" onclick={send.reform(move |_| PageMsg::Unplan(plan))}>{ label!("page-cancel") }</button>
-                }
-            </li>
-        }
-    };
     let client = |number: u8| {
         let onclick = send.reform(move |_| PageMsg::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
         html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
@@ -56,7 +42,6 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes: CLIENTS[button].0 };
         PageMsg::perform([Command::AddClient { options }])
     });
-    let schedule = send.reform(|us: u32| PageMsg::Later(Some(us.into())));
     html! {
         <section aria-label={label!("panel-network-and-clients")}>
             { back(on) }
@@ -75,16 +60,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             if let Some(answer) = answer {
                 <p class="note" role="status">{ wording::plain(session, &answer) }</p>
             }
-            <h2>{ label!("panel-scheduled") }</h2>
-            <Number label={label!("panel-schedule-next-action-at")} unit="s" first={10_000_000} scale={1_000_000} on_set={schedule} />
-            <p class="note" role="status">
-                if let Some(at_us) = page.later_us {
-                    { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
-                    { " " }
-                    <button class="button" type="button" onclick={send.reform(|_| PageMsg::Later(None))}>{ label!("page-cancel") }</button>
-                }
-            </p>
-            <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>
+            { schedule(page, session, send) }
         </section>
     }
 }

@@ -2,3 +2,4 @@
 
 pub mod form;
 pub mod link_conditions;
+pub mod schedule;

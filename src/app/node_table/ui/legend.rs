@@ -29,6 +29,7 @@ pub fn mark_name(mark: Mark, pulls: bool) -> Option<String> {
         Mark::Changed => None,
         Mark::Carried => Some(label!("table-carried")),
         Mark::Checked => Some(label!("table-checked")),
+        Mark::Unsynced => Some(label!("table-unsynced")),
         Mark::Next => Some("nextIndex".to_owned()),
         Mark::Matched => Some(if pulls { "fetchOffset" } else { "matchIndex" }.to_owned()),
     }
@@ -39,6 +40,7 @@ pub const fn mark_class(mark: Mark) -> &'static str {
         Mark::Changed => "changed",
         Mark::Carried => "carried",
         Mark::Checked => "checked",
+        Mark::Unsynced => "unsynced",
         Mark::Next => "next-index",
         Mark::Matched => "match-index",
     }
@@ -63,7 +65,7 @@ pub fn legend(table: &NodeTable) -> Html {
         <ul class="legend" aria-label={label!("table-legend")}>
             { for table.notes.iter().map(|note| html! { <li class="statement">{ note.clone() }</li> }) }
             { for states.into_iter().filter_map(state) }
-            { for [Mark::Carried, Mark::Next, Mark::Matched].into_iter().filter_map(mark) }
+            { for [Mark::Unsynced, Mark::Carried, Mark::Next, Mark::Matched].into_iter().filter_map(mark) }
         </ul>
     }
 }

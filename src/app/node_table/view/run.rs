@@ -84,6 +84,17 @@ fn progress_marks(sim: &Sim, wanted: &dyn Fn(&str) -> bool) -> Vec<(ReplicaId, u
     marks.collect()
 }
 
+/// The first entry that each node has not synced, and the latest ones after it.
+fn unsynced_marks(session: &Session) -> Vec<(ReplicaId, u64, Mark)> {
+    let sim = session.sim();
+    let tail = |id| Some((id, sim.first_unsynced(id, session.playhead_us())?, sim.log(id)?.end_offset()));
+    let marks = sim.ids().filter_map(tail).flat_map(|(id, first, end)| {
+        let latest = end.saturating_sub(CHANGES_MAX).max(first + 1)..end;
+        [first].into_iter().chain(latest).map(move |offset| (id, offset, Mark::Unsynced))
+    });
+    marks.collect()
+}
+
 /// During joint consensus, how many old and new voters store the entry that the leader needs to commit next.
 fn tallies(session: &Session) -> Vec<String> {
     let (sim, words) = (session.sim(), wording::words(session));
@@ -160,7 +171,7 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
     outline.focus = request.browsed.into_iter().chain(request.offsets.iter().copied()).chain(first).collect();
     outline.is_large = request.is_large;
     outline.is_browsing = request.browsed.is_some();
-    outline.marks = [message, changed, progress_marks(sim, &wanted)].concat();
+    outline.marks = [message, changed, progress_marks(sim, &wanted), unsynced_marks(session)].concat();
 
     NodeTable {
         active: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),

@@ -33,6 +33,8 @@ pub enum Mark {
     Next,
     /// The last entry that the leader knows to match its own.
     Matched,
+    /// A power failure would lose this entry.
+    Unsynced,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,7 +148,8 @@ impl NodeTable {
             let cell = |&column: &Column| {
                 let (slot, last) = (logs.slot(row, column.first), logs.slot(row, column.last));
                 let is_here = |&&(node, offset, _): &&(ReplicaId, u64, Mark)| node == *id && column.contains(offset);
-                let marks = outline.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
+                let mut marks: Vec<Mark> = outline.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
+                marks.dedup();
                 if column.is_fold {
                     let state = if slot.state == last.state { slot.state } else { State::Mixed };
                     let term = slot.term.filter(|_| column.first == column.last);

@@ -15,6 +15,7 @@ use crate::app::node_table::view::run::{Request, node_table};
 use crate::app::node_table::view::table::NodeTable;
 use crate::app::protocol_view::view::Transition;
 use crate::app::rules::view::{AppliedRule, applied_rules};
+use crate::app::sequence::view::activity::Activity;
 use crate::app::sequence::view::content::{Sequence, sequence};
 use crate::label;
 use crate::raft::Family;
@@ -50,6 +51,8 @@ pub struct Contents {
     pub next: Option<Rc<(Vec<NextEvent>, usize)>>,
     pub rules: Option<Rc<Rules>>,
     pub sequence: Option<Rc<Sequence>>,
+    /// The busy time and the waiting timers in that diagram.
+    pub activity: Rc<Activity>,
     /// The executors in the run's mode and perhaps in the other, and a warning.
     pub executors: Option<Rc<(Vec<Mode>, Option<String>)>>,
     /// Also `None` while the run plays, or if the rows would reveal an answer.
@@ -89,12 +92,14 @@ impl Page {
             let past = is_asking.then(|| session.detached());
             sequence(past.as_ref().unwrap_or(session), self.protocol.event_count(widths.diagram), self.look.hidden)
         };
+        let sequence = shows(Pane::Sequence).then(|| Rc::new(diagram()));
         Contents {
             table: shows(Pane::State)
                 .then(|| Rc::new(self.table(session, before.filter(|_| !is_playing), widths.table))),
             next: shows(Pane::Next).then(|| Rc::new(next_events(session, NEXT_ROWS[usize::from(is_playing)]))),
             rules: has_rules.then(|| Rc::new(rules(session, last.as_ref()))),
-            sequence: shows(Pane::Sequence).then(|| Rc::new(diagram())),
+            activity: Rc::new(sequence.as_ref().map(|it| Activity::of(session, it)).unwrap_or_default()),
+            sequence,
             executors: has_executors.then(|| Rc::new(self.executors(session, before, shows(Pane::Modes)))),
             forecasts: match self.protocol.pane {
                 pane if is_asking || !shows(pane) => None,
@@ -153,7 +158,10 @@ impl Page {
         match (compares, &self.protocol.comparison) {
             (false, _) => (vec![own], None),
             (true, Some((other, has_diverged))) => {
-                (vec![own, other.clone()], has_diverged.then(|| label!("executor-diverged")))
+                let sim = session.sim();
+                let takes_time = sim.ids().any(|id| sim.disk_settings(id).durations.apply_us > 0);
+                let message = if takes_time { "executor-diverged-by-work" } else { "executor-diverged" };
+                (vec![own, other.clone()], has_diverged.then(|| label!(message)))
             }
             (true, None) => (vec![own], Some(label!("executor-too-long", count = EVENTS_MAX))),
         }

@@ -5,7 +5,7 @@ use crate::app::cluster::view::placement::Point;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{send, tab, toggle};
 use crate::app::common::view::wording;
-use crate::app::executor::ui::ExecutorPanel;
+use crate::app::executor::ui::panel::ExecutorPanel;
 use crate::app::history::ui::history;
 use crate::app::next_events::ui::{BulkActions, NextEvents};
 use crate::app::node_table::ui::legend::legend;
@@ -201,7 +201,8 @@ impl Panels<'_> {
             (Pane::Sequence, Contents { sequence: Some(sequence), .. }) => html! {
                 <>
                     // The lessons use the diagram to show delays.
-                    <SequenceDiagram sequence={sequence.clone()} spacing={if is_lesson { Spacing::ByTime } else { page.protocol.spacing }}
+                    <SequenceDiagram sequence={sequence.clone()} activity={contents.activity.clone()}
+                        spacing={if is_lesson { Spacing::ByTime } else { page.protocol.spacing }}
                         size={self.diagram} rem={self.rem} on={on.clone()} />
                     if let Some(session) = page.session().filter(|_| !is_lesson) {
                         { sequence::ui::tools(page, sequence, session.length(), on) }

@@ -95,6 +95,16 @@ impl<'a> Diagram<'a> {
         count.checked_sub(1).map_or(self.left, |index| self.columns[index])
     }
 
+    /// The x of a time, between those of the events around it.
+    pub(crate) fn x_at(&self, at_us: u64) -> f64 {
+        let events = &self.sequence.events;
+        let next = events.partition_point(|event| event.at_us <= at_us);
+        let Some(last) = next.checked_sub(1) else { return self.left };
+        let Some(after) = events.get(next) else { return self.columns[last] };
+        let part = float(at_us - events[last].at_us) / float(after.at_us - events[last].at_us);
+        self.columns[last] + part * (self.columns[next] - self.columns[last])
+    }
+
     #[must_use]
     pub fn y(&self, id: ReplicaId) -> f64 {
         let lifelines = &self.sequence.lifelines;
@@ -129,7 +139,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Puts a text at the first free one of some places.
-    fn place(&mut self, text: String, places: &[Point]) -> Option<Text> {
+    pub(crate) fn place(&mut self, text: String, places: &[Point]) -> Option<Text> {
         let half = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
         let inside = |&(x, y): &Point| Rect { centre: (x.min(self.size.0 - half.0).max(self.left + half.0), y), half };
         let rect = places.iter().map(inside).find(|rect| !self.taken.iter().any(|other| other.overlaps(rect)))?;

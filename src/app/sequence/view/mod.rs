@@ -1,4 +1,5 @@
 //! Projections of the run.
 
+pub mod activity;
 pub mod content;
 pub mod geometry;

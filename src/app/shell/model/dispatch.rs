@@ -11,7 +11,7 @@ use crate::app::playback::model::player::TimeMsg;
 use crate::app::settings::model::ChoicesMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::what_if::model::state::Tab;
-use crate::app::{Draws, Page};
+use crate::app::{Draws, Page, disks};
 use crate::lesson::{Lesson, LessonStart, Words};
 use crate::session::Session;
 use crate::text::{Failure, Notice};
@@ -82,6 +82,14 @@ impl Page {
             }
             PageMsg::Toolbar(msg) => self.update_toolbar(msg, outside),
             PageMsg::Do(all) => self.act(all, outside),
+            PageMsg::ShowDisk(node) => {
+                self.look.show("disks");
+                self.look.disk = node;
+            }
+            PageMsg::Disk(node, act) => {
+                let all = self.session().map(|session| disks::model::actions(session.sim(), node, act));
+                self.act(all.unwrap_or_default(), outside);
+            }
             PageMsg::Unplan(plan) => {
                 if let Some(session) = self.runs.session_mut() {
                     session.unschedule(plan);
@@ -191,6 +199,8 @@ impl Page {
             | PageMsg::Act(_)
             | PageMsg::Toolbar(_)
             | PageMsg::Do(_)
+            | PageMsg::ShowDisk(_)
+            | PageMsg::Disk(..)
             | PageMsg::Bulk(_)
             | PageMsg::Editor(_)
             | PageMsg::Author(_)

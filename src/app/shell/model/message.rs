@@ -3,6 +3,7 @@
 use super::view_state::LookMsg;
 use crate::app::branches::model::message::FuturesMsg;
 use crate::app::cluster::model::actions::Act;
+use crate::app::disks::model::DiskAct;
 use crate::app::documents::model::history::Direction;
 use crate::app::documents::model::state::{DocumentMsg, Kind};
 use crate::app::find_violation::model::search::HuntMsg;
@@ -21,6 +22,7 @@ use crate::app::toolbar::model::state::ToolbarMsg;
 use crate::app::walkthrough::model::editor::AuthorMsg;
 use crate::app::what_if::model::state::WhatIfMsg;
 use crate::lesson::{Lesson, Words};
+use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::sim::{Action, EventName, Plan};
 use crate::text::Notice;
@@ -42,6 +44,10 @@ pub enum PageMsg {
     /// An action on a node, message, client or partition.
     Act(Act),
     Toolbar(ToolbarMsg),
+    /// Opens *Disks* for a node, or for all nodes.
+    ShowDisk(Option<ReplicaId>),
+    /// Changes the disk of a node, or of all nodes.
+    Disk(Option<ReplicaId>, DiskAct),
     /// Performs actions as one undoable edit.
     Do(Vec<Action>),
     /// Cancels a scheduled action.

@@ -3,6 +3,7 @@
 use crate::app::cluster::model::actions::Chosen;
 use crate::app::common::view::message_filter::Kinds;
 use crate::app::history::view::Sieve;
+use crate::raft::ReplicaId;
 use crate::text::Art;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -138,6 +139,8 @@ pub struct Look {
     pub asks_why: bool,
     /// The number of the glossary term that a search has led to.
     pub(crate) found_term: Option<usize>,
+    /// The node that *Disks* is about; `None` for all nodes.
+    pub(crate) disk: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.
     holds: bool,
     /// The id of an open panel that [`Panel`] cannot name. `panel` is then [`Panel::Menu`].

@@ -2,13 +2,14 @@
 
 use super::panel::PanelEntry;
 use crate::app::{
-    analysis, branches, details, membership, network, new_cluster, saved_runs, share, state_editor, walkthrough,
+    analysis, branches, details, disks, membership, network, new_cluster, saved_runs, share, state_editor, walkthrough,
 };
 
 pub static PANELS: &[PanelEntry] = &[
     PanelEntry { id: "new_cluster", view: new_cluster::ui::form::panel },
     PanelEntry { id: "state_editor", view: state_editor::ui::panel },
     PanelEntry { id: "network", view: network::ui::form::panel },
+    PanelEntry { id: "disks", view: disks::ui::panel },
     PanelEntry { id: "membership", view: membership::ui::panel },
     PanelEntry { id: "walkthrough", view: walkthrough::ui::editor::panel },
     PanelEntry { id: "branches", view: branches::ui::list::panel },

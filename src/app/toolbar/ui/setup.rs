@@ -24,6 +24,7 @@ fn panels(session: &Session, on: &Callback<PageMsg>) -> Html {
         <>
             { panel(label!("page-new-cluster"), "new_cluster") }
             { panel(label!("panel-network-and-clients"), "network") }
+            { item(label!("disks"), send(PageMsg::ShowDisk(None), on)) }
             { panel(label!("members"), "membership") }
             { panel(label!("toolbar-saved-runs"), "saved_runs") }
             <hr />

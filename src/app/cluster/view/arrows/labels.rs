@@ -72,7 +72,7 @@ impl Obstacles {
             areas.extend(
                 node.votes.map(|_| Area::level((spot.at.0, spot.at.1 - spot.measures.ring), (1.9 * rem, 0.6 * rem))),
             );
-            if floor.skewed.contains(node.id) {
+            if floor.badged.contains(node.id) {
                 areas.push(Area::level((spot.at.0, spot.at.1 - spot.radius - 0.25 * rem), (2.4 * rem, 0.6 * rem)));
             }
         }

@@ -488,8 +488,10 @@ impl Root {
         let keeps_tally = self.page.references().is_some_and(|references| references.has_votes);
         let session = self.page.session().filter(|_| !self.page.look.panel.is_new());
         self.badges = session.map(|session| badges(session, keeps_tally)).unwrap_or_default().into();
-        let skewed = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some());
-        self.main.skewed = skewed.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
+        let badged =
+            (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some() || badges.work.is_some());
+        self.main.badged = badged.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
+        self.main.motion.load_work(self.badges.iter().map(|badges| badges.work_us).collect());
         self.main.show(scene, at_us, &delivered);
         if let Some(beside) = &self.page.beside {
             self.beside.show(beside.scene(), at_us, &[]);

@@ -49,6 +49,10 @@ impl Root {
             Chosen::Node(id) => session.map(|session| crate::text::capital(&wording::node(session, id))),
             _ => None,
         };
+        let on_disk = |chosen: Chosen| match chosen {
+            Chosen::Node(id) if self.page.offers_actions() => Some(page.reform(move |()| PageMsg::ShowDisk(Some(id)))),
+            _ => None,
+        };
         let open = chosen.and_then(|chosen| Some((menu(session?, chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
@@ -56,6 +60,7 @@ impl Root {
                     badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.page.toolbar.tool().is_some()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ContextMenu menu={Rc::new(menu)} title={title(chosen)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
+                        on_disk={on_disk(chosen)}
                         on_act={page.reform(move |act: Option<_>| act.map_or(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), PageMsg::Act))} />
                 }
                 { comparison::here(&self.page) }

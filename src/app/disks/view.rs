@@ -1,0 +1,52 @@
+//! A node's work in words, for the cluster view, the executor and the sequence diagram.
+
+use crate::app::common::view::wording::language;
+use crate::label;
+use crate::sim::{NodeWork, Work, WorkKind};
+
+/// How far a piece of work is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// The work, the time that it has taken, and the time that it will take in all.
+    pub text: String,
+    pub percent: u64,
+}
+
+impl Progress {
+    pub fn of(work: Work, now_us: u64) -> Self {
+        let Work { kind, start_us, end_us, .. } = work;
+        let (elapsed, total) = (duration(now_us.min(end_us).saturating_sub(start_us)), duration(end_us - start_us));
+        let text = label!("disks-progress", work = work_name(kind), elapsed = elapsed, total = total);
+        Self { text, percent: percent(start_us, end_us, now_us) }
+    }
+}
+
+pub fn percent(start_us: u64, end_us: u64, now_us: u64) -> u64 {
+    (now_us.min(end_us).saturating_sub(start_us) * 100).checked_div(end_us - start_us).unwrap_or(100)
+}
+
+/// In seconds from one second on.
+pub fn duration(us: u64) -> String {
+    match u32::try_from(us) {
+        Ok(us @ ..1_000) => language().span(us),
+        Ok(us @ ..1_000_000) => language().span(us - us % 1_000),
+        _ => language().time(us),
+    }
+}
+
+pub fn work_name(kind: WorkKind) -> String {
+    match kind {
+        WorkKind::Sync => label!("disks-work-sync"),
+        WorkKind::Apply => label!("disks-work-apply"),
+        _ => label!("disks-work-snapshot"),
+    }
+}
+
+/// The text on a node that is working, or whose disk is stalled.
+pub fn work_badge(state: &NodeWork) -> Option<String> {
+    let stalled = state.stalled_until_us.map(|_| label!("disks-stalled"));
+    let Some(work) = state.busy.or(state.background_sync) else { return stalled };
+    let name = stalled.filter(|_| work.kind != WorkKind::Apply).unwrap_or_else(|| work_name(work.kind));
+    let queued = if state.busy.is_some() { state.ready.len() + state.inbox } else { 0 };
+    Some(if queued == 0 { name } else { label!("disks-queued", work = name, count = queued) })
+}

@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod panel;
+mod pipeline;

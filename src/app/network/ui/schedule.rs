@@ -1,0 +1,42 @@
+//! The field that schedules the next action, and the list of scheduled actions.
+
+use crate::app::Page;
+use crate::app::common::ui::number_field::Number;
+use crate::app::common::view::wording::{self, language};
+use crate::app::shell::model::message::PageMsg;
+use crate::label;
+use crate::session::Session;
+use crate::sim::{Action, Plan};
+use crate::text::Sentence;
+use yew::prelude::*;
+
+pub fn schedule(page: &Page, session: &Session, send: &Callback<PageMsg>) -> Html {
+    let pending = session.scheduled().iter().map(|plan| (wording::phrases(session).scheduled(plan, None), Some(*plan)));
+    let missed = session.skipped().map(|(plan, why)| (wording::phrases(session).scheduled(&plan, Some(&why)), None));
+    let plan = |(says, plan): (Sentence, Option<Plan<Action>>)| {
+        html! {
+            <li>
+                { wording::plain(session, &says) }
+                if let Some(plan) = plan {
+                    { " " }
+                    <button class="button" type="button" onclick={send.reform(move |_| PageMsg::Unplan(plan))}>{ label!("page-cancel") }</button>
+                }
+            </li>
+        }
+    };
+    let schedule = send.reform(|us: u32| PageMsg::Later(Some(us.into())));
+    html! {
+        <>
+            <h2>{ label!("panel-scheduled") }</h2>
+            <Number label={label!("panel-schedule-next-action-at")} unit="s" first={10_000_000} scale={1_000_000} on_set={schedule} />
+            <p class="note" role="status">
+                if let Some(at_us) = page.later_us {
+                    { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
+                    { " " }
+                    <button class="button" type="button" onclick={send.reform(|_| PageMsg::Later(None))}>{ label!("page-cancel") }</button>
+                }
+            </p>
+            <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>
+        </>
+    }
+}

@@ -1,0 +1,47 @@
+// The Disks panel, and work in the pictures.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { act, button, elect, load, moment, until } from "./browser.mjs";
+import { setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const still = { reducedMotion: "reduce", viewport: { width: 1366, height: 650 } };
+const leader = async (page) => Number(await page.locator(".node.leader").getAttribute("data-node"));
+const close = (page) => button(page.locator(".drawer"), "Close").click();
+
+test("a slow sync on the leader shows on the stage, in the table, in the diagram and in the executor", async (t) => {
+  const page = await visit(t, "", still);
+  await elect(page);
+  const id = await leader(page);
+  await act(page, id, /^Disk/);
+  await page.getByLabel("Sync time").fill("30000");
+  await button(page, "Set durations").click();
+  await close(page);
+  await act(page, id, /^Write/);
+  await until(page, "a queue", async () => {
+    await page.keyboard.press("ArrowRight");
+    return /^sync, \d+ queued$/.test((await page.locator(".nameplate.busy").allTextContents()).join());
+  });
+  assert.equal(await page.locator(`tr[data-row="${id}"] .unsynced`).count(), 1);
+  await button(page, "Protocol").click();
+  await button(page, "Sequence").click();
+  await page.locator(".diagram .work").first().waitFor({ state: "attached" });
+  await page.locator(".diagram .waiting").waitFor({ state: "attached" });
+  await button(page, "Executor").click();
+  assert.match(await page.locator(".working").textContent(), /sync: .* of 30\.000 s/);
+  assert.match((await page.locator(".ready .task").allTextContents()).join(), /heartbeat waited/);
+});
+
+test("a duration above one hour names its field and changes nothing, and axe finds nothing in the panel", async (t) => {
+  const page = await visit(t, "", { ...still, real: true });
+  await button(page, "Set up").click();
+  await page.getByRole("menuitem", { name: "Disks" }).click();
+  const before = await moment(page);
+  await page.getByLabel("Apply time per entry").fill("3600001");
+  await button(page, "Set durations").click();
+  assert.match(await page.locator(".drawer .notice").textContent(), /apply/i);
+  assert.equal(await moment(page), before);
+  await page.evaluate(load("axe-core").source);
+  assert.deepEqual((await page.evaluate(() => window.axe.run(".drawer"))).violations.map(({ id }) => id), []);
+});

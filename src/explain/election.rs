@@ -115,8 +115,13 @@ pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
 /// Loyalty to a leader that is gone ends with a timeout, so it is not what prevents an election.
 fn campaign_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
     let immediate = campaign(sim, now_us, id, candidate, ReplicaSet::default());
-    let (Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing }) = immediate.because else {
-        return immediate;
+    let refusing = match immediate.because {
+        Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => refusing,
+        // Under a variant, a voter may reject every term, so that the loyalty of a single other voter decides.
+        Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
+            reach(sim, id, candidate.votes().voters).without(immediate.votes).without(ReplicaSet::only(id))
+        }
+        _ => return immediate,
     };
     let never_times_out = |voter| is_timer_cancelled(sim, voter) && is_loyal_until_timer(sim, voter, id);
     let lapsing: ReplicaSet =

@@ -289,6 +289,7 @@ pub fn records() -> impl Iterator<Item = Record> {
         DEPOSED_WITHOUT_SUCCESSOR,
         SUPPRESSED_TIMER,
         UNAPPLIED_WRITE,
+        KEPT_VOTE_AND_LEASE,
     ]
     .map(open_link);
     runs.into_iter().chain(links).map(|run| run.record())
@@ -365,6 +366,8 @@ pub const SUPPRESSED_TIMER: &str = "1.AU2MoQ2AQBAEf__vDgQfGqAGKkBhkLRCHSQEg0RQA4
 /// The leader commits a write and crashes before it tells anyone.
 pub const UNAPPLIED_WRITE: &str =
     "1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFAw0BDAOaqHMA2b0QAxncC_oBBQAaZQABAAEAAAAAA_f9eQi2BQDzs5gpAYu2jqwNiuJBCQ";
+/// Node 3 keeps its own vote in every term, and node 4 has just restarted.
+pub const KEPT_VOTE_AND_LEASE: &str = "1.AVVQTS8DYRCej3f3XbutNKInu9k9NCFuThzUH-AniAs_RKWkQZOeSiSN3ihR2gMiJBzER1EHPVFtiURJhIOERMRbLppMnsyTmXnmmUFGC3Y1vLEYBWmoI0nNYIv8FECTABFF5KtD0EeRqhdaOq5fTrFCBlNzWROMyIQkCCWxpoIVEYorcHOxntU9Tr_q27cMsP7ZOhknyM3yXLE7EYLairFTx-idyFR616bxoCTeJvTTbD9sHHM2b36feYfvNP8kEosUTVFyPLi1TK5UhqpXvJ-R1aU2AB_hCbIhPAa7YYSZAEgqD_-agAEZAqiSl-SY3WDKpoh1toh8yOB2sv-uYAkOOiiRm6bVEwj8yCaooofSxzCIv9vIQZsYlRborOQB3IEus77pzfQt5J9HR5zz66OCL1guh3Phx6G6lSoZw1CIVwgjtfsH-QM3wRjiQ";
 pub const SLOW_ACKNOWLEDGEMENTS: &str =
     "1.AU2KsQ2AIAAE_3kVC-MILuVCdlYOYBzAOIEJFaFgCRZgDKCjuOQuOYqAaEZtpPz1t7RVj_NdGwAsTZ-LwHpBYf_mh_DunhiTy0MBoxV9UA";
 

@@ -255,3 +255,9 @@ fn c16_a_committed_write_awaits_an_entry_of_the_new_term() {
         "x = 1 is committed, but node 2, the leader, applies it only once an entry from term 2 commits."
     );
 }
+
+#[test]
+fn a_kept_vote_does_not_hide_that_another_voter_only_has_to_time_out() {
+    let rows = lines(elections(&open_link(cases::KEPT_VOTE_AND_LEASE)));
+    assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 4"), "{rows:#?}");
+}

@@ -5,6 +5,8 @@ toolbar-add-node = Add node
 toolbar-set-up = Set up
 toolbar-more = More
 toolbar-saved-runs = Saved runs
+toolbar-split-vote = Provoke a split vote
+toolbar-too-few-timers = A split vote needs two nodes that can time out.
 toolbar-split = Split
 
 toolbar-hint-write = Select the leader to write to.

@@ -5,6 +5,8 @@ toolbar-add-node = 添加节点
 toolbar-set-up = 配置
 toolbar-more = 更多
 toolbar-saved-runs = 已保存的运行
+toolbar-split-vote = 诱发选票瓜分
+toolbar-too-few-timers = 选票瓜分至少需要两个能超时的节点。
 toolbar-split = 分开
 
 toolbar-hint-write = 请选择要写入的领导者。

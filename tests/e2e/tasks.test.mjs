@@ -75,10 +75,7 @@ async function doTasks(t, options) {
   assert.ok(await position(page) < end / 10);
 
   task("split vote");
-  await setUpEntry("Network and clients");
-  await press(button(page, "Align timeouts"));
-  await uncover();
-  await play();
+  await setUpEntry("Provoke a split vote");
   await until(page, "a split vote", async () => (await names(page)).filter((name) => name.includes("candidate")).length === 5);
   assert.match(await page.locator(".narration .headline").textContent(), /^Split vote/);
 
@@ -97,8 +94,7 @@ async function doTasks(t, options) {
 
   task("KRaft executor");
   await tool("KRaft");
-  await tool("Protocol");
-  await press(button(page, "Executor"));
+  await setUpEntry("Executor");
   await button(page, "Run one task").waitFor();
   assert.match((await names(page))[0], /epoch 0/);
   return counts;

@@ -97,7 +97,8 @@ pub fn Node(props: &NodeProps) -> Html {
     let word_length = (word_width > 1.85 * radius).then(|| px(1.85 * radius));
     // The caption says what has no room inside the node.
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
-    let membership = badges.membership.as_deref().filter(|it| has_word && !(word_fits && *it == node.word));
+    let is_implied = |it: &str| word_fits && (it == node.word || node.is_observer && it == label!("table-non-member"));
+    let membership = badges.membership.as_deref().filter(|it| has_word && !is_implied(it));
     let caption = membership.or(role);
     let caption_y = if *is_upper && plates.is_empty() && !has_tally && badges.work.is_none() {
         -it.ring - 0.3 * rem

@@ -187,3 +187,15 @@ fn a_refused_addition_gives_its_reason_and_changes_nothing() {
         assert_eq!(visit.run().run(), before);
     }
 }
+
+#[test]
+fn a_split_vote_can_be_provoked_before_and_after_an_election() {
+    for mut visit in [Visit::new(""), elected(Family::PAPER).0] {
+        visit.press(&[ToolbarMsg::SplitVote]);
+        let is_split = |_| {
+            visit.steps(1);
+            visit.headline().starts_with("Split vote")
+        };
+        assert!((0..40).any(is_split));
+    }
+}

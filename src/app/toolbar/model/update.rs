@@ -7,6 +7,7 @@ use crate::app::common::model::environment::Outside;
 use crate::app::common::view::wording;
 use crate::app::membership::model::addition::Addition;
 use crate::app::playback::model::player::TimeMsg;
+use crate::app::protocol_view::model::options::{Pane, ProtocolMsg};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::Sim;
@@ -43,6 +44,12 @@ impl Page {
             (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
             (ToolbarMsg::Heal, _) => Act::Mend,
             (ToolbarMsg::AddNode, _) => return self.add_node(outside),
+            (ToolbarMsg::SplitVote, _) => return self.time_out_all(outside),
+            (ToolbarMsg::ShowExecutor, _) => {
+                self.look.close();
+                self.look.is_close = true;
+                return self.protocol.update(ProtocolMsg::Show(Pane::Executor));
+            }
             (ToolbarMsg::Pick(node), Some(Tool::Write)) => match leader_for(sim, node) {
                 Some(leader) => Act::WriteHere(leader),
                 None => return self.refuse(label!("toolbar-no-leader", node = wording::node(session, node))),
@@ -62,6 +69,16 @@ impl Page {
     fn refuse(&mut self, reason: String) {
         self.toolbar.cancel();
         self.toolbar.refusal = Some(reason);
+    }
+
+    fn time_out_all(&mut self, outside: &mut dyn Outside) {
+        let Some(session) = self.session() else { return };
+        let awake = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
+        let timeouts: Vec<_> = awake.flat_map(|id| commands(session, Act::TimeOut(id))).collect();
+        if timeouts.len() < 2 {
+            return self.refuse(label!("toolbar-too-few-timers"));
+        }
+        self.act(timeouts, outside);
     }
 
     fn add_node(&mut self, outside: &mut dyn Outside) {

@@ -27,8 +27,10 @@ fn panels(session: &Session, on: &Callback<PageMsg>) -> Html {
             { item(label!("disks"), send(PageMsg::ShowDisk(None), on)) }
             { panel(label!("members"), "membership") }
             { panel(label!("toolbar-saved-runs"), "saved_runs") }
+            { item(label!("toolbar-split-vote"), send(PageMsg::Toolbar(ToolbarMsg::SplitVote), on)) }
             <hr />
             { panel(label!("tab-analysis"), "safety") }
+            { item(label!("executor"), send(PageMsg::Toolbar(ToolbarMsg::ShowExecutor), on)) }
             { item(label!("menu-compare-with", protocol = other), send(compare, on)) }
         </>
     }

@@ -207,7 +207,7 @@ pub(crate) fn violations(session: &Session) -> Vec<Violation> {
         property: raftwerk::text::STABLE.property(words, violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
-        text: say::plain(session, &language.violation(words, violation)),
+        text: say::plain(session, &say::violation(session, violation)),
     });
     all.collect()
 }

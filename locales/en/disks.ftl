@@ -50,3 +50,51 @@ note-backup-lacks = { $node }’s disk returns to its state at { $time }, and lo
 note-no-backup = { $node } has no backup, so it stays down.
 note-log-damaged = { $node }’s disk loses { $lost }.
 note-entry-not-in-log = { $node } stays down, because { $entry } is not in its log or is covered by a snapshot.
+
+## Slow work, as the cause of a stall or as a remark after the headline.
+
+slow-remark = { $cause }.
+slow-stalled = the { $count ->
+        [one] disk of { $nodes } is
+       *[other] disks of { $nodes } are
+    } stalled
+slow-sync = a disk sync takes up to { $duration } on { $nodes }
+slow-apply = applying one { $entry_word } takes up to { $duration } on { $nodes }
+slow-snapshot = writing a snapshot to disk takes up to { $duration } on { $nodes }
+slow-end-stall = End the disk stall.
+slow-shorten-sync = Shorten the sync time.
+slow-shorten-apply = Shorten the apply time.
+slow-shorten-snapshot = Shorten the snapshot time.
+
+outlook-unproven-during-work = No election was found that this node wins. Work in progress can still change the votes.
+answer-includes-syncs = This includes the disk { $count ->
+        [one] sync
+       *[other] syncs
+    } of { $nodes }.
+answer-stalled-disks = Votes wait for the stalled { $count ->
+        [one] disk
+       *[other] disks
+    } of { $nodes }.
+
+## The disks that had lost data before a violation.
+
+loss-unsynced = The { $count ->
+        [one] disk
+       *[other] disks
+    } of { $nodes } lost unsynced writes.
+loss-backup = The { $count ->
+        [one] disk of { $nodes } was
+       *[other] disks of { $nodes } were
+    } restored from a backup.
+loss-damaged = The { $count ->
+        [one] disk
+       *[other] disks
+    } of { $nodes } lost the end of a damaged log.
+loss-wiped = The { $count ->
+        [one] disk of { $nodes } was
+       *[other] disks of { $nodes } were
+    } wiped.
+loss-outside-assumptions = This is outside Raft’s assumptions.
+
+experiment-field-sync-ms = Sync time (ms)
+experiment-sync = sync { $ms } ms

@@ -145,10 +145,10 @@ outlook-subject = { $entries } ({ $term }): { $verdict }
 outlook-holders = Stored on { $nodes }.
 outlook-committed = { $entries }: committed
 outlook-committed-reason = Every future leader will have all committed entries, provided that no disk is lost (Leader Completeness).
-outlook-no-guarantee = A rule that protects the log is changed, a disk was lost or a safety property was violated, so committed entries might be lost.
+outlook-no-guarantee = A rule that protects the log is changed, a disk can lose or has lost data, or a safety property was violated, so committed entries might be lost.
 outlook-lost = No copy remains of { $entry }.
 outlook-conflicting = conflicts with the committed log
-outlook-conflicting-reason = A rule that protects the log is changed, a disk was lost or a safety property was violated, so there is no guarantee that it stays uncommitted.
+outlook-conflicting-reason = A rule that protects the log is changed, a disk can lose or has lost data, or a safety property was violated, so there is no guarantee that it stays uncommitted.
 outlook-safe = safe
 outlook-safe-reason = No node has marked { $count ->
         [one] this entry

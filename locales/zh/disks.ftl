@@ -36,3 +36,26 @@ note-backup-lacks = { $node } 的磁盘回到 { $time } 时的状态，丢失了
 note-no-backup = { $node } 没有备份，因此保持宕机。
 note-log-damaged = { $node } 的磁盘丢失了{ $lost }。
 note-entry-not-in-log = { $node } 保持宕机，因为{ $entry } 不在其日志中，或已包含在快照中。
+
+slow-remark = { $cause }。
+slow-stalled = { $nodes } 的磁盘卡顿
+slow-sync = { $nodes } 同步一次磁盘最多需要 { $duration }
+slow-apply = { $nodes } 应用一个{ $entry_word }最多需要 { $duration }
+slow-snapshot = { $nodes } 将快照写入磁盘最多需要 { $duration }
+slow-end-stall = 请结束磁盘卡顿。
+slow-shorten-sync = 请缩短同步时间。
+slow-shorten-apply = 请缩短应用时间。
+slow-shorten-snapshot = 请缩短快照时间。
+
+outlook-unproven-during-work = 没有找到该节点能够获胜的选举。尚未完成的工作仍可能改变投票结果。
+answer-includes-syncs = 其中包括{ $nodes } 同步磁盘的时间。
+answer-stalled-disks = 投票需要等待{ $nodes } 的磁盘结束卡顿。
+
+loss-unsynced = { $nodes } 的磁盘丢失了未同步的写入。
+loss-backup = { $nodes } 的磁盘曾从备份恢复。
+loss-damaged = { $nodes } 的磁盘因日志损坏而丢失了日志末尾。
+loss-wiped = { $nodes } 的磁盘曾被清空。
+loss-outside-assumptions = 这超出了 Raft 的假设。
+
+experiment-field-sync-ms = 同步时间（毫秒）
+experiment-sync = 同步 { $ms } 毫秒

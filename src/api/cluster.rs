@@ -1,6 +1,6 @@
 //! The cluster at a moment, as plain data, and acts that take many commands.
 
-use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, Peer, State};
+use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
 use crate::app::common::view::wording;
 use crate::app::details::view::fields;
@@ -115,7 +115,26 @@ impl Simulation {
                 .map(|it| peer(it, id, words.first))
                 .collect(),
             fields: fields::replica_in(STABLE, &self.0, sim, id).into_iter().map(|row| (row.name, row.value)).collect(),
+            disk: self.disk(id),
         })
+    }
+
+    fn disk(&self, id: ReplicaId) -> NodeDisk {
+        let (sim, words) = (self.0.sim(), wording::words(&self.0));
+        let node = sim.node_work(id, self.0.playhead_us());
+        let work =
+            |it: crate::sim::Work| Work { kind: it.kind, start_us: v1::Big(it.start_us), end_us: v1::Big(it.end_us) };
+        NodeDisk {
+            settings: v1::disk_out(node.disk),
+            stalled_until_us: node.stalled_until_us.map(v1::Big),
+            busy: node.busy.map(work),
+            background_sync: node.background_sync.map(work),
+            queued: node.ready.len() + node.inbox,
+            withheld: node.withheld,
+            first_unsynced: node.first_unsynced.map(|offset| v1::Big(words.number(offset))),
+            backup_us: node.backup_us.map(v1::Big),
+            losses: sim.disk_losses().iter().filter(|loss| loss.replica == id).map(|loss| loss.cause).collect(),
+        }
     }
 
     fn message(&self, sim: &Sim, (key, flight): (DeliveryKey, &Flight)) -> Message {

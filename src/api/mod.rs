@@ -416,7 +416,7 @@ impl Simulation {
                 property: STABLE.property(words, violation.property).0,
                 step: v1::Big(violation.step),
                 node: violation.replica.0 + 1,
-                text: wording::plain(&self.0, &language().violation(words, violation)),
+                text: wording::plain(&self.0, &wording::violation(&self.0, violation)),
             })
             .collect();
         write(&all)

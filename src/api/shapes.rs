@@ -3,6 +3,7 @@
 use crate::raft::RoleKind;
 use crate::scenario::v1::{self, Big};
 use crate::session::Condition;
+use crate::sim::{LossCause, WorkKind};
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
@@ -204,6 +205,45 @@ pub struct Node {
     /// Every field by the protocol's own name, for people.
     #[tsify(type = "Record<string, string>")]
     pub fields: BTreeMap<&'static str, String>,
+    pub disk: NodeDisk,
+}
+
+/// A node's disk, and the work that it waits for. Times are microseconds.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct NodeDisk {
+    /// The current settings; those at their defaults are omitted.
+    #[tsify(type = "Disk")]
+    pub settings: v1::Disk,
+    #[tsify(type = "Big | null")]
+    pub stalled_until_us: Option<Big>,
+    /// The work that blocks its executor.
+    pub busy: Option<Work>,
+    pub background_sync: Option<Work>,
+    /// The number of tasks and messages that are ready to be handled.
+    pub queued: usize,
+    /// The number of outgoing messages that wait for work to end.
+    pub withheld: usize,
+    /// The index or offset of the first entry that a power failure would lose.
+    #[tsify(type = "Big | null")]
+    pub first_unsynced: Option<Big>,
+    /// When its backup was taken.
+    #[tsify(type = "Big | null")]
+    pub backup_us: Option<Big>,
+    /// How it has lost acknowledged data. Any item puts the run outside Raft's assumptions.
+    #[tsify(type = "(\"wiped\" | \"unsynced\" | \"backup\" | \"damaged\")[]")]
+    pub losses: Vec<LossCause>,
+}
+
+/// Work in progress.
+#[derive(Serialize, Tsify)]
+pub struct Work {
+    #[tsify(type = "\"sync\" | \"apply\" | \"snapshot\"")]
+    pub kind: WorkKind,
+    #[tsify(type = "Big")]
+    pub start_us: Big,
+    #[tsify(type = "Big")]
+    pub end_us: Big,
 }
 
 /// A message in flight. Clients of the cluster are numbered from 101.

@@ -274,7 +274,7 @@ pub mod view {
     pub mod say {
         pub use crate::app::common::view::wording::{
             altered, answer, because, cannot, command, entry, language, node, node_reason, plain, sentence, short,
-            speak, step, tongue, who_can_win, words,
+            speak, step, tongue, violation, who_can_win, words,
         };
         pub use crate::compat::labels::labels;
     }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 pub const SETTINGS_MAX: usize = 6;
 pub const TRIALS_MAX: u32 = 10_000;
+const SYNC_MS_MAX: u32 = 3_600_000;
 
 /// The state that each trial starts from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,6 +82,8 @@ impl Preset {
             election_timeout_ms: own.election_timeout_ms.or(Some(timeouts)),
             latency_ms: own.latency_ms.or(Some([links.latency_min_us, links.latency_max_us].map(|us| us / 1_000))),
             loss_percent: own.loss_percent.or(Some(links.loss_ppm / (PPM / 100))),
+            sync_ms: Some(base.extensions.disk.durations.sync_us / 1_000)
+                .filter(|&ms| ms > 0 && self != Self::Figure16),
             ..own
         }
     }
@@ -134,6 +137,9 @@ pub struct Setting {
     pub latency_ms: Option<[u32; 2]>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub loss_percent: Option<u32>,
+    /// How long a disk sync takes on every node.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sync_ms: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pre_vote: Option<bool>,
     /// A rule variant, or a rule to disable.
@@ -228,6 +234,16 @@ impl Setting {
                 ));
             }
             record.links.loss_ppm = percent * (PPM / 100);
+        }
+        if let Some(ms) = self.sync_ms {
+            if ms > SYNC_MS_MAX {
+                return Err(InputError::new(
+                    Code::Range,
+                    "sync_ms",
+                    format!("{ms} is not between 0 and {SYNC_MS_MAX}"),
+                ));
+            }
+            record.extensions.disk.durations.sync_us = ms * 1_000;
         }
         match (&mut record.protocol, self.pre_vote) {
             (ProtocolSettings::Classic(raft), Some(is_enabled)) => raft.rules.pre_vote = is_enabled,

@@ -31,6 +31,7 @@ pub fn published(preset: Preset, setting: &Setting) -> Option<Published> {
     let is_comparable = preset == Preset::Figure16
         && setting.nodes.is_none_or(|nodes| nodes == 5)
         && setting.loss_percent.is_none_or(|percent| percent == 0)
+        && setting.sync_ms.is_none_or(|ms| ms == 0)
         && setting.pre_vote != Some(true)
         && setting.change.is_none()
         && setting.quorum.is_none();

@@ -92,7 +92,12 @@ impl Study {
         table.set_settings(&cluster);
         let says = "a run with this setting cannot start from the current moment";
         let mut run = evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", says))?;
-        for &action in &self.changes {
+        for mut action in self.changes.iter().copied() {
+            if let (Action::SetDurations { durations, .. }, Some(_)) =
+                (&mut action, self.design.settings[setting].sync_ms)
+            {
+                durations.sync_us = cluster.extensions.disk.durations.sync_us;
+            }
             run.commands.push(Placed::manual(run.position, run.playhead_us, action));
             (run.position, run.digest) = (run.position + 1, None);
         }

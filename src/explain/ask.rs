@@ -6,7 +6,7 @@
 use super::because::Because;
 use super::election::{prospect, standings};
 use super::entry::{commit_status, entry_at};
-use crate::raft::{AnyNote, ReplicaId, Theme};
+use crate::raft::{AnyNote, ReplicaId, TaskKind, Theme, Verdict};
 use crate::sim::{Sim, TraceEvent, What};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,8 +41,22 @@ pub fn ask<'a>(
                 event.replica == by
                     && matches!(event.what, What::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
             };
-            let step = steps.into_iter().find(|trace| trace.iter().any(sent));
-            step.map_or(Because::Forgotten, |trace| why_refused(trace, by))
+            let mut steps = steps.into_iter();
+            let Some(trace) = steps.find(|trace| trace.iter().any(sent)) else { return Because::Forgotten };
+            let is_rejection = |event: &TraceEvent| matches!(event.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+            let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, What::Task { .. }));
+            if !before_tasks.any(|event| sent(event) && is_rejection(event)) {
+                return why_refused(trace, by);
+            }
+            // The rejection was withheld until a sync had ended.
+            let hears = |event: &TraceEvent| match event.what {
+                What::Delivered { from, .. } | What::Task { kind: TaskKind::Message(from), .. } => {
+                    (event.replica, from) == (by, to)
+                }
+                _ => false,
+            };
+            let mut reasons = steps.filter(|trace| trace.iter().any(hears)).map(|trace| why_refused(trace, by));
+            reasons.find(|reason| *reason != Because::NotRefused).unwrap_or(Because::Forgotten)
         }
         Question::WhyNotCommitted { offset } => {
             entry_at(sim, offset).map_or(Because::NoSuchEntry, |entry| commit_status(sim, offset, entry))

@@ -59,18 +59,21 @@ pub(crate) fn segments(sim: &Sim) -> Vec<Segment> {
     all
 }
 
-/// Whether Raft's guarantees apply: no change endangers the log, safety has held, and no disk has been lost.
+/// Whether Raft's guarantees apply: no change endangers the log, safety has held, and the disks keep what they
+/// acknowledge.
 pub(crate) fn has_guarantees(sim: &Sim) -> bool {
-    sim.settings().protocol.protects_log(sim.replicas()) && sim.violations().is_empty() && !sim.has_lost_a_disk()
+    let has_reliable_disks = !sim.has_lost_a_disk() && sim.ids().all(|id| sim.sync_interval_us(id) == 0);
+    sim.settings().protocol.protects_log(sim.replicas()) && sim.violations().is_empty() && has_reliable_disks
 }
 
-/// Whether the argument applies: the cluster [`has_guarantees`], and no membership change is pending.
+/// Whether the argument applies: the cluster [`has_guarantees`], no membership change is pending, and no write or
+/// message waits for work.
 pub(crate) fn is_provable(sim: &Sim) -> bool {
     let changes_members = |id| {
         let mut entries = (uncommitted_from(sim, id)..).map_while(|offset| stored_log(sim, id)?.get(offset));
         entries.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }))
     };
-    has_guarantees(sim) && !sim.ids().any(changes_members)
+    has_guarantees(sim) && !sim.ids().any(|id| changes_members(id) || sim.has_unfinished_work(id))
 }
 
 /// The cluster with all nodes restarted from their disks, whose configurations are then known.

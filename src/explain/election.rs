@@ -6,7 +6,7 @@
 use super::because::{Because, small};
 use super::trial::{Trial, is_counted, is_loyal_until_timer};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
-use crate::sim::{PPM, Sim};
+use crate::sim::{PPM, Sim, WorkKind};
 
 /// The prospects of one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -200,7 +200,12 @@ fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<
         if voter == id {
             0
         } else {
-            u64::from(sim.link(id, voter).latency_min_us) + u64::from(sim.link(voter, id).latency_min_us)
+            // The request waits for the candidate's sync, and the response for the voter's.
+            let one_way = |from, to| {
+                u64::from(sim.disk_settings(from).wait_us(WorkKind::Sync))
+                    + u64::from(sim.link(from, to).latency_min_us)
+            };
+            one_way(id, voter) + one_way(voter, id)
         }
     };
     let within = |limit_us: u64| votes.iter().filter(|&voter| round_trip(voter) <= limit_us).collect::<ReplicaSet>();

@@ -12,6 +12,7 @@ mod election;
 mod entry;
 mod moment;
 mod reason;
+pub(crate) mod slow_work;
 pub(crate) mod stall;
 mod trial;
 

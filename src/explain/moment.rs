@@ -68,14 +68,21 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
         What::Delivered { from, summary, .. } => Some((from, summary.verdict == Verdict::Granted)),
         _ => None,
     });
-    let (sender, is_granted) = delivered.unwrap_or((ReplicaId(0), false));
+    let has_command = || trace.iter().any(|event| matches!(event.what, What::Began | What::Command(_)));
     let change = |event: &TraceEvent| {
         let id = event.replica;
+        // A message that has waited for work was delivered in an earlier step.
+        let vote = if let What::Note(note) = event.what { note.vote() } else { None };
+        let (sender, is_granted) = vote.or(delivered).unwrap_or((ReplicaId(0), false));
         Some(match event.what {
             What::Failed(..) | What::Ended(_) => Change::Stopped(id),
             What::Command(Command::Crash { replica, .. } | Command::Pause { replica }) => Change::Stopped(replica),
             What::Command(Command::Restart { replica, .. } | Command::Resume { replica }) => Change::Started(replica),
             What::Command(Command::Partition { .. } | Command::Heal | Command::SetCut { .. }) => Change::Network,
+            // A restart that is not a command, such as one from a backup.
+            What::Note(note) if note.role_change().is_some_and(|it| it.from.is_none()) && !has_command() => {
+                Change::Started(id)
+            }
             What::Note(note) => {
                 let role = note.role_change().filter(|change| change.from.is_some());
                 match (role, note.summary().theme) {

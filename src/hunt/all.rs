@@ -11,6 +11,7 @@ use crate::executor::in_order;
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
 use crate::session::Session;
+use crate::sim::Durations;
 use crate::sim::{Action, Command, EventName, Mail, Placed, Sim};
 use std::collections::BTreeSet;
 
@@ -50,12 +51,13 @@ pub struct All {
 }
 
 impl All {
-    /// Nothing but the start.
+    /// Nothing but the start. Durations are left out, because no time passes and every order is tried anyway.
     ///
     /// # Panics
     /// If `record` was not validated.
     #[must_use]
-    pub fn of(record: Run, bounds: Bounds) -> Self {
+    pub fn of(mut record: Run, bounds: Bounds) -> Self {
+        record.extensions.disk.durations = Durations::default();
         let sim = Session::from_run(record.clone()).expect("the record is good").sim().clone();
         let start = State { sim, way: 0, writes: 0, restarts: 0, leaders: Vec::new() };
         let seen = BTreeSet::from([digest(&start)]);

@@ -7,7 +7,8 @@ use crate::raft::{Ask, MemberChange, ReplicaId, ReplicaSet, RoleKind, TimerKind}
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{
-    ClientOptions, Command, EventName, Groups, LinkConditions, PPM, Placed, Property, Sim, Stream, Writes, scale,
+    Action, ClientOptions, Command, Durations, EventName, Groups, LinkConditions, PPM, Placed, Property, Sim, Stream,
+    Writes, scale,
 };
 
 /// How many events a rough time lasts, and the calm one after it.
@@ -26,7 +27,7 @@ fn stands(event: EventName) -> Option<ReplicaId> {
 pub struct RandomRun {
     record: Run,
     sim: Sim,
-    commands: Vec<Placed>,
+    commands: Vec<Placed<Action>>,
     random: Stream,
     /// Whether disks may be lost.
     wipes: bool,
@@ -72,11 +73,7 @@ impl RandomRun {
     /// What was done so far, and where it stands.
     #[must_use]
     pub(super) fn run(&self) -> Run {
-        Run {
-            commands: self.commands.iter().copied().map(Into::into).collect(),
-            position: self.sim.steps(),
-            ..self.record.clone()
-        }
+        Run { commands: self.commands.clone(), position: self.sim.steps(), ..self.record.clone() }
     }
 
     /// The cluster as it is now, with what happened last.
@@ -105,6 +102,10 @@ impl RandomRun {
             self.mend();
         }
         if scale(self.random.draw(), if is_rough { self.pace } else { 60 }) == 0 {
+            if is_rough && self.has_durations() && scale(self.random.draw(), 4) == 0 {
+                let action = self.draw_disk_fault();
+                self.act(action);
+            }
             let command = if is_rough { self.draw() } else { self.draw_change() };
             self.act(command);
         }
@@ -189,6 +190,21 @@ impl RandomRun {
         }
     }
 
+    /// Disks are disturbed only in a cluster whose work takes time.
+    fn has_durations(&self) -> bool {
+        self.record.extensions.disk.durations != Durations::default()
+    }
+
+    /// A stall of up to a timeout, or a crash during a sync.
+    fn draw_disk_fault(&mut self) -> Action {
+        let replica = self.any();
+        if self.sim.work_event(replica).is_some() {
+            return self.bounce(replica).into();
+        }
+        let longest_us = self.record.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
+        Action::StallDisk { replica, duration_us: scale(self.random.draw(), longest_us) }
+    }
+
     /// A fault of any kind.
     fn draw(&mut self) -> Command {
         if scale(self.random.draw(), 3) == 0
@@ -251,9 +267,9 @@ impl RandomRun {
     }
 
     /// Does something, if that is possible here.
-    fn act(&mut self, command: Command) -> bool {
-        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
-        let is_done = self.sim.apply(placed).is_ok();
+    fn act(&mut self, action: impl Into<Action>) -> bool {
+        let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
+        let is_done = self.sim.perform(placed).is_ok();
         if is_done {
             self.commands.push(placed);
         }

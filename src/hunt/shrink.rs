@@ -6,6 +6,7 @@
 
 use super::play::{Act, FoundRun, Player, acts_of, is_for_want_of_a_rule, play};
 use crate::scenario::Run;
+use crate::sim::Durations;
 use crate::sim::{Extensions, LinkConditions};
 
 /// A smaller run may need more events, but not more than so many times as many.
@@ -20,7 +21,7 @@ const SHORTEST_US: u64 = 1_000;
 enum Try {
     /// Links that lose, double and reorder nothing.
     Gentler,
-    /// The default of every extended setting.
+    /// The default of every extended setting, or else of the durations or the sync interval.
     Unextended,
     /// One node less.
     Smaller,
@@ -86,9 +87,12 @@ impl Shrink {
                 Some(Try::Unextended)
             }
             Try::Unextended => {
-                let (run, extensions) = (&self.least.run, Extensions::default());
-                let _ =
-                    run.extensions != extensions && self.takes(Run { extensions, ..run.clone() }, self.acts.clone());
+                let run = self.least.run.clone();
+                let (mut instant, mut reliable) = (run.extensions.clone(), run.extensions.clone());
+                (instant.disk.durations, reliable.disk.sync_interval_us) = (Durations::default(), 0);
+                let mut simpler =
+                    [Extensions::default(), instant, reliable].into_iter().filter(|it| *it != run.extensions);
+                let _ = simpler.any(|extensions| self.takes(Run { extensions, ..run.clone() }, self.acts.clone()));
                 Some(Try::Smaller)
             }
             // Quorum sizes mean something else in a smaller cluster.

@@ -121,6 +121,23 @@ pub enum Ballot {
 }
 
 impl AnyNote {
+    /// For a vote that is decided or counted: the other node, and whether the vote is granted.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn vote(&self) -> Option<(ReplicaId, bool)> {
+        use classic::note::Note as Raft;
+        use kraft::note::Note as Kafka;
+        match *self {
+            Self::Classic(Raft::Granted { to, .. } | Raft::VotedAgain { to, .. })
+            | Self::KRaft(Kafka::Granted { to, .. } | Kafka::VotedAgain { to, .. }) => Some((to, true)),
+            Self::Classic(Raft::Refused { to, .. }) | Self::KRaft(Kafka::Refused { to, .. }) => Some((to, false)),
+            Self::Classic(Raft::Counted { from, granted, .. }) | Self::KRaft(Kafka::Counted { from, granted, .. }) => {
+                Some((from, granted))
+            }
+            _ => None,
+        }
+    }
+
     /// The response to a vote or pre-vote request that the note records, if any.
     #[must_use]
     pub const fn ballot(&self) -> Option<Ballot> {

@@ -41,6 +41,10 @@ fn vote_messages(sim: &Sim, node: ReplicaId) -> Vec<EventName> {
     sim.pending().into_iter().map(|next| next.name).filter(|&event| is_vote_message(sim, node, event)).collect()
 }
 
+fn is_working(sim: &Sim, id: ReplicaId) -> bool {
+    sim.has_unfinished_work(id) && !sim.is_paused(id)
+}
+
 fn role(sim: &Sim, node: ReplicaId) -> Option<RoleKind> {
     sim.replica(node).map(|replica| replica.status().role)
 }
@@ -113,6 +117,17 @@ impl Script {
         }
     }
 
+    /// Ends all syncs and other work at once, and runs the tasks that have waited for them.
+    fn end_work(&mut self) {
+        for _ in 0..EVENTS_MAX {
+            let sim = self.run.sim();
+            let Some(id) = sim.ids().find(|&id| is_working(sim, id)).filter(|_| !self.leads()) else { return };
+            if !sim.work_event(id).is_some_and(|event| self.attempt(Command::RunNow { event })) && !self.run.step() {
+                return;
+            }
+        }
+    }
+
     /// Holds elections until the node wins. With `is_instant`, their messages overtake everything else.
     fn elect(&mut self, elections: u32, is_instant: bool) {
         let node = self.node;
@@ -129,6 +144,7 @@ impl Script {
             if is_instant {
                 // In waves, so that a request that is retried without end does not hold up the others.
                 for _ in 0..WAVES_MAX {
+                    self.end_work();
                     for event in vote_messages(self.run.sim(), node) {
                         if !self.leads() {
                             self.attempt(Command::RunNow { event });
@@ -140,7 +156,7 @@ impl Script {
                 self.run_until(|sim| {
                     role(sim, node) == Some(RoleKind::Leader)
                         || sim.now_us() > limit_us
-                        || vote_messages(sim, node).is_empty()
+                        || vote_messages(sim, node).is_empty() && !sim.ids().any(|id| is_working(sim, id))
                 });
             }
             if self.leads() {

@@ -17,6 +17,19 @@ pub enum WorkKind {
     Snapshot,
 }
 
+impl DiskSettings {
+    /// How long a node waits for one sync, one applied entry or one snapshot, unless its disk stalls.
+    #[must_use]
+    pub const fn wait_us(self, kind: WorkKind) -> u32 {
+        match kind {
+            WorkKind::Sync if self.sync_interval_us > 0 => 0,
+            WorkKind::Sync => self.durations.sync_us,
+            WorkKind::Apply => self.durations.apply_us,
+            WorkKind::Snapshot => self.durations.snapshot_us,
+        }
+    }
+}
+
 /// Work in progress. Times are global microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

@@ -2,8 +2,8 @@
 
 use super::answers::Phrases;
 use super::sentence::Sentence;
-use crate::raft::ReplicaId;
-use crate::sim::{Durations, SyncMode, WorkKind};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::{Durations, LossCause, Sim, SyncMode, WorkKind};
 use crate::tr;
 
 #[deny(clippy::wildcard_enum_match_arm)]
@@ -26,6 +26,25 @@ impl Phrases<'_> {
             WorkKind::Snapshot => tr!(in self.0, "work-snapshot"),
             _ => unreachable!("{kind:?} has no phrase"),
         }
+    }
+
+    /// Names the disks that had lost data by a step. A run whose disks were only wiped says so in its own sentences.
+    pub fn disk_losses(self, sim: &Sim, step: u64) -> Sentence {
+        let losses = || sim.disk_losses().iter().filter(|loss| loss.step <= step);
+        if losses().all(|loss| loss.cause == LossCause::Wiped) {
+            return Sentence::default();
+        }
+        let causes = [
+            (LossCause::Unsynced, "loss-unsynced"),
+            (LossCause::Backup, "loss-backup"),
+            (LossCause::Damaged, "loss-damaged"),
+            (LossCause::Wiped, "loss-wiped"),
+        ];
+        let sentences = causes.into_iter().filter_map(|(cause, message)| {
+            let nodes: ReplicaSet = losses().filter(|loss| loss.cause == cause).map(|loss| loss.replica).collect();
+            (!nodes.is_empty()).then(|| self.about(message, nodes))
+        });
+        self.join(sentences.chain([tr!(in self.0, "loss-outside-assumptions")]))
     }
 
     /// At least one entry, from `offset` on.

@@ -46,3 +46,23 @@ test("an invalid action names its field and changes nothing", () => {
   assert.throws(() => run.apply(setSyncInterval(9, 1)), { code: "no_such", path: "command.replica" });
   assert.equal(run.position(), 0n);
 });
+
+test("a slow disk shows in the state, and a restored backup in a note [quick]", () => {
+  const run = new Simulation({ format: 1, protocol: { classic: {} }, replicas: 3, disk: { sync_us: 10_000 } });
+  const disk = (node) => run.state().nodes[node - 1].disk;
+  run.elect(1);
+  run.run({ until: run.now() + 1_000_000n });
+  run.apply({ take_backup: { replica: 2 } });
+  run.apply({ set_durations: { replica: 1, sync_us: 50_000, sync_mode: "background" } });
+  const [{ code, args }] = run.apply({ append: { replica: 1, key: 0, value: "7", count: 1 } }).notes.slice(-1);
+  assert.deepEqual([code, args], ["work_started", { work: "sync", entries: 1, duration_us: 50_000, is_blocking: false }]);
+  assert.deepEqual(disk(1).settings, { sync_us: 50_000, sync_mode: "background" });
+  assert.deepEqual([disk(1).busy, disk(1).background_sync.end_us, disk(1).first_unsynced], [null, String(run.now() + 50_000n), "1"]);
+
+  run.run({ until: run.now() + 1_000_000n });
+  run.apply({ crash: { replica: 2 } });
+  assert.equal(run.apply({ restart_from_backup: { replica: 2 } }).notes.at(-1).code, "backup_restored");
+  assert.deepEqual(disk(2).losses, ["backup"]);
+  assert.equal(Simulation.fromLink(run.link()).difference(), null);
+  assert.throws(() => run.apply({ stall_disk: { replica: 1, duration_us: HOUR_US + 1 } }), { code: "range", path: "command.duration_us" });
+});

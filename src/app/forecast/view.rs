@@ -62,6 +62,12 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
             let subject = format!("? {}", wording::node(session, id));
             return Forecast { subject, reason: label!("outlook-unproven-win"), demonstration: None };
         }
+        // Nor does it cover the messages that wait for a node's work.
+        let has_work = session.sim().ids().any(|id| session.sim().has_unfinished_work(id));
+        if has_work && because == Because::Nothing && is_unproven() {
+            let subject = format!("? {}", wording::node(session, id));
+            return Forecast { subject, reason: label!("outlook-unproven-during-work"), demonstration: None };
+        }
         Forecast {
             subject: format!("{} {}", if can_win { '✓' } else { '✗' }, wording::node(session, id)),
             reason: wording::plain(session, &says),

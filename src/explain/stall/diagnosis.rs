@@ -1,5 +1,6 @@
 //! What is reported about a stall, and what it is derived from.
 
+use crate::explain::slow_work::SlowNodes;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Action, Mark, Placed};
 
@@ -66,6 +67,7 @@ pub(crate) enum Cause {
         repair: Repair,
     },
     RemovedNode(ReplicaId),
+    SlowWork(SlowNodes),
     Latency {
         round_trip: u64,
         timeout: u32,

@@ -5,7 +5,8 @@ use super::diagnosis::{Cause, Past, Symptom};
 use super::symptom::is_election;
 use crate::explain::because::Because;
 use crate::explain::durability::committed_end;
-use crate::explain::election::{is_running, prospect, unaware_voters};
+use crate::explain::election::{is_running, prospect, reach, unaware_voters};
+use crate::explain::slow_work::{SlowNodes, slowness};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Timing};
 use crate::sim::{Marked, PPM, Sim, client_id};
 
@@ -119,6 +120,16 @@ fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     })
 }
 
+/// A slow leader, or slow voters without which no node is connected to a majority.
+fn of_slow_work(sim: &Sim, now_us: u64) -> Option<Cause> {
+    let leader = sim.leader().map(|(leader, _)| leader);
+    let of = |id| slowness(sim, now_us, id).filter(|_| sim.is_voter(id) || leader == Some(id));
+    let (voters, slow) = (sim.committers(), nodes(sim, |id| of(id).is_some())?);
+    let can_lead = |id| !slow.contains(id) && voters.is_majority(reach(sim, id, voters).without(slow));
+    let can_commit = leader.map_or_else(|| nodes(sim, |id| sim.is_voter(id) && can_lead(id)).is_some(), can_lead);
+    SlowNodes::find(sim, of).filter(|_| !can_commit).map(Cause::SlowWork)
+}
+
 /// A timeout that is too short for the network, or for the interval at which the leader is heard.
 fn of_timeouts(sim: &Sim, symptom: Symptom) -> Option<Cause> {
     let Timing { shortest_timeout_ms: timeout, idle_interval_ms, idle_timeout_ms, .. } =
@@ -159,6 +170,7 @@ pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause
     };
     certain
         .or_else(|| of_disruption(sim, past))
+        .or_else(|| of_slow_work(sim, past.now_us))
         .or_else(|| of_timeouts(sim, symptom))
         .or_else(|| nodes(sim, |id| has_cancelled_timer(sim, id)).map(Cause::CancelledTimers))
         .or_else(|| of_loss(sim))

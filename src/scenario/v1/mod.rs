@@ -26,6 +26,8 @@ mod wire;
 
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
+#[cfg(all(feature = "api", target_arch = "wasm32"))]
+pub(crate) use convert::disk_out;
 pub use convert::shown;
 pub(super) use convert::{action_in, action_out, into_run, out};
 pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};

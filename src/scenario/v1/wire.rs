@@ -861,14 +861,23 @@ pub enum SyncMode {
 pub struct Disk {
     /// With 0, every write is synced before it is acknowledged. Otherwise the disk is synced at each multiple of this
     /// many microseconds, and a crash loses what was written since. At most one hour.
+    #[serde(skip_serializing_if = "is_default")]
     pub sync_interval_us: u32,
     /// How long a sync takes, in microseconds. At most one hour. A node with a sync interval does not wait for it.
+    #[serde(skip_serializing_if = "is_default")]
     pub sync_us: u32,
     /// How long applying one entry takes, in microseconds. At most one hour.
+    #[serde(skip_serializing_if = "is_default")]
     pub apply_us: u32,
     /// How long taking or installing a snapshot takes, in microseconds. At most one hour.
+    #[serde(skip_serializing_if = "is_default")]
     pub snapshot_us: u32,
+    #[serde(skip_serializing_if = "is_default")]
     pub sync_mode: SyncMode,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 impl Disk {

@@ -103,6 +103,7 @@ impl Sim {
         let Some(load) = self.workloads.get(id.index()) else { return false };
         let first = self.raft_client(id).and_then(|client| client.executor().first());
         load.busy().is_some()
+            || load.has_backlog
             || first.is_some_and(|(due_us, _, task)| {
                 due_us < load.freed_us && !matches!(task, Task::PollState | Task::PollListeners)
             })
@@ -113,6 +114,7 @@ impl Sim {
     pub(super) fn begin_work(&mut self, id: ReplicaId, ran: Ran) {
         let Member::Up(driver) = &self.members[id.index()] else { return };
         let (replica, load) = (driver.client().replica(), &mut self.workloads[id.index()]);
+        load.has_backlog &= driver.client().inbox_len() > 0;
         let after = replica.writes();
         let before = std::mem::replace(&mut load.seen, after);
         let has_installed = self.scratch.effects.notes.iter().any(AnyNote::installs_snapshot);

@@ -4,6 +4,7 @@ use super::Sim;
 use super::workload::Workload;
 use crate::raft::{Replica, ReplicaId};
 use crate::sim::action::Action;
+use crate::sim::command::EventName;
 use crate::sim::settings::DiskSettings;
 use crate::sim::work::{NodeWork, WaitingTask};
 
@@ -32,6 +33,19 @@ impl Sim {
             (None, _) => return None,
         };
         (end < replica.log().end_offset()).then_some(end)
+    }
+
+    /// The next end of a node's work. [`RunNow`](crate::sim::Command::RunNow) ends that work at once.
+    #[must_use]
+    pub fn work_event(&self, replica: ReplicaId) -> Option<EventName> {
+        let (_, task) = self.next_work_event(replica)?;
+        Some(EventName::Task { replica, number: task.try_into().ok()? })
+    }
+
+    /// Whether a node has work in progress, or tasks that have waited for some.
+    #[must_use]
+    pub fn has_unfinished_work(&self, id: ReplicaId) -> bool {
+        self.next_work_event(id).is_some() || self.is_timed() && self.next_task_us(id) <= self.now_us()
     }
 
     /// A node's disk and executor at `now_us`, which is between the last event and the next one.

@@ -38,9 +38,7 @@ impl Sim {
     pub fn step_task(&mut self) -> bool {
         let starts_with_task = self.open.is_some()
             || !self.is_timed()
-            || self
-                .next_key()
-                .is_some_and(|(_, id, is_delivery)| !is_delivery && self.leading_work_event(id).is_none());
+            || self.next_key().is_some_and(|(_, id, is_delivery)| is_delivery || self.leading_work_event(id).is_none());
         let (replica, tasks) = match self.open {
             Some(open) => open,
             None => match self.begin_event(false) {

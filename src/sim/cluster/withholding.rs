@@ -13,7 +13,7 @@
 use super::Sim;
 use super::workload::Withheld;
 use crate::executor::EventExecutor;
-use crate::raft::ReplicaId;
+use crate::raft::{Form, ReplicaId};
 use crate::sim::clients::Mail;
 use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
@@ -24,6 +24,8 @@ impl Sim {
     pub(super) fn admits(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
         let has_room = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
+        let enters_inbox = has_room && from.is_some() && client.settings().form == Form::OnePoll;
+        self.workloads[id.index()].has_backlog |= enters_inbox;
         let queued = ExtendedNote::TaskQueued { work: work.kind, from };
         self.note(id, if has_room { queued } else { ExtendedNote::QueueFull { limit: QUEUE_MAX } });
         has_room

@@ -50,6 +50,8 @@ pub(super) struct Workload {
     pub stalled_until_us: u64,
     /// When work last ended. The tasks that were due before then have been waiting for it.
     pub freed_us: u64,
+    /// Whether a message that arrived while the node was busy still waits for the one poll event.
+    pub has_backlog: bool,
     /// What the replica had written after its last task.
     pub seen: Writes,
     /// The number of the last write, and of the last one of an epoch, a vote or an installed snapshot.
@@ -74,6 +76,7 @@ impl Workload {
             durations,
             stalled_until_us: 0,
             freed_us: 0,
+            has_backlog: false,
             seen: Writes::default(),
             write: 0,
             barrier: 0,
@@ -139,6 +142,7 @@ impl Workload {
     /// Abandons all work, because the node has stopped.
     pub fn abandon(&mut self) {
         (self.sync, self.running, self.synced.write) = (None, None, self.write);
+        self.has_backlog = false;
         self.remaining.clear();
         self.withheld.clear();
     }
@@ -149,6 +153,7 @@ impl Workload {
             out.u32(duration_us);
         }
         out.bool(self.is_background());
+        out.bool(self.has_backlog);
         for number in [self.stalled_until_us, self.freed_us, self.write, self.barrier, self.writer.0] {
             out.u64(number);
         }

@@ -131,7 +131,8 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
         return (!played.is_some_and(|run| is_won(&run))).then_some("✓ cannot be played");
     }
     if row.subject.starts_with('?') {
-        return sim.violations().is_empty().then_some("undetermined without a violation");
+        let has_work = reason.contains("Work in progress") && sim.ids().any(|id| sim.has_unfinished_work(id));
+        return (sim.violations().is_empty() && !has_work).then_some("undetermined without a violation");
     }
     if reason.contains("is deposed") {
         // A node that counts copies wrongly can commit anything.

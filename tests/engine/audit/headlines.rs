@@ -5,7 +5,7 @@ use super::facts::{
     newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
-use super::{losses, stalls};
+use super::{disks, losses, stalls};
 use raftwerk::raft::{Entry, Payload, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
@@ -253,6 +253,7 @@ pub fn audit(session: &Session, report: &mut Report) {
         in_standard_terms(&narration.headline.plain(&[]), sim).replace("epoch", "term"),
         in_standard_terms(&narration.brief.plain(&[]), sim),
     );
+    let text = disks::audit_remarks(session, text, report);
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief.clone());
     }

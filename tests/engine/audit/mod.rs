@@ -7,6 +7,7 @@ mod briefs;
 mod cases;
 mod changes;
 mod decisions;
+mod disks;
 mod facts;
 mod forecasts;
 mod headlines;
@@ -24,16 +25,17 @@ mod violations;
 use crate::properties::random::Random;
 use crate::seeds::seeds;
 use raftwerk::raft::Variant;
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::rules::applied_rules;
 use report::Report;
 
 /// Audits the rules and the headline after every event of a run.
-fn audit_events(record: Record, report: &mut Report) {
+fn audit_events(record: impl Into<Run>, report: &mut Report) {
+    let record = record.into();
     let end = record.commands.last().map_or(0, |placed| placed.step + 1).max(record.position);
-    let mut session = Session::open(record.rewound()).expect("the run opens");
+    let mut session = Session::from_run(record.rewound()).expect("the run opens");
     let mut past = violations::Past::default();
     past.observe(session.sim());
     let mut replicas = replicas::Replicas::default();
@@ -42,16 +44,25 @@ fn audit_events(record: Record, report: &mut Report) {
         let Transition { before, checks, .. } = Transition::last(&session).expect("an event has happened");
         let rows = applied_rules(&session, &checks);
         replicas.observe(session.sim());
-        verdicts::audit(&session, &before, &rows, report);
+        if !session.last_trace().extended.is_empty() {
+            disks::audit_event(&session, &before, report);
+        }
+        // These checks compare a decision with the messages of the same event.
+        let sends_at_once = !disks::delays_messages(&session);
+        if sends_at_once {
+            verdicts::audit(&session, &before, &rows, report);
+        }
         // After a violation, the invariants that the replicas rely on no longer hold.
-        if before.violations().is_empty() {
+        if before.violations().is_empty() && sends_at_once {
             changes::audit(&session, &before, &rows, report);
             decisions::audit(&session, &before, &replicas, report);
         }
         match session.sim().violations().first() {
             None => {
                 headlines::audit(&session, report);
-                briefs::audit(&session, &before, &replicas, report);
+                if sends_at_once {
+                    briefs::audit(&session, &before, &replicas, report);
+                }
             }
             Some(violation) if violation.step == session.position() => past.audit(&session, &before, report),
             Some(_) => {}
@@ -105,4 +116,29 @@ fn every_stall_has_a_cause_whose_remedy_ends_it() {
         stalls::audit(Session::open(record).expect("the run opens"), &mut report);
     }
     report.finish(stalls::expected());
+}
+
+#[test]
+fn sentences_are_true_with_slow_and_lossy_disks() {
+    let mut report = Report::default();
+    for seed in seeds(200) {
+        audit_events(disks::random(seed, seed % 8 >= 4), &mut report);
+    }
+    for seed in seeds(200) {
+        stalls::audit(disks::troubled(seed), &mut report);
+    }
+    report.finish(disks::expected());
+}
+
+#[test]
+fn forecasts_hold_with_slow_disks() {
+    let mut report = Report::default();
+    for seed in seeds(150) {
+        let mut random = Random::new(seed);
+        let mut session = Session::from_run(disks::random(seed, false)).expect("the run opens");
+        session.seek(random.below(session.position().try_into().expect("a short run")).into());
+        session.forget_ahead();
+        forecasts::audit(&session, &mut random, &mut report);
+    }
+    report.finish(std::iter::empty());
 }

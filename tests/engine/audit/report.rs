@@ -1,7 +1,6 @@
 //! Collects the faults that an audit finds, and the statements that it has reached.
 
 use crate::seeds::is_quick;
-use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use std::collections::BTreeMap;
 
@@ -26,7 +25,7 @@ impl Report {
         if session.position() < *position {
             let mut past = session.clone();
             past.forget_ahead();
-            let (seed, link) = (session.settings().seed, link::encode(&past.record()));
+            let (seed, link) = (session.settings().seed, past.run().to_link());
             (*position, *example) = (session.position(), format!("seed {seed}: {}\n    #{link}", detail()));
         }
     }

@@ -1,5 +1,6 @@
 //! A stalled run has a headline with a true cause, and following its advice ends the stall.
 
+use super::disks;
 use super::facts::{
     Nodes, Template, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, needed, newest_leader,
     nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
@@ -173,6 +174,9 @@ pub fn audit_facts(session: &Session, headline: &str, report: &mut Report) -> bo
     static TEMPLATES: LazyLock<[Template; CAUSES.len()]> = LazyLock::new(|| CAUSES.map(|it| Template::new(it.0)));
     let Some(Diagnosis { symptom, cause, .. }) = diagnosis(headline) else { return false };
     report.reach(symptom, || headline.to_owned());
+    if disks::audit_clause(session, cause, report) {
+        return true;
+    }
     let found = TEMPLATES
         .iter()
         .zip(CAUSES)
@@ -365,6 +369,10 @@ pub fn audit(mut session: Session, report: &mut Report) {
         if !is_true || is_repeated || is_hopeless && recovers_after_all_repairs(&session) {
             let fault = if is_true { format!("the advice is wrong: {kind}") } else { format!("false: {symptom}") };
             report.fault(&session, fault, || format!("{text} after {followed:?} {}", describe(session.sim())));
+        } else if let Some(actions) = disks::follow(&session, advice.trim_end_matches('.'), cause) {
+            session.perform_all(&actions).expect("the nodes exist");
+            followed.push(text);
+            continue;
         } else if !is_hopeless && !advice.split_terminator('.').all(|sentence| follow(&mut session, sentence.trim())) {
             report.fault(&session, "unknown advice".into(), || text.clone());
         } else if !is_hopeless {

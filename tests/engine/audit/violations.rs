@@ -1,5 +1,6 @@
 //! The headline of a violation describes what happened in that event.
 
+use super::disks;
 use super::facts::{
     Template, headline, id, is_same, leaders, log, named_nodes, numbers, status, suffices, term, those, voter_sets,
 };
@@ -175,7 +176,8 @@ impl Past {
     pub fn audit(&self, session: &Session, before: &Sim, report: &mut Report) {
         let (after, violation) = (session.sim(), session.sim().violations()[0]);
         let node = violation.replica.0 + 1;
-        let text = headline(session).replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
+        let text = disks::audit_remarks(session, headline(session), report);
+        let text = text.replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
         let text = text.replace("entrys", "entries").replace("a entry", "an entry").replace(" Safety is violated.", "");
         let found =
             VIOLATIONS.into_iter().find_map(|(name, check)| Some((Template::new(name).read(&text)?, name, check)));

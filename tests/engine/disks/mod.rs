@@ -2,4 +2,6 @@
 
 mod data_loss;
 mod durations;
+mod incidents;
 mod random;
+mod tools;

@@ -169,12 +169,7 @@ fn runs_replay_from_their_links_and_task_by_task() {
                 let _ = session.perform(action);
             }
             let sim = session.sim();
-            assert!(
-                sim.next_event().is_none_or(|next| sim.pending().contains(&next)),
-                "seed {seed} {:?} {:?}",
-                sim.next_event(),
-                sim.pending()
-            );
+            assert!(sim.next_event().is_none_or(|next| sim.pending().contains(&next)), "seed {seed}");
             _ = if faults.below(3) == 0 { session.step_task() } else { session.step() };
             session.forget_others();
         }

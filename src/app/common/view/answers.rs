@@ -1,12 +1,13 @@
 //! Full answers about elections and log entries: a reason code together with the facts of the cluster behind it.
 
 use crate::explain::durability::has_guarantees;
+use crate::explain::slow_work::{Slowness, slowness};
 use crate::explain::{
     Because, Prospect, Question, Reason, acknowledged, commit_status, deposing_voters, has_active_leader, holders,
     is_superseded, is_timer_cancelled, prospect, suppressing_leader, unaware_voters, wiped_voters,
 };
 use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
-use crate::sim::Sim;
+use crate::sim::{Sim, WorkKind};
 use crate::text::{Language, Phrases, Sentence};
 use crate::tr;
 use std::cell::OnceCell;
@@ -100,10 +101,19 @@ impl<'a> Answerer<'a> {
         let suppressed = suppressing_leader(sim, id).filter(|_| can_be_elected).map(|leader| {
             tr!(in self.language, "answer-timer-suppressed", leader = self.say.nodes(ReplicaSet::only(leader)))
         });
+        let involved = || votes.union(ReplicaSet::only(id)).iter();
+        let disks = if matches!(because, Because::TooSlow { .. }) {
+            let syncing = involved().filter(|&it| sim.disk_settings(it).wait_us(WorkKind::Sync) > 0);
+            ("answer-includes-syncs", syncing.collect::<ReplicaSet>())
+        } else {
+            let is_stalled = |&it: &ReplicaId| slowness(sim, self.now_us, it) == Some(Slowness::Stalled);
+            ("answer-stalled-disks", involved().filter(|it| can_be_elected && is_stalled(it)).collect())
+        };
+        let disks = (!disks.1.is_empty()).then(|| self.say.about(disks.0, disks.1));
         Candidacy {
             id,
             can_win: can_be_elected || because == Because::Leads && !is_stale && deposing.is_none(),
-            says: self.say.join([joint, answer].into_iter().chain(suppressed)),
+            says: self.say.join([joint, answer].into_iter().chain(disks).chain(suppressed)),
         }
     }
 

@@ -6,6 +6,7 @@ use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, ex
 use crate::label;
 use crate::raft::{QUORUM, ReplicaId, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
+use crate::sim::Violation;
 use crate::sim::{Action, StepTrace};
 use crate::sim::{Command, TraceEvent};
 use crate::text::Phrases;
@@ -88,6 +89,13 @@ pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -
     let phrases = phrases(session);
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
+}
+
+/// Describes a violation, and names the disks that had lost data before it.
+#[must_use]
+pub fn violation(session: &Session, violation: &Violation) -> Sentence {
+    let phrases = phrases(session);
+    phrases.join([language().violation(phrases.1, violation), phrases.disk_losses(session.sim(), violation.step)])
 }
 
 /// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has none.

@@ -1,5 +1,6 @@
 //! The sentence below the headline, which describes the last change.
 
+use super::disks;
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
@@ -200,6 +201,7 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
     let around = around(session, step, change);
-    specific_brief(session, change, trace, &around)
+    let loss = session.trace_at(step).and_then(|trace| disks::loss(wording::phrases(session), trace));
+    loss.or_else(|| specific_brief(session, change, trace, &around))
         .unwrap_or_else(|| wording::language().brief(wording::words(session), change, &around))
 }

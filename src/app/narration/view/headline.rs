@@ -3,6 +3,7 @@
 //! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, lost writes, nodes
 //! that are not voters, and the two voter sets of a joint configuration.
 
+use super::disks;
 use super::lost_write::LostWrite;
 use super::stall::{self, Safeguard};
 use crate::app::common::view::wording::{self, language};
@@ -168,7 +169,8 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     let is_calm = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
     if let Some(lost) = is_calm.then(|| LostWrite::find(session)).flatten() {
         let loss = Some(lost.explanation(sim, phrases));
-        return Summary { text: lost.headline(), lesson: Some("two-leaders"), loss, safeguard: None };
+        let text = phrases.join([lost.headline(), disks::remark(sim, phrases, past.now_us)]);
+        return Summary { text, lesson: Some("two-leaders"), loss, safeguard: None };
     }
     if let Headline::Leads { leader, epoch, .. } = headline
         && let Some(text) = unapplied(sim, phrases, leader, epoch)
@@ -176,5 +178,6 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
         return Summary { text, lesson: Some("old-entry"), loss: None, safeguard: None };
     }
     let text = specific(sim, phrases, &headline).unwrap_or_else(|| language().headline(phrases.1, &headline));
+    let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
     Summary { text, lesson: headline.lesson(), loss: None, safeguard: None }
 }

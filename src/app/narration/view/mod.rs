@@ -2,6 +2,7 @@
 
 pub(crate) mod brief;
 pub mod changes;
+mod disks;
 mod headline;
 pub mod last_event;
 mod lost_write;

@@ -1,5 +1,6 @@
 //! The headline of a stalled cluster: its symptom, its cause, and what would help.
 
+use super::disks;
 use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom};
 use crate::raft::ReplicaSet;
 use crate::text::{Phrases, Sentence};
@@ -79,6 +80,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::RemovedNode(node) => {
             (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
         }
+        Cause::SlowWork(slow) => disks::explanation(phrases, slow),
         Cause::Latency { round_trip, timeout } => {
             (tr!("stall-latency", trip = round_trip, timeout = timeout), tr!("stall-lower-latency"))
         }

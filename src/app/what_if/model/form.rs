@@ -5,7 +5,7 @@ use crate::scenario::v1::ProtocolName;
 use crate::scenario::{Code, InputError};
 
 /// The text fields of a setting, by their names in JSON.
-pub const FIELDS: [&str; 5] = ["nodes", "election_timeout_ms", "latency_ms", "loss_percent", "quorum"];
+pub const FIELDS: [&str; 6] = ["nodes", "election_timeout_ms", "latency_ms", "loss_percent", "quorum", "sync_ms"];
 
 /// One setting. An empty field keeps the value of the current cluster or of the preset.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,6 +34,7 @@ impl Row {
             setting.latency_ms.map(range),
             setting.loss_percent.map(|it| it.to_string()),
             setting.quorum.map(|it| format!("{}/{}", it.election, it.commit)),
+            setting.sync_ms.map(|it| it.to_string()),
         ];
         let Setting { protocol, pre_vote, change, .. } = setting.clone();
         Self { protocol, texts: texts.map(Option::unwrap_or_default), pre_vote, change }
@@ -63,6 +64,7 @@ impl Row {
         setting.latency_ms = self.numbers(2, 2)?;
         setting.loss_percent = self.numbers(3, 1)?.map(|[percent, _]| percent);
         setting.quorum = self.numbers(4, 2)?.map(|[election, commit]| QuorumSizes::new(election, commit));
+        setting.sync_ms = self.numbers(5, 1)?.map(|[ms, _]| ms);
         Ok(setting)
     }
 }

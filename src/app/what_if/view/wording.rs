@@ -81,6 +81,7 @@ pub fn setting(setting: &Setting) -> String {
         setting.election_timeout_ms.map(|it| label!("experiment-timeout", range = range(it))),
         setting.latency_ms.map(|it| label!("experiment-latency", range = range(it))),
         setting.loss_percent.map(|percent| label!("experiment-loss", percent = percent)),
+        setting.sync_ms.map(|ms| label!("experiment-sync", ms = ms)),
         setting
             .pre_vote
             .map(|is_on| if is_on { label!("experiment-pre-vote") } else { label!("experiment-no-pre-vote") }),

@@ -1,0 +1,42 @@
+//! What the headline and the sentence below it say about disks.
+
+use crate::explain::slow_work::{SlowNodes, Slowness, current_slowness};
+use crate::sim::{ExtendedNote, Sim, StepTrace, WorkKind};
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+
+/// The cause of a stall as a clause, and the advice as a sentence.
+pub(super) fn explanation(phrases: Phrases<'_>, slow: SlowNodes) -> (Sentence, Sentence) {
+    let (nodes, duration) = (phrases.nodes(slow.nodes), phrases.duration(slow.duration_us.into()));
+    match slow.slowness {
+        Slowness::Stalled => (tr!("slow-stalled", nodes = nodes, count = slow.nodes.len()), tr!("slow-end-stall")),
+        Slowness::Duration(WorkKind::Apply) => (
+            tr!("slow-apply", nodes = nodes, duration = duration, entry_word = phrases.1.entry),
+            tr!("slow-shorten-apply"),
+        ),
+        Slowness::Duration(WorkKind::Snapshot) => {
+            (tr!("slow-snapshot", nodes = nodes, duration = duration), tr!("slow-shorten-snapshot"))
+        }
+        Slowness::Duration(_) => (tr!("slow-sync", nodes = nodes, duration = duration), tr!("slow-shorten-sync")),
+    }
+}
+
+/// What follows the headline: the disks that lost data before a violation, or else the slow work in progress.
+pub(super) fn remark(sim: &Sim, phrases: Phrases<'_>, now_us: u64) -> Sentence {
+    if let Some(violation) = sim.violations().first() {
+        return phrases.disk_losses(sim, violation.step);
+    }
+    let slow = SlowNodes::find(sim, |id| current_slowness(sim, now_us, id));
+    slow.map(|slow| tr!("slow-remark", cause = explanation(phrases, slow).0).capital()).unwrap_or_default()
+}
+
+/// What a disk lost in a step.
+pub(super) fn loss(phrases: Phrases<'_>, trace: StepTrace<'_>) -> Option<Sentence> {
+    let is_loss = |note| {
+        matches!(
+            note,
+            ExtendedNote::LostUnsynced { .. } | ExtendedNote::BackupRestored { .. } | ExtendedNote::LogDamaged { .. }
+        )
+    };
+    trace.notes().find(|&(_, note)| is_loss(note)).map(|(id, note)| phrases.extended_note(id, note))
+}

@@ -77,7 +77,13 @@ pub fn Node(props: &NodeProps) -> Html {
         is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
     );
-    let hints = [Some(&node.hint), Some(&badges.tally), badges.membership.as_ref(), badges.clock.as_ref()];
+    let hints = [
+        Some(&node.hint),
+        Some(&badges.tally),
+        badges.membership.as_ref(),
+        badges.clock.as_ref(),
+        badges.work.as_ref(),
+    ];
     let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
     let plates = [Some(name).filter(|name| !name.is_empty() && **name != node.label), badges.clock.as_ref()];
@@ -85,13 +91,19 @@ pub fn Node(props: &NodeProps) -> Html {
     let level =
         |level: usize| moved((0.0, -radius - 0.25 * rem - 1.1 * rem * f64::from(u8::try_from(level).unwrap_or(0))));
     let has_tally = node.votes.is_some() || !voters.is_empty();
-    let word_fits = has_word && text_width(node.word) * TEXT_REM * rem <= 2.1 * radius;
+    let word_width = text_width(node.word) * TEXT_REM * rem;
+    let word_fits = has_word && word_width <= 2.3 * radius;
+    // A word that is slightly too wide is condensed.
+    let word_length = (word_width > 1.85 * radius).then(|| px(1.85 * radius));
     // The caption says what has no room inside the node.
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
     let membership = badges.membership.as_deref().filter(|it| has_word && !(word_fits && *it == node.word));
     let caption = membership.or(role);
-    let caption_y =
-        if *is_upper && plates.is_empty() && !has_tally { -it.ring - 0.3 * rem } else { tag_y + 1.35 * rem };
+    let caption_y = if *is_upper && plates.is_empty() && !has_tally && badges.work.is_none() {
+        -it.ring - 0.3 * rem
+    } else {
+        tag_y + 1.35 * rem
+    };
     let id_size = (radius * (0.76 - 0.13 * (long(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
         <g {class} ref={refs.node.clone()} transform={moved(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
@@ -108,7 +120,8 @@ pub fn Node(props: &NodeProps) -> Html {
             if node.is_paused {
                 <path class="bars" transform={moved(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={bars(radius * 0.3)} />
             } else if word_fits {
-                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}>{ node.word }</text>
+                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}
+                    textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
             }
             if node.term > 0 {
                 <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
@@ -124,8 +137,11 @@ pub fn Node(props: &NodeProps) -> Html {
             if let Some(letter) = side {
                 <g class="side" transform={moved((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
             }
+            if let Some(work) = &badges.work {
+                <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
+            }
             if has_tally {
-                <g class="tally" transform={level(plates.len())}>{ tally(node, voters, rem) }</g>
+                <g class="tally" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ tally(node, voters, rem) }</g>
             }
             if let Some(points_left) = *flag {
                 { flag_of(spot, rem, points_left) }
@@ -157,6 +173,20 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
         <>
             <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(if is_round { height / 2.0 } else { 3.0 })} />
             <text y={px(0.33 * size)}>{ text.to_owned() }</text>
+        </>
+    }
+}
+
+/// A plate whose lower edge is a progress bar. The frame loop fills the bar.
+fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
+    let size = TEXT_REM * rem;
+    let half = (text_width(text) + 1.0) * size / 2.0;
+    html! {
+        <>
+            { plate(text, rem, false) }
+            if has_progress {
+                <path ref={bar.clone()} pathLength="100" d={format!("M{} {}H{}", px(-half), px(0.7 * size), px(half))} />
+            }
         </>
     }
 }

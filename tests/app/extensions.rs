@@ -1,5 +1,6 @@
 //! The page keeps and describes the extensions of a run.
 
+use crate::slow_disks::with_every_disk_action;
 use crate::storage::tab::{Origin, Tab};
 use crate::unsynced::{commit, crash, elected, lost_write, set_interval, wait};
 use raftwerk::lesson::walkthrough::Step;
@@ -97,5 +98,27 @@ fn the_protocol_view_follows_a_run_with_extensions_in_both_executor_modes() {
             tab.page.runs.session_mut().unwrap().seek(step);
             assert!(tab.page.panels(40.0).is_some());
         }
+    }
+}
+
+#[test]
+fn every_event_of_a_run_with_slow_disks_is_listed_and_described() {
+    for family in Family::ALL {
+        let mut session = with_every_disk_action(family);
+        let mut tab = Tab::at(&Origin::default(), &session.run().to_link());
+        tab.send(Msg::Look(LookMsg::Closer));
+        let (mut mirror, mut ends) = (Mirror::new(&session), 0);
+        for step in 1..=session.position() {
+            session.seek(step);
+            assert!(!last_event(&session).is_empty(), "{family:?}, step {step}");
+            for item in raftwerk::view::pending(&session, 50).0 {
+                assert!(!item.text.is_empty(), "{family:?}, step {step}: {item:?}");
+                ends += u32::from(item.text.contains("end of syncing its disk"));
+            }
+            assert!(mirror.compare(&session).is_some());
+            tab.page.runs.session_mut().unwrap().seek(step);
+            assert!(tab.page.panels(40.0).is_some());
+        }
+        assert!(ends > 0);
     }
 }

@@ -6,7 +6,7 @@ use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, Placed, Sim, What};
+use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, What};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
@@ -207,10 +207,21 @@ fn runs_no_task(sim: &Sim, node: u8, duration: &str) -> bool {
     false
 }
 
-/// Whether the last event withheld a message, or sent one that had been withheld.
-pub fn delays_messages(session: &Session) -> bool {
-    let mut notes = session.last_trace().notes();
-    notes.any(|(_, it)| matches!(it, ExtendedNote::MessagesWithheld { .. } | ExtendedNote::MessagesReleased { .. }))
+/// Whether the last event has left some of its effects to a later one, or completes those of an earlier one.
+pub fn is_split_by_work(session: &Session) -> bool {
+    session.last_trace().notes().any(|(_, note)| {
+        matches!(
+            note,
+            ExtendedNote::WorkStarted { is_blocking: true, .. }
+                | ExtendedNote::MessagesWithheld { .. }
+                | ExtendedNote::MessagesReleased { .. }
+        )
+    })
+}
+
+/// Whether a node has returned to an earlier term, and can repeat an election that others have already seen.
+pub fn has_reverted(session: &Session) -> bool {
+    session.sim().disk_losses().iter().any(|loss| matches!(loss.cause, LossCause::Unsynced | LossCause::Backup))
 }
 
 /// Checks the sentences about the last event.
@@ -232,7 +243,11 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
             0 => runs_no_task(sim, node, &parts[1]),
             1 => {
                 let queued = |sim: &Sim| sim.raft_client(id(node)).map(|it| it.queue().len() + it.inbox_len());
-                queued(sim) > queued(before) && !sim.last_step().iter().any(|it| matches!(it.what, What::Task { .. }))
+                let mut since_arrival =
+                    sim.last_step().iter().rev().take_while(|it| !matches!(it.what, What::Delivered { .. }));
+                // A delivery by hand first runs the tasks that are due.
+                (queued(sim) > queued(before) || text.contains("delivered immediately"))
+                    && !since_arrival.any(|it| matches!(it.what, What::Task { .. }))
             }
             2 => sends(node).count() >= numbers(&parts[1])[0],
             3 => {

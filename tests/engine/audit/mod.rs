@@ -47,20 +47,20 @@ fn audit_events(record: impl Into<Run>, report: &mut Report) {
         if !session.last_trace().extended.is_empty() {
             disks::audit_event(&session, &before, report);
         }
-        // These checks compare a decision with the messages of the same event.
-        let sends_at_once = !disks::delays_messages(&session);
-        if sends_at_once {
+        // These checks compare a decision with its effects in the same event.
+        let is_comparable = !disks::is_split_by_work(&session) && !disks::has_reverted(&session);
+        if is_comparable {
             verdicts::audit(&session, &before, &rows, report);
         }
         // After a violation, the invariants that the replicas rely on no longer hold.
-        if before.violations().is_empty() && sends_at_once {
+        if before.violations().is_empty() && is_comparable {
             changes::audit(&session, &before, &rows, report);
             decisions::audit(&session, &before, &replicas, report);
         }
         match session.sim().violations().first() {
             None => {
                 headlines::audit(&session, report);
-                if sends_at_once {
+                if is_comparable {
                     briefs::audit(&session, &before, &replicas, report);
                 }
             }

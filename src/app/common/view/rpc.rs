@@ -68,23 +68,49 @@ pub(crate) fn checked(mail: &Mail, from: ReplicaId) -> Option<u64> {
     end?.checked_sub(1)
 }
 
+/// How many steps are searched for the request of a reply that has waited for a node's work.
+const WAITED_STEPS_MAX: usize = 600;
+
+/// The RPC of the last request on a link before `step` that such a reply can answer.
+fn earlier_request(
+    session: &Session,
+    step: u64,
+    link: (ReplicaId, ReplicaId),
+    reply: &MessageSummary<AnyKind>,
+) -> Option<&'static str> {
+    let is_vote = |summary: &MessageSummary<AnyKind>| summary.traffic() == Traffic::Votes;
+    let earlier = session.recent().rev().skip_while(|&(other, _)| other >= step).take(WAITED_STEPS_MAX);
+    earlier.flat_map(|(_, trace)| trace).find_map(|event| match event.what {
+        What::Delivered { from, summary, .. }
+            if (from, event.replica) == link
+                && summary.verdict == Verdict::Asks
+                && is_vote(&summary) == is_vote(reply) =>
+        {
+            summary.kind.rpc()
+        }
+        _ => None,
+    })
+}
+
 impl Namer {
     /// For messages that were sent at or after a time.
     pub(crate) fn since(session: &Session, since_us: u64) -> Self {
         let mut requests = BTreeMap::new();
-        let traces = session.recent().rev().map(|(_, trace)| trace);
-        for trace in traces.take_while(|trace| trace.first().is_none_or(|event| event.at_us >= since_us)) {
+        let traces = session.recent().rev();
+        for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
             let mut request = None;
             for event in trace {
                 match event.what {
                     What::Delivered { summary, .. } if summary.verdict == Verdict::Asks => {
-                        request = summary.kind.rpc().filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
+                        request = summary.kind.rpc();
                     }
                     What::Sent { to, number, summary, .. }
                         if summary.verdict != Verdict::Asks
                             && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries")) =>
                     {
-                        requests.extend(request.map(|name| ((event.replica, to, number), name)));
+                        let name = request.or_else(|| earlier_request(session, step, (to, event.replica), &summary));
+                        let name = name.filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
+                        requests.extend(name.map(|name| ((event.replica, to, number), name)));
                     }
                     _ => {}
                 }

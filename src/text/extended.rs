@@ -54,11 +54,12 @@ impl Phrases<'_> {
                 let (work, duration) = (self.work(work, 0), self.duration(duration_us));
                 tr!(in self.0, "note-work-finished", node = node, work = work, duration = duration)
             }
-            ExtendedNote::TaskQueued { work, from: Some(from) } => {
-                tr!(in self.0, "note-message-queued", node = node, work = self.work(work, 0), from = self.0.who(from))
-            }
-            ExtendedNote::TaskQueued { work, from: None } => {
-                tr!(in self.0, "note-request-queued", node = node, work = self.work(work, 0))
+            ExtendedNote::TaskQueued { work, from } => {
+                let work = self.work(work, 0);
+                match from {
+                    Some(from) => tr!(in self.0, "note-message-queued", node = node, work = work, from = self.0.who(from)),
+                    None => tr!(in self.0, "note-request-queued", node = node, work = work),
+                }
             }
             ExtendedNote::QueueFull { limit } => tr!(in self.0, "note-queue-full", node = node, limit = limit),
             ExtendedNote::NodeBusy { work } => tr!(in self.0, "note-node-busy", node = node, work = self.work(work, 0)),

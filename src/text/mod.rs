@@ -5,8 +5,8 @@
 mod answers;
 mod catalogue;
 mod changed_rules;
-#[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod disks;
+#[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod extended;
 mod failure;
 #[doc(hidden)]

@@ -62,7 +62,8 @@ var recorder = struct {
 	noted:    map[string]bool{},
 }
 
-// recCall is one RPC. It has up to four lines, which share its id.
+// recCall is one RPC. It has up to four lines, which share its id: the number
+// of the first one within its group. Missing lines therefore show in the ids.
 type recCall struct {
 	group    *recGroup
 	id       int
@@ -174,18 +175,20 @@ func (n *recNetwork) send(req *reqMsg, args *recStruct) *recCall {
 		req.endname = recNowhere
 	}
 	sender := group.sender(end, to, request, arrives)
+	if sender == nil && arrives && group.mayOwn(end, to, request) {
+		group.halt("the sender of a call to " + method + " is unknown" +
+			"; if a field holds it, set RAFTWERK_NAMES=" + method + ".FIELD=from")
+		return nil
+	}
 	if sender == nil || group.running[sender.node] != sender {
-		if arrives {
-			group.halt("the sender of a call to " + method + " is unknown or has been shut down" +
-				"; if a field holds it, set RAFTWERK_NAMES=" + method + ".FIELD=from")
-		}
+		// The tester of 2025 reconnects killed instances. Their calls are lost.
+		req.endname = recNowhere
 		return nil
 	}
 	if sender.node == to {
 		return nil
 	}
-	group.calls++
-	call := &recCall{group: group, id: group.calls, method: method, sender: sender, to: to}
+	call := &recCall{group: group, id: group.lines + 1, method: method, sender: sender, to: to}
 	call.request = group.positions.convert(request)
 	line := call.request.json(call.id, "to", to)
 	if !enabled {
@@ -280,7 +283,7 @@ type recGroup struct {
 	network   *recNetwork
 	name      string
 	halted    bool
-	calls     int
+	lines     int // printed so far
 	running   map[int]*recInstance
 	stopped   map[int]int                  // for each node, the serial of its last stopped instance
 	owners    map[interface{}]*recInstance // by endpoint
@@ -472,7 +475,7 @@ func (g *recGroup) sender(end interface{}, to int, request recMessage, arrives b
 func (g *recGroup) inferOwner(end interface{}, to int, request recMessage) *recInstance {
 	var possible []*recInstance
 	for node, instance := range g.running {
-		if instance.hasPeers || instance.reaches[to] || g.network.seenAt[end] <= g.stopped[node] {
+		if !g.lacksEnd(instance, end, to) {
 			continue
 		}
 		named := request.from == recKnown(int64(node))
@@ -493,6 +496,25 @@ func (g *recGroup) inferOwner(end interface{}, to int, request recMessage) *recI
 	return nil
 }
 
+// lacksEnd reports whether an unknown endpoint can be one of a running instance.
+func (g *recGroup) lacksEnd(instance *recInstance, end interface{}, to int) bool {
+	return !instance.hasPeers && !instance.reaches[to] && g.network.seenAt[end] > g.stopped[instance.node]
+}
+
+// mayOwn reports whether a call without a known sender can be from a running
+// instance. Otherwise it is from one that was killed before it used the endpoint.
+func (g *recGroup) mayOwn(end interface{}, to int, request recMessage) bool {
+	if request.isVote() && request.from.known && g.stopped[int(request.from.value)] > 0 {
+		return false
+	}
+	for _, instance := range g.running {
+		if g.lacksEnd(instance, end, to) {
+			return true
+		}
+	}
+	return false
+}
+
 // halt ends a group's recording. Checks hold for the beginning of a run, but
 // not for a run with calls missing.
 func (g *recGroup) halt(reason string) {
@@ -510,6 +532,7 @@ func (g *recGroup) print(node int, event, rest string) {
 	if label := strings.Trim(g.network.label+"-"+g.name, "-"); label != "" {
 		rest += `,"group":"` + label + `"`
 	}
+	g.lines++
 	seconds := time.Since(g.network.began).Seconds()
 	fmt.Fprintf(recorder.out, "{\"time\":%.4f,\"node\":%d,\"event\":%q%s}\n", seconds, node, event, rest)
 }
@@ -835,6 +858,7 @@ func recMatch(method, part string, value *recStruct, names []recName) recLayout 
 		}
 	}
 	var missing, unused []string
+	hasBoolean := false
 	for _, name := range names {
 		if _, ok := layout[name.meaning]; !ok && !recOptional[name.meaning] {
 			missing = append(missing, name.meaning)
@@ -842,10 +866,12 @@ func recMatch(method, part string, value *recStruct, names []recName) recLayout 
 	}
 	for _, leaf := range leaves {
 		if !taken[leaf.path] && leaf.shape != recOther && override(leaf) != "ignore" {
-			unused = append(unused, leaf.path)
+			unused, hasBoolean = append(unused, leaf.path), hasBoolean || leaf.shape == recBoolean
 		}
 	}
-	if len(missing) > 0 && len(unused) > 0 {
+	if len(missing) > 0 && len(unused) > 0 && missing[0] == "ok" && !hasBoolean {
+		recNote("the %s of %s has no boolean for ok, so its result is unknown", part, method)
+	} else if len(missing) > 0 && len(unused) > 0 {
 		recNote("the %s of %s has no field for %s; its unmatched fields are %s; to name one, set RAFTWERK_NAMES=%s.FIELD=%s",
 			part, method, strings.Join(missing, ", "), strings.Join(unused, ", "), method, missing[0])
 	} else if len(missing) > 0 {

@@ -136,6 +136,10 @@ fn only_the_planted_bugs_are_found(output: &str) {
         ("TestCommitsAlone", Some("commit_without_majority")),
     ];
     let [sections, faults] = ["sections", "faults"].map(|key| report[key].as_array().unwrap());
+    for section in sections {
+        let unchecked: Vec<_> = section["unchecked"].as_array().unwrap().iter().map(|it| &it["code"]).collect();
+        assert_eq!(unchecked, ["apply", "follower_commit"], "{section}");
+    }
     let first_faults = sections.iter().enumerate().map(|(index, section)| {
         let fault = faults.iter().find(|fault| fault["section"] == index);
         (section["title"].as_str().unwrap(), fault.map(|fault| fault["code"].as_str().unwrap()))

@@ -23,12 +23,12 @@ func TestTheMessagesOfThePaper(t *testing.T) {
 	b.call(0, 1, "AppendEntries", appendArgs{2, 0, 300, 2, nil, 200}, appendReply{3, false})
 	b.call(0, 1, "InstallSnapshot", snapshotArgs{2, 0, 9, 1, []byte("x")}, appendReply{2, false})
 	b.expect(sends,
-		"0,send,append,id:1,to:1,term:2,index:0,log_term:0,entries:[1,2],commit:0",
-		"1,send,append_answer,id:1,to:0,index:2,ok:true",
-		"0,send,append,id:2,to:1,term:2,index:300,log_term:2,entries:[],commit:200",
-		"1,send,append_answer,id:2,to:0,term:3,ok:false",
-		"0,send,snapshot,id:3,to:1,term:2,index:9,log_term:1",
-		"1,send,snapshot_answer,id:3,to:0,term:2")
+		"0,send,append,id:4,to:1,term:2,index:0,log_term:0,entries:[1,2],commit:0",
+		"1,send,append_answer,id:4,to:0,index:2,ok:true",
+		"0,send,append,id:8,to:1,term:2,index:300,log_term:2,entries:[],commit:200",
+		"1,send,append_answer,id:8,to:0,term:3,ok:false",
+		"0,send,snapshot,id:12,to:1,term:2,index:9,log_term:1",
+		"1,send,snapshot_answer,id:12,to:0,term:2")
 }
 
 func TestOtherNamesAndTypes(t *testing.T) {
@@ -53,7 +53,7 @@ func TestOtherNamesAndTypes(t *testing.T) {
 	} {
 		b := newBench(t, false, "")
 		b.call(0, 1, "HandleAppendEntry", args, appendReply{})
-		b.expect(requests, "0,send,append,id:1,to:1,"+want)
+		b.expect(requests, "0,send,append,id:4,to:1,"+want)
 	}
 }
 
@@ -68,11 +68,11 @@ func TestHeartbeatsAndPreVotes(t *testing.T) {
 	b.call(0, 1, "RequestVote", flagged{Term: 1}, voteReply{})
 	b.call(0, 1, "HeartBeat", struct{ Term, LeaderId int }{1, 0}, appendReply{1, true})
 	b.expect(sends,
-		"0,send,pre_vote,id:1…", "1,send,pre_vote_answer,id:1,to:0,ok:true",
-		"0,send,pre_vote,id:2…", "1,send,pre_vote_answer,id:2,to:0,ok:false",
-		"0,send,vote,id:3…", "1,send,vote_answer,id:3…",
+		"0,send,pre_vote,id:4…", "1,send,pre_vote_answer,id:4,to:0,ok:true",
+		"0,send,pre_vote,id:8…", "1,send,pre_vote_answer,id:8,to:0,ok:false",
+		"0,send,vote,id:12…", "1,send,vote_answer,id:12…",
 		"note: the request of HeartBeat has no field for index, log_term, entries, commit",
-		"0,send,append,id:4,to:1,term:1,entries:[]", "1,send,append_answer,id:4,to:0,term:1,ok:true")
+		"0,send,append,id:16,to:1,term:1,entries:[]", "1,send,append_answer,id:16,to:0,term:1,ok:true")
 }
 
 func TestUnmatchedFieldsAreNamedOnceAndOverridden(t *testing.T) {
@@ -88,13 +88,13 @@ func TestUnmatchedFieldsAreNamedOnceAndOverridden(t *testing.T) {
 		"note: the request of AppendEntries has no field for index; its unmatched fields are Before; "+
 			"to name one, set RAFTWERK_NAMES=AppendEntries.FIELD=index",
 		"note: the entry of AppendEntries has no field for term; its unmatched fields are Epoch…",
-		"0,send,append,id:1,to:1,term:1,entries:1,commit:0", "0,send,append,id:2…")
+		"0,send,append,id:4,to:1,term:1,entries:1,commit:0", "0,send,append,id:8…")
 
 	b = newBench(t, false, "Sync=append, Sync.Before=index,Epoch=term,Ping=ignore,Oops=idx")
 	b.call(0, 1, "Sync", args, appendReply{})
 	b.call(0, 1, "Ping", args, appendReply{})
 	b.expect(requests, "note: RAFTWERK_NAMES: Oops=idx is not NAME=MEANING…",
-		"0,send,append,id:1,to:1,term:1,index:0,log_term:0,entries:[1],commit:0")
+		"0,send,append,id:4,to:1,term:1,index:0,log_term:0,entries:[1],commit:0")
 }
 
 func TestAnAmbiguousNameIsNotGuessed(t *testing.T) {
@@ -114,10 +114,10 @@ func TestIndexesCountFromOne(t *testing.T) {
 		b.append(base+1, 1, base+1, 2)
 		b.call(0, 1, "RequestVote", voteArgs{3, 0, vote + 2, 2}, voteReply{})
 		b.expect(requests,
-			"0,send,vote,id:1,to:1,term:1,index:0,log_term:0",
-			"0,send,append,id:2,to:1,term:2,index:0,log_term:0,entries:[1],commit:0",
-			"0,send,append,id:3,to:1,term:2,index:1,log_term:1,entries:[2],commit:1",
-			"0,send,vote,id:4,to:1,term:3,index:2,log_term:2")
+			"0,send,vote,id:4,to:1,term:1,index:0,log_term:0",
+			"0,send,append,id:8,to:1,term:2,index:0,log_term:0,entries:[1],commit:0",
+			"0,send,append,id:12,to:1,term:2,index:1,log_term:1,entries:[2],commit:1",
+			"0,send,vote,id:16,to:1,term:3,index:2,log_term:2")
 	}
 }
 
@@ -126,8 +126,8 @@ func TestThePlaceholderIsNoEntry(t *testing.T) {
 	b.append(-1, -1, 0, 0, 1)
 	b.append(1, 1, 1)
 	b.expect(requests,
-		"0,send,append,id:1,to:1,term:2,index:0,log_term:0,entries:[1],commit:0",
-		"0,send,append,id:2,to:1,term:2,index:1,log_term:1,entries:[],commit:1")
+		"0,send,append,id:4,to:1,term:2,index:0,log_term:0,entries:[1],commit:0",
+		"0,send,append,id:8,to:1,term:2,index:1,log_term:1,entries:[],commit:1")
 }
 
 func TestUncertainIndexesAreLeftOut(t *testing.T) {
@@ -137,27 +137,27 @@ func TestUncertainIndexesAreLeftOut(t *testing.T) {
 	b.append(0, 0, 0)
 	b.call(0, 1, "RequestVote", voteArgs{3, 0, 1, 1}, voteReply{})
 	b.call(0, 1, "InstallSnapshot", snapshotArgs{3, 0, 9, 1, nil}, appendReply{})
-	b.expect(requests, "0,send,vote,id:1…",
-		"note: the commit index is left out…", "0,send,append,id:2,to:1,term:2,index:0,log_term:0,entries:[1]",
-		"note: the indexes of heartbeats…", "0,send,append,id:3,to:1,term:2,entries:[]",
-		"note: the index of vote requests is left out…", "0,send,vote,id:4,to:1,term:3,log_term:1",
-		"note: the index of snapshots is left out…", "0,send,snapshot,id:5,to:1,term:3,log_term:1")
+	b.expect(requests, "0,send,vote,id:4…",
+		"note: the commit index is left out…", "0,send,append,id:8,to:1,term:2,index:0,log_term:0,entries:[1]",
+		"note: the indexes of heartbeats…", "0,send,append,id:12,to:1,term:2,entries:[]",
+		"note: the index of vote requests is left out…", "0,send,vote,id:16,to:1,term:3,log_term:1",
+		"note: the index of snapshots is left out…", "0,send,snapshot,id:20,to:1,term:3,log_term:1")
 
 	// The leader has an entry before any follower, and later omits a term.
 	b = newBench(t, false, "")
 	b.append(1, 1, 0, 2)
 	b.append(0, 0, 0, 1, 2)
 	b.append(2, 0, 0, 2)
-	b.expect(requests, "note: the index of appends is left out…", "0,send,append,id:1,to:1,term:2,log_term:1,entries:[2],commit:0",
-		"0,send,append,id:2,to:1,term:2,index:0,log_term:0,entries:[1,2],commit:0",
+	b.expect(requests, "note: the index of appends is left out…", "0,send,append,id:4,to:1,term:2,log_term:1,entries:[2],commit:0",
+		"0,send,append,id:8,to:1,term:2,index:0,log_term:0,entries:[1,2],commit:0",
 		"note: a request of the kind append gives an entry's index without its term…",
-		"0,send,append,id:3,to:1,term:2,index:2,entries:[2],commit:0")
+		"0,send,append,id:12,to:1,term:2,index:2,entries:[2],commit:0")
 
 	// Index 0 means both the empty log and the first entry.
 	b = newBench(t, false, "")
 	b.append(0, 0, 0, 1)
 	b.append(0, 1, 0, 1)
-	b.expect(requests, "0,send,append,id:1…", "note: indexes and entries are left out…", "0,send,append,id:2,to:1,term:2")
+	b.expect(requests, "0,send,append,id:4…", "note: indexes and entries are left out…", "0,send,append,id:8,to:1,term:2")
 
 	// The entries begin with the previous one.
 	type indexed struct{ Index, Term int }
@@ -168,7 +168,7 @@ func TestUncertainIndexesAreLeftOut(t *testing.T) {
 			Entries                                       []indexed
 		}{1, index, index, 0, []indexed{{first, 1}}}, appendReply{})
 	}
-	b.expect(requests, "0,send,append,id:1…", "note: indexes and entries are left out…", "0,send,append,id:2,to:1,term:1")
+	b.expect(requests, "0,send,append,id:4…", "note: indexes and entries are left out…", "0,send,append,id:8,to:1,term:1")
 }
 
 type operation struct {
@@ -197,7 +197,7 @@ func TestCommandsOfAnyTypeAreSkipped(t *testing.T) {
 	b := newBench(t, false, "")
 	b.append(0, 0, 0, 1)
 	b.call(0, 1, "AppendEntries", args, appendReply{})
-	b.expect(requests, "0,send,append,id:1…", "0,send,append,id:2,to:1,term:5,index:0,log_term:0,entries:[1,2,3,4,5],commit:700")
+	b.expect(requests, "0,send,append,id:4…", "0,send,append,id:8,to:1,term:5,index:0,log_term:0,entries:[1,2,3,4,5],commit:700")
 
 	data := encode(args)
 	for length := range data {

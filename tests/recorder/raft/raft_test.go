@@ -67,6 +67,12 @@ func (c *cluster) restart(node int) {
 	c.killed = append(c.killed, c.nodes[node])
 	c.start(node, disk)
 	c.isolate(-1)
+	// As in the tester of 2025, a restart reconnects all killed instances.
+	for _, rf := range c.killed {
+		for _, end := range rf.peers {
+			end.Enable(true)
+		}
+	}
 }
 
 // step lets one node campaign or replicate, and waits for its calls.

@@ -5,7 +5,7 @@ use crate::output::{Output, Verdict, note, progress};
 use anyhow::{Context, Result, ensure};
 use raftwerk::text::stable_section_title;
 use raftwerk::trace::{Import, Importer};
-use raftwerk::view::log_report::{Finding, SectionReport, report, summary};
+use raftwerk::view::log_report::{Citation, Finding, SectionReport, report, summary};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -77,7 +77,11 @@ fn print_proof(fault: &Finding, out: &mut Output) -> Result<()> {
         out.line(format_args!("  {}: {}", compared.name, compared.value))?;
     }
     out.line(format_args!("  Where to look: {}", fault.handler))?;
-    for (at, text) in fault.evidence.iter().zip(&fault.evidence_text) {
+    print_lines(&fault.evidence, &fault.evidence_text, out)
+}
+
+fn print_lines(lines: &[Citation], texts: &[String], out: &mut Output) -> Result<()> {
+    for (at, text) in lines.iter().zip(texts) {
         out.line(format_args!("  > {at}  {text}"))?;
     }
     Ok(())
@@ -89,6 +93,12 @@ fn print_findings(section: &SectionReport, out: &mut Output) -> Result<()> {
         return Ok(());
     }
     out.line(&section.verdict)?;
+    if let Some(message) = &section.test_message {
+        out.line(format_args!("The tester reports: {message}"))?;
+    }
+    if let Some(advice) = &section.test_advice {
+        out.line(advice)?;
+    }
     let mut proven = BTreeSet::new();
     for fault in &section.faults {
         out.line(format_args!("{}: {} ({})", fault.at, fault.text, fault.rule))?;
@@ -98,6 +108,7 @@ fn print_findings(section: &SectionReport, out: &mut Output) -> Result<()> {
     }
     for hint in &section.hints {
         out.line(format_args!("{}: hint: {} {}", hint.at, hint.text, hint.advice))?;
+        print_lines(&hint.evidence, &hint.evidence_text, out)?;
     }
     out.line("")
 }
@@ -134,6 +145,8 @@ fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
             "title": it.title,
             "nodes": it.nodes,
             "test": it.test,
+            "test_message": it.test_message,
+            "test_advice": it.test_advice,
             "violations": it.violations,
             "hints": it.hints,
             "unchecked": it.unchecked,

@@ -118,32 +118,49 @@ pub struct ComparedValue {
     pub value: String,
 }
 
-/// A pattern that may explain why a test stalled. It is not a violation.
+/// A pattern that may explain why a test stalled, or a problem that a server logs. It is not a violation.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct LogHint {
-    /// `refusals` or `never_campaigns`.
+    /// A code from `traces.md`.
     pub code: String,
     pub file: String,
-    /// The first rejection.
+    /// The first line of the evidence.
     pub line: u32,
     pub node: String,
     pub text: String,
     pub advice: String,
-    /// For `refusals`: their term, their number, and the last one's prevLogIndex.
+    /// The term and the number of repetitions, where they apply, and for `refusals` the last prevLogIndex.
     pub term: Option<u32>,
     pub count: Option<u32>,
     pub prev_index: Option<u64>,
-    /// For `never_campaigns`: the number of terms.
+    /// For `never_campaigns` and `no_leader`: the number of terms.
     pub terms: Option<u32>,
-    /// The first and the last rejection.
+    /// The first and the last line of the pattern.
     pub evidence: Vec<LogLine>,
+    /// What those lines say, if they are messages.
+    pub evidence_text: Vec<String>,
 }
 
 impl From<HintRow> for LogHint {
-    fn from(HintRow { at, code, node, text, advice, term, count, prev_index, terms, evidence }: HintRow) -> Self {
+    fn from(
+        HintRow { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, .. }: HintRow,
+    ) -> Self {
         let (code, evidence) = (code.into(), evidence.into_iter().map(LogLine::from).collect());
-        Self { code, file: at.file, line: at.line, node, text, advice, term, count, prev_index, terms, evidence }
+        Self {
+            code,
+            file: at.file,
+            line: at.line,
+            node,
+            text,
+            advice,
+            term,
+            count,
+            prev_index,
+            terms,
+            evidence,
+            evidence_text,
+        }
     }
 }
 
@@ -155,6 +172,10 @@ pub struct LogSection {
     pub nodes: Vec<String>,
     /// `passed` or `failed`, if the log states the outcome of a test.
     pub test: Option<String>,
+    /// The tester's message about a failure, or a panic with its first frame.
+    pub test_message: Option<String>,
+    /// What the recording can say about the failure, beyond violations and hints.
+    pub test_advice: Option<String>,
     /// The number of violations, including those that `faults` omits.
     pub violations: u32,
     pub hints: Vec<LogHint>,
@@ -181,6 +202,7 @@ pub struct Unread {
 impl Judgement {
     pub(super) fn add(&mut self, report: SectionReport) {
         let SectionReport { title, nodes, elections, test, faults, violations, hints, unchecked, notes, .. } = report;
+        let (test_message, test_advice) = (report.test_message, report.test_advice);
         let section = u32::try_from(self.sections.len()).unwrap_or(u32::MAX);
         self.elections.extend(elections.into_iter().map(|row| {
             let ElectionRow { term, leader, date, time, cause_text, leaderless_ms, since_detection_ms, .. } = row;
@@ -225,6 +247,16 @@ impl Judgement {
         let (test, hints) = (test.map(str::to_owned), hints.into_iter().map(LogHint::from).collect());
         let violations = u32::try_from(violations).unwrap_or(u32::MAX);
         let unchecked = unchecked.into_iter().map(|it| SkippedCheck { code: it.code.into(), text: it.text }).collect();
-        self.sections.push(LogSection { title, nodes, test, violations, hints, unchecked, notes });
+        self.sections.push(LogSection {
+            title,
+            nodes,
+            test,
+            test_message,
+            test_advice,
+            violations,
+            hints,
+            unchecked,
+            notes,
+        });
     }
 }

@@ -128,6 +128,9 @@ impl<'a> Authors<'a> {
         let (part, is_excerpt) = (&self.parts[file], self.by_source.is_empty());
         part.records().filter_map(move |mut record| {
             let draft = &mut record.draft;
+            if draft.announced_leader().is_some_and(|name| self.servers.is_ambiguous(name)) {
+                return None;
+            }
             if !draft.node.is_empty() {
                 // etcd's IDs have about 16 digits; shorter names may really end in one another.
                 let completes = |id: &String| id.len() > draft.node.len().max(12) && id.ends_with(&draft.node);
@@ -142,7 +145,8 @@ impl<'a> Authors<'a> {
                 || matches!(draft.what, What::Start | What::Note(Note::NewServer | Note::Timeout { .. }));
             let stands_alone = match draft.what {
                 What::Note(Note::LogLost { .. }) => true,
-                What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_)) | What::Send(_) => is_excerpt,
+                What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
+                | What::Send(_) => is_excerpt,
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);
@@ -154,6 +158,9 @@ impl<'a> Authors<'a> {
                     // Peers know this node by an address that cannot be related to the file.
                     draft.voters = None;
                     if !is_excerpt || self.streams().nth(1).is_some() {
+                        if draft.announced_leader().is_some() {
+                            return None;
+                        }
                         draft.forget_peers(source);
                     }
                     source.to_owned()

@@ -4,6 +4,7 @@
 //! receives the response.
 
 use super::line::{Event, Known, Message, What};
+use super::numbering::{Numbering, Request};
 use serde::{Deserialize, Serialize};
 
 /// What a line says about its call, beyond the message.
@@ -47,6 +48,8 @@ struct Link {
     previous: u32,
     is_tagged: bool,
     is_cut: bool,
+    /// Whether its call has a later line.
+    is_continued: bool,
 }
 
 /// For each event of a trace, the previous line of its call. Empty if the trace has no usable ids.
@@ -54,6 +57,17 @@ struct Link {
 pub(crate) struct Calls {
     links: Vec<Link>,
     has_only_messages: bool,
+    numbering: Numbering,
+}
+
+fn requests<'a>(events: &'a [Event], tags: &'a [(u32, Tag)]) -> impl Iterator<Item = Request> + 'a {
+    let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
+    (0..).zip(events).filter_map(move |(position, event)| {
+        ordinal += u32::from(event.what != What::State);
+        follows_stop |= event.what == What::Stop;
+        let (_, tag) = tags.next_if(|it| it.0 == position)?;
+        (stage(event)?.0 == Stage::Request).then_some(Request { id: tag.id, ordinal, line: event.line, follows_stop })
+    })
 }
 
 fn encode(position: Option<usize>) -> u32 {
@@ -64,21 +78,31 @@ impl Calls {
     /// `tags` holds positions in `events`.
     ///
     /// A program may use `id` for something else, such as the sender or a counter of all messages. The ids are ignored
-    /// unless nine in ten requests have one of their own, and nine in ten responses repeat one.
-    pub(super) fn new(events: &[Event], mut tags: Vec<(u32, Tag)>) -> Self {
+    /// unless nine in ten requests have one of their own, and nine in ten responses repeat one, or the recorder
+    /// has printed them. `lost_line` is the first line that is known to be damaged or missing.
+    pub(super) fn new(events: &[Event], mut tags: Vec<(u32, Tag)>, is_recorded: bool, lost_line: Option<u32>) -> Self {
         let key = |&(position, tag): &(u32, Tag)| {
             let (stage, message) = stage(&events[position as usize]).expect("only messages have tags");
             let ends = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
             ((tag.id, ends, message.kind), stage, position)
         };
-        if tags.is_empty() {
+        if tags.is_empty() && !is_recorded {
             return Self::default();
         }
+        let mut numbering = Numbering::new(requests(events, &tags), is_recorded);
+        numbering.missing_from = numbering.missing_from.into_iter().chain(lost_line).min();
         tags.sort_by_key(|(_, tag)| tag.id);
         tags.chunk_by_mut(|one, next| one.1.id == next.1.id).for_each(|lines| lines.sort_by_key(key));
         let mut links = vec![Link::default(); events.len()];
         let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
         for call in tags.chunk_by(|one, next| key(one).0 == key(next).0) {
+            let (last, stages) = (&call[call.len() - 1], call.len());
+            if is_recorded
+                && numbering.first_call.is_some_and(|first| last.1.id >= first)
+                && key(last).1 as usize >= stages
+            {
+                numbering.missing_from = Some(0);
+            }
             let mut earlier: &[(u32, Tag)] = &[];
             for lines in call.chunk_by(|one, next| key(one).1 == key(next).1) {
                 let stage = key(&lines[0]).1;
@@ -96,16 +120,20 @@ impl Calls {
                 // The network may duplicate a message, so a later stage can have several lines.
                 for (copy, &(position, tag)) in lines.iter().enumerate() {
                     let previous = earlier.get(copy).or(earlier.last()).map(|&(position, _)| position as usize);
-                    links[position as usize] = Link { previous: encode(previous), is_tagged: true, is_cut: tag.is_cut };
+                    links[position as usize] =
+                        Link { previous: encode(previous), is_tagged: true, is_cut: tag.is_cut, is_continued: false };
+                    if let Some(previous) = previous {
+                        links[previous].is_continued = true;
+                    }
                 }
                 earlier = lines;
             }
         }
-        if ambiguous * 10 > requests || linked * 10 < responses * 9 {
+        if !is_recorded && (ambiguous * 10 > requests || linked * 10 < responses * 9) {
             return Self::default();
         }
         let has_state = |event: &Event| stage(event).is_some() && event.now != Known::default();
-        Self { links, has_only_messages: !events.iter().any(has_state) }
+        Self { links, has_only_messages: !events.iter().any(has_state), numbering }
     }
 
     /// Follows a reordering of the events. `targets` has the new position of each, unless it was dropped.
@@ -124,7 +152,7 @@ impl Calls {
 
     /// The same, unless a program has added or removed events since the import.
     pub(crate) fn matching(&self, events: &[Event]) -> &Self {
-        static NONE: Calls = Calls { links: Vec::new(), has_only_messages: false };
+        static NONE: Calls = Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN };
         if self.links.len() == events.len() { self } else { &NONE }
     }
 
@@ -135,6 +163,19 @@ impl Calls {
     /// Whether the messages were recorded outside the nodes, so that their lines do not show the nodes' state.
     pub(crate) const fn is_recording(&self) -> bool {
         self.has_only_messages
+    }
+
+    pub(super) const fn numbering(&self) -> Numbering {
+        self.numbering
+    }
+
+    /// The line from which on others may be missing. It is 0 if they may be missing anywhere.
+    pub(crate) const fn missing_from(&self) -> Option<u32> {
+        self.numbering.missing_from
+    }
+
+    pub(super) fn is_continued(&self, position: usize) -> bool {
+        self.links.get(position).is_some_and(|link| link.is_continued)
     }
 
     pub(super) fn has_id(&self, position: usize) -> bool {

@@ -4,9 +4,9 @@ use super::calls::Calls;
 use super::import::Trace;
 use super::judge::Judge;
 use super::line::{Event, Kind, What};
+use super::rpc::Checked;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 
 /// A group of rules that need the same information.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -105,7 +105,7 @@ impl Coverage {
     }
 
     /// Adds what the checks of messages have covered. In a complete trace, they can count majorities.
-    pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, is_complete: bool) {
+    pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, checked: &Checked) {
         let requests = |kind: Kind| {
             events.iter().filter_map(move |event| match &event.what {
                 What::Send(request) if request.kind == kind && !request.is_answer => Some(request),
@@ -114,27 +114,33 @@ impl Coverage {
         };
         let has_handlers =
             !calls.is_empty() && events.iter().any(|it| matches!(&it.what, What::Send(it) if it.is_answer));
+        let states_results = |kind: Kind| {
+            let lacks_result = |it: &Event| matches!(&it.what, What::Send(it) | What::Receive(it) if it.kind == kind && it.is_answer && it.ok.is_none());
+            has_handlers && !events.iter().any(lacks_result)
+        };
+        let (has_votes, has_acknowledgements) = (states_results(Kind::Vote), states_results(Kind::Append));
         let states_entries =
-            |kind| has_handlers && requests(kind).any(|it| it.term.and(it.index).and(it.log_term).is_some());
-        let has_logs = states_entries(Kind::Append)
+            |kind| checked.is_intact && requests(kind).any(|it| it.term.and(it.index).and(it.log_term).is_some());
+        let has_logs = has_acknowledgements
+            && states_entries(Kind::Append)
             && requests(Kind::Append).all(|it| it.entries == it.terms.len().try_into().ok());
-        let counts_commits =
-            is_complete && requests(Kind::Append).all(|it| it.commit.and(it.index).and(it.entries).is_some());
+        let counts_commits = checked.is_complete
+            && has_acknowledgements
+            && requests(Kind::Append).all(|it| it.commit.and(it.index).and(it.entries).is_some());
         if counts_commits && self.impossible.contains(&Check::Commit) {
             self.impossible.push(Check::FollowerCommit);
         }
         self.impossible.retain(|check| match check {
             Check::OneLeader => !requests(Kind::Append).any(|it| it.term.is_some()),
-            Check::OneVote => !has_handlers,
-            Check::UpToDate => !(has_logs && states_entries(Kind::Vote)),
-            Check::Persistence => !(has_handlers && events.iter().any(|it| it.what == What::Start)),
+            Check::OneVote => !(has_votes && requests(Kind::Vote).all(|it| it.term.is_some())),
+            Check::UpToDate => !(has_logs && has_votes && states_entries(Kind::Vote)),
+            Check::Persistence => {
+                !(has_handlers && checked.is_intact && events.iter().any(|it| it.what == What::Start))
+            }
             Check::Replication => !has_logs,
             Check::Commit => !counts_commits,
             Check::Apply | Check::FollowerCommit => true,
         });
-        if is_complete {
-            let leaders = requests(Kind::Append).chain(requests(Kind::Snapshot)).map(|it| (it.term, it.from));
-            self.counted_elections = self.counted_elections.max(leaders.collect::<BTreeSet<_>>().len());
-        }
+        self.counted_elections = self.counted_elections.max(checked.counted_elections);
     }
 }

@@ -28,6 +28,8 @@ pub(super) enum Identity {
     Directory(String),
     /// The IDs and addresses of any servers.
     Addresses(Vec<(String, String)>),
+    /// The name and the address of any server, from a line that is not an event.
+    Name { name: String, address: String },
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -56,12 +58,17 @@ impl Draft {
     }
 
     pub(super) const fn is_event(&self) -> bool {
-        self.alias.is_none() && !matches!(self.identity, Some(Identity::Cluster(_)))
+        self.alias.is_none() && !matches!(self.identity, Some(Identity::Cluster(_) | Identity::Name { .. }))
     }
 
     /// Whether its line counts as understood. A line that only gives a time or names the cluster does not.
     pub(super) const fn is_counted(&self) -> bool {
         !self.what.is_pause() && !matches!(self.identity, Some(Identity::Cluster(_)))
+    }
+
+    /// The leader that Consul announces, by its node name.
+    pub(super) fn announced_leader(&self) -> Option<&str> {
+        self.leader.as_deref().filter(|_| self.what == What::Note(Note::Announced) && self.term.is_none())
     }
 
     /// Every node that the line names, except its own and those in `vote` and `leader`.

@@ -7,6 +7,8 @@ use super::calls::Calls;
 use super::clock::Clock;
 use super::line::Event;
 use super::printing::Misprint;
+use super::problem::Trouble;
+use super::tester::{EmptyRun, Outcome};
 use crate::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -101,8 +103,8 @@ pub struct Section {
     /// Nodes that got a new data directory while the cluster kept running.
     #[serde(serialize_with = "super::line::members")]
     pub reformatted: ReplicaSet,
-    /// The outcome of the test run, if the log states it.
-    pub(crate) has_passed: Option<bool>,
+    pub(crate) test: Outcome,
+    pub(crate) troubles: Vec<Trouble>,
     pub(crate) calls: Calls,
     /// The mistakes in print statements that were corrected.
     pub(crate) misprints: Vec<Misprint>,
@@ -147,6 +149,8 @@ pub struct Import {
     pub unread: Vec<Unread>,
     /// What the recorder says that it has left out, each once.
     pub(crate) recorder_notes: Vec<String>,
+    /// The first tests that failed without a line about Raft.
+    pub(crate) empty_failures: Vec<EmptyRun>,
 }
 
 impl Import {

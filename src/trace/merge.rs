@@ -11,6 +11,7 @@ use super::import::{Format, Import, Section, Trace};
 use super::line::Event;
 use super::nodes::Nodes;
 use super::split::Part;
+use super::tester::Outcome;
 use super::timestamp::Stamp;
 use super::{infer, order, printing, rotation};
 use crate::raft::REPLICAS_MAX;
@@ -28,7 +29,9 @@ struct Cluster {
     stamps: Vec<Vec<Option<Stamp>>>,
     /// The events that belong to a call with an id.
     tags: Vec<(u32, Tag)>,
-    has_passed: Option<bool>,
+    test: Outcome,
+    is_recorded: bool,
+    lost_line: Option<u32>,
     /// The ID of the data directory, for the events that state it.
     directories: BTreeMap<usize, String>,
     used_lines: usize,
@@ -73,12 +76,19 @@ impl Cluster {
             parts.iter().map(|part| part.statements).sum::<usize>() / clusters.count() + files * nodes.names.len();
         let titles =
             Some(parts[0].title.clone()).filter(|title| !title.is_empty()).into_iter().chain(clusters.title(number));
+        let outcomes = parts.iter().map(|part| &part.test);
         let mut cluster = Self {
             title: titles.collect::<Vec<_>>().join(", "),
             events: Vec::with_capacity(capacity),
             stamps: vec![Vec::new(); files],
             tags: Vec::new(),
-            has_passed: parts.iter().filter_map(|part| part.has_passed).min(),
+            test: outcomes.min_by_key(|test| (test.has_passed.is_none(), test.has_passed)).cloned().unwrap_or_default(),
+            is_recorded: parts.iter().all(|part| part.is_recorded),
+            lost_line: parts
+                .iter()
+                .filter_map(|part| part.lost_line)
+                .min()
+                .map(|line| if files > 1 { 0 } else { line }),
             directories: BTreeMap::new(),
             used_lines: 0,
             nodes,
@@ -107,7 +117,7 @@ impl Cluster {
     }
 
     fn sections(self, format: Format) -> Vec<Section> {
-        let Self { title, nodes, mut events, stamps, mut tags, has_passed, directories, .. } = self;
+        let Self { title, nodes, mut events, stamps, mut tags, test, is_recorded, lost_line, directories, .. } = self;
         let clock = align(&stamps).map(|(clock, times)| {
             events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
             clock
@@ -121,7 +131,9 @@ impl Cluster {
         }
         let mut sequences = Vec::new();
         for mut files in by_node_and_file {
-            infer::drop_announcements(&events, &mut files);
+            if format == Format::Kafka {
+                infer::drop_announcements(&events, &mut files);
+            }
             let sequence = rotation::join(&mut events, files, clock, format);
             infer::complete(&mut events, &sequence, format);
             sequences.push(sequence);
@@ -135,7 +147,12 @@ impl Cluster {
                 sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
             }
             // Only known systems have several histories, and they have no ids.
-            let mut calls = Calls::new(&events, if is_whole { std::mem::take(&mut tags) } else { Vec::new() });
+            let mut calls = Calls::new(
+                &events,
+                if is_whole { std::mem::take(&mut tags) } else { Vec::new() },
+                is_recorded,
+                lost_line,
+            );
             let mut moved =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
             if clock.is_none() {
@@ -151,7 +168,8 @@ impl Cluster {
                 omitted_observers: nodes.omitted_observers,
                 restart,
                 reformatted,
-                has_passed,
+                test: test.clone(),
+                troubles: Vec::new(),
                 calls,
                 misprints,
             }

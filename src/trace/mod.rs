@@ -10,11 +10,12 @@
 //! | read the time | `timestamp`, `clock` |
 //! | read the statement | `readers`, which produce a `draft` |
 //! | use the times of unrelated lines | `process` |
-//! | separate test runs and Raft groups | `split` |
+//! | separate test runs and Raft groups | `split`, with `tester` for the outcome of a test |
+//! | count problems that cause no election | `troubles`, which collects each `problem` |
 //! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
 //! | merge files | `merge`, with `rotation`, `infer` and `order` |
 //! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
-//! | link the lines of each RPC; correct misprints | `calls`, `printing` |
+//! | link the lines of each RPC; correct misprints | `calls`, with `numbering`; `printing` |
 //! | check | `verdict`, with `judge` and `mind` for printed state and `rpc` for messages; `evidence`, `coverage` |
 //! | explain | `elections`, `replay` |
 
@@ -38,9 +39,11 @@ mod line;
 mod merge;
 mod mind;
 mod nodes;
+mod numbering;
 mod order;
 mod partition;
 mod printing;
+mod problem;
 mod process;
 mod read;
 mod readers;
@@ -52,8 +55,10 @@ mod schema;
 mod servers;
 mod sources;
 mod split;
+mod tester;
 mod timestamp;
 mod tracker;
+mod troubles;
 mod unwrap;
 mod verdict;
 mod violation;
@@ -72,6 +77,9 @@ pub use replay::{Flying, Replay, Turn};
 
 pub(crate) use calls::Calls;
 pub(crate) use detail::{Detail, Entry, Instead};
+pub(crate) use elections::listed_elections;
 pub(crate) use printing::Misprint;
+pub(crate) use problem::{Problem, Trouble};
+pub(crate) use tester::Ending;
 pub(crate) use verdict::{Verdict, main_section};
-pub(crate) use violation::{Hint, Stall, Violation};
+pub(crate) use violation::{Hint, Stall, Suspect, Violation};

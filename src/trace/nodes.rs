@@ -21,7 +21,8 @@ impl Nodes {
         drafts: impl Iterator<Item = Draft>,
         servers: &Servers,
     ) -> Result<Self, ReadError> {
-        let (mut members, mut observers, mut aliases) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        let (mut members, mut observers, mut aliases) =
+            (BTreeSet::new(), BTreeSet::new(), servers.node_names().collect::<BTreeMap<_, _>>());
         for draft in drafts {
             if let Some(alias) = draft.alias {
                 aliases.insert(draft.node, alias.name);

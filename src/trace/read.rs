@@ -2,20 +2,31 @@
 
 use super::decode::{Line, Lines};
 use super::error::{FileProblem, Limit, ReadError};
-use super::import::{Excerpts, Import, Trace, Unread};
+use super::import::{Excerpts, Format, Import, Trace, Unread};
 use super::merge::merge;
 use super::process::{Entry, Processes};
-use super::readers::Readers;
+use super::readers::{Readers, Reading, recorded};
 use super::split::{Record, Splitter};
+use super::tester::{EmptyRun, Ending, shortened};
+use super::troubles::Troubles;
 use super::unwrap::{Unwrapped, Unwrapper, origin};
 use super::verdict::{Verdict, main_section};
 use std::io::Read;
 
 /// The most rejected lines that are listed, and the most unrelated ones.
 const UNREAD_MAX: usize = 100;
-/// The most notes of the recorder that are kept, and the most characters of each.
+/// The most notes of the recorder that are kept.
 const NOTES_MAX: usize = 20;
-const NOTE_LENGTH_MAX: usize = 500;
+/// Enough for the starts of all nodes.
+const PREAMBLE_MAX: usize = 1_000;
+
+/// The counts of an import when a test run began.
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    understood: usize,
+    rejected: usize,
+    unread: usize,
+}
 
 /// Reads the log files of one cluster, in any order. Only lines about Raft are kept in memory.
 #[derive(Debug)]
@@ -25,6 +36,10 @@ pub struct Importer {
     /// The entries that `processes` has released to the splitter.
     ready: Vec<Entry>,
     splitter: Splitter,
+    troubles: Troubles,
+    before_run: Counts,
+    /// The lines of the current run that may be the recorder's and precede its first call.
+    preamble: Vec<(u32, String)>,
     has_patterns: bool,
     import: Import,
     line: u32,
@@ -46,6 +61,9 @@ impl Importer {
             processes: Processes::default(),
             ready: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
+            troubles: Troubles::default(),
+            before_run: Counts::default(),
+            preamble: Vec::new(),
             has_patterns: !patterns.trim().is_empty(),
             import: Import::default(),
             line: 0,
@@ -63,6 +81,7 @@ impl Importer {
     pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
         self.import.files.push((name.to_owned(), self.line));
         self.splitter.start_file(name);
+        self.start_run();
         self.add_lines(source).map_err(|problem| ReadError::File { name: name.to_owned(), problem })?;
         if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
     }
@@ -92,7 +111,9 @@ impl Importer {
             self.add_batch(start, entries)?;
         }
         self.processes.finish(&mut self.ready);
-        self.split_ready()
+        self.split_ready()?;
+        self.splitter.end_file();
+        Ok(())
     }
 
     /// Each entry counts as a line, so that it can be cited.
@@ -114,11 +135,82 @@ impl Importer {
         Ok(())
     }
 
-    fn read_recorder_note(&mut self, text: &str) {
-        let notes = &mut self.import.recorder_notes;
-        let note = text.trim_start().strip_prefix("raftwerk recorder: ").filter(|_| notes.len() < NOTES_MAX);
-        let note = note.map(|note| note.chars().take(NOTE_LENGTH_MAX).collect()).filter(|note| !notes.contains(note));
-        notes.extend(note);
+    fn start_run(&mut self) {
+        let Import { understood, rejected, ref unread, .. } = self.import;
+        self.before_run = Counts { understood, rejected, unread: unread.len() };
+        self.preamble.clear();
+    }
+
+    /// The events in a line. In a run with the recorder, the tested program's own output has none.
+    fn read(&mut self, number: u32, text: &str) -> Result<Vec<Reading>, String> {
+        let readings = self.readers.read(text);
+        let first = readings.iter().flatten().next();
+        let is_call = first.is_some_and(|it| it.draft.call.is_some());
+        if !self.splitter.is_recording() {
+            let has_layout =
+                first.is_some_and(|it| it.format == Format::Lines) && !self.has_patterns && recorded::has_layout(text);
+            let is_fragment = || first.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
+            if has_layout && is_call && recorded::has_message_layout(text) && self.preamble.len() < PREAMBLE_MAX {
+                self.start_recording();
+            } else if (has_layout || is_fragment()) && self.preamble.len() < PREAMBLE_MAX {
+                self.preamble.push((number, text.to_owned()));
+            }
+            if readings.is_err() {
+                self.splitter.lose(number);
+            }
+            return readings;
+        }
+        if is_call || first.is_some() && recorded::has_layout(text) {
+            return readings;
+        }
+        // A program's own messages have no ids, and may have any fields.
+        if first.is_none() && recorded::is_fragment(text) {
+            self.splitter.lose(number);
+            return readings;
+        }
+        Ok(Vec::new())
+    }
+
+    /// Reads the current run again, without the program's own lines.
+    fn start_recording(&mut self) {
+        let Counts { understood, rejected, unread } = self.before_run;
+        (self.import.understood, self.import.rejected) = (understood, rejected);
+        self.import.unread[unread..].iter_mut().for_each(|line| line.why.clear());
+        self.processes = Processes::default();
+        self.splitter.start_recording();
+        for (line, text) in std::mem::take(&mut self.preamble) {
+            let entry =
+                |reading| Entry { line, origin: String::new(), may_lack_start: false, may_lack_end: false, reading };
+            match self.readers.read(&text) {
+                Ok(readings) if !readings.is_empty() => {
+                    self.ready.extend(readings.into_iter().map(entry));
+                    self.import.understood += 1;
+                }
+                _ => self.splitter.lose(line),
+            }
+        }
+    }
+
+    fn add_unread(&mut self, number: u32, text: &str, why: Option<String>) {
+        let count = if why.is_none() { &mut self.unrelated } else { &mut self.import.rejected };
+        *count += 1;
+        if *count <= UNREAD_MAX {
+            self.import.unread.push(Unread { line: number, why: why.unwrap_or_default() });
+        }
+        if self.splitter.read_other(text) {
+            self.start_run();
+        }
+        let Some(note) = text.trim_start().strip_prefix("raftwerk recorder: ") else { return };
+        if let Some(reason) = note.strip_prefix("the rest of this run is not recorded: ") {
+            return self.splitter.halt(number, reason);
+        }
+        if note.starts_with("recording ends") {
+            self.splitter.halt(number, note);
+        }
+        let (notes, note) = (&mut self.import.recorder_notes, shortened(note));
+        if notes.len() < NOTES_MAX && !notes.contains(&note) {
+            notes.push(note);
+        }
     }
 
     fn add_line(&mut self, number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
@@ -127,19 +219,20 @@ impl Importer {
         }
         self.import.lines += 1;
         let text = &*line.text;
-        let readings = self.readers.read(text);
+        let readings = self.read(number, text);
+        let is_trace_line = readings.iter().flatten().any(|reading| reading.format == Format::Lines);
+        let file = self.import.files.last().map_or("", |(name, _)| name);
+        let is_trouble = !is_trace_line && !self.splitter.is_recording() && self.troubles.read(file, number, text);
         if let Some(excerpts) = &mut self.excerpts {
-            excerpts.add(number, text, readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
+            excerpts.add(number, text, is_trouble || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
         }
         let readings = match readings {
             Ok(readings) if !readings.is_empty() => readings,
             unread => {
-                self.splitter.read_header(text);
-                self.read_recorder_note(text);
-                let count = if unread.is_ok() { &mut self.unrelated } else { &mut self.import.rejected };
-                *count += 1;
-                if *count <= UNREAD_MAX {
-                    self.import.unread.push(Unread { line: number, why: unread.err().unwrap_or_default() });
+                if is_trouble {
+                    self.import.understood += 1;
+                } else {
+                    self.add_unread(number, text, unread.err());
                 }
                 if self.processes.is_following() {
                     self.processes.add_unrelated(number, text, origin(text), &mut self.ready);
@@ -166,15 +259,23 @@ impl Importer {
         self.split_ready()
     }
 
+    /// Whether the files are the output of tests, and no patterns describe its lines.
+    pub(crate) const fn is_test_output(&self) -> bool {
+        self.splitter.has_tests && !self.has_patterns
+    }
+
     /// Merges the files. The result has at least one section.
     ///
     /// # Errors
     /// [`ReadError`] if no line was understood, or a group has too many nodes.
-    pub fn finish(self) -> Result<Import, ReadError> {
+    pub fn finish(mut self) -> Result<Import, ReadError> {
+        let is_test_output = self.is_test_output();
         let mut import = self.import;
+        import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
         for parts in self.splitter.finish() {
             merge(parts, &mut import)?;
         }
+        self.troubles.finish(&mut import)?;
         if !import.sections.is_empty() {
             return Ok(import);
         }
@@ -185,8 +286,30 @@ impl Importer {
             (None, Some((name, _))) if import.lines == 0 && !name.is_empty() => {
                 ReadError::File { name: name.clone(), problem: FileProblem::Empty }
             }
+            (None, Some((name, _))) if is_test_output => {
+                let location = if name.is_empty() { "the text".to_owned() } else { name.clone() };
+                ReadError::Rejected { location, why: without_calls(&import) }
+            }
             _ => ReadError::Nothing,
         })
+    }
+}
+
+/// Why the output of tests has nothing to check.
+fn without_calls(import: &Import) -> String {
+    let advice = match import.recorder_notes.first() {
+        Some(note) => format!("the recorder reports: {note}"),
+        None => "either no node sent an RPC, or the recorder is not set up; your own lines need patterns".to_owned(),
+    };
+    let Some(EmptyRun { title, test }) = import.empty_failures.first() else {
+        return format!("this is the output of a test, but no call was recorded; {advice}");
+    };
+    let name = if title.is_empty() { "a test" } else { title };
+    let advice = test.halt.as_ref().map_or(advice, |reason| format!("the recorder stopped: {reason}"));
+    match &test.failure {
+        Some(it) if it.ending == Ending::Build => format!("the build failed ({}), so no call was recorded", it.message),
+        Some(it) => format!("{name} failed ({}), and no call was recorded; {advice}", it.message),
+        None => format!("{name} failed, and no call was recorded; {advice}"),
     }
 }
 

@@ -1,7 +1,7 @@
 //! A trace at a moment: what each node is then, and which messages are on their way.
 
 use super::calls::Calls;
-use super::elections::{Election, elections};
+use super::elections::{Election, listed_elections};
 use super::import::Trace;
 use super::judge::{FAULTS_MAX, Fault, judge};
 use super::line::{Event, Kind, Message, Note, What};
@@ -107,7 +107,7 @@ impl Replay {
             moments.push(before != after || votes || has_changed);
         }
         faults.iter().for_each(|fault| moments[fault.event] = true);
-        let elections = elections(&trace);
+        let elections = listed_elections(&trace, &calls);
         elections.iter().flat_map(|it| it.cause_event.into_iter().chain([it.event])).for_each(|it| moments[it] = true);
         let shows_replication = !trace.format.is_known_system()
             || trace.events.iter().any(|it| matches!(&it.what, What::Send(message) if message.kind == Kind::Append));

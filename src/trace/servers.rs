@@ -45,6 +45,10 @@ impl Claim {
 pub(super) struct Servers {
     /// For each address, its servers and the times from which they had it.
     owners: BTreeMap<String, Vec<(i64, String)>>,
+    /// The address of each of Consul's node names.
+    named: BTreeMap<String, String>,
+    /// Whether any line gives the address of a leader.
+    has_leader_addresses: bool,
 }
 
 fn time_us(time: Option<Stamp>) -> i64 {
@@ -54,14 +58,21 @@ fn time_us(time: Option<Stamp>) -> i64 {
 impl Servers {
     pub(super) fn new(parts: &[Part], sources: &Sources) -> Self {
         let (mut claims, mut ids) = (BTreeMap::<_, Vec<Claim>>::new(), BTreeMap::<String, BTreeSet<String>>::new());
+        let (mut named, mut has_leader_addresses) = (BTreeMap::new(), false);
         for part in parts.iter().filter(|part| part.format == Format::Hashicorp) {
             let mut voters = BTreeMap::new();
             for record in part.records() {
                 let (draft, origin) = (record.draft, record.origin);
-                if let Some(Identity::Addresses(pairs)) = draft.identity {
-                    for (id, address) in pairs {
-                        ids.entry(address).or_default().insert(id);
+                has_leader_addresses |= draft.role == Some(RoleKind::Leader)
+                    || draft.leader.is_some() && draft.announced_leader().is_none();
+                match draft.identity {
+                    Some(Identity::Addresses(pairs)) => {
+                        for (id, address) in pairs {
+                            ids.entry(address).or_default().insert(id);
+                        }
                     }
+                    Some(Identity::Name { name, address }) => drop(named.insert(name, address)),
+                    _ => {}
                 }
                 if draft.what == What::Start {
                     voters.extend(draft.voters.map(|all| (origin, all)));
@@ -80,7 +91,7 @@ impl Servers {
             claims.dedup_by(|next, first| next.address == first.address);
         }
         claims.retain(|&(_, has_prefix), claims| claims.windows(2).all(|two| two[1].is_move(&two[0], has_prefix)));
-        Self::from_claims(&claims, &ids)
+        Self { named, has_leader_addresses, ..Self::from_claims(&claims, &ids) }
     }
 
     /// `claims` has the successive addresses of each source that is one server, and `ids` the IDs of each address.
@@ -141,11 +152,26 @@ impl Servers {
             let owners = claimants[address].iter().map(|&(at_us, source, _)| Some((at_us, name(&key(source))?)));
             Some(owners.collect::<Option<BTreeSet<_>>>()?.into_iter().collect())
         };
-        Self { owners: all.into_iter().filter_map(|address| Some((address.to_owned(), owners(address)?))).collect() }
+        Self {
+            owners: all.into_iter().filter_map(|address| Some((address.to_owned(), owners(address)?))).collect(),
+            ..Self::default()
+        }
     }
 
-    /// The server that had an address at a time. Any other name is returned as it is.
+    /// Whether a node name may be that of a leader which other lines give by its address.
+    pub(super) fn is_ambiguous(&self, name: &str) -> bool {
+        self.has_leader_addresses && !self.named.contains_key(name)
+    }
+
+    /// Consul's node name for each server that is otherwise known by its address.
+    pub(super) fn node_names(&self) -> impl Iterator<Item = (String, String)> {
+        let by_address = self.named.iter().filter(|(_, address)| self.name(address, None) == *address);
+        by_address.map(|(name, address)| (address.clone(), name.clone()))
+    }
+
+    /// The server that had an address or a node name at a time. Any other name is returned as it is.
     pub(super) fn name<'a>(&'a self, address: &'a str, time: Option<Stamp>) -> &'a str {
+        let address = self.named.get(address).map_or(address, String::as_str);
         let Some(owners) = self.owners.get(address) else { return address };
         &owners[owners.partition_point(|&(since_us, _)| since_us <= time_us(time)).saturating_sub(1)].1
     }

@@ -4,6 +4,8 @@ use super::draft::Draft;
 use super::error::{FileProblem, Limit};
 use super::expression::Expression;
 use super::import::Format;
+use super::line::What;
+use super::tester::{EmptyRun, Outcome, Tester};
 use crate::raft::REPLICAS_MAX;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +31,11 @@ pub(super) struct Part {
     /// The number of earlier runs with the same title in the file.
     repetition: usize,
     is_test_output: bool,
-    pub has_passed: Option<bool>,
+    pub test: Outcome,
+    /// Whether the recorder has printed it, and the first line of its run that is damaged or marks a loss.
+    pub is_recorded: bool,
+    pub lost_line: Option<u32>,
+    latest_us: i64,
     nodes: BTreeSet<String>,
     /// If all records are JSON lines, which name their own node: those that name any node for the first time.
     pub introductions: Option<Vec<Draft>>,
@@ -74,8 +80,19 @@ enum Phase {
     Passed,
 }
 
+/// What is known about the current test run.
+#[derive(Debug, Default)]
+struct Run {
+    tester: Tester,
+    /// Whether the test framework's own header began it.
+    is_announced: bool,
+    is_recorded: bool,
+    lost_line: Option<u32>,
+}
+
 #[derive(Debug, Default)]
 struct File {
+    run: Run,
     name: String,
     phase: Phase,
     title: String,
@@ -91,53 +108,113 @@ pub(super) struct Splitter {
     /// False if there are patterns, which may add to what a built-in reader understands.
     separates_systems: bool,
     pub has_too_many_nodes: bool,
+    /// The first runs without lines that failed, and whether any input was a test's output.
+    pub empty_failures: Vec<EmptyRun>,
+    pub has_tests: bool,
 }
+
+const EMPTY_FAILURES_MAX: usize = 10;
 
 impl Splitter {
     pub(super) fn new(separates_systems: bool) -> Self {
-        Self { parts: Vec::new(), file: File::default(), separates_systems, has_too_many_nodes: false }
+        Self {
+            parts: Vec::new(),
+            file: File::default(),
+            separates_systems,
+            has_too_many_nodes: false,
+            empty_failures: Vec::new(),
+            has_tests: false,
+        }
     }
 
     pub(super) fn start_file(&mut self, name: &str) {
         self.file = File { name: name.to_owned(), ..File::default() };
     }
 
-    /// Starts or ends a run if the line is from `go test -v`, the MIT labs' tester or GoogleTest.
-    pub(super) fn read_header(&mut self, line: &str) {
+    pub(super) fn end_file(&mut self) {
+        self.close(false);
+    }
+
+    /// Gives the parts of the current run its outcome.
+    fn close(&mut self, is_test_output: bool) {
+        let Run { tester, is_recorded, lost_line, .. } = std::mem::take(&mut self.file.run);
+        let (test, open) = (tester.finish(), std::mem::take(&mut self.file.open));
+        self.has_tests |= test.has_passed.is_some() || self.file.phase != Phase::NoHeader;
+        if open.is_empty() && test.has_passed == Some(false) && self.empty_failures.len() < EMPTY_FAILURES_MAX {
+            self.empty_failures.push(EmptyRun { title: self.file.title.clone(), test: test.clone() });
+        }
+        for part in open.into_values() {
+            let part = &mut self.parts[part];
+            (part.test, part.is_recorded, part.lost_line) = (test.clone(), is_recorded, lost_line);
+            part.is_test_output |= is_test_output;
+        }
+    }
+
+    fn end_run(&mut self) {
+        if !self.file.open.is_empty() {
+            *self.file.repetitions.entry(self.file.title.clone()).or_default() += 1;
+        }
+        self.close(true);
+    }
+
+    /// Reads a line that is not about Raft. Returns whether it is a header of `go test -v`, the MIT labs' tester or
+    /// GoogleTest that starts a run, or a line that ends one.
+    pub(super) fn read_other(&mut self, line: &str) -> bool {
         static HEADER: Expression = Expression::new(
             r"^(?:[\d:./TZ -]+ )?\s*(?:(?:=== RUN|\[ RUN +\])\s+(?<run>\S+)|(?<test>Test(?: \(\w+\))?: .*)|\.\.\. Passed)",
         );
-        self.read_outcome(line);
-        let Some(found) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return };
-        let file = &mut self.file;
-        let (phase, title) = match (found.name("run"), found.name("test"), file.phase) {
+        let File { run, phase, .. } = &mut self.file;
+        run.tester.read(line, *phase != Phase::NoHeader || run.is_recorded);
+        let Some(found) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return false };
+        let (next, title) = match (found.name("run"), found.name("test"), *phase) {
             (Some(title), ..) => (Phase::Setup, Some(title)),
             (_, Some(_), Phase::Setup) => (Phase::Running, None),
+            // The tested program may print a line that looks like the lab's header.
+            (_, Some(_), Phase::Running) if (run.is_announced || run.is_recorded) && !run.tester.has_result() => {
+                return false;
+            }
+            (_, Some(_), _) if run.is_announced && !line.trim_end().ends_with("...") => return false,
             (_, Some(title), _) => (Phase::Running, Some(title)),
             _ => (Phase::Passed, None),
         };
         // Without any header, the end of a test is the only separator.
-        file.phase = if (file.phase, phase) == (Phase::NoHeader, Phase::Passed) { Phase::NoHeader } else { phase };
-        if title.is_some() || file.phase == Phase::NoHeader {
-            if !file.open.is_empty() {
-                *file.repetitions.entry(file.title.clone()).or_default() += 1;
-            }
-            std::mem::take(&mut file.open).into_values().for_each(|part| self.parts[part].is_test_output = true);
-            file.title = title.map_or("", |it| it.as_str().trim_end_matches([' ', '.'])).chars().take(200).collect();
+        let next = if (*phase, next) == (Phase::NoHeader, Phase::Passed) { Phase::NoHeader } else { next };
+        let is_boundary = title.is_some() || next == Phase::NoHeader;
+        if is_boundary {
+            self.end_run();
+            self.file.run.is_announced = next == Phase::Setup;
+            self.file.title =
+                title.map_or("", |it| it.as_str().trim_end_matches([' ', '.'])).chars().take(200).collect();
         }
+        self.file.phase = next;
+        is_boundary
     }
 
-    fn read_outcome(&mut self, line: &str) {
-        static OUTCOME: Expression = Expression::new(
-            r"^(?:[\d:./TZ -]+ )?\s*(--- (?:PASS|FAIL):|\.\.\. Passed|\[ +(?:OK|FAILED) +\]|panic: test timed out)",
-        );
-        let Some(outcome) = OUTCOME.is_match(line).then(|| OUTCOME.group(line)).flatten() else { return };
-        let has_passed = ["PASS", "Passed", "OK"].iter().any(|word| outcome.contains(word));
-        for &part in self.file.open.values() {
-            let known = &mut self.parts[part].has_passed;
-            // Go's race detector can fail a test that has passed. GoogleTest repeats earlier failures at the end.
-            *known = known.filter(|_| outcome != "--- FAIL:").or(Some(has_passed));
+    pub(super) fn is_in_test(&self) -> bool {
+        self.file.phase != Phase::NoHeader
+    }
+
+    pub(super) const fn is_recording(&self) -> bool {
+        self.file.run.is_recorded
+    }
+
+    /// Marks the current run as the recorder's. What it has so far may be the program's own output, and is dropped.
+    pub(super) fn start_recording(&mut self) {
+        for part in std::mem::take(&mut self.file.open).into_values() {
+            (self.parts[part].length, self.parts[part].records) = (0, Vec::new());
         }
+        (self.file.run.is_recorded, self.file.run.lost_line) = (true, None);
+    }
+
+    /// Notes that a line of the current run is damaged.
+    pub(super) fn lose(&mut self, line: u32) {
+        self.file.run.lost_line.get_or_insert(line);
+    }
+
+    /// Notes that the recorder leaves out the rest of the current run.
+    pub(super) fn halt(&mut self, line: u32, reason: &str) {
+        self.lose(line);
+        self.file.run.tester.halt(reason);
     }
 
     pub(super) fn is_between_tests(&self) -> bool {
@@ -145,26 +222,42 @@ impl Splitter {
     }
 
     pub(super) fn add(&mut self, format: Format, group: String, record: &Record<'_>) -> Result<(), FileProblem> {
+        let key = (self.separates_systems.then_some(format), group);
+        let at_us = record.draft.time.map(|time| time.local_us);
+        let mut known = self.file.open.get(&key).copied();
+        // The recorder's clock starts again with each network, whether or not a header says so.
+        let may_restart = record.draft.what == What::Start || self.file.phase != Phase::NoHeader;
+        if self.is_recording() && may_restart && known.zip(at_us).is_some_and(|(it, us)| us < self.parts[it].latest_us)
+        {
+            let is_announced = self.file.run.is_announced;
+            self.end_run();
+            (self.file.run, known) = (Run { is_announced, is_recorded: true, ..Run::default() }, None);
+        }
         let file = &mut self.file;
-        let system = self.separates_systems.then_some(format);
-        let place = *file.open.entry((system, group)).or_insert_with_key(|(_, group)| {
-            let separator = if file.title.is_empty() || group.is_empty() { "" } else { ", " };
-            self.parts.push(Part {
-                file: file.name.clone(),
-                title: format!("{}{separator}{group}", file.title),
-                format,
-                repetition: file.repetitions.get(&file.title).copied().unwrap_or(0),
-                is_test_output: file.phase != Phase::NoHeader,
-                has_passed: None,
-                nodes: BTreeSet::new(),
-                introductions: Some(Vec::new()),
-                named: BTreeSet::new(),
-                records: Vec::new(),
-                length: 0,
-                statements: 0,
-            });
-            self.parts.len() - 1
+        let place = known.unwrap_or_else(|| {
+            *file.open.entry(key).or_insert_with_key(|(_, group)| {
+                let separator = if file.title.is_empty() || group.is_empty() { "" } else { ", " };
+                self.parts.push(Part {
+                    file: file.name.clone(),
+                    title: format!("{}{separator}{group}", file.title),
+                    format,
+                    repetition: file.repetitions.get(&file.title).copied().unwrap_or(0),
+                    is_test_output: file.phase != Phase::NoHeader,
+                    test: Outcome::default(),
+                    is_recorded: false,
+                    lost_line: None,
+                    latest_us: i64::MIN,
+                    nodes: BTreeSet::new(),
+                    introductions: Some(Vec::new()),
+                    named: BTreeSet::new(),
+                    records: Vec::new(),
+                    length: 0,
+                    statements: 0,
+                });
+                self.parts.len() - 1
+            })
         });
+        self.parts[place].latest_us = at_us.unwrap_or(self.parts[place].latest_us);
         let (part, node) = (&mut self.parts[place], &record.draft.node);
         if !node.is_empty() && !part.nodes.contains(node) {
             part.nodes.insert(node.clone());
@@ -182,7 +275,7 @@ impl Splitter {
     /// The parts of each section.
     pub(super) fn finish(self) -> Vec<Vec<Part>> {
         let (mut sections, mut places) = (Vec::<Vec<Part>>::new(), BTreeMap::new());
-        for mut part in self.parts {
+        for mut part in self.parts.into_iter().filter(|part| part.length > 0) {
             part.records.shrink_to_fit();
             let key = (part.title.clone(), part.repetition, self.separates_systems.then_some(part.format));
             // Two test outputs with lines of the same node are two executions, not one rotated log.

@@ -52,7 +52,8 @@ impl Verdict {
             for wrong in judge.go_on(event).to_vec() {
                 let fault = Fault { line: event.line, event: position, node: event.node, wrong };
                 let term = stage(event).and_then(|(_, message)| message.term).or(judge.minds[event.node.index()].term);
-                let violation = Violation { fault, term, detail: judge.detail(wrong), evidence: Vec::new() };
+                let violation =
+                    Violation { fault, term, detail: judge.detail(wrong), evidence: Vec::new(), suspect: None };
                 proven.insert((violation.code(), event.node, term));
                 total += 1;
                 if total <= FAULTS_MAX {
@@ -65,29 +66,36 @@ impl Verdict {
         let suspicions = suspects.filter_map(|it| suspicion(events, &it.fault)).collect();
 
         let mut coverage = Coverage::after(trace, &judge);
+        let (mut is_complete, mut departures) = (false, Vec::new());
         // Lines that state voters may come from separate clusters, whose leaders must not be compared.
         if is_own && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
-            let is_complete = rpc::check(nodes, events, calls, &mut |violation| {
+            let checked = rpc::check(nodes, events, calls, &mut |violation| {
                 if !proven.contains(&(violation.code(), violation.fault.node, violation.term)) {
                     total += 1;
                     violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
                 }
             });
-            coverage.add_messages(events, calls, is_complete);
+            coverage.add_messages(events, calls, &checked);
+            (is_complete, departures) = (checked.is_complete && calls.missing_from().is_none(), checked.hints);
         }
         violations.order_by_key(|violation| violation.fault.event);
         violations.truncate(FAULTS_MAX);
-        let hints = if is_own && section.clock.is_some() { rpc::hints(nodes, events, calls) } else { Vec::new() };
+        let has_times = is_own && section.clock.is_some();
+        let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
+        if has_times && is_complete && section.test.has_passed != Some(true) {
+            hints.extend(rpc::stalls(nodes, events, calls, !hints.is_empty()));
+        }
+        hints.extend(departures);
         Self { violations, total, hints, suspicions, coverage }
     }
 }
 
-/// The section to show first: the first with a violation, with a hint or with a failed test, or else the longest.
+/// The section to show first: the first with a violation, with a failed test or with a hint, or else the longest.
 pub(crate) fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
     let longest = || sections.iter().enumerate().rev().max_by_key(|(_, it)| it.trace.events.len()).map(|it| it.0);
     (verdicts.iter().position(|verdict| verdict.total > 0))
+        .or_else(|| sections.iter().position(|section| section.test.has_passed == Some(false)))
         .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))
-        .or_else(|| sections.iter().position(|section| section.has_passed == Some(false)))
         .or_else(longest)
         .unwrap_or(0)
 }

@@ -2,6 +2,7 @@
 
 use super::detail::Detail;
 use super::judge::{Fault, Wrong};
+use super::line::Kind;
 use crate::raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 
@@ -13,6 +14,22 @@ pub(crate) struct Violation {
     pub detail: Detail,
     /// The events that prove it, in order. The last one is the fault's own.
     pub evidence: Vec<usize>,
+    pub suspect: Option<Suspect>,
+}
+
+/// A cause that the evidence points to, outside the code that enforces the violated rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Suspect {
+    /// The node has accepted a shorter append, and may have truncated its log.
+    Truncation,
+    /// The candidate has received grants of earlier terms.
+    EarlierGrants,
+    /// This node sent a leader's request in a term that it adopted from a message, and never campaigned in.
+    DeposedLeader(ReplicaId),
+    /// The leader had the commit index before any follower acknowledged anything.
+    FollowerCommit,
+    /// No message can have shortened the log, so the vote request may misstate it.
+    RequestFields,
 }
 
 impl Violation {
@@ -68,12 +85,24 @@ pub(crate) enum Stall {
     Refusals { term: u32, leader: ReplicaId, count: u32, previous_index: Option<u64> },
     /// The node rejects vote requests in this many terms, and its election timer never expires.
     NeverCampaigns { terms: u32 },
+    /// The leader sends a reachable follower nothing until it campaigns. `count` leaders did so.
+    SilentLeader { term: u32, follower: ReplicaId, count: u32, is_waiting: bool },
+    /// A majority has acknowledged an entry of the leader's term, but its commit index stays lower.
+    CommitStalls { term: u32, index: u64, commit: u64 },
+    /// A majority answers vote requests in this many terms, or even grants them, but no node sends an append.
+    NoLeader { terms: u32, has_won: bool },
+    /// A handler never returns.
+    BlockedHandler(Kind),
+    /// No heartbeat of the run is accepted, even where the logs match.
+    RejectedHeartbeats,
+    /// The node rejects a request that passes the consistency check, and whose entry at this index conflicts.
+    RejectedConflict { index: u64 },
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Hint {
     pub node: ReplicaId,
-    /// The first and the last rejection.
+    /// The first and the last event of the pattern.
     pub events: [usize; 2],
     pub stall: Stall,
 }

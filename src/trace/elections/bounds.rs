@@ -147,10 +147,20 @@ impl<'a> Outage<'a> {
             || self.history.names_leaders && covered.len() as usize >= electorate.blocking
     }
 
+    /// Whether Consul told a server of this victory, and would have told it of any other since the previous one.
+    fn is_announced(&self, victory: Victory) -> bool {
+        let Event { node, what, .. } = &self.history.events[victory.event];
+        self.history.format == Format::Hashicorp
+            && *what == What::Note(Note::Announced)
+            && self.history.covers(*node, self.signs.start, victory.event)
+    }
+
     pub(super) fn may_follow_unlisted(&self) -> bool {
         let has_room = match self.signs.elected.zip(self.victory).map(|(old, new)| old.term.zip(new.term)) {
             Some(Some((old, new))) => new.saturating_sub(old) > 1,
-            Some(None) => self.history.format.is_known_system(),
+            Some(None) => {
+                self.history.format.is_known_system() && !self.victory.is_some_and(|it| self.is_announced(it))
+            }
             None => false,
         };
         self.signs.is_after_unlisted || has_room && !self.is_watched(self.signs.start, self.explanation.event)
@@ -272,12 +282,19 @@ impl<'a> Outage<'a> {
         (elected.event..end).rev().find(shows_leader)
     }
 
+    pub(super) fn since_step_down(&self) -> Option<Interval> {
+        let (from, _) = self.signs.abdication.filter(|it| matches!(it.1, Cause::QuorumLost | Cause::HigherTerm(_)))?;
+        Some(Interval { from, to: self.explanation.event })
+    }
+
     pub(super) fn on_one_node(&self) -> Option<Interval> {
         let sign = self.explanation.first_sign.filter(|_| self.explanation.cause != Cause::Unknown)?;
         let interval = |(node, it): (ReplicaId, &Absence)| {
             let victory = self.victory.filter(|victory| self.history.events[victory.event].node == node);
             let to = if self.victory.is_some() { victory?.event } else { it.last_event };
-            Some(Interval { from: it.searching?, to }).filter(|it| sign <= it.from && it.from < to)
+            // The candidate became a follower when the winner asked for its vote, and learned the result only now.
+            let campaign = it.lost.filter(|_| victory.is_some_and(|it| self.is_announced(it)));
+            Some(Interval { from: it.searching.or(campaign)?, to }).filter(|it| sign <= it.from && it.from < to)
         };
         (0..).map(ReplicaId).zip(&self.absences).filter_map(interval).max_by_key(|it| it.length_us(self.history.events))
     }

@@ -73,6 +73,8 @@ pub struct Election {
     pub longest: Option<Interval>,
     /// The node of these events had no leader between them. The others may have had one.
     pub on_one_node: Option<Interval>,
+    /// From the line in which the leader stepped down. Another leader may have been in office meanwhile.
+    pub(crate) since_step_down: Option<Interval>,
     /// Whether a leader that has no row may have been elected since the previous row.
     pub may_follow_unlisted: bool,
     /// The event from which the leader is unknown, if the next row's cause does not mark the end of this leadership.

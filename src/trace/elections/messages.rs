@@ -56,6 +56,7 @@ fn row(trace: &Trace, previous: Option<&Election>, winner: Option<(ReplicaId, u3
         shortest: None,
         longest: None,
         on_one_node: None,
+        since_step_down: None,
         may_follow_unlisted: false,
         unknown_from: None,
         is_sign_stale: false,

@@ -19,6 +19,7 @@ mod messages;
 mod signs;
 mod victories;
 
+use super::calls::Calls;
 use super::import::Trace;
 use super::line::{Note, What};
 use bounds::Outage;
@@ -45,6 +46,7 @@ fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory:
         shortest,
         longest: outage.longest(),
         on_one_node: outage.on_one_node(),
+        since_step_down: outage.since_step_down(),
         may_follow_unlisted: outage.may_follow_unlisted(),
         unknown_from: None,
         is_sign_stale: cause_event.is_some_and(|sign| outage.is_stale(sign)),
@@ -61,9 +63,17 @@ fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory:
         cause_event: campaign,
         detection_event: campaign,
         missing_quorum: None,
+        since_step_down: None,
         is_sign_stale: campaign.is_some_and(|sign| outage.is_stale(sign)),
         ..row
     }
+}
+
+/// The elections, without a last row that claims an outage where lines are missing.
+pub(crate) fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
+    let mut rows = elections(trace);
+    rows.pop_if(|row| row.leader.is_none() && calls.missing_from().is_some());
+    rows
 }
 
 /// The elections of a trace, in order.
@@ -75,7 +85,7 @@ pub fn elections(trace: &Trace) -> Vec<Election> {
     let history = History::new(trace);
     let mut observer = Observer::new(&history);
     let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);
-    for victory in victories(trace).into_iter().map(Some).chain([None]) {
+    for victory in victories(trace, &history).into_iter().map(Some).chain([None]) {
         let signs = observer.collect(previous, victory);
         let explanation = cause::explain(&history, &signs, victory);
         let row = explanation.map(|explanation| row(&history, &signs, &explanation, victory));

@@ -14,6 +14,8 @@ pub(super) struct Witness {
     pub gave_up: Option<usize>,
     pub timeouts: u32,
     campaigns: u32,
+    /// The epochs in which it was a Kafka candidate. Kafka 3 has no pre-vote, and logs few of its timeouts.
+    pub candidacies: u32,
     /// After a restart, the time at which it gives up says nothing about the leader.
     pub has_restarted: bool,
     pub shut_down: Option<usize>,
@@ -29,7 +31,7 @@ impl Witness {
     }
 
     pub(super) fn rounds(&self) -> u32 {
-        self.timeouts.max(self.campaigns)
+        self.timeouts.max(self.campaigns).max(self.candidacies)
     }
 }
 
@@ -101,7 +103,7 @@ impl<'a> Observer<'a> {
         let before = previous.map(|it| self.electorate(Some(it)));
         for (place, event) in (start..).zip(&events[start..next.map_or(events.len(), |it| it.event)]) {
             self.track_peers(event);
-            self.notice_leader(&mut signs, place);
+            self.notice_leader(&mut signs, place, next);
             self.read(&mut signs, place);
         }
         let after = self.electorate(next);
@@ -153,7 +155,7 @@ impl<'a> Observer<'a> {
     }
 
     /// Follows a line that shows who was leader without being a victory. A change of leader voids all earlier signs.
-    fn notice_leader(&self, signs: &mut Signs, place: usize) {
+    fn notice_leader(&self, signs: &mut Signs, place: usize, next: Option<Victory>) {
         let history = self.history;
         let event = &history.events[place];
         let witness = signs.witnesses[event.node.index()];
@@ -183,7 +185,7 @@ impl<'a> Observer<'a> {
             }
             _ => return,
         };
-        if is_another {
+        if is_another && self.has_room(signs, named, place, next) {
             let first_signs = signs.witnesses.iter().filter_map(Witness::first_sign);
             let end = first_signs.chain(signs.abdication.map(|it| it.0)).min().unwrap_or(place);
             let listed_end = signs.listed_end.or(Some(end));
@@ -198,6 +200,22 @@ impl<'a> Observer<'a> {
         } else {
             signs.leader = signs.leader.or(named);
         }
+    }
+
+    /// Whether a leader without a row can have been in office. A follower that was frozen handles old heartbeats when
+    /// it resumes, and so names a leader that has stepped down.
+    fn has_room(&self, signs: &Signs, named: Option<ReplicaId>, place: usize, next: Option<Victory>) -> bool {
+        let Some((left, Cause::QuorumLost)) = signs.abdication else { return true };
+        let next_term = next.filter(|it| it.is_exact).and_then(|it| it.term);
+        let is_next_term = signs.term().zip(next_term).is_some_and(|(old, new)| old.checked_add(1) == Some(new));
+        // A node's own log would show its election.
+        let is_covered = |node: ReplicaId| self.history.covers(node, left, place);
+        let electorate = self.electorate(signs.elected);
+        let is_excluded = match named {
+            Some(node) => is_covered(node),
+            None => electorate.is_fully_named() && electorate.voters.iter().all(is_covered),
+        };
+        !is_next_term && !is_excluded
     }
 
     fn read(&mut self, signs: &mut Signs, place: usize) {
@@ -299,6 +317,7 @@ impl<'a> Observer<'a> {
         if gives_up {
             witness.gave_up.get_or_insert(place);
             witness.campaigns += u32::from(now.role == Some(RoleKind::Prospective));
+            witness.candidacies += u32::from(history.format == Format::Kafka && now.role == Some(RoleKind::Candidate));
         } else if now.leader.is_some_and(is_leader) && (now.term.is_none() || now.term == term) {
             // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.
             peers.before_return = Some(*witness).filter(|it| history.format == Format::Kafka && it.gave_up.is_some());
@@ -310,7 +329,8 @@ impl<'a> Observer<'a> {
             witness.was_stuck |= witness.rounds() > 1 && witness.started.is_none();
             witness.started = witness.started.filter(|&it| history.is_near(it, place)).or(Some(place));
         }
-        if witness.rounds() > 1 && matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_))) {
+        let is_failure = matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_)));
+        if (witness.rounds() > 1 || witness.candidacies > 0) && (is_failure || gives_up && witness.candidacies > 0) {
             let is_stated = !peers.voters.is_empty() && history.format != Format::Hashicorp;
             let voters = if is_stated { peers.voters } else { history.nodes };
             let down = peers.unreachable.intersection(voters);

@@ -1,7 +1,8 @@
 //! Finds the leaderships that a trace shows.
 
+use super::history::History;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
-use crate::trace::import::Trace;
+use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, Note, What};
 use std::collections::BTreeSet;
 
@@ -15,10 +16,10 @@ pub(super) struct Victory {
 }
 
 /// The first event that shows each leadership, in the leader's own log or in a follower's.
-pub(super) fn victories(trace: &Trace) -> Vec<Victory> {
+pub(super) fn victories(trace: &Trace, history: &History<'_>) -> Vec<Victory> {
     let logs_roles: ReplicaSet = trace.events.iter().filter(|it| it.now.role.is_some()).map(|it| it.node).collect();
     let (mut all, mut seen, mut leading) = (Vec::<Victory>::new(), BTreeSet::new(), ReplicaSet::default());
-    let mut highest = None;
+    let (mut highest, mut informed) = (None, BTreeSet::new());
     for (event, Event { node, now, what, .. }) in trace.events.iter().enumerate() {
         let (claims, led) = (now.role == Some(RoleKind::Leader), leading.contains(*node));
         match now.role {
@@ -31,6 +32,23 @@ pub(super) fn victories(trace: &Trace) -> Vec<Victory> {
             (trace.format.is_known_system() && now.term.is_some() || !logs_roles.contains(*leader))
                 && (now.term.is_none() || now.term >= highest)
         };
+        // A server that joins the cluster again is told of the current leader.
+        if *what == What::Start && !informed.is_empty() {
+            informed.retain(|&(_, other): &(usize, ReplicaId)| other != *node);
+        }
+        if let (Format::Hashicorp, What::Note(Note::Announced), Some(leader)) = (trace.format, what, now.leader) {
+            // Gossip repeats the leader's own line on each server, with a delay.
+            let is_recent = |it: &&Victory| history.is_near(it.event, event);
+            let is_known = all.last().into_iter().chain(all.iter().rev().take_while(is_recent)).any(|it| {
+                it.leader == leader && (history.is_near(it.event, event) || !informed.contains(&(it.event, *node)))
+            });
+            let is_logged = logs_roles.contains(leader) && history.covers(leader, event, event);
+            if !is_known && !is_logged {
+                all.push(Victory { leader, term: None, event, is_exact: false });
+            }
+            informed.extend(all.last().map(|it| (it.event, *node)));
+            continue;
+        }
         let Some(leader) = claims.then_some(*node).or(now.leader.filter(is_reliable)) else { continue };
         let is_new = match now.term {
             Some(term) => seen.insert((term, leader)),

@@ -3,7 +3,7 @@
 //! Nodes are addresses. Only changes of state name their own node, and voters do not log the votes that they grant.
 
 use super::statement::{Match, Statement, System, field};
-use crate::trace::draft::Draft;
+use crate::trace::draft::{Draft, Identity};
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
 use crate::trace::line::{Note, What};
@@ -49,6 +49,14 @@ const STATEMENTS: &[Statement] = &[
     (r#"(?:core: |"@message":")marked as sealed"#, |it| it.note(Note::ShuttingDown)),
     (r#"(?:core: |"@message":")vault is sealed"#, |it| it.event(What::Stop)),
     (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |it| it.event(What::Stop)),
+    (r#"(?:server: |consul: |"@message":")New leader elected(?:: (?<name>[^\s=]+)$)?"#, |it| {
+        let leader = it.get("name").or_else(|| it.field("payload")).filter(|_| !it.line.contains("agent.client"))?;
+        Some(Draft { leader: Some(leader), ..it.note(Note::Announced)? })
+    }),
+    (r#"Adding LAN server.*?[ "](?<name>[^\s"]+) \(Addr: tcp/(?<address>[^\s)]+)\)"#, |it| {
+        let identity = Identity::Name { name: it.get("name")?, address: it.get("address")? };
+        Some(Draft { identity: Some(identity), ..it.state() })
+    }),
     (r"Node name: '(?<name>[^']+)'", |it| it.alias(true)),
 ];
 

@@ -18,6 +18,10 @@ const STATEMENTS: &[Statement] = &[
         it.note(Note::Timeout { leader: None })
     }),
     (r"Connection to node #peer# \(.*\) could not be established", |it| it.note(Note::RequestFailed(it.get("peer")?))),
+    (r"Error connecting to node \S+ \(id: #peer# ", |it| it.note(Note::RequestFailed(it.get("peer")?))),
+    (r"Disconnecting from node #peer# due to socket connection setup timeout", |it| {
+        it.note(Note::RequestFailed(it.get("peer")?))
+    }),
     (r"Did not receive fetch request from the majority", |it| it.note(Note::QuorumLost)),
     (r"Beginning graceful shutdown", |it| it.note(Note::ShuttingDown)),
     (r"Graceful shutdown (?:of RaftClient )?(?:completed|timed out)", |it| it.event(What::Stop)),

@@ -8,7 +8,7 @@ mod json;
 mod kafka;
 mod pattern;
 mod raft_rs;
-mod recorded;
+pub(super) mod recorded;
 mod statement;
 
 use super::draft::Draft;

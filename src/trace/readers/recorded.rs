@@ -3,6 +3,7 @@
 
 use crate::trace::calls::Tag;
 use crate::trace::draft::Draft;
+use crate::trace::expression::Expression;
 use crate::trace::line::{self, Kind, What, wire};
 use crate::trace::timestamp::Stamp;
 use serde::Deserialize;
@@ -33,6 +34,23 @@ struct Message {
     entries: Option<Vec<u32>>,
     commit: Option<u64>,
     ok: Option<bool>,
+}
+
+/// Whether a line has the recorder's layout, which tells it from the tested program's own output.
+pub(in crate::trace) fn has_layout(text: &str) -> bool {
+    static LAYOUT: Expression = Expression::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
+    LAYOUT.is_match(text)
+}
+
+pub(in crate::trace) fn has_message_layout(text: &str) -> bool {
+    text.contains(r#"","message":{"type":""#)
+}
+
+/// Whether an unread line may be a part of one of the recorder's.
+pub(in crate::trace) fn is_fragment(text: &str) -> bool {
+    static FRAGMENT: Expression =
+        Expression::new(r#""message":\{"|"event":"(?:start|stop)"|"(?:id|to|from)":\d+,"(?:to|from|term)":\d"#);
+    has_layout(text) || FRAGMENT.is_match(text)
 }
 
 /// The group and the draft of a line.

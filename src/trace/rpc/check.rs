@@ -1,5 +1,7 @@
 //! The rules that messages alone can prove to be violated.
 
+use super::hints::accepts_heartbeats;
+use super::log::{Conflict, Slice};
 use super::node::Node;
 use super::observer::Observer;
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -7,8 +9,9 @@ use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::detail::{Detail, Entry};
 use crate::trace::judge::{Fault, Wrong};
 use crate::trace::line::{Event, Kind, Message};
-use crate::trace::violation::Violation;
+use crate::trace::violation::{Hint, Stall, Suspect, Violation};
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::discriminant;
 
 /// An entry that a leader has sent, and then declared committed.
 #[derive(Clone, Copy)]
@@ -22,6 +25,27 @@ struct Committed {
 /// By index, the term of an entry and the request that shows it.
 type SentEntries = BTreeMap<u64, (u32, usize)>;
 
+/// What the checks have covered, and the departures from Figure 2 that lose nothing.
+pub(in crate::trace) struct Checked {
+    /// Whether there is no sign of a missing line.
+    pub is_intact: bool,
+    /// Whether the trace also starts with the cluster, so that commits were checked.
+    pub is_complete: bool,
+    pub counted_elections: usize,
+    pub hints: Vec<Hint>,
+}
+
+/// What a node has sent and received in one term.
+#[derive(Default)]
+struct Candidacy {
+    /// Its first vote request, and the first message that it received.
+    campaign: Option<usize>,
+    first_heard: Option<usize>,
+    /// The granted votes that it has received, and the voters whose decision is unknown.
+    grants: Vec<usize>,
+    undecided: ReplicaSet,
+}
+
 struct Checker<'a> {
     events: &'a [Event],
     calls: &'a Calls,
@@ -30,8 +54,13 @@ struct Checker<'a> {
     /// The first leader of each term, and the first candidate of each voter and term, with their events.
     leaders: BTreeMap<u32, (ReplicaId, usize)>,
     votes: BTreeMap<(ReplicaId, u32), (ReplicaId, usize)>,
-    /// The granted votes that each candidate has received in a term.
-    grants: BTreeMap<(ReplicaId, u32), Vec<usize>>,
+    candidacies: BTreeMap<(ReplicaId, u32), Candidacy>,
+    /// For each node, the highest term in a message that it has received.
+    heard: Vec<u32>,
+    counted_elections: usize,
+    /// Whether any heartbeat of the trace is accepted. It is computed on demand.
+    accepts_heartbeats: Option<bool>,
+    hints: Vec<Hint>,
     /// For each node, its latest term as leader and the entries that it has sent in it but not committed.
     uncommitted: Vec<(u32, SentEntries)>,
     committed: BTreeMap<u64, Committed>,
@@ -41,14 +70,12 @@ struct Checker<'a> {
 }
 
 /// Reports every violation, in order. Without ids, only the requests of different leaders are compared.
-///
-/// Returns whether the trace is complete, so that majorities were checked.
 pub(in crate::trace) fn check(
     nodes: usize,
     events: &[Event],
     calls: &Calls,
     report: &mut dyn FnMut(Violation),
-) -> bool {
+) -> Checked {
     let mut checker = Checker {
         events,
         calls,
@@ -56,7 +83,11 @@ pub(in crate::trace) fn check(
         position: 0,
         leaders: BTreeMap::new(),
         votes: BTreeMap::new(),
-        grants: BTreeMap::new(),
+        candidacies: BTreeMap::new(),
+        heard: vec![0; nodes],
+        counted_elections: 0,
+        accepts_heartbeats: None,
+        hints: Vec::new(),
         uncommitted: vec![(0, BTreeMap::new()); nodes],
         committed: BTreeMap::new(),
         reported: BTreeSet::new(),
@@ -69,7 +100,15 @@ pub(in crate::trace) fn check(
             checker.observer.observe(events, calls, position);
         }
     }
-    checker.observer.is_complete
+    let Checker { observer, counted_elections, hints, .. } = checker;
+    Checked { is_intact: observer.intact == events.len(), is_complete: observer.is_complete, counted_elections, hints }
+}
+
+/// Whether the request shows an entry of the leader's own term at this index or before it.
+fn sends_own_entry(request: &Message, index: u64) -> bool {
+    let terms = request.log_term.into_iter().chain(request.terms.iter().copied());
+    let mut entries = (request.index.unwrap_or(0)..=index).zip(terms);
+    entries.any(|(_, term)| Some(term) == request.term)
 }
 
 impl Checker<'_> {
@@ -85,6 +124,7 @@ impl Checker<'_> {
         let Some((stage, message)) = stage(&self.events[self.position]).filter(|(_, it)| it.from != it.to) else {
             return;
         };
+        self.note_election(stage, message);
         let (start, request) = match stage {
             Stage::Request => (self.position, message),
             Stage::HandlerStart => return,
@@ -104,18 +144,56 @@ impl Checker<'_> {
                 self.check_entries(request, term);
             }
             (Stage::HandlerEnd, _) => self.check_handler(start, request, term, message),
-            (_, Kind::Vote) if message.ok == Some(true) => {
-                self.grants.entry((message.to, term)).or_default().push(self.position);
+            (_, Kind::Vote) => {
+                let candidacy = self.candidacies.entry((message.to, term)).or_default();
+                match message.ok {
+                    Some(true) => candidacy.grants.push(self.position),
+                    Some(false) => {}
+                    None => candidacy.undecided.insert(message.from),
+                }
             }
             _ => {}
         }
     }
 
+    fn note_election(&mut self, stage: Stage, message: &Message) {
+        let (id, position) = (self.id(), self.position);
+        match (stage, message.kind, message.term) {
+            (_, Kind::PreVote, _) => return,
+            (Stage::Request, Kind::Vote, Some(term)) => {
+                self.candidacies.entry((id, term)).or_default().campaign.get_or_insert(position);
+            }
+            (Stage::HandlerStart | Stage::Response, _, Some(term)) if term > self.heard[id.index()] => {
+                self.heard[id.index()] = term;
+                self.candidacies.entry((id, term)).or_default().first_heard = Some(position);
+            }
+            _ => {}
+        }
+        if message.kind == Kind::Vote
+            && let Some(&Message { from, to, term: Some(term), .. }) =
+                self.observer.unfinished(self.events, self.calls, position)
+        {
+            self.candidacies.entry((from, term)).or_default().undecided.insert(to);
+        }
+    }
+
     fn violation(&mut self, term: u32, wrong: Wrong, detail: Detail, evidence: &[Option<usize>]) {
+        self.attributed_violation(term, wrong, detail, None, evidence);
+    }
+
+    fn attributed_violation(
+        &mut self,
+        term: u32,
+        wrong: Wrong,
+        detail: Detail,
+        suspect: Option<Suspect>,
+        evidence: &[Option<usize>],
+    ) {
         let (event, node) = (self.position, self.id());
         let fault = Fault { line: self.events[event].line, event, node, wrong };
         let evidence: BTreeSet<usize> = evidence.iter().flatten().copied().chain([event]).collect();
-        let violation = Violation { fault, term: Some(term), detail, evidence: evidence.into_iter().collect() };
+        let violation =
+            Violation { fault, term: Some(term), detail, evidence: evidence.into_iter().collect(), suspect };
         if self.reported.insert((violation.code(), node, term)) {
             (self.report)(violation);
         }
@@ -147,8 +225,15 @@ impl Checker<'_> {
             Some(_) => Wrong::ForgotLog { from: known, to: remaining },
             None => Wrong::CutLog { from: known, to: remaining },
         };
-        let evidence = [self.request_of(extended), extended, self.request_of(success), success, restart, start];
-        self.violation(term, wrong, detail, &evidence);
+        let last = match detail {
+            Detail::Advertised { sent, .. } => sent,
+            _ => Entry { term: u32::MAX, index: remaining },
+        };
+        let truncation = node.truncation(last).filter(|_| restart.is_none());
+        let is_misstated = matches!(detail, Detail::Advertised { .. }) && restart.or(truncation).is_none();
+        let responses = [extended, success, truncation];
+        let evidence = [&responses[..], &responses.map(|it| self.request_of(it)), &[restart, start]].concat();
+        self.attributed_violation(term, wrong, detail, is_misstated.then_some(Suspect::RequestFields), &evidence);
         let id = self.id();
         self.observer.nodes[id.index()].log.forget_from(0);
     }
@@ -181,15 +266,22 @@ impl Checker<'_> {
             let evidence = [handler.floor.event, self.restart_since(handler.floor.event), Some(start)];
             return self.violation(term, wrong, Detail::request(request), &evidence);
         }
-        let Some(named) = Entry::named_by(request).filter(|_| node.is_quiet(&handler)) else { return };
+        let Some(named) =
+            Entry::named_by(request).filter(|_| node.is_quiet(&handler) && self.position < self.observer.intact)
+        else {
+            return;
+        };
         let success = node.last_success;
         match (request.kind, response.ok) {
             // After a leader of this term was heard, the grant may repeat one that was right at the time.
             (Kind::Vote, Some(true)) if named < handler.last_entry && node.leader_term < term => {
                 let detail = Detail::LastEntries { candidate: named, voter: handler.last_entry };
                 let restart = self.restart_since(success.max(handler.extended_by));
-                let evidence = [handler.extended_by, success, restart, Some(start)];
-                self.violation(term, Wrong::VotedForOlderLog { to: request.from }, detail, &evidence);
+                let truncation = node.truncation(named);
+                let evidence =
+                    [handler.extended_by, self.request_of(truncation), truncation, success, restart, Some(start)];
+                let wrong = Wrong::VotedForOlderLog { to: request.from };
+                self.attributed_violation(term, wrong, detail, truncation.map(|_| Suspect::Truncation), &evidence);
             }
             (Kind::Append, Some(true)) => {
                 let Some(instead) = node.log.lacks(named) else { return };
@@ -206,29 +298,70 @@ impl Checker<'_> {
                 let is_uncommitted =
                     named.index >= handler.allowed_commit.max(1) && (self.observer.is_complete || named.term == term);
                 if is_current && is_uncommitted && node.log.has(named) {
-                    self.lost_entries(term, named.index - 1, Detail::Rejected(named), Some(start));
+                    self.check_rejection(start, request, term, named);
                 }
             }
             _ => {}
         }
     }
 
+    /// The node has rejected a request whose previous entry it had. That shows a loss, unless it had another reason.
+    fn check_rejection(&mut self, start: usize, request: &Message, term: u32, previous: Entry) {
+        let conflict = Slice::of(request).map_or(Conflict::Possible, |slice| self.node().log.conflict(slice));
+        let stall = match conflict {
+            Conflict::Possible => return,
+            Conflict::At(index) => Stall::RejectedConflict { index },
+            Conflict::None if request.entries == Some(0) && !self.accepts_heartbeats() => Stall::RejectedHeartbeats,
+            Conflict::None => {
+                return self.lost_entries(term, previous.index - 1, Detail::Rejected(previous), Some(start));
+            }
+        };
+        if self.hints.iter().all(|hint| discriminant(&hint.stall) != discriminant(&stall)) {
+            self.hints.push(Hint { node: self.id(), events: [start, self.position], stall });
+        }
+    }
+
+    fn accepts_heartbeats(&mut self) -> bool {
+        *self.accepts_heartbeats.get_or_insert_with(|| accepts_heartbeats(self.events, self.calls))
+    }
+
+    /// The message from which a node adopted a term, if it never campaigned in it.
+    fn deposition(&self, node: ReplicaId, term: u32) -> Option<(Suspect, usize)> {
+        let candidacy = self.candidacies.get(&(node, term)).filter(|it| it.campaign.is_none())?;
+        Some((Suspect::DeposedLeader(node), candidacy.first_heard.filter(|_| self.observer.is_complete)?))
+    }
+
     fn check_leader(&mut self, request: &Message, term: u32) {
         let (first, event) = *self.leaders.entry(term).or_insert((request.from, self.position));
         if first != request.from {
-            self.violation(term, Wrong::SecondLeader { term, first }, Detail::Request(request.kind), &[Some(event)]);
+            let (suspect, adoption) = self.deposition(request.from, term).or(self.deposition(first, term)).unzip();
+            let (wrong, detail) = (Wrong::SecondLeader { term, first }, Detail::Request(request.kind));
+            self.attributed_violation(term, wrong, detail, suspect, &[Some(event), adoption]);
         }
         if self.observer.is_complete && term > self.node().leadership.0 {
-            let grants = self.grants.remove(&(request.from, term)).unwrap_or_default();
-            let voters: ReplicaSet = grants.iter().filter_map(|&it| self.events[it].what.peer().copied()).collect();
-            let (have, need) = (voters.len() + 1, self.majority());
-            if have < need {
-                let campaign = self.votes.get(&(request.from, term)).map(|&(_, event)| event);
-                let evidence: Vec<_> = grants.into_iter().map(Some).chain([campaign]).collect();
-                let wrong = Wrong::LedWithoutMajority { term, have, need };
-                self.violation(term, wrong, Detail::Request(request.kind), &evidence);
-            }
+            self.check_majority(request, term);
         }
+    }
+
+    fn check_majority(&mut self, request: &Message, term: u32) {
+        let (id, none) = (request.from, Candidacy::default());
+        let Candidacy { campaign, grants, undecided, .. } = self.candidacies.get(&(id, term)).unwrap_or(&none);
+        let voters: ReplicaSet = grants.iter().filter_map(|&it| self.events[it].what.peer().copied()).collect();
+        let (have, need) = (voters.len() + 1, self.majority());
+        if have < need && voters.union(*undecided).len() + 1 >= need {
+            return;
+        }
+        self.counted_elections += 1;
+        if have >= need {
+            return;
+        }
+        let (deposed, adoption) = self.deposition(id, term).unzip();
+        let earlier = self.candidacies.range((id, 0)..(id, term)).flat_map(|(_, it)| &it.grants);
+        let late: Vec<_> = earlier.filter(|&&grant| campaign.or(adoption).is_some_and(|since| grant > since)).collect();
+        let suspect = deposed.or((!late.is_empty()).then_some(Suspect::EarlierGrants));
+        let evidence: Vec<_> = grants.iter().chain(late).map(|&it| Some(it)).chain([*campaign, adoption]).collect();
+        let wrong = Wrong::LedWithoutMajority { term, have, need };
+        self.attributed_violation(term, wrong, Detail::Request(request.kind), suspect, &evidence);
     }
 
     fn majority(&self) -> u32 {
@@ -249,8 +382,11 @@ impl Checker<'_> {
             indexes: acknowledged().map(|(&follower, it)| (follower, it.index)).collect(),
             entry_term: node.log.term_at(index).filter(|_| node.floor.term == term),
         };
-        let evidence: Vec<_> = acknowledged().map(|(_, it)| Some(it.event)).collect();
-        self.violation(term, wrong, detail, &evidence);
+        // Before its first append as leader, it can only have got the commit index as a follower.
+        let inherited = node.last_success.filter(|_| term > node.leadership.0 && !sends_own_entry(request, index));
+        let evidence = acknowledged().map(|(_, it)| Some(it.event)).chain([self.request_of(inherited), inherited]);
+        let evidence: Vec<_> = evidence.collect();
+        self.attributed_violation(term, wrong, detail, inherited.map(|_| Suspect::FollowerCommit), &evidence);
         // Later leaders inherit this commit index through no fault of their own, and so does this node.
         let id = self.id();
         self.observer.nodes[id.index()].allowed_commit = index;

@@ -69,9 +69,18 @@ impl Watch {
     }
 }
 
+/// False for an implementation that leaves `Success` unset in its responses to heartbeats.
+pub(super) fn accepts_heartbeats(events: &[Event], calls: &Calls) -> bool {
+    events.iter().enumerate().any(|(position, event)| {
+        matches!(stage(event), Some((_, Message { kind: Kind::Append, ok: Some(true), .. })))
+            && calls.request(events, position).is_some_and(|(_, request)| request.entries == Some(0))
+    })
+}
+
 /// At most one hint of each kind per node. The events must have real times.
 pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
     let mut watches = vec![Watch::default(); nodes];
+    let counts_heartbeats = calls.is_empty() || accepts_heartbeats(events, calls);
     // Without ids, a response belongs to the last request that its node has received from that peer.
     let mut received: Vec<Option<&Message>> = vec![None; nodes * nodes];
     for (position, event) in events.iter().enumerate() {
@@ -89,7 +98,9 @@ pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> 
             Some((Stage::HandlerEnd, response)) => {
                 let latest = received[response.from.index() * nodes + response.to.index()];
                 let request = calls.request(events, position).map(|(_, request)| request).or(latest);
-                if let Some(request) = request.filter(|request| request.kind == response.kind) {
+                if let Some(request) =
+                    request.filter(|it| it.kind == response.kind && (counts_heartbeats || it.entries != Some(0)))
+                {
                     watch.respond(events, position, request, response);
                 }
             }

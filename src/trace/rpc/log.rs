@@ -23,6 +23,14 @@ impl<'a> Slice<'a> {
     }
 }
 
+/// Whether a log has an entry of another term at the index of a new one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Conflict {
+    None,
+    Possible,
+    At(u64),
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct KnownLog {
     /// The first entry of each term in the known range. Compaction is invisible, so the node may have discarded some.
@@ -83,6 +91,15 @@ impl KnownLog {
             _ if entry.index > self.max_index => Some(Instead::Ends(self.max_index.max(self.snapshot))),
             Some(term) => (term != entry.term).then_some(Instead::Term(term)),
             None => (entry.term > self.max_term).then_some(Instead::TermsUpTo(self.max_term)),
+        }
+    }
+
+    pub(super) fn conflict(&self, slice: Slice<'_>) -> Conflict {
+        let mut new = (slice.previous.index + 1..).zip(slice.terms);
+        match new.find(|&(index, &term)| !self.has(Entry { term, index })) {
+            Some((index, _)) if self.term_at(index).is_some() => Conflict::At(index),
+            Some((index, _)) if index <= self.max_index => Conflict::Possible,
+            _ => Conflict::None,
         }
     }
 

@@ -9,7 +9,9 @@ mod hints;
 mod log;
 mod node;
 mod observer;
+mod progress;
 
-pub(super) use check::check;
+pub(super) use check::{Checked, check};
 pub(super) use hints::hints;
 pub(super) use observer::Observer;
+pub(super) use progress::stalls;

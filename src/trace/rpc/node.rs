@@ -1,6 +1,6 @@
 //! What the messages so far prove about one node.
 
-use super::log::{KnownLog, Slice};
+use super::log::{Conflict, KnownLog, Slice};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::calls::stage;
 use crate::trace::detail::Entry;
@@ -58,6 +58,8 @@ pub(super) struct Node {
     open_writers: u64,
     /// Its last successful response to an append request.
     pub last_success: Option<usize>,
+    /// The accepted request that ends furthest before the end of its log: its response, and its last entry.
+    shortest_append: Option<(usize, Entry)>,
     /// Its last restart, and its durable floor then.
     pub restart: Option<(usize, Floor)>,
     /// The voters whose votes it has received in its latest election.
@@ -97,12 +99,19 @@ impl Node {
             log_writers: 0,
             open_writers: 0,
             last_success: None,
+            shortest_append: None,
             restart: None,
             election: (0, ReplicaSet::default()),
             leadership: (0, BTreeMap::new()),
             has_run: false,
             shown: Shown::default(),
         }
+    }
+
+    /// Its response to an append after which a follower that always truncates would have no later entry than this one.
+    pub(super) fn truncation(&self, last: Entry) -> Option<usize> {
+        let (event, end) = self.shortest_append?;
+        (Some(event) > self.log.extended_by && end <= last).then_some(event)
     }
 
     /// Whether no other handler that can change the log has overlapped this one.
@@ -207,7 +216,6 @@ impl Node {
         let is_alone = self.open_writers == 0;
         if writes_log(request) {
             (self.log_writers, self.open_writers) = (self.log_writers + 1, self.open_writers + 1);
-            self.leader_term = self.leader_term.max(request.term.unwrap_or(u32::MAX));
         }
         let handler = Handler {
             floor: self.floor,
@@ -219,9 +227,24 @@ impl Node {
         if self.handlers.len() < HANDLERS_MAX {
             self.handlers.insert(event, handler);
         }
-        let commit = if request.kind == Kind::Snapshot { request.index } else { request.commit };
-        let unknown = if writes_log(request) { u64::MAX } else { 0 };
-        self.allowed_commit = self.allowed_commit.max(commit.unwrap_or(unknown));
+        self.hear(request);
+    }
+
+    fn hear(&mut self, request: &Message) {
+        if writes_log(request) {
+            let commit = if request.kind == Kind::Snapshot { request.index } else { request.commit };
+            self.leader_term = self.leader_term.max(request.term.unwrap_or(u32::MAX));
+            self.allowed_commit = self.allowed_commit.max(commit.unwrap_or(u64::MAX));
+        }
+    }
+
+    /// A request to it was lost, or the lines of its handler are missing.
+    pub(super) fn may_have_handled(&mut self, request: &Message) {
+        if writes_log(request) && request.term >= Some(self.durable_floor.term) {
+            self.log_writers += 1;
+            self.hear(request);
+            self.may_have_applied(request);
+        }
     }
 
     pub(super) fn end_handler(&mut self, response: &Message, request: Option<(usize, &Message)>, event: usize) {
@@ -253,13 +276,21 @@ impl Node {
         }
         match (request.kind, response.ok, Slice::of(request)) {
             (Kind::Append, Some(true), Some(slice)) if term >= self.log_term => {
+                if self.log.has(slice.last())
+                    && slice.last() < self.log.last()
+                    && self.truncation(slice.last()).is_none()
+                {
+                    self.shortest_append = Some((event, slice.last()));
+                }
                 self.log.accept(slice, event);
                 (self.log_term, self.last_success) = (term, Some(event));
             }
             (Kind::Append, Some(false), _) => {
                 // Some implementations delete a conflicting entry when they reject the request.
-                if !(is_quiet && Entry::named_by(request).is_some_and(|previous| self.log.has(previous))) {
-                    self.log.forget_from(request.index.unwrap_or(0));
+                let is_kept = is_quiet && Entry::named_by(request).is_some_and(|previous| self.log.has(previous));
+                let has_conflict = Slice::of(request).is_none_or(|slice| self.log.conflict(slice) != Conflict::None);
+                if !is_kept || has_conflict {
+                    self.log.forget_from(request.index.unwrap_or(0) + u64::from(is_kept));
                 }
             }
             (Kind::Append, Some(true), _) => self.lose_track(term),
@@ -282,17 +313,27 @@ impl Node {
             }
             return;
         }
-        if term != self.leadership.0 {
-            return;
+        self.acknowledge(request, response.index, event, nodes);
+    }
+
+    /// Its request or the response was lost, or their lines are missing.
+    pub(super) fn may_have_succeeded(&mut self, request: &Message, event: usize, nodes: usize) {
+        match request.term {
+            Some(term) if request.kind == Kind::Vote => self.may_lead(term),
+            _ => self.acknowledge(request, None, event, nodes),
         }
+    }
+
+    fn acknowledge(&mut self, request: &Message, matched: Option<u64>, event: usize, nodes: usize) {
+        let Some(term) = request.term.filter(|&term| term == self.leadership.0) else { return };
         // A request whose extent is not printed may have carried any entries.
         let entries = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
         let sent = request.index.zip(entries).map_or(u64::MAX, |(index, entries)| index + u64::from(entries));
-        let index = sent.max(response.index.unwrap_or(0));
+        let index = sent.max(matched.unwrap_or(0));
         let entry_term = Slice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
         let acknowledged = &mut self.leadership.1;
-        if acknowledged.get(&response.from).is_none_or(|earlier| earlier.index < index) {
-            acknowledged.insert(response.from, Acknowledgement { index, term: entry_term, event });
+        if acknowledged.get(&request.to).is_none_or(|earlier| earlier.index < index) {
+            acknowledged.insert(request.to, Acknowledgement { index, term: entry_term, event });
             let followers = |index: u64| acknowledged.values().filter(|it| it.index >= index).count();
             // An entry that every node stores is committed whatever its term (§5.4.2).
             let may_commit = |it: &&Acknowledgement| {

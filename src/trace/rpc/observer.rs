@@ -4,7 +4,7 @@ use super::log::KnownLog;
 use super::node::Node;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
-use crate::trace::line::{Event, Kind, Note, What};
+use crate::trace::line::{Event, Kind, Message, Note, What};
 use crate::trace::mind::Mind;
 
 /// All nodes after some events.
@@ -13,7 +13,9 @@ pub(in crate::trace) struct Observer {
     pub(super) nodes: Vec<Node>,
     /// For each node, the first event from which the trace shows its handlers. Before that, its log can change unnoticed.
     visible_from: Vec<usize>,
-    /// Whether the trace has all messages of a cluster with fixed members, from its first start.
+    /// The number of events before the first sign of a missing line. After it, nothing is inferred from absence.
+    pub(super) intact: usize,
+    /// Whether the trace has all messages so far of a cluster with fixed members, from its first start.
     pub(super) is_complete: bool,
 }
 
@@ -29,12 +31,22 @@ fn starts_at_beginning(events: &[Event]) -> bool {
     is_first_election && before.iter().any(|event| event.what == What::Start)
 }
 
+fn intact(events: &[Event], calls: &Calls) -> usize {
+    let is_damaged = |(position, event): (usize, &Event)| {
+        calls.missing_from().is_some_and(|line| event.line >= line)
+            || stage(event).is_some_and(|(_, it)| !calls.has_id(position) || !it.is_answer && it.term.is_none())
+    };
+    events.iter().enumerate().position(is_damaged).unwrap_or(events.len())
+}
+
 impl Observer {
     pub(in crate::trace) fn new(nodes: usize, events: &[Event], calls: &Calls) -> Self {
         let (mut lines_by_stage, mut authors) = ([0_usize; 4], ReplicaSet::default());
-        let (mut has_all_lines, mut skips_handlers) = (starts_at_beginning(events), false);
-        let mut visible_from = vec![0; nodes];
-        for (position, event) in events.iter().enumerate() {
+        let (intact, lacks_start) = (intact(events, calls), calls.numbering().lacks_start);
+        let (mut has_all_lines, mut skips_handlers) = (starts_at_beginning(events) && !lacks_start, false);
+        let is_request = |event: &Event| matches!(stage(event), Some((Stage::Request, _)));
+        let mut visible_from = vec![events.iter().position(is_request).filter(|_| lacks_start).unwrap_or(0); nodes];
+        for (position, event) in events[..intact].iter().enumerate() {
             authors.insert(event.node);
             has_all_lines &= event.what != What::Note(Note::Gap) && event.now.voters.is_none();
             let Some((own, _)) = stage(event) else { continue };
@@ -42,9 +54,9 @@ impl Observer {
             lines_by_stage[own as usize] += 1;
             // The request of a killed instance is handled although its line was dropped.
             let is_linked = own <= Stage::HandlerStart || previous.is_some_and(|it| it as u8 + 1 == own as u8);
-            has_all_lines &= calls.has_id(position) && is_linked;
+            has_all_lines &= is_linked;
             if own == Stage::HandlerEnd && !is_linked {
-                visible_from[event.node.index()] = position + 1;
+                visible_from[event.node.index()] = visible_from[event.node.index()].max(position + 1);
             }
             skips_handlers |= own == Stage::Response && previous == Some(Stage::Request);
         }
@@ -53,10 +65,34 @@ impl Observer {
         }
         let is_complete = has_all_lines && !lines_by_stage.contains(&0) && authors.len() as usize == nodes;
         let log = if is_complete { KnownLog::empty() } else { KnownLog::UNKNOWN };
-        Self { nodes: vec![Node::new(log); nodes], visible_from, is_complete }
+        Self { nodes: vec![Node::new(log); nodes], visible_from, intact, is_complete }
     }
 
     pub(in crate::trace) fn observe(&mut self, events: &[Event], calls: &Calls, position: usize) {
+        self.read(events, calls, position);
+        let next = position + 1;
+        if next == self.intact && next < events.len() {
+            self.is_complete = false;
+            self.nodes.iter_mut().for_each(|node| node.log = KnownLog::UNKNOWN);
+        } else if next > self.intact {
+            self.nodes[events[position].node.index()].log = KnownLog::UNKNOWN;
+        }
+    }
+
+    /// The request of a call that ends at this line, if it may have succeeded in lines that are missing.
+    pub(super) fn unfinished<'a>(&self, events: &'a [Event], calls: &Calls, position: usize) -> Option<&'a Message> {
+        if calls.numbering().counts_lines || calls.is_continued(position) || position >= self.intact {
+            return None;
+        }
+        match stage(&events[position])? {
+            (Stage::Request, _) if calls.is_cut(position) => None,
+            (Stage::Request | Stage::HandlerStart, request) => Some(request),
+            (Stage::HandlerEnd, response) if response.ok != Some(false) => Some(calls.request(events, position)?.1),
+            (Stage::HandlerEnd | Stage::Response, _) => None,
+        }
+    }
+
+    fn read(&mut self, events: &[Event], calls: &Calls, position: usize) {
         let (event, nodes) = (&events[position], self.nodes.len());
         let node = &mut self.nodes[event.node.index()];
         match &event.what {
@@ -79,6 +115,12 @@ impl Observer {
         }
         if position < self.visible_from[event.node.index()] {
             node.log = KnownLog::UNKNOWN;
+        }
+        if let Some(request) = self.unfinished(events, calls, position) {
+            self.nodes[request.from.index()].may_have_succeeded(request, position, nodes);
+            if stage == Stage::Request {
+                self.nodes[request.to.index()].may_have_handled(request);
+            }
         }
     }
 

@@ -6,6 +6,7 @@
 mod csv;
 mod document;
 mod envelope;
+mod go_test;
 mod prefix;
 
 pub(super) use envelope::Unwrapped;
@@ -17,14 +18,23 @@ pub(super) struct Unwrapper {
     reads_exports: bool,
     document: document::Document,
     table: csv::Table,
+    test: go_test::Output,
 }
 
 impl Unwrapper {
     pub(super) fn new(reads_exports: bool) -> Self {
-        Self { reads_exports, document: document::Document::default(), table: csv::Table::default() }
+        Self {
+            reads_exports,
+            document: document::Document::default(),
+            table: csv::Table::default(),
+            test: go_test::Output::default(),
+        }
     }
 
     pub(super) fn unwrap<'a>(&mut self, line: &'a str) -> Unwrapped<'a> {
+        if let Some(output) = self.test.read(line) {
+            return output;
+        }
         let unwrapped = if self.reads_exports {
             self.document
                 .read(line)
@@ -36,8 +46,9 @@ impl Unwrapper {
         unwrapped.unwrap_or(Unwrapped::Line(line.into()))
     }
 
-    /// The lines of a document that the file ended in.
+    /// The lines of a document or a test's output that the file ended in.
     pub(super) fn finish(mut self) -> Unwrapped<'static> {
-        self.document.give_up()
+        let rest = self.test.take();
+        if rest.is_empty() { self.document.give_up() } else { Unwrapped::Batch(vec![rest]) }
     }
 }

@@ -3,6 +3,8 @@
 mod cases;
 mod clusters;
 mod collectors;
+mod damaged;
+mod diagnoses;
 mod files;
 mod formats;
 mod hashicorp;
@@ -12,9 +14,12 @@ mod outages;
 mod own_raft;
 mod recorded;
 mod recording;
+mod script;
 mod servers;
 mod student;
+mod test_output;
 mod tikv;
+mod troubles;
 
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;

@@ -248,6 +248,8 @@ impl Recording {
                 let mut message = message.clone();
                 (message["id"], message[if is_send { "to" } else { "from" }]) = (json!(id), json!(peer.0));
                 let event = if is_send { "send" } else { "receive" };
+                let kind = message.as_object_mut().and_then(|fields| fields.remove("type")).expect("a type");
+                let message = message.to_string().replacen('{', &format!(r#"{{"type":{kind},"#), 1);
                 lines.push(line(time, node, format!(r#""event":"{event}","message":{message}{extra}"#)));
             };
             let latest = call.handled.map_or(call.built + 0.3, |handled| handled.min(next_crash(caller, call.built)));
@@ -278,7 +280,25 @@ impl Recording {
             }
         }
         lines.sort_by(|one, other| one.0.total_cmp(&other.0));
+        number(&mut lines, Ids::Lines);
         lines
+    }
+}
+
+/// What the ids count: lines, or calls as in version 1.2.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ids {
+    Lines,
+    Calls,
+}
+
+pub fn number(lines: &mut [(f64, String)], scheme: Ids) {
+    let mut ids = BTreeMap::new();
+    for (ordinal, (_, line)) in (1..).zip(lines) {
+        let Some((head, rest)) = line.split_once("\"id\":") else { continue };
+        let (old, tail) = rest.split_once(',').expect("a field after the id");
+        let next = if scheme == Ids::Lines { ordinal } else { ids.len() + 1 };
+        *line = format!("{head}\"id\":{},{tail}", ids.entry(old.to_owned()).or_insert(next));
     }
 }
 

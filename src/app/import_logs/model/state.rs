@@ -8,7 +8,7 @@ use crate::app::import_logs::view::hints::HintRow;
 use crate::app::import_logs::view::panels::{Axis, axis, state_table};
 use crate::app::import_logs::view::replay::reigns;
 use crate::app::import_logs::view::report::{self, ElectionRow};
-use crate::app::import_logs::view::verdict::{Proof, headline, misprints, recorder_notes};
+use crate::app::import_logs::view::verdict::{Proof, headline, misprints, recorder_notes, test_advice, test_message};
 use crate::app::node_table::view::variables::StateTable;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::timeline::view::Reigns;
@@ -71,6 +71,7 @@ pub struct Traced {
     import: Import,
     excerpts: Excerpts,
     verdicts: Vec<Verdict>,
+    is_test_output: bool,
     section: usize,
     /// What explains its lines, if they are prints.
     pub patterns: String,
@@ -107,6 +108,7 @@ impl Traced {
             import: Import::default(),
             excerpts: Excerpts::default(),
             verdicts: Vec::new(),
+            is_test_output: false,
             section: 0,
             patterns: String::new(),
             needs_patterns: imported.import.is_err(),
@@ -126,7 +128,8 @@ impl Traced {
         traced
     }
 
-    pub(crate) fn load(&mut self, Imported { import, excerpts, verdicts }: Imported) {
+    pub(crate) fn load(&mut self, Imported { import, excerpts, verdicts, is_test_output }: Imported) {
+        self.is_test_output = is_test_output;
         self.show_report();
         // An invalid pattern ends an import before any line is read.
         if excerpts.iter().next().is_some() {
@@ -191,7 +194,7 @@ impl Traced {
     pub fn sections(&self) -> (Vec<(usize, String)>, bool) {
         let all = 0..self.verdicts.len();
         let is_complete = all.len() <= SECTIONS_MAX;
-        let has_failed = |section: usize| self.import.sections[section].has_passed == Some(false);
+        let has_failed = |section: usize| self.import.sections[section].test.has_passed == Some(false);
         let (first, rest): (Vec<_>, Vec<_>) =
             all.partition(|&it| is_complete || it == self.section || self.verdicts[it].total > 0 || has_failed(it));
         let label = |section: usize| match (report::title(&self.import, section), self.verdicts[section].total) {
@@ -204,6 +207,9 @@ impl Traced {
 
     /// The verdict on the selected section, in a few words.
     pub(crate) fn headline(&self) -> Option<String> {
+        if self.is_test_output && self.read.is_err() {
+            return Some(label!("trace-verdict-no-calls"));
+        }
         Some(headline(self.import.sections.get(self.section)?, self.verdicts.get(self.section)?))
     }
 
@@ -230,7 +236,17 @@ impl Traced {
 
     pub(crate) fn hints(&self) -> Vec<HintRow> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        self.verdicts[self.section].hints.iter().map(|hint| HintRow::new(&self.import, &replay.trace, hint)).collect()
+        HintRow::all(&self.import, &self.import.sections[self.section], &replay.trace, &self.verdicts[self.section])
+    }
+
+    /// The tester's message about a failure, and what the recording can say about it.
+    pub(crate) fn test_failure(&self) -> Vec<String> {
+        let Some((section, verdict)) = self.import.sections.get(self.section).zip(self.verdicts.get(self.section))
+        else {
+            return Vec::new();
+        };
+        let message = test_message(section).map(|message| label!("trace-test-message", message = message));
+        message.into_iter().chain(test_advice(section, verdict)).collect()
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -255,8 +271,9 @@ impl Traced {
     /// The line counts and the caveats about the selected section.
     #[must_use]
     pub fn summary(&self) -> String {
-        let notes = self.import.sections.get(self.section).map(report::notes).unwrap_or_default();
-        [vec![report::summary(&self.import)], notes, recorder_notes(&self.import)].concat().join(" ")
+        let notes = |section| [report::notes(section), recorder_notes(&self.import, section)].concat();
+        let notes = self.import.sections.get(self.section).map(notes).unwrap_or_default();
+        [vec![report::summary(&self.import)], notes].concat().join(" ")
     }
 
     #[must_use]

@@ -29,19 +29,21 @@ pub struct Imported {
     pub(crate) excerpts: Excerpts,
     /// One for each section.
     pub(crate) verdicts: Vec<Verdict>,
+    pub(crate) is_test_output: bool,
 }
 
 impl Imported {
     pub fn read(files: impl IntoIterator<Item = (String, impl Read)>, patterns: &str) -> Self {
-        let mut excerpts = Excerpts::default();
+        let (mut excerpts, mut is_test_output) = (Excerpts::default(), false);
         let import = Importer::new(patterns).and_then(|mut importer| {
             importer.excerpts = Some(Excerpts::default());
             files.into_iter().try_for_each(|(name, mut source)| importer.add(&name, &mut source))?;
             excerpts = importer.excerpts.take().unwrap_or_default();
+            is_test_output = importer.is_test_output();
             importer.finish()
         });
         let verdicts = import.iter().flat_map(|import| &import.sections).map(Verdict::of).collect();
-        Self { import, excerpts, verdicts }
+        Self { import, excerpts, verdicts, is_test_output }
     }
 
     #[must_use]

@@ -137,14 +137,16 @@ fn others(traced: &Traced, replay: &Replay, on: &On) -> Html {
     }
 }
 
-fn hints(traced: &Traced, replay: &Replay, on: &On) -> Html {
+fn hints(traced: &Traced, on: &On) -> Html {
     let hints = traced.hints();
     let hint = |hint: &HintRow| {
         html! {
             <>
                 <p class="says">{ hint.text.clone() }</p>
                 <p>{ hint.advice.clone() }</p>
-                { lines(traced, replay, &hint.evidence, on) }
+                <ul class="log-lines" aria-label={label!("trace-evidence")}>
+                    { for hint.lines.iter().map(|&(line, event)| quote(traced, line, event, on)) }
+                </ul>
             </>
         }
     };
@@ -159,13 +161,14 @@ fn hints(traced: &Traced, replay: &Replay, on: &On) -> Html {
 pub fn verdict(traced: &Traced, replay: &Replay, on: &On) -> Html {
     html! {
         <>
+            { for traced.test_failure().into_iter().map(|text| html! { <p>{ text }</p> }) }
             if let Some((finding, proof)) = traced.findings.first().zip(traced.proof()) {
                 { first(traced, replay, finding, proof, on) }
             }
             if traced.findings.is_empty() && !traced.unchecked().is_empty() {
                 <p class="note">{ label!("trace-verdict-partial") }</p>
             }
-            { hints(traced, replay, on) }
+            { hints(traced, on) }
             { others(traced, replay, on) }
         </>
     }

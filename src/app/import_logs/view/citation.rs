@@ -12,14 +12,18 @@ pub struct Citation {
     /// Empty for text that did not come from a file.
     pub file: String,
     pub line: u32,
-    /// The index of the line's event in its section.
+    /// The index of the line's event in its section, or 0 if the line is not an event.
     #[serde(skip)]
     pub event: usize,
 }
 
 impl Citation {
     pub(super) fn new(import: &Import, trace: &Trace, event: usize) -> Self {
-        let location = import.locate(trace.events[event].line);
+        Self::of_line(import, trace.events[event].line, event)
+    }
+
+    pub(super) fn of_line(import: &Import, line: u32, event: usize) -> Self {
+        let location = import.locate(line);
         Self { file: location.file.to_owned(), line: location.line, event }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::replay::node_name;
 use crate::label;
-use crate::trace::{Clock, Election, Interval, Trace};
+use crate::trace::{Cause, Clock, Election, Interval, Trace};
 
 const MS_US: u64 = 1_000;
 const SECOND_US: u64 = 1_000_000;
@@ -49,7 +49,15 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
         let us = bound_us(trace, clock, interval?, side);
         (side == Side::Upper || us >= MS_US).then(|| text(us, clock, side))
     };
-    Some(match (bound(election.shortest, Side::Lower), bound(election.longest, Side::Upper)) {
+    let (shortest, longest) = (bound(election.shortest, Side::Lower), bound(election.longest, Side::Upper));
+    // Only a lost quorum is likely to have lasted, so that an upper bound alone would say too little.
+    if shortest.is_none()
+        && (longest.is_none() || !matches!(election.cause, Cause::HigherTerm(_)))
+        && let Some((duration, leader)) = bound(election.since_step_down, Side::Lower).zip(election.previous)
+    {
+        return Some(label!("trace-since-step-down", duration = duration, node = node_name(trace, leader)));
+    }
+    Some(match (shortest, longest) {
         (Some(shortest), Some(longest)) if shortest == longest => shortest,
         (Some(shortest), Some(longest)) => label!("trace-between", shortest = shortest, longest = longest),
         (Some(shortest), None) => label!("trace-at-least", duration = shortest),

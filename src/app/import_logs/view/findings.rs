@@ -7,7 +7,9 @@ use crate::app::common::view::wording::language;
 use crate::raft::ReplicaId;
 use crate::text::log_event::{node, rpc_name};
 use crate::text::{Sentence, capital, fluent};
-use crate::trace::{Calls, Detail, Entry, Fault, Import, Instead, Kind, Trace, Violation, What, Wrong, evidence};
+use crate::trace::{
+    Calls, Detail, Entry, Fault, Import, Instead, Kind, Suspect, Trace, Violation, What, Wrong, evidence,
+};
 use crate::{label, tr};
 use serde::Serialize;
 
@@ -54,11 +56,19 @@ fn instead(instead: Instead) -> String {
     }
 }
 
-fn sentence(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Sentence {
+fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Violation) -> Sentence {
     macro_rules! fault {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(fault.node) $(, $name = $value)*) };
     }
     match (fault.wrong, detail) {
+        (Wrong::SecondLeader { term, .. } | Wrong::LedWithoutMajority { term, .. }, _)
+            if *suspect == Some(Suspect::DeposedLeader(fault.node)) =>
+        {
+            fault!("trace-fault-never-campaigned", term = term)
+        }
+        (Wrong::SecondLeader { term, first }, _) if *suspect == Some(Suspect::DeposedLeader(first)) => {
+            fault!("trace-fault-other-never-campaigned", term = term, peer = node(first))
+        }
         (Wrong::VotedTwice { term, first, second }, _) if second == fault.node => {
             fault!("trace-fault-voted-then-campaigned", term = term, first = node(first))
         }
@@ -166,8 +176,18 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
 }
 
 const fn handler(violation: &Violation, after_restart: bool) -> &'static str {
+    if let Some(suspect) = violation.suspect {
+        return match suspect {
+            Suspect::Truncation => "trace-handler-truncation",
+            Suspect::EarlierGrants => "trace-handler-earlier-grants",
+            Suspect::DeposedLeader(_) => "trace-handler-deposed-leader",
+            Suspect::FollowerCommit => "trace-handler-follower-commit",
+            Suspect::RequestFields => "trace-handler-request-fields",
+        };
+    }
     match violation.fault.wrong {
         Wrong::ForgotTerm { .. } | Wrong::ForgotVote { .. } | Wrong::ForgotLog { .. } => "trace-handler-persistence",
+        Wrong::VotedForOlderLog { .. } if after_restart => "trace-handler-vote-or-persistence",
         Wrong::VotedTwice { .. } | Wrong::ObeyedOldLeader { .. } if after_restart => "trace-handler-persistence",
         Wrong::ObeyedOldLeader { .. } if matches!(violation.detail, Detail::Request(Kind::Vote)) => {
             "trace-handler-vote"
@@ -191,7 +211,12 @@ impl Finding {
     #[must_use]
     pub fn new(import: &Import, trace: &Trace, fault: &Fault) -> Self {
         let (term, evidence) = (trace.events[fault.event].now.term, evidence(&trace.events, fault));
-        Self::of(import, trace, &Calls::default(), &Violation { fault: *fault, term, detail: Detail::None, evidence })
+        Self::of(
+            import,
+            trace,
+            &Calls::default(),
+            &Violation { fault: *fault, term, detail: Detail::None, evidence, suspect: None },
+        )
     }
 
     pub(crate) fn of(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
@@ -206,7 +231,10 @@ impl Finding {
             term: violation.term,
             after_restart,
             text: plain(trace, &sentence(trace, violation)),
-            rule: language().rule_broken(fault.wrong),
+            rule: match violation.suspect {
+                Some(Suspect::RequestFields) => fluent::constant(language().code(), "trace-rule-last-entry"),
+                _ => language().rule_broken(fault.wrong),
+            },
             handler: fluent::constant(language().code(), handler(violation, after_restart)),
             values: values(trace, violation),
             evidence: evidence.iter().map(|&event| Citation::new(import, trace, event)).collect(),

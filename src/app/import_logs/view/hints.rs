@@ -1,17 +1,19 @@
 //! The wording of hints, which the page, the command and the package share.
 
 use super::citation::Citation;
+use super::proof::Step;
 use super::replay::plain;
-use crate::text::log_event::node;
-use crate::trace::{Hint, Import, Stall, Trace};
+use crate::text::Sentence;
+use crate::text::log_event::{node, rpc_name};
+use crate::trace::{Calls, Hint, Import, Problem, Section, Stall, Trace, Trouble, Verdict};
 use crate::{label, tr};
 use serde::Serialize;
 
-/// A pattern that may explain why a test stalled. It is not a violation.
+/// A pattern that may explain why a test stalled, or a problem that a server logs. It is not a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct HintRow {
-    /// The first rejection.
+    /// The first line of the evidence.
     #[serde(flatten)]
     pub at: Citation,
     /// A stable name.
@@ -19,42 +21,128 @@ pub struct HintRow {
     pub node: String,
     pub text: String,
     pub advice: String,
-    /// For `refusals`: their term, their number, and the last one's prevLogIndex.
+    /// The term and the number of repetitions, where they apply, and for `refusals` the last prevLogIndex.
     pub term: Option<u32>,
     pub count: Option<u32>,
     pub prev_index: Option<u64>,
-    /// For `never_campaigns`: the number of terms.
+    /// For `never_campaigns` and `no_leader`: the number of terms.
     pub terms: Option<u32>,
-    /// The first and the last rejection.
+    /// The first and the last line of the pattern, and what they say if they are messages.
     pub evidence: Vec<Citation>,
+    pub evidence_text: Vec<String>,
+    /// The same lines, counted across all files, with their events.
+    #[serde(skip)]
+    pub(crate) lines: Vec<(u32, Option<usize>)>,
+}
+
+fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
+    macro_rules! hint {
+        ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(hint.node) $(, $name = $value)*) };
+    }
+    let seconds = elapsed_ms / 1000;
+    match hint.stall {
+        Stall::Refusals { term, leader, count, previous_index } => {
+            let index = previous_index.map(|index| label!("trace-hint-refusals-index", index = index));
+            (
+                "refusals",
+                hint!("trace-hint-refusals", leader = node(leader), term = term, count = count, seconds = seconds),
+                index.into_iter().chain([label!("trace-hint-refusals-advice")]).collect::<Vec<_>>().join(" "),
+            )
+        }
+        Stall::NeverCampaigns { terms } => (
+            "never_campaigns",
+            hint!("trace-hint-never-campaigns", terms = terms, seconds = seconds),
+            label!("trace-hint-never-campaigns-advice"),
+        ),
+        Stall::SilentLeader { term, follower, count, is_waiting } => (
+            "silent_leader",
+            hint!("trace-hint-silent-leader", term = term, peer = node(follower), count = count),
+            label!(if is_waiting { "trace-hint-waiting-leader-advice" } else { "trace-hint-silent-leader-advice" }),
+        ),
+        Stall::CommitStalls { term, index, commit } => (
+            "commit_stalls",
+            hint!("trace-hint-commit-stalls", term = term, index = index, commit = commit, ms = elapsed_ms),
+            label!("trace-hint-commit-stalls-advice"),
+        ),
+        Stall::NoLeader { terms, has_won: true } => {
+            ("no_leader", hint!("trace-hint-never-leads", terms = terms), label!("trace-hint-never-leads-advice"))
+        }
+        Stall::NoLeader { terms, has_won: false } => {
+            ("no_leader", hint!("trace-hint-no-winner", terms = terms), label!("trace-hint-no-winner-advice"))
+        }
+        Stall::BlockedHandler(kind) => (
+            "blocked_handler",
+            hint!("trace-hint-blocked-handler", rpc = rpc_name(kind), seconds = seconds),
+            label!("trace-hint-blocked-handler-advice"),
+        ),
+        Stall::RejectedHeartbeats => (
+            "rejected_heartbeats",
+            hint!("trace-hint-rejected-heartbeats"),
+            label!("trace-hint-rejected-heartbeats-advice"),
+        ),
+        Stall::RejectedConflict { index } => (
+            "rejected_conflict",
+            hint!("trace-hint-rejected-conflict", index = index),
+            label!("trace-hint-rejected-conflict-advice"),
+        ),
+    }
 }
 
 impl HintRow {
-    pub(crate) fn new(import: &Import, trace: &Trace, hint: &Hint) -> Self {
+    fn new(import: &Import, trace: &Trace, calls: &Calls, hint: &Hint) -> Self {
         let [first, last] = hint.events.map(|event| trace.events[event].at_us);
-        let (who, seconds) = (node(hint.node), (last - first) / 1_000_000);
-        let (code, text, advice, [term, count, terms], prev_index) = match hint.stall {
-            Stall::Refusals { term, leader, count, previous_index } => {
-                let text = tr!(
-                    "trace-hint-refusals",
-                    node = who,
-                    leader = node(leader),
-                    term = term,
-                    count = count,
-                    seconds = seconds
-                );
-                let index = previous_index.map(|index| label!("trace-hint-refusals-index", index = index));
-                let advice =
-                    index.into_iter().chain([label!("trace-hint-refusals-advice")]).collect::<Vec<_>>().join(" ");
-                ("refusals", text, advice, [Some(term), Some(count), None], previous_index)
-            }
-            Stall::NeverCampaigns { terms } => {
-                let text = tr!("trace-hint-never-campaigns", node = who, terms = terms, seconds = seconds);
-                ("never_campaigns", text, label!("trace-hint-never-campaigns-advice"), [None, None, Some(terms)], None)
-            }
+        let (code, text, advice) = wording(hint, (last - first) / 1000);
+        let (term, count, terms, prev_index) = match hint.stall {
+            Stall::Refusals { term, count, previous_index, .. } => (Some(term), Some(count), None, previous_index),
+            Stall::NeverCampaigns { terms } | Stall::NoLeader { terms, .. } => (None, None, Some(terms), None),
+            Stall::SilentLeader { term, count, .. } => (Some(term), Some(count), None, None),
+            Stall::CommitStalls { term, .. } => (Some(term), None, None, None),
+            Stall::BlockedHandler(_) | Stall::RejectedHeartbeats | Stall::RejectedConflict { .. } => Default::default(),
         };
         let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
+        let evidence_text = hint.events.map(|event| Step::new(trace, calls, event, false).line()).into();
         let (node, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
-        Self { at: evidence[0].clone(), code, node, text, advice, term, count, prev_index, terms, evidence }
+        let (at, lines) =
+            (evidence[0].clone(), hint.events.map(|event| (trace.events[event].line, Some(event))).into());
+        Self { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
+    }
+
+    fn of_trouble(import: &Import, trouble: &Trouble) -> Self {
+        let Trouble { problem, system, node, subject, detail, count, .. } = trouble;
+        let (code, id, advice) = match problem {
+            Problem::UnreachablePeer if detail.is_empty() => {
+                ("unreachable_peer", "trace-trouble-silent-peer", "trace-trouble-peer-advice")
+            }
+            Problem::UnreachablePeer => ("unreachable_peer", "trace-trouble-failing-peer", "trace-trouble-peer-advice"),
+            Problem::RejectedCandidate => {
+                ("rejected_candidate", "trace-trouble-candidate", "trace-trouble-candidate-advice")
+            }
+            Problem::WrongVoterKey => ("wrong_voter_key", "trace-trouble-voter-key", "trace-trouble-voter-key-advice"),
+        };
+        let [system, name, subject, detail] = [system, node, subject, detail].map(String::as_str);
+        let mut lines: Vec<_> = trouble.lines.map(|line| (line, None)).into();
+        lines.dedup();
+        let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, 0)).collect();
+        Self {
+            at: evidence[0].clone(),
+            code,
+            node: node.clone(),
+            text: label!(id, system = system, node = name, subject = subject, detail = detail, count = *count),
+            advice: label!(advice),
+            term: None,
+            count: Some(*count),
+            prev_index: None,
+            terms: None,
+            evidence,
+            evidence_text: Vec::new(),
+            lines,
+        }
+    }
+
+    /// All hints of a section. The page keeps its trace elsewhere.
+    pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
+        let calls = section.calls.matching(&trace.events);
+        let patterns = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
+        patterns.chain(section.troubles.iter().map(|trouble| Self::of_trouble(import, trouble))).collect()
     }
 }

@@ -34,8 +34,8 @@ fn field(name: &str, value: Option<impl ToString>) -> Option<String> {
 }
 
 fn message_fields(term_name: &str, message: &Message, request: Option<&Message>) -> Vec<Option<String>> {
-    // The term in a response may be unset.
-    let term = field(term_name, message.term.filter(|&term| term > 0).or(request.and_then(|it| it.term)));
+    // The term in a response may be unset, or the one from before the handler adopted the request's.
+    let term = field(term_name, message.term.filter(|&term| term > 0).max(request.and_then(|it| it.term)));
     let [index, log_term] = match message.kind {
         Kind::Vote | Kind::PreVote => ["lastLogIndex", "lastLogTerm"],
         Kind::Append | Kind::Heartbeat => ["prevLogIndex", "prevLogTerm"],
@@ -88,7 +88,7 @@ pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<Step> {
 }
 
 impl Step {
-    fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
+    pub(super) fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
         let line @ Event { node, what, now, .. } = &trace.events[event];
         let mut sentence = plain(trace, &log_event::describe(language(), trace_words(trace).epoch, line));
         if let What::Receive(response @ Message { is_answer: true, .. }) = what {

@@ -5,11 +5,13 @@ use super::duration::{Side, bound_us, duration};
 use super::findings::Finding;
 use super::hints::HintRow;
 use super::replay::{node_name, trace_words};
-use super::verdict::{headline, misprints, recorder_notes};
+use super::verdict::{headline, misprints, recorder_notes, test_advice, test_message};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
-use crate::trace::{Cause, Clock, Coverage, Election, Import, Interval, Restart, Section, Trace, Verdict, elections};
+use crate::trace::{
+    Cause, Clock, Coverage, Election, Import, Interval, Restart, Section, Trace, Verdict, listed_elections,
+};
 use serde::Serialize;
 
 /// The two lines between which a bound is measured.
@@ -220,7 +222,12 @@ pub fn summary(import: &Import) -> String {
         }),
         import.has_mixed_servers.then(|| label!("trace-mixed-servers")),
     ];
-    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    let failures = import.empty_failures.iter().map(|run| {
+        let message = run.test.failure.as_ref().map_or_else(|| label!("trace-unknown"), |it| it.message.clone());
+        let title = if run.title.is_empty() { label!("trace-unnamed-test") } else { run.title.clone() };
+        label!("trace-failed-without-calls", title = title, message = message)
+    });
+    sentences.into_iter().flatten().chain(failures).collect::<Vec<_>>().join(" ")
 }
 
 /// The name of a section in a list.
@@ -247,6 +254,9 @@ pub struct SectionReport {
     pub verdict: String,
     /// `passed` or `failed`, if the log states the outcome of a test.
     pub test: Option<&'static str>,
+    /// For a failed test: the tester's message, and what the recording can say about it.
+    pub test_message: Option<String>,
+    pub test_advice: Option<String>,
     /// The first violations, and the number of all.
     pub faults: Vec<Finding>,
     pub violations: usize,
@@ -260,19 +270,22 @@ pub struct SectionReport {
 #[must_use]
 pub fn report(import: &Import) -> Vec<SectionReport> {
     let report = |(place, section): (usize, &Section)| {
-        let (trace, elections) = (&section.trace, elections(&section.trace));
+        let trace = &section.trace;
         let (verdict, calls) = (Verdict::of(section), section.calls.matching(&trace.events));
+        let elections = listed_elections(trace, calls);
         SectionReport {
             title: title(import, place),
             nodes: trace.names.clone(),
             elections: elections.iter().map(|it| ElectionRow::new(import, trace, section.clock, it)).collect(),
             verdict: headline(section, &verdict),
-            test: section.has_passed.map(|has_passed| if has_passed { "passed" } else { "failed" }),
+            test: section.test.has_passed.map(|has_passed| if has_passed { "passed" } else { "failed" }),
+            test_message: test_message(section),
+            test_advice: test_advice(section, &verdict),
             faults: verdict.violations.iter().map(|it| Finding::of(import, trace, calls, it)).collect(),
             violations: verdict.total,
-            hints: verdict.hints.iter().map(|it| HintRow::new(import, trace, it)).collect(),
+            hints: HintRow::all(import, section, trace, &verdict),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
-            notes: [notes(section), misprints(&verdict.suspicions), recorder_notes(import)].concat(),
+            notes: [notes(section), misprints(&verdict.suspicions), recorder_notes(import, section)].concat(),
             columns: columns(trace),
         }
     };

@@ -1,5 +1,6 @@
 //! The top of the report: the verdict, and the first violation with its proof.
 
+use super::citation::place;
 use super::findings::Finding;
 use super::names::heading;
 use super::panels::state_table;
@@ -10,12 +11,12 @@ use crate::app::node_table::view::variables::StateTable;
 use crate::app::what_if::view::counterexample;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::{Import, Misprint, Replay, Section, Verdict, Violation, Wrong};
+use crate::trace::{Ending, Import, Misprint, Replay, Section, Suspect, Verdict, Violation, Wrong};
 use std::rc::Rc;
 
 /// The result in a few words, such as "2 violations".
 pub fn headline(section: &Section, verdict: &Verdict) -> String {
-    match (verdict.total, section.has_passed) {
+    match (verdict.total, section.test.has_passed) {
         (0, Some(false)) => label!("trace-verdict-failed"),
         (0, _) => label!("trace-verdict-none"),
         (count, Some(true)) => label!("trace-verdict-passed", count = count),
@@ -35,8 +36,31 @@ pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<S
     misprints.into_iter().map(text).collect()
 }
 
-pub fn recorder_notes(import: &Import) -> Vec<String> {
-    import.recorder_notes.iter().map(|note| label!("trace-recorder-note", note = note.as_str())).collect()
+/// What the tester printed about a failure.
+pub fn test_message(section: &Section) -> Option<String> {
+    section.test.failure.as_ref().map(|failure| failure.message.clone())
+}
+
+/// What the recording can say about a failure, beyond its violations and hints.
+pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
+    let is_unexplained = section.test.has_passed == Some(false) && verdict.total == 0 && verdict.hints.is_empty();
+    match section.test.failure.as_ref().map(|failure| failure.ending) {
+        Some(Ending::ApplyError) if section.calls.is_recording() => Some(label!("trace-test-apply-error")),
+        Some(Ending::Panic) if is_unexplained => Some(label!("trace-test-panic")),
+        _ if is_unexplained && section.calls.missing_from().is_some() => Some(label!("trace-test-incomplete")),
+        _ => is_unexplained.then(|| label!("trace-test-unexplained")),
+    }
+}
+
+/// What the recording of a section lacks.
+pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
+    let halt = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
+    let missing = section.calls.missing_from().filter(|_| halt.is_none()).map(|line| match import.locate(line) {
+        _ if line == 0 => label!("trace-missing-lines"),
+        at => label!("trace-missing-lines-from", place = place(at.file, at.line)),
+    });
+    let notes = import.recorder_notes.iter().map(|note| label!("trace-recorder-note", note = note.as_str()));
+    halt.into_iter().chain(missing).chain(notes).collect()
 }
 
 /// The changed rule whose stored counterexample shows why the violated rule is needed for safety.
@@ -90,7 +114,9 @@ impl Proof {
         let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
         let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
-        let counterexample = changed_rule(finding.code, finding.after_restart);
+        let has_other_cause =
+            violation.suspect.is_some_and(|it| !matches!(it, Suspect::EarlierGrants | Suspect::Truncation));
+        let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
         let counterexample = counterexample
             .and_then(|name| Some((name, counterexample::stored(crate::raft::Family::PAPER, name)?.run.to_link())));
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }

@@ -1,6 +1,6 @@
 //! The true duration of an outage lies within the reported bounds, however the logs were damaged.
 
-use super::model::Cluster;
+use super::model::{Cluster, Outage, Statement};
 use super::wording::{System, foreign};
 use crate::seeds::seeds;
 use crate::trace::files::try_import;
@@ -75,6 +75,29 @@ fn errors(cluster: &Cluster, logs: &Logs, rows: &[ElectionRow]) -> Vec<String> {
     errors
 }
 
+/// The rows of complete logs that lack a cause or a duration. "Unknown" is always true, so the bounds alone allow it.
+fn omissions<'a>(
+    cluster: &'a Cluster,
+    system: System,
+    rows: &'a [ElectionRow],
+) -> impl Iterator<Item = &'a [String; 5]> {
+    let says_too_little = move |(outages, row): &(&[Outage], &ElectionRow)| {
+        let during = cluster.lines.iter().filter(|line| (outages[0].to_ms..=outages[1].to_ms).contains(&line.at_ms));
+        let logs =
+            |filter: fn(Statement) -> bool| during.clone().any(|it| it.term == outages[0].term && filter(it.statement));
+        // Kafka does not log why a leader gives way to a transfer or a higher term.
+        let states_cause = !matches!(system, System::Kafka)
+            || logs(|it| {
+                matches!(it, Statement::QuorumLost | Statement::Signal | Statement::TimedOut { leader: Some(_), .. })
+            });
+        let (duration, is_quorum_lost) = (&row.cells[3], logs(|it| matches!(it, Statement::QuorumLost)));
+        states_cause && row.cause == "unknown"
+            || !duration.contains(|letter: char| letter.is_ascii_digit())
+            || is_quorum_lost && (row.cause == "timeout" || duration.contains("unknown"))
+    };
+    cluster.outages.windows(2).zip(&rows[1..]).filter(says_too_little).map(|(_, row)| &row.cells)
+}
+
 fn check(system: System) {
     let (mut wrong, mut outages, mut bounded, mut bounded_in_damaged) = (Vec::new(), 0, 0, 0);
     let has_both = |row: &&ElectionRow| row.leaderless_min_ms.and(row.leaderless_max_ms).is_some();
@@ -89,6 +112,9 @@ fn check(system: System) {
                 let terms = cluster.outages.iter().map(|outage| Some(outage.term));
                 assert!(rows.iter().map(|row| row.term).eq(terms), "seed {seed}: {rows:#?}");
                 outages += rows.len() - 1;
+                wrong.extend(
+                    omissions(&cluster, system, &rows).map(|row| format!("seed {seed}: {row:?} says too little")),
+                );
             }
             *if variant == 0 { &mut bounded } else { &mut bounded_in_damaged } += rows.iter().filter(has_both).count();
             let errors = errors(&cluster, &logs, &rows);

@@ -257,3 +257,41 @@ fn kafkas_controller_log_adds_nothing_to_the_raft_log_of_the_same_node() {
     let both = import(&[("controller.log", log("kafka-controller.log")), ("server.log", raft.clone())]);
     assert_eq!((table(&both), fault_lines(&both)), (table(&text(raft)), vec![]));
 }
+
+#[test]
+fn l32_a_lost_quorum_stays_the_cause_when_frozen_followers_resume() {
+    let run = |term: u32| {
+        last_row(&nomad(&[
+            "1 00.000 Candidate term=5",
+            "1 00.100 Leader",
+            "1 10.000 nomad.raft: failed to contact quorum of nodes, stepping down",
+            "1 10.001 Follower leader-address=",
+            "1 12.000 timeout ",
+            "1 12.001 Candidate term=6",
+            "2 19.000 timeout 192.0.2.1:4647",
+            "2 19.001 Candidate term=6",
+            "2 19.200 timeout 192.0.2.1:4647",
+            &format!("2 19.254 Candidate term={term}"),
+            "2 19.300 Leader",
+            "1 19.301 Follower leader-address=",
+        ]))
+    };
+    let (next, later) = (run(6), run(9));
+    assert_eq!((next.cause, next.leaderless_min_ms), ("quorum_lost", Some(9_300.0)));
+    // The third server has no log, and may have led in between.
+    assert_eq!((later.cause, later.leaderless_min_ms), ("quorum_lost", None));
+    assert_eq!(later.cells[3], "9.3 s since 192.0.2.1:4647 stepped down");
+}
+
+#[test]
+fn l32_a_kafka_3_candidate_that_reaches_no_voter_has_no_quorum() {
+    let lines = [
+        "00,000] INFO [RaftManager nodeId=1] Completed transition to FollowerState(epoch=4, leaderId=2, voters=[1, 2, 3])",
+        "05,000] INFO [RaftManager nodeId=1] Become candidate due to fetch timeout",
+        "05,010] INFO [RaftManager nodeId=1] Completed transition to CandidateState(localId=1, epoch=5, retries=1)",
+        "05,020] WARN [RaftManager nodeId=1] Connection to node 2 (b/192.0.2.2:9093) could not be established.",
+        "05,030] WARN [RaftManager nodeId=1] Error connecting to node c:9093 (id: 3 rack: null)",
+    ];
+    let row = last_row(&lines.map(|line| format!("[2025-06-02 08:00:{line}\n")).concat());
+    assert!(row.cause == "no_quorum" && row.cause_text.ends_with("without node 2, node 3"), "{row:?}");
+}

@@ -1,0 +1,219 @@
+//! Hints about messages that never come. They need a complete recording with real times.
+
+use crate::executor::Order;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::line::{Event, Kind, Message, What};
+use crate::trace::violation::{Hint, Stall};
+
+/// Twice the usual interval between heartbeats.
+const SILENCE_US: u64 = 200_000;
+const SILENT_LEADERS_MIN: u32 = 3;
+const COMMIT_DELAY_US: u64 = 1_000_000;
+const BLOCKED_US: u64 = 2_000_000;
+/// The shortest series of elections without a leader, as terms and a duration, if they were won and if not.
+const WON_MIN: (u32, u64) = (3, 1_000_000);
+const ANSWERED_MIN: (u32, u64) = (5, 2_000_000);
+
+#[derive(Clone, Copy, Default)]
+struct Follower {
+    /// The leader's last request to it, and whether the response has arrived.
+    request: Option<(usize, bool)>,
+    /// The highest entry of the leader's term that it has acknowledged.
+    acknowledged: u64,
+}
+
+/// The leader of the highest term, until it stops or hears of a higher one.
+struct Leader {
+    node: ReplicaId,
+    term: u32,
+    elected: usize,
+    followers: Vec<Follower>,
+    commit: u64,
+    /// The first entry above `commit` that a majority has acknowledged, and the response that completed the majority.
+    committable: Option<(u64, usize)>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Election {
+    term: u32,
+    answered: ReplicaSet,
+    granted: ReplicaSet,
+}
+
+/// Elections since the last append: the responses that completed the first and the last majority, and their number.
+#[derive(Clone, Copy)]
+struct Series {
+    events: [usize; 2],
+    terms: u32,
+    last_term: u32,
+}
+
+impl Series {
+    fn extend(series: &mut Option<Self>, term: u32, position: usize) {
+        let series = series.get_or_insert(Self { events: [position; 2], terms: 0, last_term: 0 });
+        if term > series.last_term {
+            (series.events[1], series.terms, series.last_term) = (position, series.terms + 1, term);
+        }
+    }
+}
+
+struct Watch<'a> {
+    events: &'a [Event],
+    calls: &'a Calls,
+    leader: Option<Leader>,
+    highest_leader_term: u32,
+    elections: Vec<Election>,
+    answered: Option<Series>,
+    won: Option<Series>,
+    /// For each node, its first handler since its start that never returns.
+    blocked: Vec<Option<(usize, Kind)>>,
+    silent_leaders: u32,
+    /// The last occurrence of each pattern, which is nearest to the failure.
+    silence: Option<Hint>,
+    late_commit: Option<Hint>,
+}
+
+fn elapsed_us(events: &[Event], [from, to]: [usize; 2]) -> u64 {
+    events[to].at_us.saturating_sub(events[from].at_us)
+}
+
+impl Watch<'_> {
+    fn read(&mut self, position: usize) {
+        let event = &self.events[position];
+        if matches!(event.what, What::Start | What::Stop) {
+            self.blocked[event.node.index()] = None;
+            self.leader.take_if(|leader| leader.node == event.node);
+        }
+        let Some((stage, message)) = stage(event).filter(|(_, it)| it.kind != Kind::PreVote) else { return };
+        match (stage, message.kind) {
+            (Stage::Request, Kind::Vote) => {
+                let (election, term) = (&mut self.elections[event.node.index()], message.term.unwrap_or(0));
+                if term > election.term {
+                    *election = Election { term, ..Election::default() };
+                }
+            }
+            (Stage::Request, _) => self.lead(message, position),
+            (Stage::HandlerStart, kind) => {
+                if !self.calls.is_continued(position) {
+                    self.blocked[event.node.index()].get_or_insert((position, kind));
+                }
+                if kind == Kind::Vote {
+                    self.challenge(message, position);
+                }
+            }
+            (Stage::Response, Kind::Vote) => self.count_vote(message, position),
+            (Stage::Response, _) => self.acknowledge(message, position),
+            (Stage::HandlerEnd, _) => {}
+        }
+        self.leader.take_if(|leader| leader.node == event.node && message.term > Some(leader.term));
+    }
+
+    fn lead(&mut self, request: &Message, position: usize) {
+        let (node, term) = (request.from, request.term.unwrap_or(0));
+        if term > self.highest_leader_term {
+            let followers = vec![Follower::default(); self.elections.len()];
+            self.leader = Some(Leader { node, term, elected: position, followers, commit: 0, committable: None });
+            self.highest_leader_term = term;
+            (self.answered, self.won) = (None, None);
+        } else if !self.calls.is_cut(position) {
+            (self.answered, self.won) = (None, None);
+        }
+        let Some(leader) = self.leader.as_mut().filter(|it| (it.node, it.term) == (node, term)) else { return };
+        leader.followers[request.to.index()].request = Some((position, false));
+        let Some(commit) = request.commit else { return };
+        leader.commit = leader.commit.max(commit);
+        leader.committable.take_if(|(index, _)| *index <= commit);
+        if let Some((index, since)) = leader.committable
+            && elapsed_us(self.events, [since, position]) >= COMMIT_DELAY_US
+        {
+            let stall = Stall::CommitStalls { term, index, commit: leader.commit };
+            self.late_commit = Some(Hint { node, events: [since, position], stall });
+        }
+    }
+
+    fn acknowledge(&mut self, response: &Message, position: usize) {
+        let Some((_, request)) = self.calls.request(self.events, position) else { return };
+        let is_own = |leader: &&mut Leader| leader.node == request.from && Some(leader.term) == request.term;
+        let Some(leader) = self.leader.as_mut().filter(is_own) else { return };
+        let first_line = std::iter::successors(Some(position), |&line| self.calls.previous(line)).last();
+        let follower = &mut leader.followers[response.from.index()];
+        if let Some((sent, is_answered)) = &mut follower.request {
+            *is_answered |= first_line == Some(*sent);
+        }
+        let is_new = response.ok == Some(true) && request.terms.last() == Some(&leader.term);
+        let Some(previous) = request.index.filter(|_| is_new) else { return };
+        follower.acknowledged = follower.acknowledged.max(previous + request.terms.len() as u64);
+        if leader.committable.is_none() {
+            let mut indexes: Vec<u64> = leader.followers.iter().map(|it| it.acknowledged).collect();
+            indexes.order();
+            let index = indexes[indexes.len() - (indexes.len() / 2).max(1)];
+            leader.committable = (index > leader.commit).then_some((index, position));
+        }
+    }
+
+    /// A vote request arrives. If it reaches the leader, the leader could have reached the candidate too.
+    fn challenge(&mut self, request: &Message, position: usize) {
+        let is_deposed = |leader: &&Leader| leader.node == request.to && Some(leader.term) < request.term;
+        let Some(leader) = self.leader.as_ref().filter(is_deposed) else { return };
+        let (since, is_answered) = leader.followers[request.from.index()].request.unwrap_or((leader.elected, true));
+        let campaign = self.calls.previous(position).unwrap_or(position);
+        if is_answered && elapsed_us(self.events, [since, campaign]) >= SILENCE_US {
+            self.silent_leaders += 1;
+            let last = leader.followers.iter().filter_map(|it| it.request).max().unwrap_or((since, true));
+            let (term, follower, count) = (leader.term, request.from, self.silent_leaders);
+            let stall = Stall::SilentLeader { term, follower, count, is_waiting: !last.1 };
+            self.silence = Some(Hint { node: leader.node, events: [last.0.min(campaign), campaign], stall });
+        }
+    }
+
+    fn count_vote(&mut self, response: &Message, position: usize) {
+        let others_needed = self.elections.len() / 2;
+        let election = &mut self.elections[response.to.index()];
+        if self.calls.request(self.events, position).and_then(|(_, request)| request.term) != Some(election.term) {
+            return;
+        }
+        election.answered.insert(response.from);
+        if response.ok == Some(true) {
+            election.granted.insert(response.from);
+        }
+        for (voters, series) in [(election.answered, &mut self.answered), (election.granted, &mut self.won)] {
+            if voters.len() as usize >= others_needed {
+                Series::extend(series, election.term, position);
+            }
+        }
+    }
+
+    fn leaderless(&self, series: Option<Series>, has_won: bool) -> Option<Hint> {
+        let (terms_min, duration_us) = if has_won { WON_MIN } else { ANSWERED_MIN };
+        let Series { events, terms, .. } =
+            series.filter(|it| it.terms >= terms_min && elapsed_us(self.events, it.events) >= duration_us)?;
+        Some(Hint { node: self.events[events[1]].node, events, stall: Stall::NoLeader { terms, has_won } })
+    }
+}
+
+/// At most one hint of each kind. `is_explained` says that another hint already accounts for lost elections.
+pub(in crate::trace) fn stalls(nodes: usize, events: &[Event], calls: &Calls, is_explained: bool) -> Vec<Hint> {
+    let mut watch = Watch {
+        events,
+        calls,
+        leader: None,
+        highest_leader_term: 0,
+        elections: vec![Election::default(); nodes],
+        answered: None,
+        won: None,
+        blocked: vec![None; nodes],
+        silent_leaders: 0,
+        silence: None,
+        late_commit: None,
+    };
+    (0..events.len()).for_each(|position| watch.read(position));
+    let blocked = watch.blocked.iter().flatten().min().and_then(|&(start, kind)| {
+        let hint =
+            Hint { node: events[start].node, events: [start, events.len() - 1], stall: Stall::BlockedHandler(kind) };
+        (elapsed_us(events, hint.events) >= BLOCKED_US).then_some(hint)
+    });
+    let lost = watch.leaderless(watch.answered, false).filter(|_| !is_explained);
+    let silence = watch.silence.filter(|_| watch.silent_leaders >= SILENT_LEADERS_MIN);
+    [blocked, silence, watch.late_commit, watch.leaderless(watch.won, true).or(lost)].into_iter().flatten().collect()
+}

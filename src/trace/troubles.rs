@@ -1,0 +1,154 @@
+//! Collects the problems that a server logs without a change of leader. They are counted, and are not events.
+
+use super::draft::Draft;
+use super::elections::elections;
+use super::error::ReadError;
+use super::expression::Expression;
+use super::import::{Format, Import, Section};
+use super::merge::merge;
+use super::problem::{Problem, Trouble};
+use super::split::{Record, Splitter};
+use super::tester::shortened;
+use super::timestamp;
+use super::unwrap::origin;
+use crate::raft::REPLICAS_MAX;
+use std::collections::BTreeMap;
+
+#[derive(Debug, Default)]
+pub(super) struct Troubles {
+    all: Vec<Trouble>,
+    /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
+    addresses: BTreeMap<String, String>,
+}
+
+/// The most problems that are kept. Each may name another node.
+const TROUBLES_MAX: usize = REPLICAS_MAX as usize;
+/// The number of lines from which a problem has outlasted an election.
+const LASTING_MIN: u32 = 50;
+
+const fn format(trouble: &Trouble) -> Format {
+    if matches!(trouble.problem, Problem::WrongVoterKey) { Format::Kafka } else { Format::Hashicorp }
+}
+
+fn product(line: &str) -> Option<&'static str> {
+    let markers =
+        [("storage.raft", "Vault"), ("nomad", "Nomad"), ("agent.server", "Consul"), ("raft", "hashicorp/raft")];
+    markers.into_iter().find(|(marker, _)| line.contains(marker)).map(|(_, product)| product)
+}
+
+fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
+    let name = file.rsplit(['/', '\\']).next().map(|name| name.split_once(".log").map_or(name, |(stem, _)| stem));
+    [origin(line), name.unwrap_or_default()].into_iter().find(|name| !name.is_empty()).unwrap_or("?")
+}
+
+impl Troubles {
+    /// Returns whether the line states a problem.
+    pub(super) fn read(&mut self, file: &str, number: u32, line: &str) -> bool {
+        static STATEMENT: Expression = Expression::new(
+            "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)|ejecting (?:pre-)?vote request|sent a voter key",
+        );
+        let Some(statement) = STATEMENT.find(line) else { return false };
+        let rest = &line[statement.end()..];
+        let found = match statement.as_str().as_bytes()[0] {
+            b'a' => self.unreachable_peer(rest),
+            b'e' => rejected_candidate(rest),
+            _ => wrong_voter_key(rest),
+        };
+        let Some((problem, subject, detail)) = found else { return false };
+        let speaker = match problem {
+            Problem::WrongVoterKey => kafka_node(line).map(|node| ("Kafka", node)),
+            _ => product(line).map(|system| (system, source(file, line))),
+        };
+        let Some((system, node)) = speaker else { return false };
+        let [system, node, subject, detail] = [system, node, subject, detail].map(shortened);
+        let time = timestamp::of_line(line, statement.start());
+        self.add(Trouble { problem, system, node, subject, detail, count: 1, lines: [number; 2], time });
+        true
+    }
+
+    fn unreachable_peer<'a>(&mut self, rest: &'a str) -> Option<(Problem, &'a str, &'a str)> {
+        static SERVER: Expression =
+            Expression::new(r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID":"([^"]+)","Address":"([^"]+)""#);
+        static PEER: Expression =
+            Expression::new(r#"(?:server-id|peer)(?:=|":")([^\s"]+)|^ (\S+) in \d|^ (?:to )?(\S+:\d+): "#);
+        static ERROR: Expression = Expression::new(r#"error(?:="|":")((?:[^"\\]|\\.)*)|error=(\S+)|(?:\}|:\d+): (.+)"#);
+        let peer = match SERVER.captures(rest) {
+            Some(server) => {
+                let mut groups = server.iter().skip(1).flatten().map(|group| group.as_str());
+                let (id, address) = groups.next().zip(groups.next())?;
+                if self.addresses.len() < TROUBLES_MAX {
+                    self.addresses.insert(shortened(id), shortened(address));
+                }
+                address
+            }
+            None => PEER.group(rest)?,
+        };
+        Some((Problem::UnreachablePeer, peer, ERROR.group(rest).unwrap_or_default()))
+    }
+
+    fn add(&mut self, new: Trouble) {
+        if let Some(known) = self.all.iter_mut().find(|known| known.is_same(&new)) {
+            known.count += new.count;
+            known.lines = [known.lines[0].min(new.lines[0]), known.lines[1].max(new.lines[1])];
+            if !new.detail.is_empty() {
+                known.detail = new.detail;
+            }
+        } else if self.all.len() < TROUBLES_MAX {
+            self.all.push(new);
+        }
+    }
+
+    /// Gives each problem to its section. If its system has none, its first line becomes the event of a new one.
+    pub(super) fn finish(mut self, import: &mut Import) -> Result<(), ReadError> {
+        for trouble in std::mem::take(&mut self.all) {
+            let subject = self.addresses.get(&trouble.subject).unwrap_or(&trouble.subject).clone();
+            self.add(Trouble { subject, ..trouble });
+        }
+        let mut splitter = Splitter::new(true);
+        for trouble in self.all.iter().filter(|trouble| section_of(import, trouble).is_none()) {
+            let draft = Draft { node: trouble.node.clone(), time: trouble.time, ..Draft::default() };
+            let record =
+                Record { line: trouble.lines[0], origin: "", may_lack_start: false, may_lack_end: false, draft };
+            let added = splitter.add(format(trouble), String::new(), &record);
+            added.map_err(|problem| ReadError::File { name: String::new(), problem })?;
+        }
+        splitter.finish().into_iter().try_for_each(|parts| merge(parts, import))?;
+        // Single rejections are part of any election.
+        for trouble in self.all.into_iter().filter(|it| it.problem != Problem::RejectedCandidate || it.count > 1) {
+            if let Some(section) = section_of(import, &trouble) {
+                import.sections[section].troubles.push(trouble);
+            }
+        }
+        // A change of leader causes such lines, and the election table already explains it.
+        for section in import.sections.iter_mut().filter(|it| !it.troubles.is_empty()) {
+            if elections(&section.trace).len() > 1 {
+                section.troubles.retain(|trouble| trouble.count >= LASTING_MIN);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The section of the same system with the nearest line.
+fn section_of(import: &Import, trouble: &Trouble) -> Option<usize> {
+    let distance = |it: &Section| it.trace.events.iter().map(|event| event.line.abs_diff(trouble.lines[0])).min();
+    let sections = import.sections.iter().enumerate().filter(|(_, it)| it.trace.format == format(trouble));
+    sections.min_by_key(|(_, section)| distance(section)).map(|(place, _)| place)
+}
+
+fn rejected_candidate(rest: &str) -> Option<(Problem, &str, &str)> {
+    static CANDIDATE: Expression = Expression::new(r#"^ from (\S+) since|(?:from|candidate)(?:=|":")([^\s"]+)"#);
+    static REASON: Expression = Expression::new(r" since ([a-z ]*[a-z])");
+    Some((Problem::RejectedCandidate, CANDIDATE.group(rest)?, REASON.group(rest)?))
+}
+
+fn wrong_voter_key(rest: &str) -> Option<(Problem, &str, &str)> {
+    static KEYS: Expression = Expression::new(r"ReplicaKey\((.*?)\)\]?\) in .* local key \((.*?)\);");
+    let keys = KEYS.captures(rest)?;
+    Some((Problem::WrongVoterKey, keys.get(1)?.as_str(), keys.get(2)?.as_str()))
+}
+
+fn kafka_node(line: &str) -> Option<&str> {
+    static NODE: Expression = Expression::new(r"\[RaftManager (?:id|nodeId)=(\d+)\]");
+    NODE.group(line)
+}

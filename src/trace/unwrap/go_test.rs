@@ -1,0 +1,33 @@
+//! Restores the output of a test from the records of `go test -json`.
+
+use super::envelope::Unwrapped;
+use crate::trace::decode::clean;
+use crate::trace::error::Limit;
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Record {
+    #[serde(rename = "Action")]
+    _action: serde::de::IgnoredAny,
+    #[serde(default)]
+    output: String,
+}
+
+/// The start of a line. A long one is divided among several records.
+#[derive(Default)]
+pub(super) struct Output(String);
+
+impl Output {
+    pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
+        let is_record = ["{\"Time\":", "{\"Action\":", "{\"ImportPath\":"].iter().any(|start| line.starts_with(start));
+        let Record { output, .. } = is_record.then(|| serde_json::from_str(line).ok())??;
+        self.0.push_str(&output);
+        let is_whole = self.0.is_empty() || self.0.ends_with('\n') || self.0.len() > Limit::LineLength.max();
+        Some(if is_whole { Unwrapped::Line(self.take().into()) } else { Unwrapped::Incomplete })
+    }
+
+    pub(super) fn take(&mut self) -> String {
+        clean(std::mem::take(&mut self.0).trim_end()).into_owned()
+    }
+}

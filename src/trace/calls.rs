@@ -91,6 +91,7 @@ impl Calls {
         }
         let mut numbering = Numbering::new(requests(events, &tags), is_recorded);
         numbering.missing_from = numbering.missing_from.into_iter().chain(lost_line).min();
+        let last_request = numbering.counts_lines.then(|| requests(events, &tags).last()).flatten();
         tags.sort_by_key(|(_, tag)| tag.id);
         tags.chunk_by_mut(|one, next| one.1.id == next.1.id).for_each(|lines| lines.sort_by_key(key));
         let mut links = vec![Link::default(); events.len()];
@@ -102,6 +103,10 @@ impl Calls {
                 && key(last).1 as usize >= stages
             {
                 numbering.missing_from = Some(0);
+            }
+            // No later request shows that this call's own is missing.
+            if let Some(request) = last_request.filter(|request| last.1.id > request.id) {
+                numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
             }
             let mut earlier: &[(u32, Tag)] = &[];
             for lines in call.chunk_by(|one, next| key(one).1 == key(next).1) {

@@ -7,6 +7,9 @@ use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::line::{Event, Kind, Message, Note, What};
 use crate::trace::mind::Mind;
 
+/// Far longer than the lab's network delays a request.
+const IN_FLIGHT_US: u64 = 500_000;
+
 /// All nodes after some events.
 #[derive(Clone, Debug)]
 pub(in crate::trace) struct Observer {
@@ -15,6 +18,8 @@ pub(in crate::trace) struct Observer {
     visible_from: Vec<usize>,
     /// The number of events before the first sign of a missing line. After it, nothing is inferred from absence.
     pub(super) intact: usize,
+    /// The last request, if the ids count lines. Nothing shows whether lines are missing after it.
+    last_counted: Option<usize>,
     /// Whether the trace has all messages so far of a cluster with fixed members, from its first start.
     pub(super) is_complete: bool,
 }
@@ -64,18 +69,31 @@ impl Observer {
             visible_from.fill(usize::MAX);
         }
         let is_complete = has_all_lines && !lines_by_stage.contains(&0) && authors.len() as usize == nodes;
+        let last_counted = events.iter().rposition(is_request).filter(|_| calls.numbering().counts_lines);
         let log = if is_complete { KnownLog::empty() } else { KnownLog::UNKNOWN };
-        Self { nodes: vec![Node::new(log); nodes], visible_from, intact, is_complete }
+        Self { nodes: vec![Node::new(log); nodes], visible_from, intact, last_counted, is_complete }
     }
 
     pub(in crate::trace) fn observe(&mut self, events: &[Event], calls: &Calls, position: usize) {
         self.read(events, calls, position);
+        if Some(position) == self.last_counted {
+            self.allow_unseen_handlers(events, calls, position);
+        }
         let next = position + 1;
         if next == self.intact && next < events.len() {
             self.is_complete = false;
             self.nodes.iter_mut().for_each(|node| node.log = KnownLog::UNKNOWN);
         } else if next > self.intact {
             self.nodes[events[position].node.index()].log = KnownLog::UNKNOWN;
+        }
+    }
+
+    fn allow_unseen_handlers(&mut self, events: &[Event], calls: &Calls, end: usize) {
+        let recent = (0..=end).rev().take_while(|&it| events[it].at_us + IN_FLIGHT_US >= events[end].at_us);
+        for position in recent.filter(|&it| !calls.is_continued(it) && !calls.is_cut(it)) {
+            if let Some((Stage::Request, request)) = stage(&events[position]) {
+                self.nodes[request.to.index()].may_have_handled(request);
+            }
         }
     }
 

@@ -85,11 +85,9 @@ fn omissions<'a>(
         let during = cluster.lines.iter().filter(|line| (outages[0].to_ms..=outages[1].to_ms).contains(&line.at_ms));
         let logs =
             |filter: fn(Statement) -> bool| during.clone().any(|it| it.term == outages[0].term && filter(it.statement));
-        // Kafka does not log why a leader gives way to a transfer or a higher term.
-        let states_cause = !matches!(system, System::Kafka)
-            || logs(|it| {
-                matches!(it, Statement::QuorumLost | Statement::Signal | Statement::TimedOut { leader: Some(_), .. })
-            });
+        // Kafka logs no transfer and no higher term, so only the leader's own reasons are certain to show.
+        let states_cause =
+            !matches!(system, System::Kafka) || logs(|it| matches!(it, Statement::QuorumLost | Statement::Signal));
         let (duration, is_quorum_lost) = (&row.cells[3], logs(|it| matches!(it, Statement::QuorumLost)));
         states_cause && row.cause == "unknown"
             || !duration.contains(|letter: char| letter.is_ascii_digit())

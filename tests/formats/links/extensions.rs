@@ -1,12 +1,12 @@
 //! Links and files of runs that use extensions. `tests/golden/extensions.txt` has the format of `links.txt`.
 
-use crate::slow_disks::with_every_disk_action;
-use crate::unsynced::{elected, lost_write, set_interval};
+use crate::slow_disks::{set_durations, with_every_disk_action};
+use crate::unsynced::{commit, elected, lost_write, set_interval, wait};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::link::{self, LinkError};
 use raftwerk::scenario::{Code, Run, command_from_json, from_json, v1};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Plan};
+use raftwerk::sim::{Command, Durations, Plan, SyncMode};
 use serde_json::json;
 
 const LIST: &str = "tests/golden/extensions.txt";
@@ -28,6 +28,16 @@ fn with_started_reserve() -> Session {
     session
 }
 
+/// A run that ends during the work of a leader that has been given every duration.
+fn with_every_duration() -> Session {
+    let mut session = elected(Family::KRaft, 0);
+    session.perform(set_durations(0, Durations::new(30_000, 7_000, 900_000, SyncMode::Background))).unwrap();
+    commit(&mut session, 2);
+    session.act(Command::TakeSnapshot { replica: ReplicaId(0) }).unwrap();
+    wait(&mut session, 800_000);
+    session
+}
+
 /// The golden runs, each with its line.
 pub fn golden() -> Vec<(String, Run)> {
     let open = |line: &str| (line.to_owned(), Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap());
@@ -43,6 +53,7 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
         ("reserve-node-classic", with_started_reserve()),
         ("disk-actions-classic", with_every_disk_action(Family::Classic)),
         ("disk-actions-kraft", with_every_disk_action(Family::KRaft)),
+        ("set-durations-kraft", with_every_duration()),
     ];
     for (name, session) in runs {
         if !text.contains(name) {

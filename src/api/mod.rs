@@ -13,7 +13,7 @@ mod reasons;
 mod shapes;
 mod tracing;
 
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::next_events::view::pending::pending;
 use crate::app::share::view as export;
 use crate::app::statistics::view::costs;

@@ -113,6 +113,7 @@ details-apply-one-way = Apply one way
 details-apply-both-ways = Apply both ways
 details-apply-to-all-links = Apply to all links
 details-set = Set
+field-too-large = The limit is { $max } { $unit }.
 
 panel-protocol = Protocol
 panel-network = Network

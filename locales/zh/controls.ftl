@@ -113,6 +113,7 @@ details-apply-one-way = 单向应用
 details-apply-both-ways = 双向应用
 details-apply-to-all-links = 应用到所有链路
 details-set = 设置
+field-too-large = 上限为 { $max } { $unit }。
 
 panel-protocol = 协议
 panel-network = 网络

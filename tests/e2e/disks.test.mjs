@@ -27,7 +27,10 @@ test("a slow sync on the leader shows on the stage, in the table, in the diagram
   await button(page, "Protocol").click();
   await button(page, "Sequence").click();
   await page.locator(".diagram .work").first().waitFor({ state: "attached" });
-  await page.locator(".diagram .waiting").waitFor({ state: "attached" });
+  await until(page, "a waiting timer", async () => {
+    await button(page, "Step").click();
+    return await page.locator(".diagram .waiting").count() > 0;
+  });
   await button(page, "Executor").click();
   assert.match(await page.locator(".working").textContent(), /sync: .* of 30\.000 s/);
   assert.match((await page.locator(".ready .task").allTextContents()).join(), /heartbeat waited/);
@@ -40,7 +43,7 @@ test("a duration above one hour names its field and changes nothing, and axe fin
   const before = await moment(page);
   await page.getByLabel("Apply time per entry").fill("3600001");
   await button(page, "Set durations").click();
-  assert.match(await page.locator(".drawer .notice").textContent(), /apply/i);
+  assert.equal(await page.locator(".drawer").getByRole("alert").textContent(), "Apply time per entry: The limit is 3600000 ms.");
   assert.equal(await moment(page), before);
   await page.evaluate(load("axe-core").source);
   assert.deepEqual((await page.evaluate(() => window.axe.run(".drawer"))).violations.map(({ id }) => id), []);

@@ -18,6 +18,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const SECOND_US: u32 = 1_000_000;
+/// The longest duration that a run accepts.
+const HOUR_US: u32 = 3_600 * SECOND_US;
 
 #[derive(PartialEq, Properties)]
 struct DurationsProps {
@@ -42,7 +44,7 @@ fn DurationsForm(DurationsProps { current, on }: &DurationsProps) -> Html {
     html! {
         <>
             { switch(label!("disks-sync-mode"), options, &Callback::from(move |it| mode.set(it))) }
-            <Numbers {fields} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
+            <Numbers {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
         </>
     }
 }
@@ -106,13 +108,13 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                     }
                     <h2>{ label!("disks-durations") }</h2>
                     <DurationsForm current={disk.durations} on={act.clone()} />
-                    <Number label={label!("disks-stall")} unit="s" first={5 * SECOND_US} scale={SECOND_US} on_set={act.reform(DiskAct::Stall)} />
+                    <Number label={label!("disks-stall")} unit="s" first={5 * SECOND_US} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::Stall)} />
                     if states.iter().any(|it| it.stalled_until_us.is_some()) {
                         <p class="buttons">{ button("disks-end-stall", DiskAct::Stall(0), true) }</p>
                     }
                     <h2>{ label!("disks-data-loss") }</h2>
                     <p class="note">{ label!("disks-outside-assumptions") }</p>
-                    <Number label={label!("disks-sync-interval")} unit="s" first={disk.sync_interval_us} scale={SECOND_US} on_set={act.reform(DiskAct::SetSyncInterval)} />
+                    <Number label={label!("disks-sync-interval")} unit="s" first={disk.sync_interval_us} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::SetSyncInterval)} />
                 </div>
             </div>
             <p class="buttons">

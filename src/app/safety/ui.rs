@@ -25,7 +25,7 @@ pub fn properties(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Htm
                 <dd>
                     { meaning }
                     if let Some(violation) = violation {
-                        <p class="alarm">{ wording::plain(session, &language().violation(words, violation)) }</p>
+                        <p class="alarm">{ wording::plain(session, &wording::violation(session, violation)) }</p>
                         <p class="do">
                             { seek(label!("panel-go-to-preceding-event"), violation.step.saturating_sub(1)) }
                             { seek(label!("page-go-there"), violation.step) }

@@ -10,6 +10,15 @@ pub fn typed(event: &InputEvent) -> String {
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
 }
 
+/// The number in a field, or what is wrong with it.
+pub fn checked(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
+    let number = read(label, text, scale).map_err(|wrong| language().wrong_input(&wrong))?;
+    match max.filter(|&max| number > max) {
+        Some(max) => Err(label!("field-too-large", max = shown(max, scale), unit = unit.to_owned())),
+        None => Ok(number),
+    }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct NumberProps {
     pub label: String,
@@ -18,25 +27,28 @@ pub struct NumberProps {
     pub first: u32,
     /// How many of the smallest unit are one of those that people type.
     pub scale: u32,
+    #[prop_or_default]
+    pub max: Option<u32>,
     pub on_set: Callback<u32>,
 }
 
 /// The field keeps what was typed until it is used; what is no number is said beside it, and nothing happens.
 #[component]
 pub fn Number(props: &NumberProps) -> Html {
-    let NumberProps { label, unit, first, scale, on_set } = props;
+    let NumberProps { label, unit, first, scale, max, on_set } = props;
     let text = use_state_eq(|| shown(*first, *scale));
     let error = use_state_eq(|| None::<String>);
     let submit = {
         let (text, error, on_set, label, scale) = (text.clone(), error.clone(), on_set.clone(), label.clone(), *scale);
+        let (unit, max) = (*unit, *max);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            match read(&label, &text, scale) {
+            match checked(&label, &text, scale, unit, max) {
                 Ok(number) => {
                     error.set(None);
                     on_set.emit(number);
                 }
-                Err(wrong) => error.set(Some(language().wrong_input(&wrong))),
+                Err(wrong) => error.set(Some(wrong)),
             }
         })
     };

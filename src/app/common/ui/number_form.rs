@@ -1,8 +1,7 @@
 //! Several numeric fields that are applied together.
 
-use super::number_field::typed;
-use crate::app::common::model::fields::{read, shown};
-use crate::app::common::view::wording::language;
+use super::number_field::{checked, typed};
+use crate::app::common::model::fields::shown;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -21,25 +20,32 @@ pub struct Field {
 pub struct NumbersProps {
     pub fields: Rc<[Field]>,
     pub buttons: Rc<[String]>,
+    /// The limit of every field, in its smallest unit.
+    #[prop_or_default]
+    pub max: Option<u32>,
     /// A button was pressed, by its place, and all numbers are good.
     pub on_set: Callback<(usize, Rc<[u32]>)>,
 }
 
 #[component]
 pub fn Numbers(props: &NumbersProps) -> Html {
-    let NumbersProps { fields, buttons, on_set } = props;
+    let NumbersProps { fields, buttons, max, on_set } = props;
     let texts = use_state_eq(|| fields.iter().map(|field| shown(field.first, field.scale)).collect::<Vec<_>>());
     let error = use_state_eq(|| None::<String>);
     let button = |(place, says): (usize, &String)| {
         let (texts, error, fields, on_set) = (texts.clone(), error.clone(), fields.clone(), on_set.clone());
+        let max = *max;
         let press = Callback::from(move |_: MouseEvent| {
-            let numbers = fields.iter().zip(texts.iter()).map(|(field, text)| read(&field.label, text, field.scale));
+            let numbers = fields.iter().zip(texts.iter()).map(|(field, text)| {
+                checked(&field.label, text, field.scale, field.unit, max)
+                    .map_err(|wrong| format!("{}: {wrong}", field.label))
+            });
             match numbers.collect::<Result<Rc<[u32]>, _>>() {
                 Ok(numbers) => {
                     error.set(None);
                     on_set.emit((place, numbers));
                 }
-                Err(wrong) => error.set(Some(format!("{}: {}", wrong.path, language().wrong_input(&wrong)))),
+                Err(wrong) => error.set(Some(wrong)),
             }
         });
         html! { <button type="button" onclick={press}>{ says.clone() }</button> }

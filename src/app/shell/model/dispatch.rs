@@ -4,6 +4,7 @@
 use super::view_state::{LookMsg, Panel};
 use crate::app::cluster::model::actions::commands;
 use crate::app::common::model::environment::Outside;
+use crate::app::disks::model::actions as disk_actions;
 use crate::app::find_violation::model::search::HuntMsg;
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::new_cluster::model::switched;
@@ -11,7 +12,7 @@ use crate::app::playback::model::player::TimeMsg;
 use crate::app::settings::model::ChoicesMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::what_if::model::state::Tab;
-use crate::app::{Draws, Page, disks};
+use crate::app::{Draws, Page};
 use crate::lesson::{Lesson, LessonStart, Words};
 use crate::session::Session;
 use crate::text::{Failure, Notice};
@@ -87,7 +88,7 @@ impl Page {
                 self.look.disk = node;
             }
             PageMsg::Disk(node, act) => {
-                let all = self.session().map(|session| disks::model::actions(session.sim(), node, act));
+                let all = self.session().map(|session| disk_actions(session.sim(), node, act));
                 self.act(all.unwrap_or_default(), outside);
             }
             PageMsg::Unplan(plan) => {

@@ -1,5 +1,8 @@
 //! Turns the controls of the *Disks* panel into actions.
 
+#[cfg(test)]
+mod tests;
+
 use crate::raft::ReplicaId;
 use crate::sim::{Action, Command, Durations, Sim};
 use std::ops::Range;

@@ -1,4 +1,4 @@
-use super::model::{DiskAct, actions, damageable};
+use super::{DiskAct, actions, damageable};
 use crate::app::cluster::view::badges::badges;
 use crate::app::common::view::message_filter::Kinds;
 use crate::app::executor::view::other_mode::Mirror;

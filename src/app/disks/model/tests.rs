@@ -42,14 +42,14 @@ fn a_slow_sync_shows_on_the_stage_in_the_executor_and_in_the_diagram() {
     let (mut session, leader) = elected(Family::PAPER, 1);
     act(&mut session, Some(leader), DiskAct::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
     write(&mut session, leader, 1);
-    wait(&mut session, 700_000);
+    wait(&mut session, 1_050_000);
 
-    assert_eq!(badges(&session, false)[leader.index()].work.as_deref(), Some("sync, 3 queued"));
+    assert_eq!(badges(&session, false)[leader.index()].work.as_deref(), Some("sync, 4 queued"));
     let executor = Mode::new(&session, session.sim(), None, &[]).nodes.remove(leader.index());
     let (_, progress) = executor.busy.unwrap();
-    assert_eq!((progress.text.as_str(), progress.percent), ("sync: 700 ms of 1.400 s", 50));
+    assert_eq!((progress.text.as_str(), progress.percent), ("sync: 1.050 s of 1.400 s", 75));
     let waiting: Vec<_> = executor.queues.ready.iter().map(|task| task.name.as_str()).collect();
-    assert!(waiting.len() == 3 && waiting.contains(&"heartbeat"), "{waiting:?}");
+    assert!(waiting.len() == 4 && waiting.contains(&"heartbeat"), "{waiting:?}");
     let activity = Activity::of(&session, &sequence(&session, 12, Kinds::default()));
     assert_eq!(
         activity.timers.iter().map(|it| (it.node, it.text.as_str())).collect::<Vec<_>>(),

@@ -33,7 +33,7 @@ test("a slow sync on the leader shows on the stage, in the table, in the diagram
   });
   await button(page, "Executor").click();
   assert.match(await page.locator(".working").textContent(), /sync: .* of 30\.000 s/);
-  assert.match((await page.locator(".ready .task").allTextContents()).join(), /heartbeat waited/);
+  assert.match((await page.locator(".ready .task").allTextContents()).join(), /inbound-message from \d waited \d/);
 });
 
 test("a duration above one hour names its field and changes nothing, and axe finds nothing in the panel", async (t) => {

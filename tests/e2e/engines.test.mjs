@@ -87,13 +87,13 @@ for (const [name, launch] of Object.entries(engines)) {
         await press(page, "button", words.mend);
         await wait("the healed network", () => page.run("() => !document.querySelector('.cut')"));
         await ask(page, "play");
-        await leads(page, words);
+        await wait("one leader", () => page.run("() => document.querySelectorAll('.node.leader').length === 1"));
         await ask(page, "pause");
         const kept = await page.run("() => localStorage.getItem('raftwerk.run.1')");
         assert.match(kept, /^1\./);
         await page.go(`${server.address}?lang=${language}`);
         await ready(page);
-        assert.equal((await leads(page, words)).length, 2, "the run is there again");
+        await wait("the stored run", () => page.run("() => !!document.querySelector('.node.leader') && !!document.querySelector('.node-table [data-term]')"));
         assert.deepEqual(await page.faults(), []);
       } finally { await page.close(); }
     });

@@ -35,15 +35,23 @@ cause-voted-longer = { $node } votes for { $candidate } in { $term }; the candid
 cause-set-up = { $node } is set up as the leader of { $term }.
 cause-elected = { $node } becomes the leader of { $term }, elected by { $voters }.
 cause-elected-without = { $node } becomes the leader of { $term } without { $entry }, elected by { $voters }.
+cause-elected-stale = { $node } counts { $voter }’s delayed vote from { $earlier }, and becomes the leader of { $term }.
 cause-stepped-down = { $node } learns of { $term } from { $from }, and steps down.
 cause-appended = { $node } appends { $entry } as the leader of { $term }.
+cause-sent = { $node } sends { $to } an AppendEntries with prevLogIndex { $previous }, { $count } { $count ->
+        [one] entry
+       *[other] entries
+    } and leaderCommit { $commit }.
 cause-stored = { $node } receives { $entry } from { $from }, and stores it.
 cause-committed = { $node } commits { $entry }, which is stored on { $nodes }.
 cause-committed-older = { $node } commits { $entry } from the earlier { $term }, which is stored on { $nodes }.
 cause-committed-minority = { $node } commits { $entry }, which is stored only on { $nodes }.
+cause-committed-miscounted = { $node } commits { $entry } on a response from { $follower }, which does not store it.
+cause-committed-stale = { $node } commits { $entry } on a delayed response of { $earlier } from { $follower }, which does not store it.
 cause-committed-against = { $node } commits { $entry }, which conflicts with { $other }.
 cause-learned = { $node } learns that { $entry } is committed.
-cause-learned-against = { $node } marks its own { $entry } as committed, at the position of { $other }.
+cause-learned-against = { $node } marks its own { $entry } as committed, although the committed { $position } is { $other }.
+cause-learned-rejected = { $node } rejects the request, yet marks its own { $entry } as committed, although the committed { $position } is { $other }.
 cause-truncated = { $node } deletes { $entry } on a message from { $from }.
 cause-wiped = { $node } restarts with an empty disk, and so loses { $entry }.
 cause-backup = { $node } restarts from a backup that lacks { $entry }.
@@ -63,12 +71,17 @@ cause-no-stall = the cluster does not stall
 cause-no-loss = { $entry } survives
 cause-no-election = { $node } is not elected
 cause-no-step-down = { $node } does not step down
-cause-standard-decision = The standard rules first differ here, and would give instead: “{ $decision }”
+cause-standard-decision = First difference: under the standard rules, { $decision }
+cause-standard-joint = The standard rules first differ here: { $node } would append a joint configuration.
 cause-standard-state = The standard rules first differ here: { $node }’s { $name } would be { $standard }, not { $actual }.
 cause-standard-other = The standard rules first differ here.
 cause-standard-no-answer = The standard rules first differ here: { $node } would not answer yet.
 cause-configuration = the configuration { $voters }
 cause-joint-configuration = the joint configuration
+cause-command = { $entry } ({ $command })
+# What separates two sentences, and what joins them as clauses.
+cause-full-stop = { ". " }
+cause-semicolon = { "; " }
 cause-sessions = number of sessions
 cause-log-length = log length
 cause-voter-set = voter set

@@ -4,9 +4,9 @@ use super::chain::{EntryId, Event, Hop, Link, SENTENCES_MAX};
 use super::faults::Dependency;
 use super::journal::{Change, Fact, Journal};
 use crate::executor::Order;
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, Value};
 use crate::session::Session;
-use crate::sim::{Action, Sim};
+use crate::sim::{Action, Mail, Sim};
 use std::ops::RangeInclusive;
 
 /// The weights of links. The last link and the causes are always kept.
@@ -60,8 +60,8 @@ impl<'a> Builder<'a> {
         self.link(fact.step, Some(fact.node), event, weight).hops = hops.into_iter().collect();
     }
 
-    /// Adds the link of a campaign, a vote or a stored entry, if the step is one.
-    fn add_fact_at(&mut self, step: u64, weight: u8) {
+    /// Adds the link of a campaign, a vote or a change of a log, if the step is one.
+    pub fn add_fact_at(&mut self, step: u64, weight: u8) {
         let journal = self.journal;
         let facts = &journal.facts[journal.facts.partition_point(|fact| fact.step < step)..];
         let facts = &facts[..facts.partition_point(|fact| fact.step == step)];
@@ -73,8 +73,17 @@ impl<'a> Builder<'a> {
             {
                 self.add_vote(fact, weight);
             }
-            [Fact { node, change: Change::Gained(entries), .. }] => {
-                entries.last().into_iter().for_each(|&entry| self.add_store(*node, entry, step, weight));
+            [Fact { node, change: Change::Gained(entries), .. }, ..] if let Some(&entry) = entries.last() => {
+                if self.state(step).status(*node).is_some_and(|it| it.leader == Some(*node)) {
+                    if self.creation(entry).is_some_and(|fact| fact.step == step) {
+                        self.add_append(entry, weight);
+                    }
+                } else {
+                    self.add_store(*node, entry, step, weight);
+                }
+            }
+            [fact @ Fact { change: Change::Lost(entries), .. }, ..] if journal.hop(step, None).is_some() => {
+                self.add_loss(fact, entries[0], weight);
             }
             _ => {}
         }
@@ -95,6 +104,37 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// The arguments of a message, if it is an AppendEntries request.
+    fn append_request(&self, hop: Hop) -> Option<Event> {
+        let sim = self.state(hop.delivered - 1);
+        let (_, flight) =
+            sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (hop.from, hop.to, hop.number))?;
+        let Mail::Peer(message) = &flight.message else { return None };
+        let (mut previous, mut commit) = (None, None);
+        message.fields(hop.from, &mut |name, value| match (name, value) {
+            ("prevLogIndex", Value::Number(index)) => previous = Some(index),
+            ("leaderCommit", Value::Number(index)) => commit = Some(index),
+            _ => {}
+        });
+        Some(Event::Sent {
+            to: hop.to,
+            prev_log_index: previous?,
+            entries: hop.summary.entries,
+            leader_commit: commit?,
+        })
+    }
+
+    /// Adds the event that sent a message whose handling went wrong.
+    pub fn add_origin(&mut self, hop: Hop) {
+        if hop.sent == 0 {
+            return;
+        }
+        match self.append_request(hop) {
+            Some(event) => _ = self.link(hop.sent, Some(hop.from), event, DETAIL),
+            None => self.thread(hop.sent, DETAIL, 0),
+        }
+    }
+
     /// Records that the chain needs two nodes to have failed to communicate during some steps.
     pub fn depend(&mut self, one: ReplicaId, other: ReplicaId, steps: RangeInclusive<u64>) {
         self.dependencies.push(Dependency { nodes: [one, other], steps });
@@ -105,6 +145,15 @@ impl<'a> Builder<'a> {
         let mut order: Vec<usize> = (0..self.links.len()).collect();
         order.order_by_key(|&index| (self.links[index].step, index));
         self.links = order.into_iter().map(|index| self.links[index].clone()).collect();
+        // A single voter appends and commits an entry in one step.
+        for index in 1..self.links.len() {
+            if let [Event::Committed { entry, .. }, Event::Appended { entry: appended }] =
+                [self.links[index - 1].event, self.links[index].event]
+                && entry == appended
+            {
+                self.links.swap(index - 1, index);
+            }
+        }
         while self.links.len() + self.links.iter().filter(|link| link.remark.is_some()).count() > SENTENCES_MAX {
             let earlier = self.links[..self.links.len() - 1].iter().enumerate();
             let weakest = earlier.min_by_key(|(_, link)| (link.remark.is_some(), link.is_cause, link.weight));

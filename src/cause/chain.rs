@@ -74,6 +74,13 @@ pub enum Loss {
     Unsynced,
 }
 
+/// A response that a node counted, with its term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Response {
+    pub from: ReplicaId,
+    pub term: u32,
+}
+
 /// What happened at a link's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -93,11 +100,12 @@ pub enum Event {
         theirs: LogEnd,
         is_second: bool,
     },
-    /// There are no voters if the user set the role.
+    /// There are no voters if the user set the role. `stale_vote` was granted in an earlier term.
     Elected {
         term: u32,
         voters: ReplicaSet,
         lacks: Option<EntryId>,
+        stale_vote: Option<Response>,
     },
     /// A leader learned of a later term.
     SteppedDown {
@@ -109,21 +117,31 @@ pub enum Event {
     Appended {
         entry: EntryId,
     },
+    /// A leader sent an AppendEntries request.
+    Sent {
+        to: ReplicaId,
+        prev_log_index: u64,
+        entries: u8,
+        leader_commit: u64,
+    },
     Stored {
         entry: EntryId,
         from: ReplicaId,
     },
-    /// A leader of `term` committed an entry. `against` is another entry that this contradicts.
+    /// A leader of `term` committed an entry. `against` is another entry that this contradicts. `miscounted` made the
+    /// leader count a node that does not store the entry.
     Committed {
         entry: EntryId,
         term: u32,
         holders: ReplicaSet,
         is_on_majority: bool,
+        miscounted: Option<Response>,
         against: Option<EntryId>,
     },
-    /// A follower marked an entry of its own log as committed.
+    /// A follower marked an entry of its own log as committed. `has_rejected` says that it rejected the same request.
     LearnedCommit {
         entry: EntryId,
+        has_rejected: bool,
         against: Option<EntryId>,
     },
     Lost {

@@ -1,9 +1,10 @@
 //! Finds the first event in which the standard rules act differently from a run's changed rules.
 
 use crate::explain::stored_log;
-use crate::raft::{AnyNote, Log, Replica, ReplicaId, ReplicaSet, Theme};
+use crate::raft::{AnyNote, Log, Payload, Replica, ReplicaId, ReplicaSet, Theme};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, What};
+use std::mem::discriminant;
 
 /// A variable of a node, with its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,11 +12,22 @@ pub enum Variable {
     Term(u32),
     Vote(Option<ReplicaId>),
     LogLength(u64),
-    Commit(u64),
+    /// `None` if the node does not know it yet.
+    Commit(Option<u64>),
     Voters(ReplicaSet),
     Sessions(u64),
     /// The number of entries that a leader knows a follower to store.
     Matched(ReplicaId, u64),
+}
+
+impl Variable {
+    /// Whether both are the same variable, with different values.
+    fn differs_from(self, other: Self) -> bool {
+        match (self, other) {
+            (Self::Matched(peer, _), Self::Matched(other_peer, _)) if peer != other_peer => false,
+            _ => discriminant(&self) == discriminant(&other) && self != other,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -26,28 +38,43 @@ pub enum Difference {
     Rejection(TraceEvent),
     /// Under the standard rules, the node does not answer a client yet.
     NoAnswer(ReplicaId),
+    /// Under the standard rules, the node enters joint consensus.
+    Joint(ReplicaId),
     /// A variable of the node, with its standard and its actual value.
     State(ReplicaId, [Variable; 2]),
-    /// The event has other effects or messages.
+    /// The event sends other messages.
     Other,
 }
 
+/// The variables of a node. Each precedes those that are derived from it.
 fn variables(sim: &Sim, id: ReplicaId) -> Vec<Variable> {
-    let mut all = vec![Variable::LogLength(stored_log(sim, id).map_or(0, Log::end_offset))];
+    let mut all = Vec::new();
     if let Some(replica) = sim.replica(id) {
-        let status = replica.status();
+        let (status, peers) = (replica.status(), replica.peers().into_iter().flatten());
+        all.extend([Variable::Term(status.epoch), Variable::Vote(status.voted)]);
+        all.extend(
+            peers.filter(|peer| peer.id != id).map(|peer| Variable::Matched(peer.id, peer.matched.unwrap_or(0))),
+        );
         all.extend([
-            Variable::Term(status.epoch),
-            Variable::Vote(status.voted),
-            Variable::Commit(status.committed.unwrap_or(0)),
+            Variable::Commit(status.committed),
             Variable::Voters(replica.votes().voters.all()),
             Variable::Sessions(replica.listener().sessions().len() as u64),
         ]);
-        all.extend(
-            replica.peers().into_iter().flatten().map(|peer| Variable::Matched(peer.id, peer.matched.unwrap_or(0))),
-        );
     }
+    all.push(Variable::LogLength(stored_log(sim, id).map_or(0, Log::end_offset)));
     all
+}
+
+fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Difference> {
+    let values = variables(actual, id);
+    let pair = |one: Variable| Some([one, *values.iter().find(|&&other| one.differs_from(other))?]);
+    let last = |sim: &Sim| sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?));
+    let is_joint =
+        |sim| last(sim).is_some_and(|it| matches!(it.payload, Payload::Members { old, .. } if !old.is_empty()));
+    match variables(standard, id).into_iter().find_map(pair) {
+        Some(pair) => Some(Difference::State(id, pair)),
+        None => (is_joint(standard) && !is_joint(actual)).then_some(Difference::Joint(id)),
+    }
 }
 
 fn effects(sim: &Sim) -> impl Iterator<Item = &TraceEvent> {
@@ -66,13 +93,19 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
         }
         _ => None,
     });
-    let state = || {
-        actual.ids().find_map(|id| {
-            let mut pairs = variables(standard, id).into_iter().zip(variables(actual, id));
-            pairs.find(|(one, other)| one != other).map(|pair| Difference::State(id, pair.into()))
-        })
+    let state = || actual.ids().find_map(|id| state_difference(standard, actual, id));
+    // A variable says more than a routine note, or than a decision that both runs make with different values.
+    let is_made = |note: &AnyNote| {
+        effects(actual).any(|it| matches!(it.what, What::Note(own) if own.summary() == note.summary()))
     };
-    decision.or_else(state).or_else(|| effects(standard).ne(effects(actual)).then_some(Difference::Other))
+    let messages = |sim| effects(sim).filter(|event| !matches!(event.what, What::Note(_)));
+    match &decision {
+        Some(Difference::Decision(_, note)) if note.summary().theme == Theme::Other || is_made(note) => {
+            state().or(decision)
+        }
+        Some(_) => decision,
+        None => state().or_else(|| messages(standard).ne(messages(actual)).then_some(Difference::Other)),
+    }
 }
 
 /// The position after the first such event up to `end`, and how it differs.

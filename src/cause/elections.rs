@@ -1,7 +1,7 @@
 //! The chains of a leader and of a step-down.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{EntryId, Event, Hop};
+use super::chain::{EntryId, Event, Hop, Response};
 use super::journal::{Change, Fact};
 use crate::raft::{ReplicaId, ReplicaSet};
 
@@ -100,7 +100,9 @@ impl<'a> Builder<'a> {
         } else {
             hops.drain(..hops.len().saturating_sub(1));
         }
-        let event = Event::Elected { term: election.term, voters: election.voters, lacks };
+        let stale = election.votes.iter().map(|vote| vote.response).find(|hop| hop.summary.epoch < election.term);
+        let stale_vote = stale.map(|hop| Response { from: hop.from, term: hop.summary.epoch });
+        let event = Event::Elected { term: election.term, voters: election.voters, lacks, stale_vote };
         self.add_with(election.won, event, weight, hops);
     }
 

@@ -1,11 +1,11 @@
 //! The chains of a commit, of a lost entry and of a read.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{EntryId, Event, Loss};
+use super::chain::{EntryId, Event, Hop, Loss, Response};
 use super::journal::{Change, Fact, writes};
 use crate::explain::{entry_on, holders};
-use crate::raft::{ReplicaId, ReplicaSet};
-use crate::sim::{Action, Command, Sim};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, Verdict};
+use crate::sim::{Action, Command, Sim, What};
 
 /// How many followers a chain about a commit shows.
 const FOLLOWERS_SHOWN: usize = 2;
@@ -35,9 +35,14 @@ impl<'a> Builder<'a> {
         entry_on(&self.state(step), node, offset).map(|entry| EntryId::new(offset, entry))
     }
 
+    /// The first event in which any node gained an entry.
+    pub fn creation(&self, entry: EntryId) -> Option<&'a Fact> {
+        self.journal.first(&|fact| gains(fact, entry))
+    }
+
     /// Adds the event in which a leader created an entry.
     pub fn add_append(&mut self, entry: EntryId, weight: u8) -> Option<&'a Fact> {
-        let fact = self.journal.first(&|fact| gains(fact, entry))?;
+        let fact = self.creation(entry)?;
         // The entries of an initial state have no such event.
         if !holders(&self.state(fact.step - 1), entry.offset, entry.entry()).is_empty()
             || self.state(fact.step).status(fact.node)?.epoch != entry.term
@@ -74,15 +79,30 @@ impl<'a> Builder<'a> {
         let event = if matches!(fact.change, Change::Committed { is_leader: true, .. }) && !is_deposed {
             let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |it| it.voters);
             let is_on_majority = crate::raft::Voters::new(voters.all()).is_majority(holders);
+            let peers = sim.replica(fact.node).and_then(Replica::peers).unwrap_or_default();
+            let is_miscounted = |hop: &Hop| {
+                !holders.contains(hop.from)
+                    && peers.iter().any(|it| it.id == hop.from && it.matched > Some(entry.offset))
+            };
+            let response = self.journal.hop(fact.step, None).filter(is_miscounted);
             Event::Committed {
                 entry,
                 term: sim.status(fact.node).map_or(0, |it| it.epoch),
                 holders,
                 is_on_majority,
+                miscounted: response.map(|hop| Response { from: hop.from, term: hop.summary.epoch }),
                 against,
             }
         } else {
-            Event::LearnedCommit { entry, against }
+            let is_rejection = |what| matches!(what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+            let mut has_rejected = false;
+            if self.journal.hop(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::Asks) {
+                self.session.visit_traces(fact.step, fact.step, &mut |_, trace| {
+                    let mut sent = trace.events.iter().filter(|event| matches!(event.what, What::Sent { .. }));
+                    has_rejected = sent.next().is_some_and(|event| is_rejection(event.what)) && sent.next().is_none();
+                });
+            }
+            Event::LearnedCommit { entry, has_rejected, against }
         };
         self.add(fact, event, weight);
         holders

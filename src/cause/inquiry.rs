@@ -186,10 +186,11 @@ impl Inquiry {
             (Some(blame), _) => self.add_causes(blame, &mut builder),
             (None, Some((step, difference))) => {
                 builder.thread(step, ESSENTIAL, 0);
-                let link = builder.link(step, None, Event::Other, ESSENTIAL);
+                let links = builder.links.iter_mut().filter(|link| link.step == step);
+                let link = links.max_by_key(|link| link.event != Event::Violated)?;
                 link.remark = Some(Remark::Deviation(difference));
-                if let Some(hop) = link.hops.last().copied().filter(|hop| hop.sent > 0) {
-                    builder.thread(hop.sent, super::builder::DETAIL, 0);
+                if let Some(&hop) = link.hops.last() {
+                    builder.add_origin(hop);
                 }
             }
             (None, None) => {}

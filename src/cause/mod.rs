@@ -20,7 +20,7 @@ mod journal;
 mod violations;
 
 pub use blame::REPLAYED_EVENTS_MAX;
-pub use chain::{Blame, Chain, Effect, EntryId, Event, Hop, Link, Loss, Remark, SENTENCES_MAX, Topic};
+pub use chain::{Blame, Chain, Effect, EntryId, Event, Hop, Link, Loss, Remark, Response, SENTENCES_MAX, Topic};
 pub use deviation::{Difference, Variable};
 pub use inquiry::Inquiry;
 pub use journal::EVENTS_MAX;

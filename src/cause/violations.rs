@@ -16,7 +16,7 @@ impl Builder<'_> {
                 self.explain_incomplete_leader(replica, epoch, offset, step)
             }
             (Property::LeaderHighWatermark, Some(offset), _) => {
-                self.explain_incomplete_leader(replica, epoch, offset, step)
+                self.explain_incomplete_leader(replica, epoch, offset, step).or_else(|| self.add_last_commit(step))
             }
             (Property::HighWatermarkOnMajority, Some(end @ 1..), _) => self.explain_minority(replica, end - 1, step),
             (Property::StateMachineSafety, Some(offset), None) => self.explain_two_commits(replica, offset, step),
@@ -28,12 +28,30 @@ impl Builder<'_> {
             self.depend(replica, other.unwrap_or(replica), 0..=step);
             if let Some(entry) = offset.and_then(|offset| self.entry_of(other.unwrap_or(replica), offset, step)) {
                 self.add_append(entry, DETAIL);
+                if property == Property::ExactlyOnce {
+                    self.add_first_attempt(replica, entry, step);
+                }
             }
+            self.add_fact_at(step, CONTEXT);
             let hops = self.journal.hop(step, None);
             self.link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
-            if let Some(hop) = hops.filter(|hop| hop.sent > 0) {
-                self.thread(hop.sent, DETAIL, 0);
-            }
+            hops.into_iter().for_each(|hop| self.add_origin(hop));
+        }
+    }
+
+    /// Adds the commit that a new leader's high watermark falls behind.
+    fn add_last_commit(&mut self, step: u64) -> Option<()> {
+        let entry = self.committed(self.state(step).committed_log().end_offset().checked_sub(1)?, step)?;
+        self.add_commit(self.first_commit(entry.offset)?, entry, None, ESSENTIAL);
+        Some(())
+    }
+
+    /// Adds the earlier entry with the same command as a retry.
+    fn add_first_attempt(&mut self, node: ReplicaId, retry: EntryId, step: u64) {
+        let sim = self.state(step);
+        let mut earlier = (0..retry.offset).filter_map(|at| Some(EntryId::new(at, entry_on(&sim, node, at)?)));
+        if let Some(first) = earlier.find(|entry| entry.payload == retry.payload) {
+            self.add_append(first, CONTEXT);
         }
     }
 

@@ -1,8 +1,10 @@
 // Causes, outcomes, histories and sweeps.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { button, chooseChange, headline, load, menu, pass, position, until, whatIf } from "./browser.mjs";
+import { ask, button, chooseChange, headline, load, menu, pass, position, until, whatIf } from "./browser.mjs";
+import { findFaults } from "./layout.mjs";
 import { logs, openScenario, setUp } from "./visitor.mjs";
 
 /** Node 1 loses its disk, and is then elected without a committed write. */
@@ -103,4 +105,20 @@ test("a sweep of one node's timeout states where that node stops winning", async
   // The four other timeouts are uniform in 1,500 to 3,000 ms, so all exceed 1,739 ms in half of the trials.
   assert.match(await page.locator(".finding").textContent(), /at 1000–1[6-8]00, node 1 usually wins/);
   await assertAccessible(page, "main");
+});
+
+test("the chain and the reason of every counterexample are in view on a laptop", async (t) => {
+  const read = (name) => JSON.parse(readFileSync(new URL(`../../lessons/rules/${name}.json`, import.meta.url), "utf8"));
+  const page = await visit(t, "", real);
+  const hidden = [];
+  for (const [change, link] of ["variants", "raft", "kraft"].flatMap((name) => Object.entries(read(name)))) {
+    if (["pre_vote_lease", "catch_up", "transfer_when_caught_up"].includes(change)) continue;
+    await ask(page, { open: link });
+    await button(page, "Why?").click();
+    await page.locator(".reason").waitFor();
+    const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".chain li", ".reason"] });
+    hidden.push(...faults.map((fault) => `${change}: ${fault}`));
+    await button(page, "Close").click();
+  }
+  assert.deepEqual(hidden, []);
 });

@@ -226,3 +226,25 @@ fn c11_every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_
         );
     }
 }
+
+#[test]
+fn a_counterexample_states_the_step_that_goes_wrong() {
+    let expected = [
+        ("commit_before_check", "Node 1 rejects the request, yet marks its own x = 1 as committed"),
+        ("commit_to_log_end", "an AppendEntries with prevLogIndex 0, 1 entry and leaderCommit 2."),
+        ("match_from_log_end", "node 1’s matchIndex[2] would be 1, not 2."),
+        ("count_stale_votes", "Node 1 counts node 2’s delayed vote from term 1, and becomes the leader of term 2."),
+        ("use_stale_responses", "on a delayed response of term 1 from node 2, which does not store it."),
+        ("joint", "node 3 would append a joint configuration."),
+        ("both_majorities", "node 1’s commitIndex would be 1, not 2."),
+        ("one_change", "under the standard rules, node 1 rejects the request because"),
+        ("check_prev", "node 2 rejects the AppendEntries request; the consistency check fails"),
+    ];
+    for (change, sentence) in expected {
+        let record = demonstrations().find(|it| it.protocol.changes() == [change]).unwrap();
+        let mut session = Session::open(record).unwrap();
+        while session.sim().violations().is_empty() && session.has_future() && session.step() {}
+        let chain = text(&causes(&session, Some(Topic::Violation)).unwrap());
+        assert!(chain.contains(sentence), "{chain}");
+    }
+}

@@ -9,7 +9,7 @@ use raftwerk::sim::{Sim, TraceEvent, What};
 use serde_json::Value;
 
 /// The number of kinds of links.
-pub const CODES: usize = 14;
+pub const CODES: usize = 15;
 
 /// The state and the trace after each step.
 struct Past(Vec<(Sim, Vec<TraceEvent>)>);
@@ -93,7 +93,26 @@ impl Past {
         // With a changed rule, two entries can have the same offset and term.
         let is_ambiguous =
             !session.base().protocol.changes().is_empty() || !after.violations().is_empty() || after.has_lost_a_disk();
+        let has_received = |response: &Value| {
+            let expected = (node(&response["from"]), number(&response["term"]));
+            let is_it = |what| matches!(what, What::Delivered { from, summary, .. } if (from, summary.epoch.into()) == expected);
+            self.events(step).any(|it| it.replica == id() && is_it(it.what))
+        };
+        let has_sent = |test: &dyn Fn(ReplicaId, Verdict, u8) -> bool| {
+            let is_it =
+                |what| matches!(what, What::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
+            trace.iter().any(|it| it.replica == id() && is_it(it.what))
+        };
         match link["code"].as_str().unwrap() {
+            "sent" => {
+                let expected = (node(&args["to"]), Verdict::Asks, number(&args["entries"]));
+                let end = number(&args["prev_log_index"]) + expected.2;
+                // A message that waits for a sync is sent in a later state than the one that it describes.
+                let fits = |sim: &Sim| commit(sim, id()) == number(&args["leader_commit"]);
+                has_sent(&|to, verdict, entries| (to, verdict, entries.into()) == expected)
+                    && states().chain([after]).any(fits)
+                    && states().chain([after]).any(|sim| sim.log(id()).is_some_and(|log| end <= log.end_offset()))
+            }
             "started_election" => {
                 let heard_us = after.now_us() - number(&args["silent_us"]);
                 let follows = |sim: &Sim| sim.status(id()).is_some_and(|it| it.leader == Some(node(&args["leader"])));
@@ -122,7 +141,9 @@ impl Past {
                 let has_granted = |voter| {
                     self.events(step).any(|it| it.replica == id() && matches!(it.what, What::Delivered { from, summary, .. } if (from, summary.traffic(), summary.verdict) == (voter, Traffic::Votes, Verdict::Granted)))
                 };
+                let stale = &args["stale_vote"];
                 became(RoleKind::Leader)
+                    && (stale.is_null() || number(&stale["term"]) < term() && has_received(stale))
                     && voters.iter().all(|voter| voter == id() || has_granted(voter))
                     && (is_ambiguous
                         || voters.is_empty()
@@ -154,7 +175,11 @@ impl Past {
                         || holds(after, id, entry)
                             .is_none_or(|it| it == nodes(&args["holders"]).contains(id) || it && is_ambiguous)
                 };
+                let miscounted = &args["miscounted"];
                 commit(before, id()) <= offset
+                    && (miscounted.is_null()
+                        || has_received(miscounted) && !nodes(&args["holders"]).contains(node(&miscounted["from"])))
+                    && (args["has_rejected"] != true || has_sent(&|_, verdict, _| verdict == Verdict::Refused))
                     && offset < commit(after, id())
                     && holds(after, id(), entry) != Some(false)
                     && after.ids().all(is_listed)
@@ -201,11 +226,9 @@ pub fn audit(session: &Session) -> Vec<String> {
         let chain = causes(session, Topic::named(topic.as_str().unwrap()))
             .unwrap_or_else(|| panic!("{topic}: {}", context(&first)));
         let links = chain["links"].as_array().unwrap();
-        assert!(
-            links.len() + links.iter().filter(|link| link["remark"].is_string()).count() <= 6,
-            "{}",
-            context(&chain)
-        );
+        let texts = links.iter().flat_map(|link| [&link["text"], &link["remark"]]).filter_map(Value::as_str);
+        let is_one_sentence = |text: &str| !text.contains(". ") && !text.contains("othing has happened");
+        assert!(texts.clone().count() <= 6 && texts.clone().all(is_one_sentence), "{}", context(&chain));
         assert!(links.is_sorted_by_key(|link| number(&link["step"])), "{}", context(&chain));
         for link in links {
             let step = usize::try_from(number(&link["step"])).unwrap();

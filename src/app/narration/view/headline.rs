@@ -5,7 +5,7 @@
 
 use super::disks;
 use super::lost_write::LostWrite;
-use super::stall::{self, Safeguard};
+use super::stall;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
 use crate::explain::{Change, Headline, Write, headline, holders};
@@ -21,8 +21,8 @@ pub(super) struct Summary {
     pub lesson: Option<&'static str>,
     /// Why the write in the headline is lost.
     pub loss: Option<Sentence>,
-    /// The disabled option that the headline recommends.
-    pub safeguard: Option<Safeguard>,
+    /// The stall that the headline reports.
+    pub stall: Option<Stall>,
 }
 
 /// For the old and the new voters: how many of `some` are among them, how many they are, and their majority.
@@ -114,6 +114,13 @@ fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     Some(tr!("headline-violation", violation = violation))
 }
 
+/// The headline of the first violation.
+pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
+    let Violation { property, step, epoch, .. } = *sim.violations().first()?;
+    let general = || language().headline(phrases.1, &Headline::Broken { property, epoch, step, lacks: None });
+    Some(violation(sim, phrases).unwrap_or_else(general))
+}
+
 fn specific(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
     let is_joint = |id| sim.votes(id).is_some_and(|tally| tally.voters.both().is_some());
     match *headline {
@@ -163,21 +170,25 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
         _ => diagnose(sim, past),
     };
     if let Some(stall) = stall {
-        let safeguard = Safeguard::against(stall.cause);
-        return Summary { text: stall::describe(phrases, stall), lesson: lesson(stall), loss: None, safeguard };
+        return Summary {
+            text: stall::describe(phrases, stall),
+            lesson: lesson(stall),
+            loss: None,
+            stall: Some(stall),
+        };
     }
     let is_calm = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
     if let Some(lost) = is_calm.then(|| LostWrite::find(session)).flatten() {
         let loss = Some(lost.explanation(sim, phrases));
         let text = phrases.join([lost.headline(), disks::remark(sim, phrases, past.now_us)]);
-        return Summary { text, lesson: Some("two-leaders"), loss, safeguard: None };
+        return Summary { text, lesson: Some("two-leaders"), loss, stall: None };
     }
     if let Headline::Leads { leader, epoch, .. } = headline
         && let Some(text) = unapplied(sim, phrases, leader, epoch)
     {
-        return Summary { text, lesson: Some("old-entry"), loss: None, safeguard: None };
+        return Summary { text, lesson: Some("old-entry"), loss: None, stall: None };
     }
     let text = specific(sim, phrases, &headline).unwrap_or_else(|| language().headline(phrases.1, &headline));
     let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
-    Summary { text, lesson: headline.lesson(), loss: None, safeguard: None }
+    Summary { text, lesson: headline.lesson(), loss: None, stall: None }
 }

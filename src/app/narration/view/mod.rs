@@ -3,7 +3,7 @@
 pub(crate) mod brief;
 pub mod changes;
 mod disks;
-mod headline;
+pub(crate) mod headline;
 pub mod last_event;
 mod lost_write;
 pub(crate) mod stall;

@@ -3,9 +3,10 @@
 use super::brief::{around, brief};
 use super::changes::last_moment;
 use super::headline::{Summary, summary};
-use super::stall::Safeguard;
+use super::stall::{Safeguard, finding};
 use crate::app::common::view::wording;
 use crate::explain::Change;
+use crate::explain::stall::Stall;
 use crate::session::Session;
 use crate::text::Sentence;
 
@@ -27,9 +28,18 @@ pub struct Narration {
     pub rule: Option<&'static str>,
 }
 
+fn stall(session: &Session) -> Option<Stall> {
+    summary(session, last_moment(session).map(|(_, change, _)| change)).stall
+}
+
+/// The headline without its advice, if it reports a stall.
+pub(crate) fn without_advice(session: &Session) -> Option<Sentence> {
+    stall(session).map(|stall| wording::under_rules(session, || finding(wording::phrases(session), stall)))
+}
+
 /// The disabled option that the headline recommends.
 pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
-    summary(session, last_moment(session).map(|(_, change, _)| change)).safeguard
+    Safeguard::against(stall(session)?.cause)
 }
 
 /// The words for the present moment. `is_single` says that the visitor has just gone on by a single event. The words

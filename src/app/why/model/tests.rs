@@ -2,9 +2,9 @@
 
 use super::state::WhyMsg;
 use crate::app::Page;
-use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::tests::Browser;
 use crate::cause::Topic;
 use crate::session::Session;
 
@@ -12,29 +12,15 @@ use crate::session::Session;
 const LOST_WRITE: &str =
     "1.AAEDAQAAAwECBQYeARQBAQEGwI23AQDAhD0AAAAGAAIADAMAAQEAAwAAAQABAQEBAgAAAAAGwmVhC3YjCEcA5PKNAwGA2on-AgzI2q0A";
 
-struct Browser;
-
-impl Outside for Browser {
-    fn read(&self, _: Slot) -> Option<String> {
-        None
-    }
-    fn write(&mut self, _: Slot, _: &str) -> bool {
-        true
-    }
-    fn clear_address(&mut self) {}
-    fn hunt(&mut self, _: &str) {}
-    fn hand_over(&mut self, _: &str) {}
-}
-
 fn open(why: Option<&str>) -> Page {
-    let mut page = Page::new(LOST_WRITE, &mut Browser);
+    let mut page = Page::new(LOST_WRITE, &mut Browser::default());
     page.restore_view(true, |name| why.filter(|_| name == "why").map(str::to_owned));
     send(&mut page, PageMsg::Time(TimeMsg::GoToStep(71)));
     page
 }
 
 fn send(page: &mut Page, msg: PageMsg) {
-    page.handle(msg, 0, &mut Browser);
+    page.handle(msg, 0, &mut Browser::default());
 }
 
 fn session(page: &Page) -> &Session {

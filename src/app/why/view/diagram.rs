@@ -26,6 +26,7 @@ fn caption(session: &Session, link: &Link) -> Sentence {
             tr!("caption-committed", entry = name(entry))
         }
         Event::Lost { entry, .. } => tr!("caption-lost", entry = name(entry)),
+        Event::Sent { .. } => Sentence::default(),
         Event::Read { .. } => tr!("caption-read"),
         Event::Violated => tr!("caption-violated"),
         Event::Stalled => tr!("caption-stalled"),

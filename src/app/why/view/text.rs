@@ -1,12 +1,14 @@
 //! The sentences of a chain of causes.
 
+use super::event::{clause, describe, rejection};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
+use crate::app::narration::view::headline::first_violation;
 use crate::app::narration::view::stall;
 use crate::cause::{Chain, Difference, Effect, EntryId, Event, Inquiry, Link, Loss, Remark, Topic, Variable};
 use crate::raft::{Payload, QUORUM, ReplicaId, Value};
 use crate::session::Session;
-use crate::sim::{Action, Command, Property, StepTrace, What};
+use crate::sim::{Action, Command, Property};
 use crate::text::{Part, Sentence, Thing};
 use crate::{label, tr};
 
@@ -19,6 +21,10 @@ pub(super) fn name(session: &Session, entry: EntryId) -> Sentence {
         Payload::Members { old, .. } if !old.is_empty() => tr!("cause-joint-configuration"),
         Payload::Members { voters, .. } | Payload::Voters { members: voters, .. } => {
             tr!("cause-configuration", voters = value(session, Value::Nodes(voters)))
+        }
+        Payload::Add { .. } => {
+            let position = wording::phrases(session).entry(entry.offset);
+            tr!("cause-command", entry = position, command = language().payload(entry.payload))
         }
         _ => wording::phrases(session).entry(entry.offset),
     }
@@ -57,17 +63,6 @@ pub fn title(inquiry: &Inquiry, chain: &Chain) -> Sentence {
     }
 }
 
-/// An event in its own words. It reads the same whether or not it was run by hand.
-fn describe(session: &Session, step: u64) -> Sentence {
-    let mut sentence = Sentence::default();
-    session.visit_traces(step, step, &mut |_, trace| {
-        let is_by_hand = |what| matches!(what, What::Command(Command::RunNow { .. }));
-        let skipped = usize::from(trace.events.first().is_some_and(|event| is_by_hand(event.what)));
-        sentence = wording::describe(session, StepTrace::new(&trace.events[skipped..], trace.extended), false);
-    });
-    sentence
-}
-
 pub(super) fn action(session: &Session, step: u64) -> Option<Action> {
     session.actions().iter().find(|placed| placed.step + 1 == step).map(|placed| placed.command)
 }
@@ -98,10 +93,19 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Elected { term, voters, .. } if voters.is_empty() => {
             tr!("cause-set-up", node = node, term = say.term(term))
         }
-        Event::Elected { term, voters, lacks: None } => {
+        Event::Elected { term, lacks: None, stale_vote: Some(vote), .. } => {
+            tr!(
+                "cause-elected-stale",
+                node = node,
+                term = say.term(term),
+                voter = who(vote.from),
+                earlier = say.term(vote.term)
+            )
+        }
+        Event::Elected { term, voters, lacks: None, .. } => {
             tr!("cause-elected", node = node, term = say.term(term), voters = say.nodes(voters))
         }
-        Event::Elected { term, voters, lacks: Some(entry) } => {
+        Event::Elected { term, voters, lacks: Some(entry), .. } => {
             tr!(
                 "cause-elected-without",
                 node = node,
@@ -116,11 +120,28 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Appended { entry } => {
             tr!("cause-appended", node = node, entry = name(entry), term = say.term(entry.term))
         }
+        Event::Sent { to, prev_log_index: previous, entries, leader_commit: commit } => {
+            tr!("cause-sent", node = node, to = who(to), previous = previous, count = entries, commit = commit)
+        }
         Event::Stored { entry, from } => tr!("cause-stored", node = node, entry = name(entry), from = who(from)),
         Event::Committed { entry, against: Some(other), .. } => {
             tr!("cause-committed-against", node = node, entry = name(entry), other = name(other))
         }
-        Event::Committed { entry, term, holders, is_on_majority, against: None } => {
+        Event::Committed { entry, term, miscounted: Some(response), .. } => {
+            let (entry, follower) = (name(entry), who(response.from));
+            if response.term < term {
+                tr!(
+                    "cause-committed-stale",
+                    node = node,
+                    entry = entry,
+                    follower = follower,
+                    earlier = say.term(response.term)
+                )
+            } else {
+                tr!("cause-committed-miscounted", node = node, entry = entry, follower = follower)
+            }
+        }
+        Event::Committed { entry, term, holders, is_on_majority, .. } => {
             let (nodes, entry_term) = (say.nodes(holders), say.term(entry.term));
             match () {
                 () if !is_on_majority => {
@@ -132,9 +153,10 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                 () => tr!("cause-committed", node = node, entry = name(entry), nodes = nodes),
             }
         }
-        Event::LearnedCommit { entry, against: None } => tr!("cause-learned", node = node, entry = name(entry)),
-        Event::LearnedCommit { entry, against: Some(other) } => {
-            tr!("cause-learned-against", node = node, entry = name(entry), other = name(other))
+        Event::LearnedCommit { entry, against: None, .. } => tr!("cause-learned", node = node, entry = name(entry)),
+        Event::LearnedCommit { entry, has_rejected, against: Some(other) } => {
+            let message = if has_rejected { "cause-learned-rejected" } else { "cause-learned-against" };
+            tr!(message, node = node, entry = name(entry), position = say.entry(entry.offset), other = name(other))
         }
         Event::Lost { entry, how } => match how {
             Loss::Truncated(from) => tr!("cause-truncated", node = node, entry = name(entry), from = who(from)),
@@ -153,12 +175,10 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Fault { actions } => match action(session, link.step) {
             Some(Action::Command(Command::Drop { .. })) if actions > 1 => tr!("cause-dropped", count = actions),
             Some(_) if actions > 1 => tr!("cause-blocked", count = actions),
-            action => action.map(|action| say.action(&action)).unwrap_or_default(),
+            action => action.map(|action| clause(say.action(&action))).unwrap_or_default(),
         },
-        Event::Violated => {
-            session.sim().violations().first().map(|it| language().violation(say.1, it)).unwrap_or_default()
-        }
-        Event::Stalled => inquiry.stall().map(|it| stall::finding(say, it)).unwrap_or_default(),
+        Event::Violated => first_violation(session.sim(), say).map(clause).unwrap_or_default(),
+        Event::Stalled => inquiry.stall().map(|it| clause(stall::finding(say, it))).unwrap_or_default(),
         Event::Other => describe(session, link.step),
     }
     .capital()
@@ -179,18 +199,18 @@ pub fn numbers(all: impl Iterator<Item = impl ToString>) -> String {
 fn difference(session: &Session, difference: &Difference) -> Sentence {
     let words = wording::words(session);
     match difference {
-        Difference::Decision(id, note) => tr!("cause-standard-decision", decision = language().note(*id, note)),
-        Difference::Rejection(event) => {
-            let trace = StepTrace::new(std::slice::from_ref(event), &[]);
-            tr!("cause-standard-decision", decision = wording::describe(session, trace, false))
-        }
+        Difference::Decision(id, note) => tr!("cause-standard-decision", decision = clause(language().note(*id, note))),
+        Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
+        Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
         Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),
         Difference::State(id, variables) => {
             let [(name, standard), (_, actual)] = variables.map(|variable| {
                 let (name, it) = match variable {
                     Variable::Term(term) => (words.fields[1].to_owned(), Value::Number(term.into())),
                     Variable::Vote(vote) => (words.fields[3].to_owned(), Value::Node(vote)),
-                    Variable::Commit(end) => (words.committed.0.to_owned(), Value::Number(end)),
+                    Variable::Commit(end) => {
+                        (words.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
+                    }
                     Variable::Matched(peer, end) => {
                         (format!("{}[{}]", words.peers[0], wording::short(session, peer)), Value::Number(end))
                     }

@@ -1,0 +1,73 @@
+//! One sentence for an event that has no kind of link of its own.
+
+use crate::app::common::view::wording::{self, language};
+use crate::explain::{Explanation, Trigger, explain_step};
+use crate::label;
+use crate::session::Session;
+use crate::sim::{Command, EventName, StepTrace, TraceEvent, What};
+use crate::text::{Part, Sentence};
+
+/// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
+fn lower(text: &str) -> String {
+    let word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
+    let is_name = word.chars().skip(1).any(char::is_uppercase) || matches!(word, "Raft" | "Kafka" | "Fetch");
+    if is_name { text.to_owned() } else { word.to_lowercase() + &text[word.len()..] }
+}
+
+/// The text of a note as a clause. A note states a decision and its reason in at most two sentences, which a semicolon
+/// then joins. Further sentences are detail, and are omitted.
+pub(super) fn clause(mut text: Sentence) -> Sentence {
+    let (stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
+    let (count, mut is_start, mut is_joined) = (text.parts.len(), true, false);
+    for index in 0..count {
+        let (Part::Words(words) | Part::Thing(_, words)) = &mut text.parts[index];
+        let mut own = if is_start { lower(words) } else { words.to_string() };
+        is_start = false;
+        let is_last = index + 1 == count;
+        while let Some((before, after)) = own.split_once(&stop).filter(|(_, after)| !(is_last && after.is_empty())) {
+            if is_joined {
+                *words = format!("{before}{}", stop.trim_end()).into();
+                text.parts.truncate(index + 1);
+                return text;
+            }
+            (is_start, is_joined) = (after.is_empty(), true);
+            own = format!("{before}{semicolon}{}", lower(after));
+        }
+        *words = own.into();
+    }
+    text
+}
+
+/// The rejection of a request.
+pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
+    let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), false);
+    let trigger = Trigger::Task { replica: event.replica, kind: None };
+    clause(language().step(wording::words(session), &Explanation { trigger, ..explanation }))
+}
+
+/// The action of a step, or else its deciding note. It reads the same whether or not the event was run by hand.
+pub(super) fn describe(session: &Session, step: u64) -> Sentence {
+    let as_if_due = |event: &TraceEvent| match event.what {
+        What::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
+        What::Command(Command::RunNow { event: name }) => {
+            Some(TraceEvent { what: What::Fired { event: name }, ..*event })
+        }
+        _ => Some(*event),
+    };
+    let mut sentence = Sentence::default();
+    session.visit_traces(step, step, &mut |_, whole| {
+        let events: Vec<TraceEvent> = whole.events.iter().filter_map(as_if_due).collect();
+        let trace = StepTrace::new(&events, whole.extended);
+        let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, false);
+        sentence = match (trigger, then.or(why)) {
+            (Trigger::Began, _) => wording::describe(session, whole, false),
+            _ if fault.is_some() || refused.is_some() || trace.action().is_some() => {
+                wording::describe(session, trace, false)
+            }
+            (Trigger::Command(command), _) => language().command(&command),
+            (_, Some((node, note))) => wording::under_rules(session, || language().note(node, &note)),
+            (_, None) => wording::describe(session, trace, false),
+        };
+    });
+    clause(sentence)
+}

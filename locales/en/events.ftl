@@ -108,6 +108,7 @@ command-client-options = The client waits up to { $timeout } ms for a response a
         [one] attempt
        *[other] attempts
     } per request.
+command-client-increment = { $client } sends a request to increment the counter.
 command-client-request = { $client } sends a request to set { $key } to { $value }.
 command-client-read = { $client } requests the value of { $key }.
 command-stop-writing = { $client } stops writing.

@@ -53,6 +53,8 @@ view-run-with-actions = { $protocol }, event { $event }, { $count } { $count ->
     }
 
 client-idle = Client, no writes yet
+client-last-read = Client, the last request was a read
+client-increment = the increment
 client-write-pending = Client, waiting for a response to { $write }
 client-write-committed = Client, { $write } is committed
 client-write-rejected = Client, { $write } was rejected

@@ -96,6 +96,7 @@ command-add-client = 新客户端加入。
 command-add-counter = 计数器客户端加入。
 command-add-session-counter = 带会话的计数器客户端加入。
 command-client-options = 请求超时为 { $timeout } ms，每个请求最多尝试 { $attempts } 次。
+command-client-increment = { $client } 请求递增计数器。
 command-client-request = { $client } 请求写入 { $key } = { $value }。
 command-client-read = { $client } 请求读取 { $key }。
 command-stop-writing = { $client } 停止写入。

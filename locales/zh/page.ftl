@@ -41,6 +41,8 @@ view-run = { $protocol }，事件 { $event }
 view-run-with-actions = { $protocol }，事件 { $event }，{ $count } 次操作
 
 client-idle = 客户端，尚未写入
+client-last-read = 客户端，上一个请求是读取
+client-increment = 递增请求
 client-write-pending = 客户端，正在等待 { $write } 的响应
 client-write-committed = 客户端，{ $write } 已提交
 client-write-rejected = 客户端，{ $write } 被拒绝

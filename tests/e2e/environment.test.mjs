@@ -161,7 +161,7 @@ test("F07 every screen offers an update, and the offer outlasts notices and a re
   await button(practice, "暂不更新").waitFor();
 
   await page.goto(`${home}?lang=en&lesson=added-later`);
-  await page.getByText("That lesson does not exist").waitFor();
+  await page.getByText("That lesson, chapter or variant does not exist").waitFor();
   await Promise.all([page.waitForEvent("load"), button(page, "Reload").click()]);
   assert.match(page.url(), /lesson=added-later/);
 });

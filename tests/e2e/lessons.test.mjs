@@ -169,7 +169,7 @@ test("a link leads to a chapter and a variant; one that is damaged says so and o
   await it.done();
   for (const query of ["lesson=no-such", "lesson=two-leaders&chapter=99", "lesson=two-leaders&variant=x", "lesson=../index.html"]) {
     const bad = await open(browser, `${server.address}?${query}`);
-    await bad.page.getByText("That lesson does not exist").waitFor();
+    await bad.page.getByText("That lesson, chapter or variant does not exist").waitFor();
     await button(bad.page, "All lessons").click();
     await bad.page.getByRole("link", { name: /Can there be two leaders/ }).waitFor();
     bad.faults.splice(0, bad.faults.length, ...bad.faults.filter((it) => !it.includes("404")));

@@ -65,7 +65,7 @@ pub fn design(lesson: &str) -> Option<Design> {
             setup: &[Timeout(1), Wait(1_000), Crash(3)],
             tools: &[Tool::Voters],
             actions: 2,
-            goal: vec![Is(Spare(1))],
+            goal: vec![Is(Spare(1)), Is(committed(0, 2))],
             solution: &[Change(1, Add, &[4]), Change(1, Add, &[5])],
             ..on(growing(5, &[4, 5]))
         },

@@ -1,12 +1,15 @@
 //! The reader's progress through a lesson. A challenge is played as one more chapter, with a task.
 
-use super::challenge::{Attempt, Outcome};
-use super::unit::{ChallengeWords, Notes, Unit};
-use super::walkthrough::{LINE_MAX, NOTE_MAX, Step, Walkthrough};
+mod challenge;
+mod selection;
+mod sources;
+
+use super::challenge::Attempt;
+use super::unit::{Notes, Unit};
+use super::walkthrough::{Step, Walkthrough};
 use super::{Chapter, ChapterWords, Lesson, LessonStart, Question, Variant, Words};
 use crate::raft::ReplicaId;
-use crate::scenario::plain;
-use crate::session::{Condition, Session};
+use crate::session::Session;
 
 /// What somebody guessed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,12 +55,6 @@ pub struct Course {
     attempt: Option<Attempt>,
 }
 
-impl From<&ChallengeWords> for ChapterWords {
-    fn from(ChallengeWords { says, asks, then, .. }: &ChallengeWords) -> Self {
-        Self { says: says.clone(), asks: asks.clone(), then: then.clone(), ..Self::default() }
-    }
-}
-
 impl Course {
     /// Begins a lesson. `None` if its files don't fit each other, or it has no such chapter or variant.
     #[must_use]
@@ -83,28 +80,6 @@ impl Course {
         })
     }
 
-    /// Like [`new`](Self::new), with the challenge and the notes.
-    pub(crate) fn of_unit(Unit { mut lesson, mut words, challenge, notes }: Unit, start: LessonStart) -> Option<Self> {
-        if challenge.is_some() {
-            lesson.chapters.push(Chapter { asks: Some(Question::Task(Vec::new())), ..Chapter::default() });
-            lesson.variants.iter_mut().for_each(|variant| variant.places.push((0, None)));
-            words.chapters.push((&notes.challenge).into());
-        }
-        let attempt = challenge.map(|challenge| Attempt::new(challenge, start.variant));
-        Some(Self { notes, attempt, ..Self::new(lesson, words, start)? })
-    }
-
-    /// A single task that starts at the current moment of a run.
-    pub(crate) fn of_goal(session: &Session, goal: Condition, title: String, asks: String) -> Option<Self> {
-        let chapters = vec![Chapter { asks: Some(Question::Task(vec![goal])), ..Chapter::default() }];
-        let variant =
-            Variant { seed: 0, runs: vec![session.run().to_link()], places: vec![(session.position(), None)] };
-        let [name, still, next, found_by] = Default::default();
-        let lesson = Lesson { name, path: 0, minutes: 0, still, next, chapters, variants: vec![variant] };
-        let words = Words { title, found_by, chapters: vec![ChapterWords { asks, ..ChapterWords::default() }] };
-        Self::new(lesson, words, LessonStart::default())
-    }
-
     /// Whether this is one of the lessons, and not a walkthrough or the goal of a link.
     pub(crate) const fn is_lesson(&self) -> bool {
         !self.lesson.name.is_empty()
@@ -112,31 +87,6 @@ impl Course {
 
     pub(crate) const fn is_goal(&self) -> bool {
         !self.is_lesson() && self.walkthrough.is_none()
-    }
-
-    /// The number of chapters before the challenge.
-    const fn story_length(&self) -> usize {
-        self.lesson.chapters.len() - self.attempt.is_some() as usize
-    }
-
-    /// The attempt, if the current chapter is the challenge.
-    pub(crate) fn attempt(&self) -> Option<&Attempt> {
-        self.attempt.as_ref().filter(|_| self.chapter == self.story_length())
-    }
-
-    pub(crate) fn attempt_mut(&mut self) -> Option<&mut Attempt> {
-        let is_current = self.chapter == self.story_length();
-        self.attempt.as_mut().filter(|_| is_current)
-    }
-
-    pub(crate) const fn precedes_challenge(&self) -> bool {
-        self.attempt.is_some() && self.chapter + 1 == self.story_length()
-    }
-
-    /// Whether the last chapter before the challenge has been read.
-    pub(crate) fn is_read(&self) -> bool {
-        self.chapter + 1 == self.story_length() && !self.is_open() && !matches!(self.stage, Stage::Guessed(_))
-            || self.is_over()
     }
 
     pub(crate) const fn notes(&self) -> &Notes {
@@ -153,21 +103,6 @@ impl Course {
         self.notes.chapters.get(self.chapter)?.wrong.get(index).filter(|_| !self.outcome.1).map(String::as_str)
     }
 
-    /// The answer that selecting a node, or an entry on it, gives to the open question.
-    pub(crate) fn guess_for(&self, id: ReplicaId) -> Option<Guess> {
-        let node = |condition: &Condition| match *condition {
-            Condition::Role { node, .. } | Condition::Committed { node, .. } => node,
-            _ => 0,
-        };
-        match self.shape().asks.as_ref().filter(|_| self.is_open())? {
-            Question::Node(_) => Some(Guess::Node(id)),
-            Question::Choices(all) if all.len() > 1 && node(&all[0]) != node(&all[1]) => {
-                all.iter().position(|condition| node(condition) == id.0 + 1).map(Guess::Choice)
-            }
-            _ => None,
-        }
-    }
-
     /// Whether the question of a chapter was answered wrongly or skipped.
     pub(crate) fn is_missed(&self, chapter: usize) -> bool {
         let shape = &self.lesson.chapters[chapter];
@@ -178,41 +113,6 @@ impl Course {
         };
         let answered = self.runs().places[chapter].1.and_then(|position| self.runs().at(shape, position));
         answered.is_some_and(|session| !is_correct(guess, question, truth(question, &session), &session))
-    }
-
-    /// Plays a walkthrough from a step, counted from 0. `None` if it is invalid or has no such step.
-    pub(crate) fn of_walkthrough(walkthrough: Walkthrough, chapter: usize) -> Option<Self> {
-        let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
-        let mut variant = Variant { seed: 0, runs: Vec::new(), places: Vec::new() };
-        let mut words =
-            Words { title: plain(&walkthrough.title, LINE_MAX), found_by: String::new(), chapters: Vec::new() };
-        let mut chapters = Vec::new();
-        for (run, step) in walkthrough.steps.iter().enumerate() {
-            let choices: Vec<String> = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
-            let is_question = !choices.is_empty() || !step.explanation.trim().is_empty();
-            let (says, asks) =
-                if is_question { (String::new(), text(&step.note)) } else { (text(&step.note), String::new()) };
-            words.chapters.push(ChapterWords {
-                says,
-                asks,
-                choices,
-                then: text(&step.explanation),
-                button: String::new(),
-            });
-            chapters.push(Chapter {
-                run,
-                asks: is_question.then(|| Question::Choices(Vec::new())),
-                ..Chapter::default()
-            });
-            variant.runs.push(step.link.clone());
-            variant.places.push((step.run().ok()?.position, None));
-        }
-        let [name, still, next] = Default::default();
-        let lesson = Lesson { name, path: 0, minutes: 0, still, next, chapters, variants: vec![variant] };
-        Some(Self {
-            walkthrough: Some(walkthrough),
-            ..Self::new(lesson, words, LessonStart { chapter, ..LessonStart::default() })?
-        })
     }
 
     #[doc(hidden)]
@@ -349,16 +249,6 @@ impl Course {
         }
         let (_, shown) = self.runs().places[chapter];
         truth(shape.asks.as_ref()?, &self.runs().at(shape, shown?)?)
-    }
-
-    /// Judges the open challenge. Returns true if the attempt has just ended.
-    pub(crate) fn watch_challenge(&mut self, session: &Session, is_paused: bool) -> bool {
-        let is_open = self.is_open();
-        let outcome = self.attempt_mut().filter(|_| is_open).and_then(|attempt| attempt.watch(session, is_paused));
-        if outcome == Some(Outcome::Solved) {
-            self.solve();
-        }
-        outcome.is_some()
     }
 
     /// Closes the open task if the run solves it, and says whether it did.

@@ -1,6 +1,6 @@
 //! The pop-up menu of a selected node, message, client or partition.
 
-use crate::app::cluster::model::actions::{Act, Menu};
+use crate::app::cluster::model::actions::{Act, Menu, Row};
 use crate::app::cluster::view::layout::Floor;
 use crate::app::cluster::view::placement::Point;
 use crate::app::common::ui::browser;
@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 /// The least distance from the edge of the page, in pixels.
 const EDGE: f64 = 8.0;
-const DISK_KEY: &str = "K";
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ContextMenuProps {
@@ -23,8 +22,8 @@ pub struct ContextMenuProps {
     pub stage: NodeRef,
     /// A row was pressed: what it does; nothing for *All details*.
     pub on_act: Callback<Option<Act>>,
-    /// Opens *Disks* for the selected node.
-    pub on_disk: Option<Callback<()>>,
+    /// The text, key and effect of the rows that the released [`Act`] cannot express.
+    pub extras: Vec<(String, char, Callback<()>)>,
 }
 
 /// Puts the menu against its subject, on the outside of the ring if it fits there. After a click the focus is on the menu
@@ -51,14 +50,14 @@ fn open(menu: &NodeRef, stage: &NodeRef, floor: &Floor, at: Point) {
 
 #[component]
 pub fn ContextMenu(props: &ContextMenuProps) -> Html {
-    let ContextMenuProps { menu, title, names, on_act, on_disk, .. } = props;
+    let ContextMenuProps { menu, title, names, on_act, extras, .. } = props;
     let element = use_node_ref();
     use_effect_with((props.at, props.floor.clone(), menu.name.clone()), {
         let (element, stage) = (element.clone(), props.stage.clone());
         move |(at, floor, _)| open(&element, &stage, floor, *at)
     });
     let press = {
-        let (menu, on_act, on_disk, element) = (menu.clone(), on_act.clone(), on_disk.clone(), element.clone());
+        let (menu, on_act, extras, element) = (menu.clone(), on_act.clone(), extras.clone(), element.clone());
         Callback::from(move |event: KeyboardEvent| {
             let key = event.key().to_ascii_uppercase();
             if event.ctrl_key() || event.meta_key() || event.alt_key() {
@@ -71,19 +70,17 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 event.prevent_default();
                 event.stop_propagation();
                 on_act.emit(row.act);
-            } else if let Some(on_disk) = on_disk.as_ref().filter(|_| key == DISK_KEY) {
+            } else if let Some((.., on)) = extras.iter().find(|(_, letter, _)| key == letter.to_string()) {
                 event.prevent_default();
                 event.stop_propagation();
-                on_disk.emit(());
+                on.emit(());
             }
         })
     };
-    let row = |row: &crate::app::cluster::model::actions::Row| {
-        let act = row.act;
-        html! {
-            <button type="button" role="menuitem" onclick={on_act.reform(move |_| act)}>{ row.text.clone() }<kbd>{ row.letter }</kbd></button>
-        }
+    let item = |text: &String, key: char, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" role="menuitem" {onclick}>{ text.clone() }<kbd>{ key }</kbd></button> }
     };
+    let row = |&Row { ref text, letter, act }: &Row| item(text, letter, on_act.reform(move |_| act));
     html! {
         <div class="menu" ref={element} role="menu" tabindex="-1" aria-label={menu.name.clone()} onkeydown={press}>
             <p role="presentation">
@@ -91,9 +88,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 { menu.reason.plain(names) }
             </p>
             { for menu.rows.iter().filter(|it| it.act.is_some()).map(row) }
-            if let Some(on_disk) = on_disk {
-                <button type="button" role="menuitem" onclick={on_disk.reform(|_| ())}>{ crate::label!("disks-menu") }<kbd>{ DISK_KEY }</kbd></button>
-            }
+            { for extras.iter().map(|(text, key, on)| item(text, *key, on.reform(|_| ()))) }
             { for menu.rows.iter().filter(|it| it.act.is_none()).map(row) }
         </div>
     }

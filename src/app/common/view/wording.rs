@@ -3,14 +3,14 @@
 use super::answers::{Answerer, Candidacy};
 use crate::explain::Trigger;
 use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
-use crate::label;
 use crate::raft::{QUORUM, ReplicaId, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::Violation;
 use crate::sim::{Action, StepTrace};
-use crate::sim::{Command, TraceEvent};
+use crate::sim::{Command, TraceEvent, Writes, client_id};
 use crate::text::Phrases;
 use crate::text::{Language, Sentence, TONGUES, Tongue, Words, with_changes};
+use crate::{label, tr};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub const PRODUCT: &str = "Raftwerk";
@@ -74,9 +74,21 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
     under_rules(session, || language().step(words(session), explanation))
 }
 
+/// The request of a counter client. The command alone reads as an assignment.
+fn increment(session: &Session, command: Command) -> Option<Sentence> {
+    let Command::ClientRequest { client, .. } = command else { return None };
+    let is_counter = session.sim().clients().get(usize::from(client))?.options().writes != Writes::Set;
+    is_counter.then(|| tr!("command-client-increment", client = language().who(client_id(client))).capital())
+}
+
 /// The sentences about a step, including its extended action and notes.
 pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
     let explanation = explain_step(trace, is_open);
+    if let Trigger::Command(command) = explanation.trigger
+        && let Some(sentence) = increment(session, command)
+    {
+        return sentence;
+    }
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
     // A message that waits for work, or the end of work, would otherwise be said to have no effect.
     let is_told_by_notes = trace.notes().next().is_some()
@@ -117,7 +129,8 @@ pub fn step(session: &Session, trace: &[TraceEvent], is_open: bool) -> String {
 
 /// Says what an action did, as plain text.
 pub(crate) fn action(session: &Session, action: &Action) -> String {
-    plain(session, &phrases(session).action(action))
+    let increment = action.as_command().and_then(|command| increment(session, command));
+    plain(session, &increment.unwrap_or_else(|| phrases(session).action(action)))
 }
 
 /// Says what a command did, as plain text.

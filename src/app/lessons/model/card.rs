@@ -7,13 +7,13 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::lessons::model::challenge::{self, ChallengeMsg};
 use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::narration::view::changes::last_moment;
-use crate::app::narration::view::summary::Narration;
+use crate::app::narration::view::summary::{Narration, without_advice};
 use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::{Course, Guess, Stage};
 use crate::scenario::{Chapter, plain};
-use crate::session::Session;
+use crate::session::{Condition, Session};
 use crate::text::Sentence;
 
 const LINE_MAX: usize = 80;
@@ -35,8 +35,8 @@ pub struct Card {
     pub rule: Option<Sentence>,
     /// The question, while it can be answered.
     pub question: Option<String>,
-    /// Whether the user answers by selecting a node.
-    pub asks_for_node: bool,
+    /// What to select in the picture, if that answers the question.
+    pub instruction: Option<String>,
     pub choices: Vec<Choice>,
     /// The settings of a challenge, and whether each is selected.
     pub settings: Vec<(String, bool, PageMsg)>,
@@ -181,7 +181,11 @@ impl LessonChapter<'_> {
             verdict,
             rule,
             question: is_open.then(|| course.words().asks.clone()),
-            asks_for_node: course.is_about_nodes(),
+            instruction: match course.selectable_choices() {
+                Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
+                Some(_) => Some(label!("lessons-select-node-or-choice")),
+                None => course.is_about_nodes().then(|| label!("lessons-select-that-node")),
+            },
             choices: if is_open || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
             next_lesson: has_next.then(|| course.next().to_owned()),
             buttons: self.buttons(has_next),
@@ -201,6 +205,11 @@ impl LessonChapter<'_> {
         card
     }
 
+    /// The headline without a stall's advice, which may lead away from the goal of a task.
+    fn situation(&self) -> Sentence {
+        without_advice(self.session).unwrap_or_else(|| self.narration.headline.clone())
+    }
+
     fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
         let words = &self.course.notes().challenge;
         let button = |style, text, msg| Button { style, text, msg: PageMsg::Challenge(msg) };
@@ -216,7 +225,7 @@ impl LessonChapter<'_> {
         if let Some(outcome) = attempt.failure() {
             let mut reason = challenge::failure(outcome, words, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
-                reason = language().both(&reason, &self.narration.headline.plain(self.session.names()));
+                reason = language().both(&reason, &self.situation().plain(self.session.names()));
             }
             (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
             return card.buttons.insert(0, retry(Style::Primary));
@@ -274,7 +283,7 @@ impl LessonChapter<'_> {
         let whole = match course.stage() {
             _ if self.has_tried => {
                 // "There is no leader" would read as success if the task is to prevent elections.
-                let result = if session.leader().is_none() { &narration.brief } else { &narration.headline };
+                let result = if session.leader().is_none() { narration.brief.clone() } else { self.situation() };
                 language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
             }
             Stage::Shown(_) => course.words().then.clone(),

@@ -199,6 +199,51 @@ fn only_the_allowed_actions_are_offered_and_accepted() {
 }
 
 #[test]
+fn a_node_menu_offers_what_a_challenge_needs_from_all_details() {
+    for (name, expected) in [
+        ("snapshots", &["Take a snapshot"][..]),
+        ("redirects-and-leases", &["Set clock rate to 25%", "Set clock rate to 400%"]),
+        ("who-leads", &[]),
+    ] {
+        let rows = Visit::at_challenge(name).page.extra_rows(Chosen::Node(node(1)));
+        assert_eq!(rows.iter().map(|row| row.0.as_str()).collect::<Vec<_>>(), expected);
+    }
+    let mut visit = Visit::at_challenge("restart");
+    let (.., shut_down) = visit.page.extra_rows(Chosen::Node(node(1))).remove(0);
+    visit.play(shut_down);
+    assert!(visit.is_solved());
+}
+
+#[test]
+fn a_panel_hides_neither_a_refusal_nor_the_turn() {
+    let mut visit = Visit::at_challenge("restored-backup");
+    for act in [DiskAct::FailPower, DiskAct::BackUp] {
+        visit.send(PageMsg::ShowDisk(Some(node(2))));
+        assert!(visit.page.holds_time());
+        visit.play(PageMsg::Disk(Some(node(2)), act));
+        assert!(!visit.page.holds_time());
+    }
+    assert!(visit.is_solved());
+}
+
+#[test]
+fn a_stall_in_a_challenge_is_reported_without_advice() {
+    let mut visit = Visit::at_challenge("vote-on-disk");
+    visit.play(PageMsg::Act(Act::Crash(node(2))));
+    let text = visit.card().text.plain(&[]);
+    assert!(text.contains("No new write can commit") && !text.contains("Heal"), "{text}");
+}
+
+#[test]
+fn an_increment_is_not_described_as_an_assignment() {
+    let visit = Visit::at_challenge("no-answer");
+    let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
+    let reason = |chosen| visit.page.menu(chosen).unwrap().reason.plain(&[]);
+    assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
+    assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
+}
+
+#[test]
 fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
     let mut visit = Visit::at_challenge("who-leads");
     let seed = |visit: &Visit| visit.page.session().unwrap().base().seed;
@@ -263,6 +308,20 @@ fn a_choice_between_nodes_or_entries_can_be_selected_in_the_picture() {
         visit.begin(name, chapter, 0);
         visit.play(PageMsg::Look(LookMsg::Choose(Some(chosen))));
         assert_eq!(visit.stage(), Stage::Shown(guess), "{name}");
+    }
+}
+
+#[test]
+fn a_write_can_be_selected_by_a_message_that_carries_it() {
+    for variant in 0..12 {
+        for (to, choice) in [(2, 0), (4, 1), (5, 1)] {
+            let mut visit = Visit::new("");
+            visit.begin("two-leaders", 1, variant);
+            let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.to == node(to)).unwrap();
+            let message = Chosen::Message((key.from, key.to, key.number, false));
+            visit.play(PageMsg::Look(LookMsg::Choose(Some(message))));
+            assert_eq!(visit.stage(), Stage::Shown(Guess::Choice(choice)));
+        }
     }
 }
 

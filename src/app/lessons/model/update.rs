@@ -3,7 +3,9 @@
 use super::state::{School, SchoolMsg};
 use crate::app::Page;
 use crate::app::cluster::model::actions::Chosen;
+use crate::app::common::view::rpc::carried;
 use crate::app::playback::model::player::TimeMsg;
+use crate::explain::entry_on;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart, Stage};
 use crate::text::Notice;
@@ -75,11 +77,27 @@ impl Page {
         }
     }
 
-    /// Answers the open question with a selected node or entry. Returns false if that is not an answer.
+    fn guess_for(&self, chosen: Chosen) -> Option<Guess> {
+        let (course, sim) = (self.school.course()?, self.session()?.sim());
+        match chosen {
+            Chosen::Node(id) => course.guess_for_node(id),
+            Chosen::EntryOn(id, offset) => entry_on(sim, id, offset)
+                .and_then(|entry| course.guess_for_entry(sim, offset, entry.epoch))
+                .or_else(|| course.guess_for_node(id)),
+            Chosen::Message(name) => {
+                let (key, flight) =
+                    sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name)?;
+                let records = carried(&flight.message, key.from)?;
+                let mut entries = (records.base()..).zip(records.entries());
+                entries.find_map(|(offset, entry)| course.guess_for_entry(sim, offset, entry.epoch))
+            }
+            _ => None,
+        }
+    }
+
+    /// Answers the open question with a selected node, entry or message. Returns false if that is not an answer.
     pub(crate) fn answer_by_selecting(&mut self, chosen: Chosen) -> bool {
-        let (Chosen::Node(id) | Chosen::EntryOn(id, _)) = chosen else { return false };
-        let guess = self.school.course().and_then(|course| course.guess_for(id));
-        guess.map(|guess| self.learn(SchoolMsg::Guess(guess))).is_some()
+        self.guess_for(chosen).map(|guess| self.learn(SchoolMsg::Guess(guess))).is_some()
     }
 
     /// Whether the lesson's run has yet to reach the current chapter or its answer.

@@ -68,7 +68,7 @@ pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext
             <div class="question" aria-live="polite">
                 if let Some(question) = &card.question {
                     <h1 class="headline">{ question.clone() }</h1>
-                    if card.asks_for_node { <p class="request">{ label!("lessons-select-that-node") }</p> }
+                    if let Some(instruction) = &card.instruction { <p class="request">{ instruction.clone() }</p> }
                 }
             </div>
             if !card.settings.is_empty() {

@@ -70,6 +70,10 @@ impl Page {
     }
 
     pub(crate) fn refuse(&mut self, reason: String) {
+        if self.attempt().is_some() {
+            // On a phone, the panel that offered the action would cover the reason.
+            self.look.close();
+        }
         self.toolbar.cancel();
         self.toolbar.refusal = Some(reason);
     }

@@ -25,7 +25,6 @@ use crate::app::shell::model::view_state::{Asks, LookMsg, Panel};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::timeline::ui::TimeLine;
 use crate::app::timeline::view::other_branches;
-use crate::lesson::challenge::Tool;
 use crate::scenario::plain;
 use crate::session::Session;
 use std::rc::Rc;
@@ -35,7 +34,6 @@ use yew::prelude::*;
 const PRINT_REM: f64 = 42.0;
 /// A table with at most this many rows has room for larger ones.
 const FEW_ROWS: usize = 3;
-const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Backup];
 
 impl Root {
     pub(super) fn stage(&self, ctx: &Context<Self>) -> Html {
@@ -51,12 +49,7 @@ impl Root {
             Chosen::Node(id) => session.map(|session| crate::text::capital(&wording::node(session, id))),
             _ => None,
         };
-        let on_disk = |chosen: Chosen| match chosen {
-            Chosen::Node(id) if self.page.offers_actions() && self.page.allows_any(&DISK_TOOLS) => {
-                Some(page.reform(move |()| PageMsg::ShowDisk(Some(id))))
-            }
-            _ => None,
-        };
+        let extra = |(text, key, msg): (String, char, PageMsg)| (text, key, page.reform(move |()| msg.clone()));
         let open = chosen.and_then(|chosen| Some((self.page.menu(chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
@@ -64,7 +57,7 @@ impl Root {
                     badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.page.toolbar.tool().is_some()} on_press={self.on_press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ContextMenu menu={Rc::new(menu)} title={title(chosen)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
-                        on_disk={on_disk(chosen)}
+                        extras={self.page.extra_rows(chosen).into_iter().map(extra).collect::<Vec<_>>()}
                         on_act={page.reform(move |act: Option<_>| act.map_or(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), PageMsg::Act))} />
                 }
                 { comparison::here(&self.page) }

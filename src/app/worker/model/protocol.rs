@@ -110,6 +110,6 @@ pub struct Catch {
     pub says: String,
     pub acts: usize,
     pub events: u64,
-    /// Why each action is needed; empty until the run cannot be shrunk further.
+    /// Why each action is needed. Only `News::Done` has it; the page does not use it.
     pub needs: Vec<Need>,
 }

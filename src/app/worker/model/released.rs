@@ -1,7 +1,10 @@
 //! The released view of the worker's protocol, which covers only *Find a violation*.
 
 use super::protocol::{Catch, Report, Task};
+use crate::app::find_violation::view::needs;
+use crate::scenario::Run;
 use crate::scenario::link::LinkError;
+use crate::session::Session;
 use serde::{Deserialize, Serialize};
 
 /// A report from the worker.
@@ -25,7 +28,10 @@ pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
     super::work::work(task, &mut |report| match report {
         Report::Searching { events, runs } => tell(News::Looks { events, runs }),
         Report::Shrinking(catch) => tell(News::Has(catch)),
-        Report::Shrunk(catch) => tell(News::Done(catch)),
+        Report::Shrunk(catch) => {
+            let session = Run::from_link(&catch.run).ok().flatten().and_then(|run| Session::from_run(run).ok());
+            tell(News::Done(Catch { needs: session.as_ref().map(needs).unwrap_or_default(), ..catch }));
+        }
         Report::NothingToShrink => tell(News::Nothing),
         _ => {}
     })

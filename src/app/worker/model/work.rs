@@ -2,7 +2,6 @@
 
 use super::protocol::{Catch, Job, Report, Task};
 use crate::app::common::view::wording;
-use crate::app::find_violation::view::needs;
 use crate::app::narration::view::summary::narration;
 use crate::app::state_editor::view::history::captioned;
 use crate::app::what_if::model::choice::Choice;
@@ -89,8 +88,7 @@ fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
             report(Report::Shrinking(describe(shrink.smallest())));
         }
     }
-    let needs = Session::from_run(shrink.smallest().run.clone()).map(|session| needs(&session)).unwrap_or_default();
-    report(Report::Shrunk(Catch { needs, ..describe(shrink.smallest()) }));
+    report(Report::Shrunk(describe(shrink.smallest())));
 }
 
 fn describe(found: &FoundRun) -> Catch {

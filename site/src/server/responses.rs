@@ -7,7 +7,7 @@ use anyhow::Result;
 use http_body_util::combinators::UnsyncBoxBody;
 use http_body_util::{BodyExt, Full};
 use hyper::body::{Bytes, Incoming};
-use hyper::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue, REFERRER_POLICY, X_CONTENT_TYPE_OPTIONS};
+use hyper::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue, REFERRER_POLICY, VARY, X_CONTENT_TYPE_OPTIONS};
 use hyper::{Request, Response, StatusCode};
 use std::collections::BTreeMap;
 use std::future::{Ready, ready};
@@ -34,8 +34,16 @@ pub(super) async fn respond(files: Result<Files>, request: Request<Incoming>) ->
     };
     let is_found = response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED;
     let caching = if is_hashed && is_found { "public, max-age=31536000, immutable" } else { "no-cache" };
-    let headers = [(CACHE_CONTROL, caching), (X_CONTENT_TYPE_OPTIONS, "nosniff"), (REFERRER_POLICY, "no-referrer")];
-    response.headers_mut().extend(headers.map(|(name, value)| (name, HeaderValue::from_static(value))));
+    let headers = [
+        (CACHE_CONTROL, caching),
+        (X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        (REFERRER_POLICY, "no-referrer"),
+        // `ServeDir` omits it from 304 responses (RFC 9110 §15.4.5).
+        (VARY, "accept-encoding"),
+    ];
+    for (name, value) in headers {
+        response.headers_mut().insert(name, HeaderValue::from_static(value));
+    }
     response
 }
 

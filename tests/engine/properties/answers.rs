@@ -5,7 +5,7 @@ use raftwerk::explain::{Question, reason};
 use raftwerk::page::acts::Chosen;
 use raftwerk::page::details::details;
 use raftwerk::raft::Replica;
-use raftwerk::session::{Condition, Search, Session};
+use raftwerk::session::{Condition, Demonstration, Search, Session};
 use raftwerk::view::narration::narration;
 use raftwerk::view::{CellState, inspect, log_table, say};
 use serde_json::{Value, json};
@@ -60,6 +60,17 @@ fn e04_a_node_with_a_new_disk_is_an_observer() {
     run.run_ms(120_000);
     assert_has(&answer(&run, Question::WhyNobodyElected), "Node 3 has a new directory ID");
     assert!(run.holds(Condition::NoMajority, 0) && !run.holds(Condition::CanWin { node: 0 }, 0));
+}
+
+#[test]
+fn f17_can_win_holds_as_soon_as_a_kraft_leader_is_cut_off_and_that_node_does_win() {
+    let mut run = kraft(2, 3, json!({}));
+    assert!(!run.holds(Condition::CanWin { node: 1 }, 0));
+    run.apply(json!({"partition": {"groups": [[2]]}}));
+    for node in [1, 3] {
+        assert!(run.holds(Condition::CanWin { node }, 0));
+        assert_eq!(run.demonstrate(Demonstration::Election(id(node))).expect("an election").leader(), Some(id(node)));
+    }
 }
 
 #[test]

@@ -169,7 +169,7 @@ impl Page {
             shell: Visibility::default(),
             state_editor: StateEditor::restore(outside),
             toolbar: Toolbar::default(),
-            what_if: WhatIf::default(),
+            what_if: WhatIf::restore(outside),
             why: Why::default(),
         };
         page.look.is_close = page.choices.is_close;

@@ -89,7 +89,7 @@ test("a running experiment can be stopped, and an oversized one is refused, also
   await page.getByRole("alert").filter({ hasText: "trials: 1000000 is not between 1 and 10000" }).waitFor();
   await page.getByRole("textbox", { name: "Latency (ms)" }).fill("fast");
   await button(page, "Run the experiment").click();
-  await page.getByRole("alert").filter({ hasText: "Setting 1, latency_ms" }).waitFor();
+  await page.getByRole("alert").filter({ hasText: "Setting 1, Latency (ms)" }).waitFor();
   await page.getByRole("textbox", { name: "Latency (ms)" }).fill("5000");
   await page.getByLabel(/^Trials/).fill("10000");
   await button(page, "Run the experiment").click();

@@ -266,6 +266,7 @@ impl Page {
         if (self.shell.is_hidden || is_closed) && self.hunting.stop() || is_closed && self.what_if.stop() {
             outside.hunt("");
         }
+        self.resume_experiment(outside);
         if !self.offers_actions() {
             self.toolbar.cancel();
         }

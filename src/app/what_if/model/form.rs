@@ -1,25 +1,30 @@
 //! The experiment form, as typed.
 
 use crate::experiment::{Design, NodeTimeout, Preset, QuorumSizes, Setting, Sweep, Swept};
+use crate::label;
+use crate::scenario::number::ascii_number;
 use crate::scenario::v1::ProtocolName;
 use crate::scenario::{Code, InputError};
+use serde::{Deserialize, Serialize};
 
 /// The text fields of a setting, by their names in JSON.
 pub const FIELDS: [&str; 6] = ["nodes", "election_timeout_ms", "latency_ms", "loss_percent", "quorum", "sync_ms"];
 
+type Texts = [String; FIELDS.len()];
+
 /// One setting. An empty field keeps the value of the current cluster or of the preset.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     pub protocol: Option<ProtocolName>,
     /// In the order of [`FIELDS`].
-    pub texts: [String; FIELDS.len()],
+    pub texts: Texts,
     pub pre_vote: Option<bool>,
     pub change: Option<String>,
     /// Only a link sets it.
     pub node_timeout: Option<NodeTimeout>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Form {
     pub preset: Preset,
     pub trials: String,
@@ -32,19 +37,43 @@ pub struct Form {
     pub keep_timers: bool,
 }
 
+/// A whole number from any keyboard. It may have the unit of the field with this name.
+fn number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
+    let units: &[&str] = match field.rsplit('_').next() {
+        Some("ms") => &["ms", "ｍｓ", "毫秒"],
+        Some("percent") => &["%", "％"],
+        _ => &[],
+    };
+    let text = text.trim().to_ascii_lowercase();
+    let text = units.iter().find_map(|unit| text.strip_suffix(unit)).unwrap_or(&text).trim();
+    // In any other field, “50 100” and “50,100” may be ranges.
+    let is_separator = |letter: char| field == "trials" && (letter.is_whitespace() || ",，".contains(letter));
+    let groups: Vec<_> = text.split(is_separator).map(ascii_number).collect();
+    let (first, others) = groups.split_first()?;
+    // “0,500” is a fraction.
+    let is_grouped = (1..=3).contains(&first.len()) && !first.starts_with('0') && others.iter().all(|it| it.len() == 3);
+    groups.concat().parse().ok().filter(|_| others.is_empty() || is_grouped)
+}
+
+fn not_a_number(text: &str, path: &str, most: usize) -> InputError {
+    let says = if most == 2 {
+        label!("experiment-not-a-range", text = text)
+    } else {
+        label!("experiment-not-a-number", text = text)
+    };
+    InputError::new(Code::Shape, path, says)
+}
+
 /// The one or two whole numbers of a field; a single one is returned twice.
 fn numbers<T: Copy + std::str::FromStr>(text: &str, path: &str, most: usize) -> Result<Option<[T; 2]>, InputError> {
     let text = text.trim();
     let parts: Option<Vec<T>> =
-        text.split(['-', '–', '—', '－', '~', '～', '/']).map(|part| part.trim().parse().ok()).collect();
+        text.split(['-', '–', '—', '－', '~', '～', '/', '／']).map(|part| number(part, path)).collect();
     match parts.as_deref() {
         _ if text.is_empty() => Ok(None),
         Some(&[only]) => Ok(Some([only, only])),
         Some(&[first, second]) if most == 2 => Ok(Some([first, second])),
-        _ => {
-            let expected = if most == 2 { "one or two whole numbers" } else { "a whole number" };
-            Err(InputError::new(Code::Shape, path, format!("expected {expected}, but found “{text}”")))
-        }
+        _ => Err(not_a_number(text, path, most)),
     }
 }
 
@@ -121,15 +150,15 @@ impl Form {
 
     pub fn design(&self) -> Result<Design, InputError> {
         let mut design = Design::default();
-        let not_a_number =
-            |_| InputError::new(Code::Shape, "trials", format!("expected a whole number, but found “{}”", self.trials));
-        design.trials = self.trials.replace([',', ' '], "").parse().map_err(not_a_number)?;
+        design.trials = number(&self.trials, "trials").ok_or_else(|| not_a_number(&self.trials, "trials", 1))?;
         (design.preset, design.seed) = (self.preset, self.seed);
         if self.preset == Preset::CurrentMoment {
             (design.keep_messages, design.keep_timers) = (self.keep_messages, self.keep_timers);
         }
         if let Some(field) = self.swept {
-            let [from, to] = numbers(&self.sweep_texts[0], "sweep", 2)?.unwrap_or_default();
+            let range = numbers(&self.sweep_texts[0], field.name(), 2);
+            let [from, to] =
+                range.map_err(|error| InputError { path: "sweep".to_owned(), ..error })?.unwrap_or_default();
             let node =
                 if field == Swept::NodeTimeoutMs { numbers(&self.sweep_texts[1], "sweep.node", 1)? } else { None };
             design.sweep = Some(Sweep::new(field, node.map_or(0, |[node, _]| node), from, to));

@@ -4,6 +4,7 @@ pub mod catalogue;
 pub mod choice;
 pub mod form;
 pub mod state;
+mod storage;
 #[cfg(test)]
 mod tests;
 pub mod update;

@@ -3,7 +3,7 @@
 use super::choice::Choice;
 use super::form::Form;
 use crate::app::worker::model::protocol::Catch;
-use crate::experiment::{Measure, Report, Study};
+use crate::experiment::{Design, Measure, Report, Study};
 use crate::raft::Impact;
 use crate::scenario::Run;
 use std::rc::Rc;
@@ -84,6 +84,10 @@ pub struct WhatIf {
     pub results: Option<Rc<(Source, Report)>>,
     pub measure: Measure,
     pub error: Option<String>,
+    /// The design of the last experiment that the user ran, and the link to its base run.
+    pub last_run: Option<(Design, String)>,
+    /// Whether that was before a reload, so that its results must be computed again.
+    pub awaits_rerun: bool,
 }
 
 impl WhatIf {

@@ -1,6 +1,7 @@
 use super::choice::Choice;
 use super::form::{Form, Row};
 use crate::app::what_if::view::counterexample::stored;
+use crate::app::what_if::view::wording::error;
 use crate::app::why::view::text::argument;
 use crate::app::worker::model::protocol::{self, Job, Task};
 use crate::app::worker::model::work::work;
@@ -101,4 +102,26 @@ fn e19_commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_commi
     assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.name()]);
     assert!(!session.sim().violations().is_empty());
     assert_eq!(Choice { name: Variant::CommitIfOnAll.name(), ..Choice::default() }.impact(), Impact::Unsafe);
+}
+
+#[test]
+fn f17_the_form_reads_numbers_as_typed_and_names_its_own_fields() {
+    let design = |trials: &str, field: usize, text: &str| {
+        let mut form = Form { trials: trials.into(), ..Form::default() };
+        form.rows[0].texts[field] = text.into();
+        form.design()
+    };
+    for text in ["１５０－３００", "150-300 ms", "150ms – 300ms", "150～300毫秒"] {
+        assert_eq!(design("1", 1, text).unwrap().settings[0].election_timeout_ms, Some([150, 300]), "{text}");
+    }
+    for text in ["150 s", "50 100", "50,100", "5%"] {
+        assert!(design("1", 1, text).is_err(), "{text}");
+    }
+    let trials = ["2,5", "0,500", "2.5", "2,500", "２ ５００"].map(|text| design(text, 0, "").ok().map(|it| it.trials));
+    assert_eq!(trials, [None, None, None, Some(2_500), Some(2_500)]);
+    for (field, name) in [(0, "Nodes"), (1, "Election timeout (ms)"), (2, "Latency (ms)"), (4, "Quorum: elect/commit")]
+    {
+        let said = error(&Study::of(&Run::of(Family::PAPER), design("1", field, "0").unwrap()).unwrap_err());
+        assert!(said.starts_with(&format!("Setting 1, {name}: ")), "{said}");
+    }
 }

@@ -39,7 +39,10 @@ impl Page {
     fn run_experiment(&mut self, base: &Run, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
         let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
         let task = Task::new(&base, Job::Experiment(design.clone()));
-        let source = Source { study: Study::of(&base, design)?, base, tab: self.what_if.tab };
+        let source = Source { study: Study::of(&base, design.clone())?, base, tab: self.what_if.tab };
+        if source.tab == Tab::Experiment {
+            self.what_if.last_run = Some((design, source.base.to_link()));
+        }
         self.what_if.results = None;
         self.send_task(&task, Activity::Playing { source: Box::new(source), trials: 0 }, outside);
         Ok(())
@@ -93,7 +96,10 @@ impl Page {
                 let base = if design.preset == Preset::CurrentMoment { run } else { &cluster };
                 self.run_experiment(base, design, outside)?;
             }
-            WhatIfMsg::Cancel => self.cancel_task(outside),
+            WhatIfMsg::Cancel => {
+                self.what_if.last_run.take_if(|_| self.what_if.tab == Tab::Experiment);
+                self.cancel_task(outside);
+            }
             WhatIfMsg::Measure(measure) => self.what_if.measure = measure,
             WhatIfMsg::OpenTrial { setting, number } => {
                 if let Some((source, _)) = self.what_if.results.as_deref() {
@@ -102,6 +108,7 @@ impl Page {
                 }
             }
             WhatIfMsg::Link(text) => {
+                self.what_if.awaits_rerun = false;
                 self.show_what_if(Tab::Experiment);
                 let design = read_design(&text)?;
                 self.run_experiment(run, design.clone(), outside)?;
@@ -114,6 +121,19 @@ impl Page {
     pub(crate) fn update_what_if(&mut self, msg: WhatIfMsg, outside: &mut dyn Outside) {
         let Some(run) = self.runs.session().map(crate::session::Session::run) else { return };
         self.what_if.error = self.handle_what_if(msg, &run, outside).err().as_ref().map(error);
+        self.what_if.save(outside);
+    }
+
+    /// Runs the experiment from before a reload again, once it is on screen.
+    pub(crate) fn resume_experiment(&mut self, outside: &mut dyn Outside) {
+        if self.look.panel == Panel::Hunt
+            && self.what_if.tab == Tab::Experiment
+            && std::mem::take(&mut self.what_if.awaits_rerun)
+            && let Some((design, link)) = self.what_if.last_run.clone()
+            && let Ok(Some(base)) = Run::from_link(&link)
+        {
+            self.what_if.error = self.run_experiment(&base, design, outside).err().as_ref().map(error);
+        }
     }
 
     /// Without a counterexample, an experiment shows what the change costs.

@@ -111,8 +111,22 @@ pub fn error(error: &InputError) -> String {
     let setting = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
     match setting.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
         Some((index, path)) => {
-            label!("experiment-error", setting = index + 1, error = format!("{path}: {}", error.says))
+            label!("experiment-error", setting = index + 1, error = format!("{}: {}", field_at(path), error.says))
         }
         None => error.to_string(),
     }
+}
+
+/// The label of the form's field behind a path in a setting or in its cluster.
+fn field_at(path: &str) -> String {
+    let fields = [
+        ("latency", "latency_ms"),
+        ("loss", "loss_percent"),
+        ("sync", "sync_ms"),
+        ("replicas", "nodes"),
+        ("nodes", "nodes"),
+        ("_ms", "election_timeout_ms"),
+        ("quorum", "quorum"),
+    ];
+    fields.into_iter().find(|(part, _)| path.contains(part)).map_or_else(|| path.to_owned(), |(_, name)| field(name))
 }

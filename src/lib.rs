@@ -39,10 +39,11 @@ pub mod reports {
     pub use crate::app::why::view::report::causes;
 }
 
-/// The entry points for the page's binary. They are not a stable interface.
+/// The entry points for the page's binaries. They are not a stable interface.
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod entry {
+    pub use crate::app::assignments::model::mail::read as read_mail;
     pub use crate::app::common::ui::languages::load_language;
     pub use crate::app::shell::ui::startup::{begin, show};
     pub use crate::app::worker::ui::hunt;

@@ -1,5 +1,5 @@
-//! The worker that imports logs; `www/log-worker.js` runs it. It is a separate program, so that the page starts without
-//! loading the log readers.
+//! The worker that imports logs and decodes mail; `www/log-worker.js` runs it. It is a separate program, so that the
+//! page starts without loading these readers.
 
 #[cfg(target_arch = "wasm32")]
 mod worker {
@@ -32,6 +32,12 @@ mod worker {
     pub fn import_logs(sources: Vec<Source>, patterns: &str) -> Vec<u8> {
         let files = sources.into_iter().map(|source| (source.name(), BufReader::with_capacity(BUFFER_BYTES, source)));
         Imported::read(files, patterns).to_bytes()
+    }
+
+    /// The results in a mail or a mailbox, as JSON.
+    #[wasm_bindgen(js_name = readMail)]
+    pub fn read_mail(bytes: &[u8]) -> String {
+        serde_json::to_string(&raftwerk::entry::read_mail(bytes)).unwrap_or_default()
     }
 }
 

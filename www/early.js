@@ -1,13 +1,17 @@
 // Runs before anything is painted.
 
 // Chat programs escape the "#" of a link, or append punctuation and text to its last parameter.
-if (!location.hash) {
-  const repaired = location.search
+// bridge/links.js repairs pasted links with this function too.
+globalThis.repairQuery = (query) =>
+  query
     // A run's link has at least 14 characters after its version. Titles and designs are text, and may hold anything.
     .replace(/([?&](?!title=|experiment=)[^&]*?)%23(?=\d+(?:\.|%2E)(?:[\w-]|%2D|%5F){14})/i, "$1#")
-    .replace(/([?&](?:(?:lesson|chapter|variant|answers|lang|view|tab|practice|assignment)=[\w-]+|embed|projector|key|collect))[%.,;:!?)\]*][^&#]*/g, "$1")
+    .replace(/([?&](?:(?:lesson|chapter|variant|answers|lang|view|tab|practice|assignment|screen)=[\w-]+|embed|projector|key|collect))[%.,;:!?)\]*][^&#]*/g, "$1")
     // "seed=1.5" and "seed=1,000" are errors, not problem 1.
     .replace(/([?&](?:seed|worksheet)=\d+)(?:[.,;:!?)\]*]|%[\dA-F]{2})(?!\d)[^&#]*/gi, "$1");
+
+if (!location.hash) {
+  const repaired = repairQuery(location.search);
   try { if (repaired !== location.search) history.replaceState(null, "", repaired); } catch { /* A sandbox forbids it. */ }
 }
 

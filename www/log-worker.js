@@ -1,5 +1,5 @@
-// Streams files through the log importer. Posts the percentage read, then the encoded result, "unavailable" if the importer
-// cannot be downloaded, or null after another failure.
+// Streams files through the log importer, or reads one file of mail. Posts the percentage of the logs read, then the
+// result, "unavailable" if the program cannot be downloaded, or null after another failure.
 
 /** @type {{ readAsArrayBuffer(blob: Blob): ArrayBuffer }} */
 const reader = new (Reflect.get(globalThis, "FileReaderSync"))();
@@ -29,14 +29,16 @@ function sources(files) {
   });
 }
 
-addEventListener("message", async ({ data: { files, patterns, build } }) => {
+addEventListener("message", async ({ data: { files, patterns, mail, program: name } }) => {
   let isLoaded = false;
   try {
-    // These names have no content hash, so the query keeps an HTTP cache from mixing two builds.
-    const query = `?${new URLSearchParams({ build })}`;
-    const program = await import(new URL(`raftwerk-logs.js${query}`, location.href).href);
-    await program.default({ module_or_path: new URL(`raftwerk-logs_bg.wasm${query}`, location.href) });
+    const program = await import(new URL(`${name}.js`, location.href).href);
+    await program.default({ module_or_path: new URL(`${name}_bg.wasm`, location.href) });
     isLoaded = true;
+    if (mail) {
+      postMessage(JSON.parse(program.readMail(new Uint8Array(reader.readAsArrayBuffer(mail)))));
+      return;
+    }
     const result = program.importLogs(sources(files), patterns);
     postMessage(result, { transfer: [result.buffer] });
   } catch {

@@ -30,6 +30,7 @@ assignment-step-wrong = Problem { $number }, wrong
 assignment-position = Problem { $number } of { $total }
 assignment-first-answer = Only your first answer counts.
 assignment-answers-not-saved = Your answers could not be saved because browser storage is full, disabled or unreadable. Copy your result before you leave this page.
+assignment-challenges-need-storage = Solved challenges cannot be saved because browser storage is full or disabled. Free or enable it, or use another browser.
 assignment-show-result = Show my result
 assignment-your-result = Your result
 assignment-score = Answered: { $answered } of { $total }. Correct: { $correct }.
@@ -53,6 +54,7 @@ assignment-choose = Choose files
 assignment-remove = Remove
 assignment-remove-all = Remove all
 assignment-undo = Undo removal
+assignment-reading = Reading mail…
 assignment-found =
     { $count ->
         [one] Found { $count } result.
@@ -90,7 +92,8 @@ assignment-superseded = Duplicate: the counted result has the same answers and m
 assignment-foreign = Other assignment: this result belongs to “{ $name }”. Not counted.
 assignment-damaged = Damaged: part of the text is missing or was changed, possibly including the id. Not counted. Ask for the result again.
 assignment-newer = Newer format: this result needs a newer version of Raftwerk. Not counted.
-assignment-no-result = No result was found in this file or mail. Unpack archives, save spreadsheets as CSV, and copy the text out of PDF and Word files.
+assignment-no-result = No result was found in this file, mail or attachment. Unpack archives, save spreadsheets as CSV, and copy the text out of PDF and Word files. Otherwise ask for the result as text.
+assignment-undecoded = This mail was not decoded, so results may be missing. The mail reader needs a network connection on first use. Reload the page and add the mail again, or paste its text from your mail program.
 assignment-unreadable = The data could not be read, or exceeded the limit of 30 MB at a time.
 assignment-rule-raft-current-term = Stale candidate
 assignment-rule-raft-one-vote = One vote per term

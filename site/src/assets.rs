@@ -14,7 +14,9 @@ pub const SOURCES: [&str; 9] =
 
 /// Builds the site of the repository at `root`. `compile` supplies the files of each wasm binary.
 pub fn assemble(root: &Path, compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {
-    expand(&fs_err::read_to_string(root.join("index.html"))?, root, compile)
+    let mut site = expand(&fs_err::read_to_string(root.join("index.html"))?, root, compile)?;
+    site.hash_reader()?;
+    Ok(site)
 }
 
 fn expand(source: &str, root: &Path, mut compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {

@@ -8,14 +8,17 @@ use std::io::Write;
 use std::path::Path;
 use walkdir::WalkDir;
 
-/// Files that the service worker does not cache by name. `index.html` is cached as `./`, and the log
-/// readers when they are first used.
-const ONLINE_ONLY: [&str; 6] =
-    ["raftwerk-logs.js", "raftwerk-logs_bg.wasm", "offline.js", "embed.html", "picture.png", "index.html"];
+/// Files that the service worker does not cache by name. `index.html` is cached as `./`.
+const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "index.html"];
+/// The program that reads logs and mail. It is cached when it is first used.
+const READER: &str = "raftwerk-logs";
 
 /// The page does not load type declarations, and it embeds the runs of the changed rules.
 fn is_cached(name: &str) -> bool {
-    !ONLINE_ONLY.contains(&name) && !name.ends_with(".d.ts") && !name.starts_with("lessons/rules/")
+    !ONLINE_ONLY.contains(&name)
+        && !name.starts_with(READER)
+        && !name.ends_with(".d.ts")
+        && !name.starts_with("lessons/rules/")
 }
 
 /// The files of a site.
@@ -98,6 +101,18 @@ impl Site {
         self.replace("index.html", first, &name)?;
         self.files.insert(name, joined);
         others.iter().try_for_each(|(line, _)| self.replace("index.html", line, ""))
+    }
+
+    /// Adds a content hash to the names of the reader's files, which Trunk does not do for a worker.
+    pub fn hash_reader(&mut self) -> Result<()> {
+        let mut files = Vec::new();
+        for suffix in [".js", "_bg.wasm"] {
+            let name = format!("{READER}{suffix}");
+            files.push((suffix, self.files.remove(&name).with_context(|| format!("the site has no {name}"))?));
+        }
+        let stem = format!("{READER}-{}", hash(&files));
+        self.files.extend(files.into_iter().map(|(suffix, content)| (format!("{stem}{suffix}"), content)));
+        self.replace("bridge/reader.js", READER, &stem)
     }
 
     /// Writes the site's version and file list into the service worker. Without them it caches nothing.

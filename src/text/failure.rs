@@ -45,6 +45,10 @@ pub enum Failure {
     LogReaderUnavailable,
     /// The exported diagram is too long for Mermaid. It would fit if it ended at this second, if any.
     DiagramTooLong(Option<String>),
+    /// The storage refused the solution of an assigned challenge.
+    SolutionNotSaved,
+    /// The solution of an assigned challenge does not fit into a result.
+    SolutionTooLong,
 }
 
 impl Failure {
@@ -74,6 +78,8 @@ impl Failure {
             Self::DiagramTooLong(None) => ("failure-diagram-too-dense", ""),
             Self::LogReaderUnavailable => ("failure-log-reader-unavailable", ""),
             Self::AnswersNotSaved => ("failure-answers-not-saved", ""),
+            Self::SolutionNotSaved => ("failure-solution-not-saved", ""),
+            Self::SolutionTooLong => ("failure-solution-too-long", ""),
             Self::NoDemonstration => ("failure-no-demonstration", ""),
             Self::Walkthrough(reason) => return plain(reason, 300),
             Self::IgnoredParameters(list) => ("failure-ignored-parameters", list),

@@ -93,9 +93,9 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   await choose(page, { "export.csv": Buffer.from(`\ufeffName,Text\r\nZhang,"${texts[1]}"\r\n`, "utf16le"), "third.txt": texts[2] });
   await sees(page, "Found 2 results.");
   const expected = [
-    ["007", "10", "10", "2", "2", "2", "2", "2", "", "", "Answers"],
-    ["=1+<b>x</b>", "3", "3", "2", "1", "0", "0", "0", "", "Incomplete: 3 of 10 answered.", "Answers"],
-    ["张伟", "9", "10", "1", "2", "2", "2", "2", "Higher term", "", "Answers"],
+    ["007", "10", "10", "2", "2", "2", "2", "2", "", "", "Answers Remove"],
+    ["=1+<b>x</b>", "3", "3", "2", "1", "0", "0", "0", "", "Incomplete: 3 of 10 answered.", "Answers Remove"],
+    ["张伟", "9", "10", "1", "2", "2", "2", "2", "Higher term", "", "Answers Remove"],
   ];
   assert.deepEqual(await rows(page, "By student"), expected);
   // The students gave 4, 4 and 3 terms.
@@ -113,7 +113,7 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   await done();
 });
 
-test("a student solves an assigned challenge in its lesson, and the lecturer opens the run", async () => {
+test("a student solves an assigned challenge in a new tab and in the same one, and the lecturer opens the run", async () => {
   const { page, done } = await start("?assignment");
   for (const field of await page.locator("fieldset input").all()) await field.fill("0");
   await page.getByText("Challenges (0)").click();
@@ -122,7 +122,18 @@ test("a student solves an assigned challenge in its lesson, and the lecturer ope
   const link = await page.getByRole("textbox", { name: "Link for students" }).inputValue();
 
   const student = await open(browser, link, { real: true, lessons: true });
+  await enter(student.page, "008");
+  const tab = await student.context.newPage();
+  await tab.goto(await student.page.getByRole("link", { name: /^Elect a leader/ }).getAttribute("href"));
+  await button(tab, "150–300 ms").waitFor();
+  await tab.reload();
+  await button(tab, "150–300 ms").click();
+  await tab.getByRole("link", { name: "Back to the assignment" }).waitFor();
+  await tab.close();
+  await sees(student.page, "Answered: 1 of 1. Correct: 1.");
+  await button(student.page, "Use another id").click();
   await enter(student.page, "007");
+  await sees(student.page, "Answered: 0 of 1.");
   await student.page.getByRole("link", { name: "Elect a leader within two seconds." }).click();
   await button(student.page, "150–300 ms").click();
   await student.page.getByRole("link", { name: "Back to the assignment" }).click();
@@ -131,7 +142,7 @@ test("a student solves an assigned challenge in its lesson, and the lecturer ope
   await student.done();
 
   await button(page, "Add results").click();
-  assert.deepEqual(await rows(page, "By student"), [["007", "1", "1", "1", "", "", "Answers"]]);
+  assert.deepEqual(await rows(page, "By student"), [["007", "1", "1", "1", "", "", "Answers Remove"]]);
   await button(page, "Answers").click();
   await page.getByRole("link", { name: "Elect a leader within two seconds." }).click();
   await page.getByRole("button", { name: /, leader,/ }).first().waitFor();
@@ -158,7 +169,7 @@ test("a second tab shows the first answer, and a second student has their own wo
   await done();
 });
 
-test("without storage, a student is warned and can still hand in", async () => {
+test("F15 without storage, a student is warned, is asked before a reload, and can still hand in", async () => {
   const script = () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; };
   const { page, done } = await start(STUDENT, { script });
   await enter(page, "007");
@@ -166,6 +177,12 @@ test("without storage, a student is warned and can still hand in", async () => {
   await sees(page, "could not be saved");
   // Playwright dismisses the confirmation.
   await button(page, "Use another id").click();
+  for (const move of [() => go(page, "Sandbox"), () => page.goBack()]) {
+    await move();
+    const asked = page.waitForEvent("dialog").then(async (dialog) => { await dialog.dismiss(); return dialog.type(); });
+    await page.evaluate(() => location.reload());
+    assert.equal(await asked, "beforeunload");
+  }
   await button(page, "Your result").click();
   assert.match(await resultText(page), /1 of 10 answered/);
   await done();
@@ -185,7 +202,7 @@ test("a dropped folder is read, its faulty results are named, and a removal can 
     await cdp.send("Input.dispatchDragEvent", { type, x: 200, y: 100, data: { items: [], files: [folder], dragOperationsMask: 1 } });
   }
   const notices = async () => (await rows(page, "Results to check")).map(([id, note]) => `${id} ${note.split(/[:.]/)[0]}`);
-  const expected = [" No result was found in this file or mail", "Zoë Weiß Other assignment", "张伟 Damaged", "007 Duplicate"];
+  const expected = [" No result was found in this file, mail or attachment", "Zoë Weiß Other assignment", "张伟 Damaged", "007 Duplicate"];
   assert.deepEqual(await notices(), expected);
   await button(page, "Remove").nth(1).click();
   assert.deepEqual(await notices(), expected.toSpliced(1, 1));
@@ -252,4 +269,46 @@ test("F10 a title may contain what looks like the start of a link", async () => 
     await page.getByRole("heading", { name: title }).waitFor();
     await done();
   }
+});
+
+test("F15 a complete result can be removed from the table of students", async () => {
+  const { page, done } = await start(`${STUDENT}&collect`);
+  await choose(page, { "all.txt": `${ZHANG.result}\n${BOND.result}` });
+  await button(page.getByRole("row", { name: /^007/ }), "Remove").click();
+  assert.deepEqual((await rows(page, "By student")).map(([id]) => id), ["张伟"]);
+  assert.equal((await rows(page, "By rule")).find(([rule]) => rule === "Higher term")[1], "4");
+  await done();
+});
+
+const mail = (type, text) => [
+  "From - Mon Jan  5 10:00:00 2026", "From: a@example.org", `Content-Type: ${type}`, "Content-Transfer-Encoding:base64",
+  "", btoa(text), "",
+].join("\r\n");
+
+test("F13 only mail loads the reader, and an attachment without a result is named", async () => {
+  const { page, done } = await start(`${STUDENT}&collect`);
+  let workers = 0;
+  page.on("worker", () => { workers += 1; });
+  await choose(page, { "plain.txt": MARKUP.result });
+  await sees(page, "By student (1)");
+  await choose(page, { inbox: mail("text/plain", BOND.result) + mail("application/msword; name=a.docx", "PK") });
+  await sees(page, "File inbox, line 8 › a@example.org › a.docx");
+  assert.equal(workers, 1);
+  await page.getByLabel("Paste results").fill(mail("text/html", ZHANG.result));
+  await button(page, "Add results").click();
+  await sees(page, "By student (3)");
+  assert.equal(await page.getByLabel("Paste results").inputValue(), "");
+  await done();
+});
+
+test("F13 without a network, plain results are graded and each mail is named", async () => {
+  const own = await serve();
+  const { page, context } = await open(browser, `${own.address}${STUDENT}&collect`, { real: true });
+  await page.waitForLoadState("networkidle").finally(own.close);
+  const files = { "a.eml": mail("text/plain", MARKUP.result), "b.eml": `MIME-Version: 1.0\n\n${ZHANG.result}` };
+  await choose(page, { ...files, "c.txt": BOND.result });
+  const notices = (await rows(page, "Results to check")).map(([, note, source]) => [note.split(",")[0], source]);
+  assert.deepEqual(notices, Object.keys(files).map((name) => ["This mail was not decoded", `File ${name}`]));
+  assert.deepEqual((await rows(page, "By student")).map(([id]) => id), ["007", "张伟"]);
+  await context.close();
 });

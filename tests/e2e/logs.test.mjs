@@ -123,7 +123,8 @@ test("the log readers load on first use, and then work offline", async () => {
   const { page, context } = await open(browser, own.address, { real: true, serviceWorkers: "allow" });
   try {
     await page.evaluate(() => navigator.serviceWorker.ready);
-    assert.ok(await page.evaluate(async () => !await caches.match("raftwerk-logs_bg.wasm", { ignoreSearch: true })));
+    const cached = await page.evaluate(async () => (await (await caches.open((await caches.keys())[0])).keys()).map(({ url }) => url));
+    assert.deepEqual(cached.join().match(/raftwerk-(page|logs)/g), ["raftwerk-page", "raftwerk-page"]);
     await page.reload();
     await ready(page);
     await drop(page, { "online.log": "a became leader at term 2" });

@@ -34,7 +34,7 @@ test("the run, the student's answers and the collected results of 1.2 open [quic
   await page.goto(`${site}?assignment`);
   await page.getByRole("link", { name: "Week 3 作业" }).click();
   await page.getByText("By student (2)").waitFor();
-  assert.deepEqual(await rows(page, "By student"), ["007", "张伟"].map((id) => [id, "10", "10", "2", "2", "2", "2", "2", "", "", "Answers"]));
+  assert.deepEqual(await rows(page, "By student"), ["007", "张伟"].map((id) => [id, "10", "10", "2", "2", "2", "2", "2", "", "", "Answers Remove"]));
   assert.deepEqual((await rows(page, "Results to check")).map(([id, note]) => [id, note.split(/[:.]/)[0]]), [["Zoë Weiß", "Other assignment"]]);
 });
 

@@ -48,15 +48,16 @@ test("F06 files are compressed for the clients that accept it [quick]", async ()
   assert.equal((await get(wasm, { headers: { "accept-encoding": "gzip;q=0" } })).headers["content-encoding"], undefined);
 });
 
-test("F06 hashed files are immutable, and all files have validators", async () => {
-  const hashed = readdirSync(site).filter((name) => /^(page|icon|raftwerk-page)-.*\.(css|svg|js|wasm)$/.test(name));
-  assert.equal(hashed.length, 4);
-  for (const name of [...hashed, "", "?lesson=two-leaders", "boot.js", "offline.js", "lessons/all.json", "besley-700.woff2", "raftwerk-logs_bg.wasm?build=1"]) {
+test("F06 F17 hashed files, among them the log reader, are immutable, and a 304 repeats the caching headers", async () => {
+  const hashed = readdirSync(site).filter((name) => /^(page|icon|raftwerk-page|raftwerk-logs)-.*\.(css|svg|js|wasm)$/.test(name));
+  assert.equal(hashed.length, 6);
+  for (const name of [...hashed, "", "?lesson=two-leaders", "boot.js", "offline.js", "lessons/all.json", "besley-700.woff2"]) {
     const caching = hashed.includes(name) ? "public, max-age=31536000, immutable" : "no-cache";
     const { status, headers } = await get(name, { method: "HEAD" });
     assert.deepEqual([status, headers["cache-control"]], [200, caching], name);
     const again = await get(name, { headers: { "if-none-match": headers.etag } });
     assert.deepEqual([again.status, again.body.length, again.headers["cache-control"]], [304, 0, caching], name);
+    assert.equal(again.headers.vary, "accept-encoding", name);
   }
   assert.equal((await get("boot.js", { headers: { "if-none-match": '"another build"' } })).status, 200);
 });

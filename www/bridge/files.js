@@ -1,6 +1,7 @@
 // Opens files and text that are picked, dropped or pasted. The Rust code validates the content.
 
 import { onText, send } from "./events.js";
+import { openLink } from "./links.js";
 import { importLogs, offer } from "./logs.js";
 import { collectFiles, collectTransfer, isCollecting } from "./results.js";
 import { readText } from "./text.js";
@@ -16,6 +17,7 @@ async function openFiles(files) {
   const [file] = files;
   try {
     const text = files.length === 1 && file.size <= MAX_BYTES ? await readText(file) : "";
+    if (openLink(text)) return;
     if (text.trim() && !text.includes("\0")) offer(file, text);
     else importLogs(files);
   } catch {
@@ -45,7 +47,7 @@ function openTransfer(transfer) {
   const isPictureOfText = text.trim() !== "" && [...transfer.files].every((file) => file.type.startsWith("image/"));
   if (folder) send("failed", { reason: "folder", detail: folder.name });
   else if (transfer.files.length > 0 && !isPictureOfText) openFiles([...transfer.files]);
-  else if (text.trim()) send("open", text);
+  else if (text.trim() && !openLink(text)) send("open", text);
 }
 
 /** @param {Event} event */
@@ -57,17 +59,32 @@ const isInField = ({ target }) => target instanceof Element && target.closest("i
  */
 const acceptsDrop = (event) => !isInField(event) || event.dataTransfer?.types.includes("Files");
 
+/**
+ * The fields for logs and for results open a link. In any other field, a link is text.
+ * @param {Event} event
+ * @param {DataTransfer | null} transfer
+ */
+function openLinkInField(event, transfer) {
+  const { target } = event;
+  const takesLinks = target instanceof Element && target.matches(":is(.setting-up, .collect) textarea:read-write");
+  if (takesLinks && openLink(transfer?.getData("text/plain") ?? "", { isAlone: true })) event.preventDefault();
+}
+
 export function connectFiles() {
   onText("choose", pickFiles);
   document.addEventListener("dragover", (event) => {
     if (acceptsDrop(event)) event.preventDefault();
   });
   document.addEventListener("drop", (event) => {
-    if (!acceptsDrop(event)) return;
+    if (!acceptsDrop(event)) {
+      openLinkInField(event, event.dataTransfer);
+      return;
+    }
     event.preventDefault();
     openTransfer(event.dataTransfer);
   });
   document.addEventListener("paste", (event) => {
-    if (!isInField(event)) openTransfer(event.clipboardData);
+    if (isInField(event)) openLinkInField(event, event.clipboardData);
+    else openTransfer(event.clipboardData);
   });
 }

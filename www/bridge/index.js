@@ -6,6 +6,7 @@ import { connectFiles } from "./files.js";
 import { guardLessonInput } from "./lesson-input.js";
 import { connectLogs } from "./logs.js";
 import { connectPictures } from "./pictures.js";
+import { connectResults } from "./results.js";
 import { tolerateTranslation } from "./translation.js";
 import { connectUpdates } from "./updates.js";
 import { connectWorker } from "./worker.js";
@@ -16,8 +17,9 @@ export function connect(program) {
   tolerateTranslation(root);
   guardLessonInput(root);
   connectDownloads();
-  connectLogs(program);
+  connectLogs();
   connectPictures();
+  connectResults();
   connectWorker(program);
   if (new URLSearchParams(location.search).has("embed")) {
     connectHost();

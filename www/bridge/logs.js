@@ -1,6 +1,7 @@
 // Imports logs in a worker. Cancelling terminates the worker.
 
 import { onData, send } from "./events.js";
+import { PROGRAM, startReader } from "./reader.js";
 
 /** Patterns are applied once typing has paused for this long. */
 const TYPING_MS = 250;
@@ -8,7 +9,6 @@ const TYPING_MS = 250;
 /** @type {Worker | undefined} */
 let worker;
 let typing = 0;
-let build = "";
 /** @type {File[]} The files of the last import. */
 let latest = [];
 /** @type {File[]} The files that the page is showing. */
@@ -39,7 +39,7 @@ function start(files, patterns, event) {
     send("failed", { reason: "log-reader-unavailable" });
   };
   try {
-    worker = new Worker(new URL("log-worker.js", document.baseURI), { type: "module" });
+    worker = startReader();
   } catch {
     finish(null);
     return;
@@ -51,7 +51,7 @@ function start(files, patterns, event) {
     else finish(data);
   });
   worker.addEventListener("error", reportUnavailable);
-  worker.postMessage({ files, patterns, build });
+  worker.postMessage({ files, patterns, program: PROGRAM });
   send("logs-progress", 0);
 }
 
@@ -71,9 +71,7 @@ export function offer(file, text) {
   send("open", text);
 }
 
-/** @param {{ wasm: string }} program The URL of the page's program, which identifies the build. */
-export function connectLogs(program) {
-  build = program.wasm.split("/").at(-1) ?? "";
+export function connectLogs() {
   onData("logs", (request) => {
     if (request.action === "read") {
       importLogs([offered?.text === request.text ? offered.file : new File([request.text], "")]);

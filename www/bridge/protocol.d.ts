@@ -8,10 +8,16 @@ export interface Failure {
   detail?: string;
 }
 
+/** See `Content` in `src/app/assignments/model/collection.rs`. */
+export type Content = { text: string } | { mail: MailItem[] } | { undecoded: string } | "unreadable";
+export type MailItem = [origin: string, line: number, symbols: string];
+
 /** Events that the scripts send. */
 export interface ToPage {
   /** A link, scenario or log to open. */
   "open": string;
+  /** The query and the fragment of a Raftwerk link. */
+  "link": string;
   "failed": Failure;
   /** Progress of the search worker; empty if it crashed. */
   "hunted": string;
@@ -20,8 +26,8 @@ export interface ToPage {
   /** The log worker's result for new files, or for new patterns; empty if it failed. */
   "logs-imported": Uint8Array;
   "logs-reread": Uint8Array;
-  /** Texts that may hold assignment results. Pasted text has no name; a file that cannot be read has no text. */
-  "results": [name: string, text: string | null][];
+  /** Sources of assignment results; empty while mail is being read. Pasted text has no name. */
+  "results": [name: string, content: Content][] | "";
   "filmed": "";
   /** A new version is ready. */
   "newer": "";
@@ -34,6 +40,8 @@ export interface ToPage {
 export interface TextFromPage {
   /** Show the file picker. */
   "choose": "";
+  /** Text in which to find assignment results. */
+  "collect": string;
   "film-end": "";
   /** A task for the search worker; empty to stop it. */
   "hunt": string;

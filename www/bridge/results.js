@@ -1,7 +1,11 @@
 // Reads the files, folders and text that a lecturer adds to an assignment. The Rust code finds the results in them.
 
-import { send } from "./events.js";
+import { onText, send } from "./events.js";
+import { openLink } from "./links.js";
+import { MailReader, isMail } from "./mail.js";
 import { readText } from "./text.js";
+
+/** @import { Content } from "./protocol.js" */
 
 /** The most that is read at once. `assignment-unreadable` in the locales states this limit. */
 const MAX_BYTES = 30_000_000;
@@ -13,15 +17,34 @@ export const isCollecting = () => document.querySelector(".collect") !== null;
 /** @param {Source[]} sources */
 async function collect(sources) {
   let room = MAX_BYTES;
-  /** @type {[string, string | null][]} */
-  const texts = [];
+  const reader = new MailReader();
+  /** @type {[string, Content][]} */
+  const contents = [];
   for (const [name, file] of sources) {
     const text = file && file.size <= room ? await readText(file).catch(() => null) : null;
-    if (file && text !== null) room -= file.size;
-    texts.push([name, text]);
+    if (!file || text === null) {
+      contents.push([name, "unreadable"]);
+      continue;
+    }
+    // A student's mail may quote the assignment's link.
+    if (sources.length === 1 && openLink(text, { isAlone: true })) return;
+    room -= file.size;
+    if (isMail(text)) {
+      send("results", "");
+      const mail = await reader.read(file);
+      contents.push([name, mail ? { mail } : { undecoded: text }]);
+    } else {
+      contents.push([name, { text }]);
+    }
   }
-  send("results", texts);
+  reader.close();
+  send("results", contents);
 }
+
+/** @param {string} text */
+const collectText = (text) => collect([["", new File([text], "")]]);
+
+export const connectResults = () => onText("collect", collectText);
 
 /** @param {File[]} files */
 export const collectFiles = (files) => collect(files.map((file) => [file.name, file]));
@@ -57,5 +80,5 @@ export async function collectTransfer(transfer) {
   if (entries.some((entry) => entry.isDirectory)) await collect((await Promise.all(entries.map(walk))).flat());
   // Spreadsheets copy a picture of the cells along with their text.
   else if ([...transfer.files].some((file) => !text || !file.type.startsWith("image/"))) await collectFiles([...transfer.files]);
-  else if (text.trim()) await collect([["", new File([text], "")]]);
+  else if (text.trim()) await collectText(text);
 }

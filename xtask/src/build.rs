@@ -78,6 +78,7 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
         if let Some(base) = base_url {
             site.set_base_url(base)?;
         }
+        site.hash_reader()?;
         site.join_stylesheets()?;
         site.enable_offline()?;
         site.compress()?;

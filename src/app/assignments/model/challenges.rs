@@ -1,5 +1,5 @@
 //! The challenges of an assignment. The student solves each in its lesson, which stores the run for the assignment that
-//! is open in the same tab.
+//! is open in the same tab, or else for the one that was last used in this browser.
 
 use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;
@@ -8,9 +8,12 @@ use crate::app::common::model::environment::Outside;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
 use crate::scenario::Run;
+use crate::text::Failure;
 
-/// The per-tab item with the digits of the open assignment and the student's id, as in a storage key.
-const TAB_WORK: &str = "assignment-work.1";
+/// The item with the digits of the open assignment and the student's id, as in a storage key.
+const WORK: &str = "assignment-work.1";
+/// The item with that assignment's URL. Both items exist for the tab and for the browser.
+const URL: &str = "assignment-url.1";
 /// The longest link that a result holds. A solution has about 200 characters.
 pub const LINK_MAX: usize = 2_000;
 
@@ -22,22 +25,67 @@ fn storage_key(owner: &str, key: u32) -> String {
     format!("assignment-run.1.{owner}.{key}")
 }
 
-/// Sets whose work the solved challenges of this tab are.
-pub fn set_owner(work: Option<(&Assignment, &StudentId)>, outside: &mut dyn Outside) {
-    outside.set_tab_item(TAB_WORK, &work.map(|(assignment, id)| owner(assignment, id)).unwrap_or_default());
+/// Makes solved challenges count for a student, in this tab and in new ones. False if storage does not allow that.
+pub fn claim(assignment: &Assignment, id: &StudentId, url: &str, outside: &mut dyn Outside) -> bool {
+    let mut is_stored = true;
+    if !assignment.challenges().is_empty() {
+        for (key, value) in [(WORK, owner(assignment, id).as_str()), (URL, url)] {
+            outside.set_tab_item(key, value);
+            is_stored &= outside.set_item(key, Some(value));
+        }
+    }
+    is_stored
 }
 
-/// The storage key for a lesson's run, if its challenge belongs to this tab's assignment.
-pub fn assigned(lesson: &str, outside: &dyn Outside) -> Option<String> {
-    let (owner, key) = (outside.tab_item(TAB_WORK)?, challenge_key(lesson));
-    Assignment::from_digits(owner.split_once('.')?.0)?.challenges().contains(&key).then(|| storage_key(&owner, key))
+/// Ends a student's claim.
+pub fn release(assignment: &Assignment, id: &StudentId, outside: &mut dyn Outside) {
+    outside.set_tab_item(WORK, "");
+    if outside.item(WORK) == Some(owner(assignment, id)) {
+        outside.set_item(WORK, None);
+        outside.set_item(URL, None);
+    }
 }
 
-/// The link to each stored solution, or an empty text.
-pub fn stored(assignment: &Assignment, id: &StudentId, outside: &dyn Outside) -> Vec<String> {
-    let link =
-        |&key: &u32| outside.item(&storage_key(&owner(assignment, id), key)).filter(|link| link.len() <= LINK_MAX);
-    assignment.challenges().iter().map(|key| link(key).unwrap_or_default()).collect()
+/// The owner of a lesson's challenge and the URL of their assignment, if the challenge is assigned.
+pub fn assigned(lesson: &str, outside: &dyn Outside) -> Option<(String, String)> {
+    let claims = [outside.tab_item(WORK).zip(outside.tab_item(URL)), outside.item(WORK).zip(outside.item(URL))];
+    claims.into_iter().flatten().find(|(owner, _)| {
+        let assignment = owner.split('.').next().and_then(Assignment::from_digits);
+        assignment.is_some_and(|it| it.challenges().contains(&challenge_key(lesson)))
+    })
+}
+
+/// Notes an attempt at a lesson's challenge, and stores its first solution if the challenge is assigned.
+pub fn record(lesson: &str, solution: impl FnOnce() -> Option<Run>, outside: &mut dyn Outside) -> Result<(), Failure> {
+    let Some((owner, url)) = assigned(lesson, outside) else { return Ok(()) };
+    // This tab keeps its student, even if another tab gets a new one.
+    outside.set_tab_item(WORK, &owner);
+    outside.set_tab_item(URL, &url);
+    let key = storage_key(&owner, challenge_key(lesson));
+    let Some(run) = outside.item(&key).is_none().then(solution).flatten() else { return Ok(()) };
+    let link = run.to_link();
+    if link.len() > LINK_MAX {
+        return Err(Failure::SolutionTooLong);
+    }
+    if outside.set_item(&key, Some(&link)) {
+        return Ok(());
+    }
+    // The tab's storage has a quota of its own.
+    outside.set_tab_item(&key, &link);
+    Err(Failure::SolutionNotSaved)
+}
+
+/// The link to each solution, or an empty text, and whether all of them are saved beyond this tab.
+pub fn solutions(assignment: &Assignment, id: &StudentId, outside: &mut dyn Outside) -> (Vec<String>, bool) {
+    let mut is_saved = true;
+    let link = |&key: &u32| {
+        let key = storage_key(&owner(assignment, id), key);
+        let link = outside
+            .item(&key)
+            .or_else(|| outside.tab_item(&key).inspect(|link| is_saved &= outside.set_item(&key, Some(link))));
+        link.filter(|link| link.len() <= LINK_MAX).unwrap_or_default()
+    };
+    (assignment.challenges().iter().map(link).collect(), is_saved)
 }
 
 pub fn unit(key: u32, units: &[Unit]) -> Option<&Unit> {

@@ -5,7 +5,7 @@
 
 use super::assignment::{Assignment, problem};
 use super::challenges::is_solved;
-use super::scan::{mails_without_result, scan};
+use super::scan::{ENTRIES_MAX, scan};
 use super::student_id::StudentId;
 use super::submission::{Submission, Unreadable, id_in};
 use crate::app::common::model::environment::Outside;
@@ -14,14 +14,49 @@ use crate::lesson::unit::Unit;
 use crate::practice::Mark;
 use crate::scenario::plain;
 
-pub const ENTRIES_MAX: usize = 3_000;
 const NAME_MAX: usize = 120;
-/// The symbols of an entry for a file that has no result, and for one that could not be read.
-const NO_RESULT: &str = "no-result";
+/// The symbols of an entry for a source that has no result, that could not be read, or that is undecoded mail.
+pub const NO_RESULT: &str = "no-result";
 const UNREADABLE: &str = "unreadable";
+pub const UNDECODED: &str = "undecoded";
 
-/// The file's name (empty for pasted text), the line (0 for a whole file) and the result's symbols.
+/// The file's name (empty for pasted text), the line (0 for a whole file) and the result's symbols. For mail, a second
+/// line of the name has the sender, the subject and the attachment.
 pub type Received = (String, usize, String);
+
+/// The content of a file or a paste. `www/bridge/results.js` sends it.
+#[derive(serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Content {
+    Text(String),
+    /// What the worker has found in mail.
+    Mail(Vec<Received>),
+    /// The source of mail, if the worker is unavailable or has failed.
+    Undecoded(String),
+    Unreadable,
+}
+
+impl Content {
+    fn received(&self, name: &str) -> Vec<Received> {
+        let whole = |symbols: &str| (name.to_owned(), 0, symbols.to_owned());
+        let scanned = |text| scan(text).into_iter().map(|(line, symbols)| (name.to_owned(), line, symbols));
+        let mut all: Vec<_> = match self {
+            Self::Text(text) => scanned(text).collect(),
+            Self::Mail(all) => {
+                all.iter().map(|(origin, line, it)| (format!("{name}\n{origin}"), *line, it.clone())).collect()
+            }
+            // A result that looks damaged may only be encoded.
+            Self::Undecoded(text) => {
+                scanned(text).filter(|it| Submission::decode(&it.2).is_ok()).chain([whole(UNDECODED)]).collect()
+            }
+            Self::Unreadable => Vec::new(),
+        };
+        if all.is_empty() && !name.is_empty() {
+            all.push(whole(if matches!(self, Self::Unreadable) { UNREADABLE } else { NO_RESULT }));
+        }
+        all
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
@@ -37,6 +72,7 @@ pub enum Status {
     NewerVersion,
     NoResult,
     UnreadableFile,
+    UndecodedMail,
 }
 
 pub struct Entry {
@@ -58,6 +94,7 @@ impl Entry {
             (Ok(_), _) => Status::Foreign,
             (_, NO_RESULT) => Status::NoResult,
             (_, UNREADABLE) => Status::UnreadableFile,
+            (_, UNDECODED) => Status::UndecodedMail,
             (Err(Unreadable::Damaged), _) => Status::Damaged,
             (Err(Unreadable::NewerVersion), _) => Status::NewerVersion,
         };
@@ -147,29 +184,22 @@ impl Collection {
         }
     }
 
-    /// Adds the results in pasted text, which has no name, or in files, which have no text if they cannot be read.
+    /// Adds the results in pasted text, which has no name, or in files.
     /// Returns how many results were found, or a message if nothing was added.
-    pub fn add(&mut self, sources: &[(String, Option<String>)], outside: &mut dyn Outside) -> Result<usize, String> {
+    pub fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn Outside) -> Result<usize, String> {
         self.refresh(outside);
-        let (mut received, mut found) = (Vec::new(), 0);
-        for (name, text) in sources {
-            let mut finds = text.as_deref().map(scan).unwrap_or_default();
-            found += finds.len();
-            if finds.is_empty() && !name.is_empty() {
-                finds.push((0, if text.is_some() { NO_RESULT } else { UNREADABLE }.to_owned()));
-            } else if let Some(text) = text.as_deref().filter(|_| !finds.is_empty()) {
-                finds.extend(mails_without_result(text, &finds).into_iter().map(|line| (line, NO_RESULT.to_owned())));
-            }
-            let name = plain(name, NAME_MAX);
-            received.extend(finds.into_iter().map(|(line, symbols)| (name.clone(), line, symbols)));
+        let mut received = Vec::new();
+        for (name, content) in sources {
+            received.append(&mut content.received(&plain(name, NAME_MAX)));
             if self.entries.len() + received.len() > ENTRIES_MAX {
                 return Err(label!("assignment-too-many", max = ENTRIES_MAX));
             }
         }
         if received.is_empty() {
-            let is_read = sources.iter().all(|(_, text)| text.is_some());
+            let is_read = sources.iter().all(|(_, content)| !matches!(content, Content::Unreadable));
             return Err(if is_read { label!("assignment-none-pasted") } else { label!("assignment-unreadable") });
         }
+        let found = received.iter().filter(|it| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&it.2.as_str())).count();
         self.entries.extend(received.into_iter().map(Entry::new));
         self.save(outside);
         Ok(found)

@@ -57,11 +57,14 @@ impl Entry {
     }
 
     fn source(&self) -> String {
-        match &self.received {
-            (name, line, _) if name.is_empty() => label!("assignment-source-pasted", line = *line),
-            (name, 0, _) => label!("assignment-source-file", name = name.as_str()),
-            (name, line, _) => label!("assignment-source-line", name = name.as_str(), line = *line),
-        }
+        let (name, line, _) = &self.received;
+        let (name, origin) = name.split_once('\n').unwrap_or((name, ""));
+        let source = match (name, *line) {
+            ("", line) => label!("assignment-source-pasted", line = line.max(1)),
+            (name, 0) => label!("assignment-source-file", name = name),
+            (name, line) => label!("assignment-source-line", name = name, line = line),
+        };
+        if origin.is_empty() { source } else { format!("{source} › {origin}") }
     }
 
     /// What the lecturer should know about this entry; empty if nothing.
@@ -79,6 +82,7 @@ impl Entry {
             Status::Damaged => Some(label!("assignment-damaged")),
             Status::NewerVersion => Some(label!("assignment-newer")),
             Status::NoResult => Some(label!("assignment-no-result")),
+            Status::UndecodedMail => Some(label!("assignment-undecoded")),
             Status::UnreadableFile => Some(label!("assignment-unreadable")),
         };
         let incomplete = (self.is_counted() && answered < total)

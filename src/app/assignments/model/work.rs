@@ -44,15 +44,13 @@ impl Work {
     /// Leaves the tab to another student.
     pub fn close(self, outside: &mut dyn Outside) {
         outside.set_tab_item(&tab_key(&self.assignment), "");
-        challenges::set_owner(None, outside);
+        challenges::release(&self.assignment, &self.id, outside);
     }
 
     /// Adopts the stored answers, and stores the others. An entry that cannot be read is left unchanged.
     pub fn synchronise(&mut self, outside: &mut dyn Outside) {
         let prefix = format!("assignment-answer.1.{}.{}", self.assignment.digits(), hex(self.id.key()));
-        self.is_saved = true;
-        challenges::set_owner(Some((&self.assignment, &self.id)), outside);
-        self.runs = challenges::stored(&self.assignment, &self.id, outside);
+        (self.runs, self.is_saved) = challenges::solutions(&self.assignment, &self.id, outside);
         for (number, attempt) in (1..).zip(&mut self.attempts) {
             let key = format!("{prefix}.{number}");
             if let (None, Some(values)) = (outside.item(&key), attempt.submitted()) {

@@ -5,7 +5,7 @@ use super::copyable::Copyable;
 use super::links;
 use super::tables::tables;
 use crate::app::assignments::model::assignment::Assignment;
-use crate::app::assignments::model::collection::Collection;
+use crate::app::assignments::model::collection::{Collection, Content};
 use crate::app::assignments::model::report::Report;
 use crate::app::assignments::model::route::{Route, heading, remember, untitled};
 use crate::app::assignments::model::submission::Submission;
@@ -18,6 +18,7 @@ use crate::label;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document, window};
+use std::cell::RefCell;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -47,8 +48,18 @@ pub enum Msg {
     Grade,
 }
 
+thread_local! {
+    /// The collections that were not saved when the user left for another place, each with its leave guard.
+    static UNSAVED: RefCell<Vec<(Collection, EventListener)>> = const { RefCell::new(Vec::new()) };
+}
+
 pub struct Collect {
     collection: Collection,
+    /// Present while results could not be saved.
+    leave_guard: Option<EventListener>,
+    /// The field's text while the scripts are reading it.
+    submitted: Option<String>,
+    is_reading: bool,
     /// The result whose answers are on screen.
     open: Option<Submission>,
     field: NodeRef,
@@ -61,8 +72,17 @@ pub struct Collect {
 }
 
 impl Collect {
-    fn add(&mut self, sources: &[(String, Option<String>)]) -> bool {
-        self.added.insert(self.collection.add(sources, &mut Browser)).is_ok()
+    fn add(&mut self, sources: &[(String, Content)]) {
+        let is_added = self.added.insert(self.collection.add(sources, &mut Browser)).is_ok();
+        // Undecoded mail stays in the field for another try.
+        let is_read = matches!(sources, [(name, Content::Text(_) | Content::Mail(_))] if name.is_empty());
+        if let Some((field, text)) = self.field.cast::<HtmlTextAreaElement>().zip(self.submitted.take())
+            && is_added
+            && is_read
+            && field.value() == text
+        {
+            field.set_value("");
+        }
     }
 
     fn report(&self, on: &Callback<Msg>) -> Html {
@@ -92,9 +112,13 @@ impl Component for Collect {
             EventListener::new(&document(), Bridge::Results.name(), move |event| received.emit(payload(event))),
             EventListener::new(&window(), "storage", move |_| changed.emit(())),
         ];
-        let collection = Collection::open(*assignment, &Browser);
+        let unsaved = UNSAVED.with_borrow_mut(|all| all.extract_if(.., |it| it.0.assignment == *assignment).next());
+        let (collection, leave_guard) = unsaved.unzip();
         Self {
-            collection,
+            collection: collection.unwrap_or_else(|| Collection::open(*assignment, &Browser)),
+            leave_guard,
+            submitted: None,
+            is_reading: false,
             open: None,
             field: NodeRef::default(),
             added: None,
@@ -104,17 +128,24 @@ impl Component for Collect {
         }
     }
 
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        if let Some(guard) = self.leave_guard.take() {
+            let unsaved = std::mem::replace(&mut self.collection, Collection::open(ctx.props().assignment, &Browser));
+            UNSAVED.with_borrow_mut(|all| all.push((unsaved, guard)));
+        }
+    }
+
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::AddTyped => {
-                if let Some(field) = self.field.cast::<HtmlTextAreaElement>()
-                    && self.add(&[(String::new(), Some(field.value()))])
-                {
-                    field.set_value("");
-                }
+                self.submitted = self.field.cast::<HtmlTextAreaElement>().map(|field| field.value());
+                Bridge::Collect.send(self.submitted.as_deref().unwrap_or_default());
             }
             Msg::Received(json) => {
-                self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default());
+                self.is_reading = json.is_empty();
+                if !self.is_reading {
+                    self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default());
+                }
             }
             Msg::Remove(index) => {
                 self.collection.remove(index, &mut Browser);
@@ -172,6 +203,7 @@ impl Component for Collect {
                         </p>
                         <p role="status" class={if matches!(self.added, Some(Err(_))) { "note wrong" } else { "note" }}>
                             { match &self.added {
+                                _ if self.is_reading => label!("assignment-reading"),
                                 None => label!("assignment-collect-hint"),
                                 Some(Ok(count)) => label!("assignment-found", count = *count),
                                 Some(Err(error)) => error.clone(),
@@ -190,6 +222,8 @@ impl Component for Collect {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let ((graded, total), scope) = (self.collection.progress(), ctx.link().clone());
+        let has_unsaved = !self.collection.is_saved && !self.collection.entries.is_empty();
+        self.leave_guard = has_unsaved.then(browser::ask_before_leaving);
         self.timer = (graded < total).then(|| Timeout::new(0, move || scope.send_message(Msg::Grade)));
         if let Some(selector) = self.focus.take() {
             browser::focus_first(selector);

@@ -2,18 +2,14 @@
 
 use crate::app::assignments::model::challenges::assigned;
 use crate::app::assignments::model::route::Route;
-use crate::app::common::model::environment::Outside;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
 use crate::label;
 use yew::prelude::*;
 
-/// The per-tab item with the URL of the assignment that a student is solving.
-pub const TAB_URL: &str = "assignment-url.1";
-
-/// That URL, if the assignment has the challenge of this lesson.
+/// The URL of the assignment that has the challenge of this lesson.
 pub fn way_back(lesson: &str) -> Option<String> {
-    assigned(lesson, &Browser).and_then(|_| Browser.tab_item(TAB_URL))
+    assigned(lesson, &Browser).map(|(_, url)| url)
 }
 
 pub fn link(text: String, route: &Route) -> Html {

@@ -2,9 +2,9 @@
 
 use super::answers::for_student;
 use super::copyable::Copyable;
-use super::links::{TAB_URL, link};
+use super::links::link;
 use crate::app::assignments::model::assignment::Assignment;
-use crate::app::assignments::model::challenges::is_solved;
+use crate::app::assignments::model::challenges::{claim, is_solved};
 use crate::app::assignments::model::route::{Route, heading};
 use crate::app::assignments::model::student_id::StudentId;
 use crate::app::assignments::model::work::Work;
@@ -20,6 +20,7 @@ use crate::app::practice::ui::exercise::exercise;
 use crate::label;
 use gloo_events::EventListener;
 use gloo_utils::window;
+use std::cell::RefCell;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -38,11 +39,19 @@ pub enum Msg {
     Show(Option<usize>),
     Answer(AnswerMsg),
     StorageChanged,
+    /// The student may be about to open a challenge in another tab.
+    Claim,
+}
+
+/// The work and the problem that were on screen when the user left for another place.
+struct Left {
+    work: Work,
+    index: Option<usize>,
+    leave_guard: Option<EventListener>,
 }
 
 thread_local! {
-    /// The work and the problem that were on screen when the user left for another place.
-    static LEFT: std::cell::Cell<Option<(Assignment, Work, Option<usize>)>> = const { std::cell::Cell::new(None) };
+    static LEFT: RefCell<Vec<Left>> = const { RefCell::new(Vec::new()) };
 }
 
 pub struct Solve {
@@ -53,6 +62,10 @@ pub struct Solve {
     index: Option<usize>,
     /// The selector of the element that gets the focus after the next render.
     focus: Option<&'static str>,
+    /// Whether solved challenges will reach this work.
+    is_claimed: bool,
+    /// Present while answers could not be saved.
+    leave_guard: Option<EventListener>,
     _storage: EventListener,
 }
 
@@ -64,7 +77,7 @@ fn result(work: &Work, units: &All, on: &Callback<Msg>) -> Html {
     let name = format!("raftwerk-{}.txt", work.id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
     let file = format!("{text}\n");
     html! {
-        <main class="assignment">
+        <main class="assignment" onpointerdown={on.reform(|_| Msg::Claim)} onfocusin={on.reform(|_| Msg::Claim)}>
             <h1 tabindex="-1">{ label!("assignment-your-result") }</h1>
             <p>{ label!("assignment-score", correct = correct, answered = work.answered(), total = total) }</p>
             if let Some(index) = work.unanswered(0) {
@@ -85,6 +98,11 @@ impl Solve {
     /// The browser's normalisation composes accents, which keyboards enter in different ways.
     fn student(&self) -> Result<StudentId, String> {
         StudentId::new(&String::from(js_sys::JsString::from(self.id.as_str()).normalize("NFKC")))
+    }
+
+    fn claim(&mut self, SolveProps { assignment, title, .. }: &SolveProps) {
+        let url = address::of_assignment(&Route::Solve(*assignment, title.clone()));
+        self.is_claimed = self.work.as_ref().is_none_or(|work| claim(assignment, &work.id, &url, &mut Browser));
     }
 
     fn show(&mut self, index: Option<usize>) {
@@ -149,6 +167,8 @@ impl Solve {
                 </div>
                 if !work.is_saved {
                     <p class="wrong" role="alert">{ label!("assignment-answers-not-saved") }</p>
+                } else if !self.is_claimed {
+                    <p class="wrong" role="alert">{ label!("assignment-challenges-need-storage") }</p>
                 }
             </nav>
         }
@@ -162,7 +182,9 @@ impl Component for Solve {
     fn create(ctx: &Context<Self>) -> Self {
         let (assignment, scope) = (ctx.props().assignment, ctx.link().clone());
         let storage = EventListener::new(&window(), "storage", move |_| scope.send_message(Msg::StorageChanged));
-        let (work, index) = if let Some((_, mut work, index)) = LEFT.take().filter(|left| left.0 == assignment) {
+        let mut left = LEFT.with_borrow_mut(|all| all.extract_if(.., |it| it.work.assignment == assignment).next());
+        let leave_guard = left.as_mut().and_then(|left| left.leave_guard.take());
+        let (work, index) = if let Some(Left { mut work, index, .. }) = left {
             work.synchronise(&mut Browser);
             (Some(work), index)
         } else {
@@ -170,11 +192,23 @@ impl Component for Solve {
             let index = work.as_ref().and_then(|work| work.unanswered(0));
             (work, index)
         };
-        Self { id: String::new(), shows_error: false, work, index, focus: None, _storage: storage }
+        let mut solve = Self {
+            id: String::new(),
+            shows_error: false,
+            work,
+            index,
+            focus: None,
+            is_claimed: true,
+            leave_guard,
+            _storage: storage,
+        };
+        solve.claim(ctx.props());
+        solve
     }
 
-    fn destroy(&mut self, ctx: &Context<Self>) {
-        LEFT.set(self.work.take().map(|work| (ctx.props().assignment, work, self.index)));
+    fn destroy(&mut self, _: &Context<Self>) {
+        let left = self.work.take().map(|work| Left { work, index: self.index, leave_guard: self.leave_guard.take() });
+        LEFT.with_borrow_mut(|all| all.extend(left));
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -183,6 +217,7 @@ impl Component for Solve {
             (Msg::Start, ..) => {
                 self.work = self.student().ok().map(|id| Work::open(ctx.props().assignment, id, &mut Browser));
                 self.shows_error = self.work.is_none();
+                self.claim(ctx.props());
                 if let Some(work) = &self.work {
                     self.show(work.unanswered(0));
                 }
@@ -193,6 +228,10 @@ impl Component for Solve {
                     self.work.take().into_iter().for_each(|work| work.close(&mut Browser));
                     (self.id, self.focus) = (String::new(), Some("main input"));
                 }
+            }
+            (Msg::Claim, ..) => {
+                self.claim(ctx.props());
+                return false;
             }
             (Msg::Show(index), ..) => self.show(index),
             (Msg::StorageChanged, Some(work), _) => work.synchronise(&mut Browser),
@@ -235,9 +274,7 @@ impl Component for Solve {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if self.work.is_some() && browser::query("assignment").is_some() {
-            Browser.set_tab_item(TAB_URL, &address::current());
-        }
+        self.leave_guard = self.work.as_ref().is_some_and(|work| !work.is_saved).then(browser::ask_before_leaving);
         if let Some(selector) = self.focus.take() {
             browser::focus_first(selector);
         }

@@ -56,10 +56,17 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
 pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |text: &str, on: &Callback<usize>, index: usize| {
-        html! { <td><button type="button" class="text-button" onclick={on.reform(move |_| index)}>{ label!(text) }</button></td> }
+        html! { <button type="button" class="text-button" onclick={on.reform(move |_| index)}>{ label!(text) }</button> }
     };
-    let removal = |row: usize| button("assignment-remove", remove, report.noticed[row]);
-    let answers = |row: usize| button("assignment-answers", open, report.counted[row]);
+    let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.noticed[row]) }</td> };
+    let answers = |row: usize| {
+        html! {
+            <td class="row-actions">
+                { button("assignment-answers", open, report.counted[row]) }{ " " }
+                { button("assignment-remove", remove, report.counted[row]) }
+            </td>
+        }
+    };
     html! {
         <>
             { section(&label!("assignment-notices"), &file("notices"), &report.notices, Some(&removal)) }

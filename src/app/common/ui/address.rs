@@ -2,6 +2,7 @@
 
 use crate::app::assignments::model::route::{self, Route};
 use crate::app::practice::model::{PARAMETERS, Request};
+use crate::app::what_if::model::state::PARAMETER as EXPERIMENT;
 use crate::lesson::LessonStart;
 use gloo_utils::window;
 use std::cell::RefCell;
@@ -46,6 +47,7 @@ fn put_lesson(url: &Url, lesson: Option<(&str, LessonStart)>) {
     }
     let Some((name, start)) = lesson else { return };
     url.set_hash("");
+    parameters.delete(EXPERIMENT);
     parameters.set("lesson", name);
     parameters.set("chapter", &(start.chapter + 1).to_string());
     if start.variant > 0 {
@@ -60,7 +62,7 @@ fn put_lesson(url: &Url, lesson: Option<(&str, LessonStart)>) {
 pub fn clear() {
     replace(&edited(|url| {
         put_lesson(url, None);
-        url.search_params().delete(crate::app::what_if::model::state::PARAMETER);
+        url.search_params().delete(EXPERIMENT);
         url.set_hash("");
     }));
 }
@@ -117,6 +119,19 @@ pub fn of_practice_query(query: &str) -> String {
     })
 }
 
+/// The URL on this site for a link's query and fragment, in this visitor's language and presentation.
+pub fn of_received(link: &str) -> String {
+    edited(|url| {
+        let own = ["lang", "projector"].map(|name| (name, url.search_params().get(name)));
+        let (query, fragment) = link.split_once('#').unwrap_or((link, ""));
+        url.set_search(query);
+        url.set_hash(fragment);
+        for (name, value) in own {
+            value.inspect(|value| url.search_params().set(name, value));
+        }
+    })
+}
+
 /// The URL of another lesson. A class that votes first keeps doing so.
 pub fn of_lesson(name: &str) -> String {
     edited(|url| {
@@ -128,6 +143,7 @@ pub fn of_lesson(name: &str) -> String {
         parameters.delete("view");
         parameters.delete("tab");
         parameters.delete("step");
+        parameters.delete(EXPERIMENT);
         parameters.delete(crate::app::lessons::model::goal::PARAMETER);
         PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
         url.set_hash("");
@@ -148,7 +164,7 @@ pub fn of_practice(request: Option<Request>) -> String {
     edited(|url| {
         put_lesson(url, None);
         url.set_hash("");
-        view_parameters().for_each(|name| url.search_params().delete(name));
+        view_parameters().chain([EXPERIMENT]).for_each(|name| url.search_params().delete(name));
         request.iter().flat_map(Request::parameters).for_each(|(name, value)| url.search_params().set(name, &value));
     })
 }

@@ -8,6 +8,7 @@ use wasm_bindgen::{JsCast, JsValue};
 pub enum Bridge {
     // Sent by the scripts.
     Open,
+    Link,
     Failed,
     Hunted,
     LogsProgress,
@@ -20,6 +21,7 @@ pub enum Bridge {
     TestPanic,
     // Sent to the scripts.
     Choose,
+    Collect,
     FilmEnd,
     Hunt,
     Logs,
@@ -38,6 +40,8 @@ impl Bridge {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Open => "raftwerk:open",
+            Self::Link => "raftwerk:link",
+            Self::Collect => "raftwerk:collect",
             Self::Failed => "raftwerk:failed",
             Self::Hunted => "raftwerk:hunted",
             Self::LogsProgress => "raftwerk:logs-progress",

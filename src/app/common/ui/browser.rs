@@ -5,6 +5,7 @@ use super::bridge::Bridge;
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::import_logs::model::worker::{Imported, LogRequest};
 use crate::lesson::LessonStart;
+use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -112,6 +113,12 @@ impl Outside for Browser {
     fn hand_over(&mut self, fragment: &str) {
         Bridge::Record.send(fragment);
     }
+}
+
+/// Makes the browser ask before the page is closed or replaced, until the listener is dropped.
+pub fn ask_before_leaving() -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&window(), "beforeunload", options, web_sys::Event::prevent_default)
 }
 
 /// The address without its fragment.

@@ -2,10 +2,12 @@
 
 use super::state::finished;
 use crate::app::Page;
-use crate::app::assignments::model::challenges::assigned;
+use crate::app::assignments::model::challenges;
 use crate::app::common::model::environment::{Outside, Slot};
+use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Guess, LessonStart, Stage};
+use crate::text::Notice;
 
 const SOLVED: &str = "solved.1";
 const MISSED: &str = "missed.1";
@@ -68,7 +70,7 @@ impl Record {
 
 impl Page {
     /// Adds the current chapter's result to the record.
-    pub(crate) fn update_record(&self, outside: &mut dyn Outside) {
+    pub(crate) fn update_record(&mut self, outside: &mut dyn Outside) {
         let Some(course) = self.school.lesson() else { return };
         let name = course.name().to_owned();
         if course.is_read() {
@@ -78,14 +80,17 @@ impl Page {
                 outside.write(Slot::Lessons, &seen.join(" "));
             }
         }
-        let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
-        if guess == Guess::Did
-            && course.attempt().is_some()
-            && let Some((key, session)) = assigned(&name, outside).zip(self.session())
-            && outside.item(&key).is_none()
-        {
-            outside.set_item(&key, Some(&session.detached().run().to_link()));
+        if let Some((attempt, session)) = course.attempt().zip(self.runs.session()) {
+            // A run that was solved before the assignment may have been rewound since.
+            let solution = || {
+                let run = (course.stage() == Stage::Shown(Guess::Did)).then(|| session.detached().run());
+                run.filter(|run| attempt.challenge.replay(run) == Some(Outcome::Solved))
+            };
+            if let Err(failure) = challenges::record(&name, solution, outside) {
+                self.notice = Some(Notice::Failed(failure));
+            }
         }
+        let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
         let question = format!("{name}:{}:", course.place().0);
         let word = format!("{question}{}", course.variant());
         let (key, word, is_added) = match guess {

@@ -4,11 +4,13 @@
 use super::root::{Arrival, Root};
 use crate::app::common::model::environment::Outside;
 use crate::app::common::ui::address;
+use crate::app::common::ui::bridge::{Bridge, payload};
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::navigation::model::state::Place;
 use crate::app::navigation::ui::history;
 use crate::app::practice::model::Request;
 use crate::app::practice::ui::app::{Practice, TAB_QUERY, is_requested};
+use crate::app::saved_runs::model::content;
 use crate::practice::Kind;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
@@ -18,6 +20,10 @@ pub enum AppMsg {
     /// The header leads from one of the two pages to the other.
     Go(Place),
     Follow(String),
+    /// The payload of [`Bridge::Link`].
+    Link(String),
+    /// The payload of [`Bridge::Open`].
+    Input(Event),
     HistoryMoved,
 }
 
@@ -28,7 +34,9 @@ pub struct App {
     visit: u32,
     /// The simulator's URL while the practice page is shown.
     run_address: Option<String>,
-    _listeners: [EventListener; 2],
+    /// Input that the practice page received for the simulator, until that is mounted.
+    input: Option<String>,
+    _listeners: [EventListener; 4],
 }
 
 impl App {
@@ -54,16 +62,26 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let (follow, moved) = (ctx.link().callback(AppMsg::Follow), ctx.link().callback(|()| AppMsg::HistoryMoved));
         let options = EventListenerOptions::enable_prevent_default();
+        let (link, input) = (ctx.link().callback(AppMsg::Link), ctx.link().callback(AppMsg::Input));
         let listeners = [
+            EventListener::new(&document(), Bridge::Link.name(), move |event| link.emit(payload(event))),
+            EventListener::new(&document(), Bridge::Open.name(), move |event| input.emit(event.clone())),
             EventListener::new_with_options(&document(), "click", options, move |event| {
                 history::link_target(event).into_iter().for_each(|href| follow.emit(href));
             }),
             EventListener::new(&window(), "popstate", move |_| moved.emit(())),
         ];
-        Self { is_practice: is_requested(), arrival: Arrival::Load, visit: 0, run_address: None, _listeners: listeners }
+        Self {
+            is_practice: is_requested(),
+            arrival: Arrival::Load,
+            visit: 0,
+            run_address: None,
+            input: None,
+            _listeners: listeners,
+        }
     }
 
-    fn update(&mut self, _: &Context<Self>, msg: AppMsg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: AppMsg) -> bool {
         match msg {
             AppMsg::Go(Place::Practice) => {
                 let first = || address::of_practice(Some(Request::of(Kind::ALL[0])));
@@ -77,10 +95,29 @@ impl Component for App {
                 language.inspect(|code| address::set_language(code));
             }
             AppMsg::Follow(href) => self.open(&href, Arrival::Link),
+            AppMsg::Link(link) => {
+                // The simulator opens a link without parameters in place, and rejects a damaged one without a change.
+                let is_damaged = || link.contains('#') && content::read(&link).is_err();
+                if !self.is_practice && (link.starts_with('#') || is_damaged()) {
+                    Bridge::Open.send(&link);
+                    return false;
+                }
+                self.open(&address::of_received(&link), Arrival::Link);
+            }
+            AppMsg::Input(event) => {
+                self.input = self.is_practice.then(|| payload(&event)).filter(|text| content::read(text).is_ok());
+                return self.input.is_some() && Component::update(self, ctx, AppMsg::Go(Place::Sandbox));
+            }
             AppMsg::HistoryMoved if is_requested() == self.is_practice => return false,
             AppMsg::HistoryMoved => self.mount(Arrival::History),
         }
         true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(text) = self.input.take() {
+            Bridge::Open.send(&text);
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

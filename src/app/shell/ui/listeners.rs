@@ -20,12 +20,6 @@ fn imported(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg
     )))
 }
 
-/// Makes the browser ask before the page is closed or replaced, until the listener is dropped.
-pub fn ask_before_leaving() -> EventListener {
-    let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&window(), "beforeunload", options, Event::prevent_default)
-}
-
 /// Listens. Dropping the listeners ends that.
 pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
     let on = |target: &web_sys::EventTarget, name: &'static str, msg: fn(&Event) -> Option<RootMsg>| {

@@ -7,6 +7,7 @@ use crate::app::navigation::ui::header::HeaderMsg;
 use crate::app::share::ui::downloads::Format;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::Shortcut;
+use crate::app::what_if::model::state::WhatIfMsg;
 use crate::raft::ReplicaSet;
 
 /// A browser event. It changes the model only by becoming a [`PageMsg`].
@@ -60,7 +61,10 @@ pub enum Cause {
 impl RootMsg {
     pub const fn cause(&self) -> Cause {
         match self {
-            Self::HistoryMoved | Self::FragmentChanged | Self::Restore(_) => Cause::History,
+            Self::HistoryMoved
+            | Self::FragmentChanged
+            | Self::Restore(_)
+            | Self::Page(PageMsg::WhatIf(WhatIfMsg::Link(_))) => Cause::History,
             Self::Header(HeaderMsg::Go(Place::Practice)) => Cause::Leaving,
             Self::Header(HeaderMsg::Go(_)) | Self::Page(PageMsg::Navigate(_)) => Cause::Navigation,
             Self::ClosePanel | Self::Key(Key::Shortcut(Shortcut::Escape)) => Cause::Closing,

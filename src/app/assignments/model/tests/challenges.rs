@@ -1,8 +1,8 @@
 //! Challenges in an assignment, from the lesson to the lecturer's table.
 
 use super::super::assignment::{Assignment, challenge_key};
-use super::super::challenges::is_solved;
-use super::super::collection::Collection;
+use super::super::challenges::{claim, is_solved};
+use super::super::collection::{Collection, Content};
 use super::super::report::Report;
 use super::super::review;
 use super::super::table::{Cell, Table};
@@ -17,9 +17,10 @@ use crate::practice::Kind;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::sim::{Command, Plan};
+use crate::text::{Failure, Notice};
 use std::collections::BTreeSet;
 
-fn solve_first_challenge(storage: &mut Storage) {
+fn solve_first_challenge(storage: &mut Storage) -> Option<Notice> {
     let mut page = Page::new("", storage);
     let start = LessonStart { chapter: 5, variant: 3, has_class: false };
     page.handle(PageMsg::BeginLesson(Box::new(unit("who-leads").clone()), start), 0, storage);
@@ -30,6 +31,23 @@ fn solve_first_challenge(storage: &mut Storage) {
     while page.time.is_going() {
         page.handle(PageMsg::Tick(250.0), 0, storage);
     }
+    page.notice
+}
+
+#[test]
+fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_student_has_left() {
+    let assignment = Assignment::new(&Default::default(), &[challenge_key("who-leads")], 7).unwrap();
+    let outcome = |change: fn(Work, &mut Storage)| {
+        let storage = &mut Storage::default();
+        claim(&assignment, &id("ada"), "", storage);
+        change(Work::open(assignment, id("ada"), storage), storage);
+        let is_warned = matches!(solve_first_challenge(storage), Some(Notice::Failed(Failure::SolutionNotSaved)));
+        let work = Work::open(assignment, id("ada"), storage);
+        (work.answered(), work.is_saved, is_warned)
+    };
+    assert_eq!(outcome(|_, storage| storage.tab.clear()), (1, true, false));
+    assert_eq!(outcome(|_, storage| storage.is_full = true), (1, false, true));
+    assert_eq!(outcome(|work, storage| work.close(storage)), (0, true, false));
 }
 
 #[test]
@@ -40,12 +58,13 @@ fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
     assert_eq!(Assignment::from_code(&assignment.code()), Ok(assignment));
     let storage = &mut Storage::default();
     let before = Work::open(assignment, id("ada"), storage).result();
+    claim(&assignment, &id("ada"), "", storage);
     solve_first_challenge(storage);
     let after = Work::resume(assignment, storage).unwrap().result();
     let other = Work::open(assignment, id("bo"), storage).result();
 
     let mut collection = Collection::open(assignment, storage);
-    assert_eq!(collection.add(&[(String::new(), Some([before, after, other].join("\n")))], storage), Ok(3));
+    assert_eq!(collection.add(&[(String::new(), Content::Text([before, after, other].join("\n")))], storage), Ok(3));
     while collection.step(&UNITS) {}
     let rows = Report::new(&collection).students.rows;
     let scores: Vec<Vec<_>> = rows.iter().map(|row| row[..4].iter().map(Cell::text).collect()).collect();

@@ -1,8 +1,9 @@
 //! The lecturer's collection and its tables.
 
 use super::super::assignment::Assignment;
-use super::super::collection::{Collection, ENTRIES_MAX, Status};
+use super::super::collection::{Collection, Content, Status};
 use super::super::report::{Report, rule_name};
+use super::super::scan::{ENTRIES_MAX, scan};
 use super::super::submission::Submission;
 use super::super::table::{Cell, Table};
 use super::{Storage, assignment, solved};
@@ -13,7 +14,7 @@ fn small() -> Assignment {
 }
 
 fn paste(collection: &mut Collection, text: &str, storage: &mut Storage) -> Result<usize, String> {
-    collection.add(&[(String::new(), Some(text.to_owned()))], storage)
+    collection.add(&[(String::new(), Content::Text(text.to_owned()))], storage)
 }
 
 fn report(collection: &mut Collection) -> Report {
@@ -70,7 +71,7 @@ fn every_rule_has_a_name() {
 #[test]
 fn everything_that_is_not_counted_is_named() {
     let storage = &mut Storage::default();
-    let file = |name: &str, text: String| (name.to_owned(), Some(text));
+    let file = |name: &str, text: String| (name.to_owned(), Content::Text(text));
     let whole = |typed| solved(small(), typed);
     let files = [
         file("a.txt", [without(1, whole("ann")), whole("Ann"), whole("A N N")].map(|it| it.encode()).join("\r\n")),
@@ -79,7 +80,7 @@ fn everything_that_is_not_counted_is_named() {
         file("d.txt", solved(assignment([1, 0, 0, 0, 0]), "di").encode()),
         file("e.txt", "See the attachment.".into()),
         file("f.zip", format!("PK\u{3}\u{4}{}", whole("fay").encode())),
-        ("g.txt".to_owned(), None),
+        ("g.txt".to_owned(), Content::Unreadable),
     ];
     let mut collection = Collection::open(small(), storage);
     assert_eq!(collection.add(&files, storage), Ok(7));
@@ -166,15 +167,11 @@ fn a_spreadsheet_gets_ids_as_string_constants() {
 }
 
 #[test]
-fn f13_a_result_is_read_through_each_layer_of_a_mail_or_an_export() {
-    use base64::Engine;
+fn f13_a_result_is_read_through_the_escapes_of_a_copied_body_or_an_export() {
     let result = solved(small(), "ann").encode();
     let (start, end) = result.split_at(result.len() / 2);
-    let base64 = base64::engine::general_purpose::STANDARD.encode(&result);
     for (text, line) in [
-        (format!("Subject: x\r\nContent-Transfer-Encoding:base64\r\n\r\n{base64}\r\n"), 2),
         (format!("<p>Dear=\r\n all: {start}<w=\r\nbr>{end}</p>"), 2),
-        (format!("Subject: =?utf-8?q?{start}?=\r\n =?UTF-8?Q?{end}?=\r\n"), 1),
         (format!(r#"{{"text":"{start}\u003cbr\u003e\u00a0{end}"}}"#), 1),
     ] {
         let storage = &mut Storage::default();
@@ -185,12 +182,10 @@ fn f13_a_result_is_read_through_each_layer_of_a_mail_or_an_export() {
 }
 
 #[test]
-fn f13_each_mail_without_a_result_is_listed() {
-    let mail = |body: &str| format!("From a@example.org Mon Jan  5 10:00:00 2026\nSubject: Homework\n\n{body}\n\n");
-    let bodies = ["See the attachment.", &solved(small(), "ann").encode(), "From me too\nwith thanks"];
-    let storage = &mut Storage::default();
-    let mut collection = Collection::open(small(), storage);
-    assert_eq!(collection.add(&[("inbox.mbox".to_owned(), Some(bodies.map(mail).concat()))], storage), Ok(1));
-    let listed: Vec<_> = collection.entries.iter().map(|entry| (entry.status, entry.received.1)).collect();
-    assert_eq!(listed, [(Status::Counted, 9), (Status::NoResult, 1), (Status::NoResult, 11)]);
+fn f17_a_scan_stops_after_one_result_too_many() {
+    for marker in ["RWRESULT1", "RWCLOSE", "RWRESULT1 RWCLOSE"] {
+        assert_eq!(scan(&marker.repeat(100_000)).len(), 3_001, "{marker}");
+    }
+    let all = scan(&solved(small(), "a").encode().repeat(ENTRIES_MAX));
+    assert_eq!(all.iter().filter(|(_, symbols)| Submission::decode(symbols).is_ok()).count(), ENTRIES_MAX);
 }

@@ -7,8 +7,6 @@ use super::super::student_id::{LENGTH_MAX, StudentId};
 use super::super::submission::{Submission, Unreadable};
 use super::{assignment, id, solved};
 use crate::practice::{Draws, Kind};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 
 fn read(text: &str) -> Vec<Result<Submission, Unreadable>> {
     scan(text).iter().map(|(_, symbols)| Submission::decode(symbols)).collect()
@@ -145,10 +143,6 @@ fn a_result_survives_the_ways_in_which_it_is_sent() {
             format!("<{code}>"),
             format!("a <b {code} >"),
             format!("name;text\r\n\"Li, M.\";\"Hello,\n\"\"{code}\"\"\";1"),
-            format!(
-                "Content-Transfer-Encoding: BASE64\r\nX-Part: 1\r\n\r\n{}\r\n--part--",
-                wrapped(&STANDARD.encode(format!("老师好：{code}")), 76, "\r\n")
-            ),
         ]);
         for text in texts {
             let email = format!(

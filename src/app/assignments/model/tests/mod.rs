@@ -3,6 +3,7 @@
 mod challenges;
 mod collecting;
 mod formats;
+mod mail;
 mod solving;
 
 use super::assignment::{Assignment, problem};

@@ -6,7 +6,7 @@ mod model;
 pub mod regions;
 pub mod screens;
 
-use super::listeners::{ask_before_leaving, listen};
+use super::listeners::listen;
 use super::panel::PanelContext;
 use super::sidebar::{has_drawer, sidebar};
 use super::sizes::Sizes;
@@ -29,13 +29,14 @@ use crate::app::lessons::model::state::SchoolMsg;
 use crate::app::lessons::ui::list::{self, All, Lessons};
 use crate::app::narration::ui::notice::notice;
 use crate::app::narration::view::summary::Narration;
-use crate::app::navigation::model::state::{Place, Screen};
+use crate::app::navigation::model::state::{NavigationMsg, Place, Screen};
 use crate::app::navigation::ui::header::Popup;
 use crate::app::playback::model::player::{Pace, TimeMsg};
 use crate::app::playback::model::speed::word_count;
 use crate::app::protocol_view::model::panels::Contents;
 use crate::app::protocol_view::model::url::ignored_parameters;
 use crate::app::protocol_view::model::workspace::Arrangement;
+use crate::app::saved_runs::model::current::RunsMsg;
 use crate::app::settings;
 use crate::app::settings::model::Choices;
 use crate::app::share::ui::downloads::take;
@@ -101,7 +102,7 @@ pub struct RootProps {
     pub on_go: Callback<Place>,
 }
 
-/// Takes the model, and says whether it is new, so that it already shows the URL's run.
+/// Takes the model, and says whether it has just opened the URL's run.
 fn take_page(arrival: Arrival) -> (Page, bool) {
     let Some(mut page) = BEGUN.take() else {
         begin();
@@ -113,11 +114,17 @@ fn take_page(arrival: Arrival) -> (Page, bool) {
         page.refresh_text();
     }
     if arrival == Arrival::Link {
-        page.set_log_aside();
+        let (href, fragment) = (address::current(), browser::fragment());
+        page.handle(PageMsg::Navigate(NavigationMsg::Show(None)), 0, &mut Browser);
+        if !fragment.is_empty() {
+            page.handle(PageMsg::Runs(RunsMsg::Address(fragment)), 0, &mut Browser);
+        }
+        // Leaving a lesson has removed parameters that now belong to the link.
+        address::replace(&href);
         page.look.is_close = page.choices.is_close;
         page.restore_view(!browser::fragment().is_empty(), browser::query);
     }
-    (page, arrival == Arrival::Load)
+    (page, matches!(arrival, Arrival::Load | Arrival::Link))
 }
 
 /// Applies the URL parameters that select the view.
@@ -172,6 +179,8 @@ pub struct Root {
     awaited_screen: Option<Screen>,
     /// Whether the current history entry is a screen that was opened directly over the run.
     covers_run: bool,
+    /// The URL at the last render.
+    href: String,
     popup: Option<Popup>,
     /// Empty until the list of lessons is opened.
     lessons: All,
@@ -218,6 +227,7 @@ impl Component for Root {
             awaits_lesson: false,
             awaited_screen: None,
             covers_run: false,
+            href: address::current(),
             popup: None,
             lessons: Rc::default(),
             experiment: None,
@@ -262,6 +272,10 @@ impl Component for Root {
                         self.wants_focus = Some("#change");
                     }
                     PageMsg::WhatIf(WhatIfMsg::FindOut) => self.wants_focus = Some("#change"),
+                    // A reload must not replace the user's version with that of the link.
+                    PageMsg::WhatIf(WhatIfMsg::Edit(_)) => {
+                        drop(address::take_parameter(what_if::model::state::PARAMETER))
+                    }
                     PageMsg::LessonsLoaded(all) => self.lessons = all.clone(),
                     _ => {}
                 }
@@ -331,6 +345,9 @@ impl Component for Root {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+        if !self.is_tick {
+            self.href = address::current();
+        }
         if let Some(selector) = self.wants_focus.take() {
             browser::focus_first(selector);
         }
@@ -340,7 +357,8 @@ impl Component for Root {
         if let Some(panel) = self.closed.take() {
             Self::focus_opener(panel);
         }
-        let is_open = self.page.session().is_some() && self.page.runs.progress().is_none();
+        let is_open =
+            self.page.session().is_some() && self.page.runs.progress().is_none() && !self.page.runs.is_replaying();
         if let Some(screen) = self.awaited_screen.take_if(|_| !self.awaits_lesson && !self.page.runs.is_replaying()) {
             ctx.link().send_message(RootMsg::Restore(screen));
         }
@@ -488,7 +506,7 @@ impl Root {
     /// Recomputes the data that the components show.
     fn refresh(&mut self) {
         settings::ui::apply(self.page.choices);
-        self.leave_guard = self.page.has_unsaved_draft().then(ask_before_leaving);
+        self.leave_guard = self.page.has_unsaved_draft().then(browser::ask_before_leaving);
         self.has_stale_panels = true;
         self.refresh_panels();
         let Some(scene) = &self.page.scene else { return };

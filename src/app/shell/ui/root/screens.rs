@@ -25,7 +25,7 @@ pub(super) struct Departure {
 }
 
 impl Root {
-    /// Shows what the user came for. A new model already has the run of the URL.
+    /// Shows what the user came for. With `is_new`, the model already has the run of the URL.
     pub(super) fn arrive(&mut self, ctx: &Context<Self>, is_new: bool) {
         match ctx.props().arrival {
             Arrival::Header(place) => {
@@ -37,16 +37,13 @@ impl Root {
                 self.experiment = browser::query(what_if::model::state::PARAMETER);
                 let linked = address::take_parameter(Screen::PARAMETER).and_then(|name| Screen::named(&name));
                 // The state editor returns by itself, with its draft.
-                self.awaited_screen = linked.or_else(history::screen).filter(|it| *it != Screen::StateEditor);
+                self.awaited_screen = linked
+                    .or_else(history::screen)
+                    .filter(|it| *it != Screen::StateEditor && self.experiment.is_none());
                 // After a reload, the entry below is still the run's.
                 self.covers_run = linked.is_none() && history::screen() == Some(Screen::StateEditor);
             }
-            Arrival::Link if browser::fragment().is_empty() => {
-                self.begin_lesson(ctx);
-                self.navigate(NavigationMsg::Show(None));
-            }
-            Arrival::Link => drop(self.open_fragment()),
-            Arrival::Load | Arrival::History => drop(self.follow_history(ctx)),
+            Arrival::Load | Arrival::Link | Arrival::History => drop(self.follow_history(ctx)),
         }
         if ctx.props().arrival != Arrival::Load {
             self.wants_focus = Some(".screen h1");
@@ -109,6 +106,13 @@ impl Root {
         self.dispatch(PageMsg::Navigate(msg))
     }
 
+    /// Chromium reports a new fragment only if the rest of the URL has stayed the same.
+    fn has_other_query_and_fragment(&self) -> bool {
+        let current = address::current();
+        let [old, new] = [self.href.as_str(), &current].map(|href| href.split_once('#').unwrap_or((href, "")));
+        old.0 != new.0 && old.1 != new.1
+    }
+
     /// Shows what the current history entry names. A new fragment is opened separately.
     pub(super) fn follow_history(&mut self, ctx: &Context<Self>) -> Draws {
         if is_requested() {
@@ -119,6 +123,13 @@ impl Root {
         if self.page.open_editor() == Some(Kind::Table) && screen != Some(Screen::StateEditor) {
             // The entry below the editor's still has the link with which the table arrived.
             self.dispatch(PageMsg::LeaveEditor(Kind::Table));
+        }
+        if screen.is_none()
+            && lesson.is_none()
+            && self.page.school.lesson().is_none()
+            && self.has_other_query_and_fragment()
+        {
+            return self.open_fragment();
         }
         let open = self.page.school.open_course().map(|course| course.name().to_owned());
         if screen.is_some() {

@@ -1,0 +1,126 @@
+//! Finds the results in mail, which `mail-parser` decodes. Only the worker calls this, so the page does not contain it.
+
+mod split;
+
+use super::checksum::verified;
+use super::collection::{NO_RESULT, Received, UNDECODED};
+use super::scan::{ENTRIES_MAX, scan};
+use super::submission::END;
+use crate::scenario::plain;
+use mail_parser::decoders::base64::base64_decode;
+use mail_parser::decoders::html::html_to_text;
+use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders, PartType};
+
+/// How deeply mails may be attached to each other.
+const DEPTH_MAX: usize = 10;
+const NAME_MAX: usize = 60;
+
+/// The sender, subject and attachment that a result came from, and its symbols.
+type Item = (String, String);
+
+/// Decoding the result would add the page's translations to the worker.
+fn is_intact(symbols: &str) -> bool {
+    symbols.strip_suffix(END).and_then(verified).is_some()
+}
+
+fn in_text(bytes: &[u8]) -> Vec<Item> {
+    scan(&String::from_utf8_lossy(bytes)).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
+}
+
+/// Names the mail or attachment that the items came from. Without items, it becomes one itself.
+fn within(name: &str, mut items: Vec<Item>) -> Vec<Item> {
+    if items.is_empty() {
+        items.push((String::new(), NO_RESULT.to_owned()));
+    }
+    for (origin, _) in items.iter_mut().filter(|_| !name.is_empty()) {
+        *origin = if origin.is_empty() { name.to_owned() } else { format!("{name} › {origin}") };
+    }
+    items
+}
+
+/// The library leaves a Base64 part undecoded if it is truncated or followed by other text, such as a list's footer.
+fn salvaged(part: &MessagePart<'_>) -> Option<Vec<u8>> {
+    part.content_transfer_encoding().filter(|it| part.is_encoding_problem && it.eq_ignore_ascii_case("base64"))?;
+    let is_base64 = |line: &&str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte));
+    base64_decode(part.text_contents()?.lines().take_while(is_base64).collect::<String>().as_bytes())
+}
+
+fn in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
+    let intact = |items: &Vec<Item>| items.iter().filter(|(_, symbols)| is_intact(symbols)).count();
+    let mut items = match &part.body {
+        PartType::Multipart(_) => return Vec::new(),
+        PartType::Message(message) => return in_message(message, depth + 1),
+        PartType::Html(html) => {
+            // The library drops a result in unescaped angle brackets.
+            let readings = [html, html_to_text(html).as_str()].map(|text| in_text(text.as_bytes()));
+            readings.into_iter().max_by_key(|items| (intact(items), items.len())).unwrap_or_default()
+        }
+        // A saved mail is often attached as an ordinary file.
+        _ if split::has_source(part.contents()) => {
+            in_source(part.contents(), depth + 1).into_iter().map(|(origin, _, symbols)| (origin, symbols)).collect()
+        }
+        _ => in_text(part.contents()),
+    };
+    items.extend(salvaged(part).iter().flat_map(|bytes| in_text(bytes)));
+    let media_type = part.content_type().map(|it| format!("{}/{}", it.ctype(), it.subtype().unwrap_or_default()));
+    let is_attached = !part.is_text() || part.content_disposition().is_some_and(|it| it.is_attachment());
+    match part.attachment_name().or(media_type.as_deref().filter(|_| is_attached)) {
+        Some(name) => within(&plain(name, NAME_MAX), items),
+        None => items,
+    }
+}
+
+fn in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
+    if depth > DEPTH_MAX {
+        return vec![(String::new(), UNDECODED.to_owned())];
+    }
+    let mut items = Vec::<Item>::new();
+    // The text and the HTML version repeat each other.
+    for item in message.parts.iter().flat_map(|part| in_part(part, depth)) {
+        if item.1 == NO_RESULT || !items.contains(&item) {
+            items.push(item);
+        }
+        if items.len() > ENTRIES_MAX {
+            break;
+        }
+    }
+    // A subject may repeat only the start of the body's result.
+    let mut in_subject = in_text(message.subject().unwrap_or_default().as_bytes());
+    in_subject.retain(|(_, start)| !items.iter().any(|(_, symbols)| symbols.starts_with(start)));
+    items.append(&mut in_subject);
+    let sender = message.from().and_then(|from| from.first()).and_then(|it| it.address().or(it.name()));
+    let names: Vec<_> = sender.into_iter().chain(message.subject()).map(|name| plain(name, NAME_MAX)).collect();
+    within(&names.join(" · "), items)
+}
+
+fn in_mail(source: &[u8], depth: usize) -> Vec<Item> {
+    let mut items = MessageParser::new()
+        .parse(split::without_separator(source))
+        .map(|it| in_message(&it, depth))
+        .unwrap_or_default();
+    // Text that was pasted around a mail belongs to none of its parts.
+    items.append(&mut in_text(split::epilogue(source)));
+    let mut outside = in_text(source);
+    outside.retain(|(_, symbols)| is_intact(symbols) && !items.iter().any(|(_, known)| known == symbols));
+    items.append(&mut outside);
+    within("", items)
+}
+
+fn in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
+    let bytes = split::normalized(bytes);
+    let mut starts = split::starts(&bytes).peekable();
+    let end = |next: Option<&(usize, usize)>| next.map_or(bytes.len(), |&(_, offset)| offset);
+    let before = scan(&String::from_utf8_lossy(&bytes[..end(starts.peek())]));
+    let mut found: Vec<_> = before.into_iter().map(|(line, symbols)| (String::new(), line, symbols)).collect();
+    while let Some((line, start)) = starts.next().filter(|_| found.len() <= ENTRIES_MAX) {
+        let items = in_mail(&bytes[start..end(starts.peek())], depth);
+        found.extend(items.into_iter().map(|(origin, symbols)| (origin, line, symbols)));
+    }
+    found
+}
+
+/// Each result, and each mail or attachment without one: its origin, the first line of its mail, and its symbols.
+#[must_use]
+pub fn read(bytes: &[u8]) -> Vec<Received> {
+    in_source(bytes, 0)
+}

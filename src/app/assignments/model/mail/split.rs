@@ -1,0 +1,104 @@
+//! Finds where each mail starts: in a mailbox, or among other text when sources were pasted one after another.
+
+use mail_parser::decoders::charsets::map::charset_decoder;
+use mail_parser::{MessageParser, MimeHeaders};
+
+/// The source of a mail has one of these headers. The summary above a quoted or forwarded text has none.
+const SOURCE_HEADERS: [&str; 5] =
+    ["content-transfer-encoding", "content-type", "message-id", "mime-version", "received"];
+
+fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
+    bytes.split_inclusive(|&byte| byte == b'\n')
+}
+
+fn header_name(line: &[u8]) -> Option<&[u8]> {
+    let (name, rest) = line.split_at(line.iter().position(|it| !it.is_ascii_alphanumeric() && !b"-_.".contains(it))?);
+    (name.first()?.is_ascii_alphabetic() && rest.trim_ascii_start().starts_with(b":")).then_some(name)
+}
+
+fn is_source_header(line: &[u8]) -> bool {
+    header_name(line).is_some_and(|name| SOURCE_HEADERS.iter().any(|it| name.eq_ignore_ascii_case(it.as_bytes())))
+}
+
+/// The indentation or the quotation marks of the first source header.
+fn margin(bytes: &[u8]) -> Option<&[u8]> {
+    lines(bytes).find_map(|line| {
+        let (margin, rest) = line.split_at(line.iter().position(|byte| !b" \t>".contains(byte))?);
+        is_source_header(rest).then_some(margin)
+    })
+}
+
+pub fn has_source(bytes: &[u8]) -> bool {
+    margin(bytes).is_some()
+}
+
+/// Undoes what editors do to a source: UTF-16, a byte order mark, other line ends, trailing spaces and indentation.
+pub fn normalized(bytes: &[u8]) -> Vec<u8> {
+    let decode = match bytes {
+        [0xff, 0xfe, ..] | [_, 0, ..] => charset_decoder(b"utf-16le"),
+        [0xfe, 0xff, ..] | [0, ..] => charset_decoder(b"utf-16be"),
+        _ => None,
+    };
+    let mut bytes = decode.map_or_else(|| bytes.to_vec(), |decode| decode(bytes).into_bytes());
+    if !bytes.contains(&b'\n') {
+        bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
+    }
+    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
+    // In a signature, a folded list of header names looks like an indented header.
+    let margin = margin(bytes).filter(|_| !lines(bytes).any(is_source_header)).unwrap_or_default();
+    let mut text = Vec::with_capacity(bytes.len() + 1);
+    for line in lines(bytes) {
+        let line = line.strip_prefix(margin).or_else(|| line.strip_prefix(margin.trim_ascii_end())).unwrap_or(line);
+        text.extend_from_slice(line.trim_ascii_end());
+        text.push(b'\n');
+    }
+    text
+}
+
+/// The headers at the start of a text, with their folded lines.
+fn header_block(bytes: &[u8]) -> &[u8] {
+    let block = lines(bytes).take_while(|line| header_name(line).is_some() || matches!(line, [b' ' | b'\t', ..]));
+    &bytes[..block.map(<[u8]>::len).sum()]
+}
+
+/// The last line of the multipart mail with these headers.
+fn closing_line(headers: &[u8]) -> Option<String> {
+    let message = MessageParser::new().parse_headers(headers)?;
+    Some(format!("--{}--", message.content_type()?.attribute("boundary")?))
+}
+
+/// The line number and the offset of each mail in a normalized text. Attached mails stay inside their mail.
+pub fn starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
+    let (mut next, mut block_end, mut is_after_separator) = (0, 0, true);
+    let mut closing = None::<String>;
+    (1..).zip(lines(bytes)).filter_map(move |(number, line)| {
+        let offset = next;
+        next += line.len();
+        let is_separated = std::mem::replace(&mut is_after_separator, line.starts_with(b"From "));
+        closing.take_if(|it| line.starts_with(it.as_bytes()));
+        if offset < block_end || header_name(line).is_none() {
+            return None;
+        }
+        let block = header_block(&bytes[offset..]);
+        block_end = offset + block.len();
+        let is_source = lines(block).any(is_source_header) || memchr::memmem::find(block, b"=?").is_some();
+        let has_subject = lines(block).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
+        let is_start = if is_separated { is_source || has_subject } else { is_source && closing.is_none() };
+        is_start.then(|| {
+            closing = closing_line(block);
+            (number, offset)
+        })
+    })
+}
+
+/// A mail without the line that introduces the next one in a mailbox.
+pub fn without_separator(mail: &[u8]) -> &[u8] {
+    let separator = lines(mail).last().filter(|line| line.starts_with(b"From "));
+    &mail[..mail.len() - separator.map_or(0, <[u8]>::len)]
+}
+
+/// The text after the last part of a multipart mail.
+pub fn epilogue(mail: &[u8]) -> &[u8] {
+    let end = closing_line(header_block(mail)).and_then(|line| memchr::memmem::rfind(mail, line.as_bytes()));
+    &mail[end.unwrap_or(mail.len())..]
+}

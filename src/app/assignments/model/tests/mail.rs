@@ -1,0 +1,115 @@
+//! Results in mails and mailboxes.
+
+use super::super::collection::{NO_RESULT, UNDECODED};
+use super::super::mail::read;
+use super::super::submission::Submission;
+use super::{assignment, solved};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+
+fn result(id: &str) -> String {
+    solved(assignment([1; 5]), id).encode()
+}
+
+fn mail(sender: &str, part: &str) -> String {
+    format!("From: <{sender}@example.org>\nSubject: Raft\nMIME-Version: 1.0\n{part}\n")
+}
+
+fn encoded(media_type: &str, content: impl AsRef<[u8]>) -> String {
+    let lines: Vec<_> = content.as_ref().chunks(57).map(|bytes| STANDARD.encode(bytes)).collect();
+    format!("Content-Type: {media_type}\nContent-Transfer-Encoding:base64\n\n{}", lines.join("\n"))
+}
+
+fn multipart(kind: &str, parts: &[String]) -> String {
+    let parts = parts.join(&format!("\n--{kind}\n"));
+    format!("Content-Type: multipart/{kind};\n\tboundary=\"{kind}\"\n\n--{kind}\n{parts}\n--{kind}--")
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+/// The id of each intact result, and the symbols of anything else.
+fn ids(source: impl AsRef<[u8]>) -> Vec<String> {
+    let id = |symbols: String| Submission::decode(&symbols).map_or(symbols, |it| it.id.text().to_owned());
+    read(source.as_ref()).into_iter().map(|(_, _, symbols)| id(symbols)).collect()
+}
+
+#[test]
+fn f13_a_result_is_read_once_through_every_layer() {
+    let code = result("ann");
+    let (start, end) = code.split_at(40);
+    let text = encoded("text/plain", &code);
+    let full_width: Vec<_> = code.bytes().flat_map(|byte| [0xa3, byte + 0x80]).collect();
+    let parts = [
+        format!("\nFrom me,\n{code}"),
+        format!("{text}\n\n-- \nThe footer of a mailing list."),
+        format!("Content-Type: text/html\nContent-Transfer-Encoding: quoted-printable\n\n{start}<w=\nbr>{end}"),
+        encoded("text/html", format!("<p>{start}<span\nlang=EN-US>{end}</span>")),
+        encoded("text/html", format!("<p><{code}>")),
+        encoded("text/plain; charset=gb2312", full_width),
+        encoded("text/plain; charset=utf-16", utf16(&format!("\u{feff}{code}"))),
+        multipart("alternative", &[text.clone(), encoded("text/html", format!("<b>{code}</b>"))]),
+        multipart("mixed", &["\nHello".into(), encoded("application/octet-stream; name=a.txt", utf16(&code))]),
+        multipart("mixed", &["\nHello".into(), text.clone()]).replace("--mixed--", ""),
+        multipart("mixed", &[format!("Content-Type: message/rfc822\n\n{}", mail("b", &text))]),
+        multipart("mixed", &[encoded("application/octet-stream; name=a.eml", mail("b", &text))]),
+    ];
+    let subject = format!("Subject: =?utf-8?q?{start}?=\n =?UTF-8?B?{}?=\n", STANDARD.encode(end));
+    for source in parts.iter().map(|part| mail("a", part)).chain([subject, text]) {
+        for saved in [
+            source.replace('\n', "\r\n"),
+            source.replace('\n', "\r"),
+            format!("\u{feff}{source}"),
+            format!("Original message\n\n{source}"),
+        ] {
+            assert_eq!(ids(&saved), ["ann"], "{saved}");
+        }
+        assert_eq!(ids(utf16(&source)), ["ann"], "{source}");
+        assert_eq!(ids(format!("From - Mon Jan  5 10:00:00 2026\n{source}\n").repeat(2)), ["ann"; 2], "{source}");
+    }
+}
+
+#[test]
+fn f13_every_mail_and_attachment_without_a_result_is_named() {
+    let word = encoded("application/msword; name=\"=?gbk?B?1/fStQ==?=.docx\"", "PK\u{3}\u{4}");
+    let mails = [
+        mail("a", "\nI forgot it."),
+        mail("b", &multipart("mixed", &["\nSee the attachment.".into(), word.clone()])),
+        mail("c", &multipart("mixed", &[encoded("text/plain", result("cy")), word])),
+    ];
+    let mailbox = mails.map(|mail| format!("From - Mon Jan  5 10:00:00 2026\n{mail}\n")).concat();
+    let all = read(mailbox.as_bytes());
+    let listed: Vec<_> = all.iter().map(|(origin, line, it)| (origin.as_str(), *line, it == NO_RESULT)).collect();
+    let expected = [
+        ("a@example.org · Raft", 2, true),
+        ("b@example.org · Raft › 作业.docx", 9, true),
+        ("c@example.org · Raft", 26, false),
+        ("c@example.org · Raft › 作业.docx", 26, true),
+    ];
+    assert_eq!(listed, expected);
+}
+
+#[test]
+fn f13_sources_and_plain_results_can_be_pasted_together_and_quoted() {
+    let text = |id| encoded("text/plain", result(id));
+    let all = [
+        result("a"),
+        mail("b", &text("b")),
+        mail("c", &multipart("mixed", &[text("c")])),
+        result("d"),
+        mail("e", &text("e")),
+    ];
+    for margin in ["\n", "\n> ", "\n    "] {
+        assert_eq!(ids(all.join("\n").replace('\n', margin)), ["a", "b", "c", "d", "e"], "{margin:?}");
+    }
+}
+
+#[test]
+fn a_truncated_or_too_deeply_nested_mail_is_listed() {
+    let source = mail("a", &multipart("mixed", &[encoded("text/plain", result("ann"))]));
+    assert!((10..source.len()).all(|end| ids(&source[..end]).len() == 1));
+    assert_eq!(ids(format!("{source}RWRESULT1-37")), ["ann", "137"]);
+    let nested = (0..12).fold(source, |inner, _| mail("a", &encoded("application/octet-stream", inner)));
+    assert_eq!(ids(nested), [UNDECODED]);
+}

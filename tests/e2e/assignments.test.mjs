@@ -113,7 +113,7 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   await done();
 });
 
-test("a student solves an assigned challenge in a new tab and in the same one, and the lecturer opens the run", async () => {
+test("a student solves a challenge in a new tab and in the same one, and the lecturer opens the run", async () => {
   const { page, done } = await start("?assignment");
   for (const field of await page.locator("fieldset input").all()) await field.fill("0");
   await page.getByText("Challenges (0)").click();

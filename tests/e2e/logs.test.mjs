@@ -123,7 +123,10 @@ test("the log readers load on first use, and then work offline", async () => {
   const { page, context } = await open(browser, own.address, { real: true, serviceWorkers: "allow" });
   try {
     await page.evaluate(() => navigator.serviceWorker.ready);
-    const cached = await page.evaluate(async () => (await (await caches.open((await caches.keys())[0])).keys()).map(({ url }) => url));
+    const cached = await page.evaluate(async () => {
+      const cache = await caches.open((await caches.keys())[0]);
+      return (await cache.keys()).map(({ url }) => url);
+    });
     assert.deepEqual(cached.join().match(/raftwerk-(page|logs)/g), ["raftwerk-page", "raftwerk-page"]);
     await page.reload();
     await ready(page);

@@ -48,7 +48,7 @@ test("F06 files are compressed for the clients that accept it [quick]", async ()
   assert.equal((await get(wasm, { headers: { "accept-encoding": "gzip;q=0" } })).headers["content-encoding"], undefined);
 });
 
-test("F06 F17 hashed files, among them the log reader, are immutable, and a 304 repeats the caching headers", async () => {
+test("F06 F17 hashed files and the log reader are immutable, and a 304 repeats the caching headers", async () => {
   const hashed = readdirSync(site).filter((name) => /^(page|icon|raftwerk-page|raftwerk-logs)-.*\.(css|svg|js|wasm)$/.test(name));
   assert.equal(hashed.length, 6);
   for (const name of [...hashed, "", "?lesson=two-leaders", "boot.js", "offline.js", "lessons/all.json", "besley-700.woff2"]) {

@@ -69,7 +69,9 @@ fn f17_can_win_holds_as_soon_as_a_kraft_leader_is_cut_off_and_that_node_does_win
     run.apply(json!({"partition": {"groups": [[2]]}}));
     for node in [1, 3] {
         assert!(run.holds(Condition::CanWin { node }, 0));
-        assert_eq!(run.demonstrate(Demonstration::Election(id(node))).expect("an election").leader(), Some(id(node)));
+        let mut election = run.demonstrate(Demonstration::Election(id(node))).expect("an election");
+        election.run_ms(5_000);
+        assert_eq!(election.leader().map(|(leader, _)| leader), Some(id(node)));
     }
 }
 

@@ -56,7 +56,8 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
 pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |text: &str, on: &Callback<usize>, index: usize| {
-        html! { <button type="button" class="text-button" onclick={on.reform(move |_| index)}>{ label!(text) }</button> }
+        let onclick = on.reform(move |_| index);
+        html! { <button type="button" class="text-button" {onclick}>{ label!(text) }</button> }
     };
     let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.noticed[row]) }</td> };
     let answers = |row: usize| {

@@ -48,8 +48,11 @@ async function downloaded(page, name) {
 }
 
 async function choose(page, files) {
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Choose files").click()]);
-  await chooser.setFiles(Object.entries(files).map(([name, data]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(data) })));
+  const chooser = page.waitForEvent("filechooser");
+  // Playwright starts to intercept the dialog asynchronously, and a click could overtake that.
+  await button(page, "Choose files").hover();
+  await button(page, "Choose files").click();
+  await (await chooser).setFiles(Object.entries(files).map(([name, data]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(data) })));
 }
 
 test("a lecturer creates an assignment, three students solve it, and the table is right [quick]", async () => {

@@ -45,52 +45,72 @@ paste-read = { $count ->
         [one] Read 1 node.
        *[other] Read { $count } nodes.
     }
-paste-question = This text can be read in more than one way. Which did you mean?
-paste-undecided = Choose a reading of the pasted text, or delete the text.
-paste-readings = { $count } possible readings
-paste-use = Use reading { $number }
-paste-more-notes = { $count ->
-        [one] 1 more note
-       *[other] { $count } more notes
-    }
-paste-no-logs = No logs were found, so the table is unchanged. Write one node per line, such as “S1: 1 1 2”.
+paste-marked = Reading (select a part to correct it)
+paste-result = Resulting table
+paste-confirm = Confirm table
+paste-pending = Compare the table with the pasted text, then confirm it.
+paste-not-shared = The table was read from pasted text. Confirm it in the editor before you share it.
+paste-reset = Reset reading
+paste-outdated = An earlier version read this text differently. Confirm the table to keep it, or reset the reading.
+paste-more-lines = Further lines that were read but are not shown: { $count }
+paste-no-logs = No logs were found, so the table is unchanged. Select a number to say what it means, or write one node per line, such as “S1: 1 1 2”.
 paste-too-long = The text is larger than { $limit } MB, so the table is unchanged. Paste only the logs.
-paste-too-many-readings = Too many parts of this text are ambiguous, so the table is unchanged. Delete the lines that are not logs, or write one node per line, such as “S1: 1 1 2”.
-paste-unused = Not used in line { $line }: “{ $text }”
-paste-unused-column = Column “{ $heading }” is not used: “{ $text }”
-paste-commands = The table holds only terms, so commands are not used: “{ $text }”
-paste-unreadable = In line { $line }, “{ $text }” could not be read as entries. Correct the text or the log cell.
-paste-missing = Line { $line } gives no clear term for index { $range }. Replace each “?” in the log with a term.
-paste-filled = In line { $line }, the ellipsis at index { $range } was filled with term { $term }.
-paste-repeated-name = Line { $line } repeats the name “{ $name }”. It was read as another node without a name.
-paste-line-node = Line { $line } is a node.
-paste-line-text = Line { $line } is not a node.
-paste-line-indexes = Line { $line } lists the indexes.
-paste-bullets-nodes = Lines that start with a single letter or number are nodes.
-paste-bullets-text = Lines that start with a single letter or number are not nodes.
-paste-names-first = The logs follow the list of names, in the same order.
-paste-unnamed-nodes = A line without a name is another node.
-paste-unnamed-continue = A line without a name continues the log above it.
-paste-unnamed-text = A line without a name is not a log.
-paste-number-name = The first number in a line identifies the node.
-paste-number-log = The first number in a line is an entry.
-paste-term-current = The number after “term” is the node’s current term.
-paste-term-log = The numbers after “term” are the log.
-paste-index-first = Each pair is an index and then a term.
-paste-term-first = Each pair is a term and then an index.
-paste-no-pairs = The numbers are terms, not pairs.
-paste-digits = Spaces were lost, so a run of digits is several entries.
-paste-whole-numbers = Each number is one entry.
-paste-keep-indexes = The indexes are kept, and the entries before index { $index } get term 1.
-paste-renumber = The entries are renumbered, so index { $index } becomes index 1.
-paste-former-leads = The old leader still acts as a leader.
-paste-former-follows = The old leader has stepped down.
-paste-rows = Each row is a node.
-paste-columns = Each column is a node.
-paste-aligned = Each value belongs to the heading above it.
-paste-packed = The values fill the columns in order, whatever their alignment.
-paste-columns-entries = The unidentified columns hold entries.
-paste-columns-text = The unidentified columns are not part of the log.
+paste-unused = { $count ->
+        [one] “{ $text }” is not used.
+       *[other] { $count } numbers or roles are not used, starting with “{ $text }”.
+    }
+paste-assumed = The text does not give the term of every entry, so the missing terms were filled in.
+paste-missing = Some entries have no readable term. Correct them in the text or in the log cell.
+paste-decreasing = The numbers in a log decrease, so some of them may not be terms.
+paste-renumbered = Index { $index } became index 1.
+paste-meaning = Meaning of “{ $text }”
+paste-mark-unused = ignored
+paste-mark-role = role
+paste-mark-entry = term
+paste-means-entry = term of an entry
+paste-mark-index = index
+paste-means-index = index of an entry
+paste-mark-length = length
+paste-means-length = number of entries (last index)
+paste-mark-last-term = last term
+paste-mark-committed = committed
+paste-means-committed = number of committed entries
+paste-mark-repeat = count
+paste-means-repeat = number of entries in a term
+paste-mark-range-end = to index
+paste-means-range-end = last index of a term
+paste-mark-digits = a term per digit
+paste-means-digits = terms without spaces
+paste-mark-bare = entry
+paste-means-bare = entry without a term
+paste-mark-command = command
+paste-means-command = command (ignored)
+paste-means-label = heading or label
+paste-scope = Apply to
+paste-scope-similar = all corresponding parts ({ $count })
+paste-scope-start = this position in each node ({ $count })
+paste-scope-end = this position from the end ({ $count })
+paste-scope-alternate = every second part ({ $count })
+paste-scope-line = this line ({ $count })
+paste-scope-single = only this part
+paste-layout = Layout
+paste-lines = lines without headings
+paste-rows = headings, then a row per node
+paste-columns = a column per node
+paste-alignment = Values belong to
+paste-aligned = the heading above them
+paste-packed = the headings in order
+paste-pairs = Pairs
+paste-index-first = index, term
+paste-term-first = term, index
+paste-unnamed = Lines without a name
+paste-repeats = Repeated names
+paste-continue = continue the log
+paste-separate = are separate nodes
+paste-state = use state { $number }
+paste-earlier = Entries before index { $index }
+paste-keep-indexes = get term 1
+paste-renumber = are left out
 
 ## Findings. $index and $term include their nouns, as in “index 3” and “term 2”.
 

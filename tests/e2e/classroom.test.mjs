@@ -24,7 +24,9 @@ async function pageDown(page, text) {
 
 test("an impossible log is flagged at its cell, and the finding is shared", async (t) => {
   const page = await visit(t, "", { permissions: ["clipboard-read", "clipboard-write"] });
-  await paste(page, "<b>: 1 1 3 2\nS2: 1");
+  await paste(page, "S1: 1 1 3 2\nS2: 1");
+  await page.getByLabel("S1: name").fill("<b>");
+  await page.getByLabel("Confirm table").check();
   assert.ok(await button(page, "Start from here").isDisabled());
   await click(page, "Copy link to table");
   await page.getByRole("button", { name: /copied/i }).waitFor();

@@ -28,27 +28,43 @@ async function paste(page, text) {
  */
 const shows = (page, text) => until(page, text, () => page.getByText(text).first().isVisible());
 
-test("F01 Ctrl+V right after opening fills the table, and unused text is quoted as text [quick]", async (t) => {
+test("F01 Ctrl+V right after opening fills the table, and unused text is marked as text [quick]", async (t) => {
   const page = await visit(t, "", CLIPBOARD);
   await paste(page, "Consider the <i>following</i> logs:\nS1: (1,1) (1,2) (2,3)\nS2: (1,1) (1,2)\nS3: (1,1)");
-  await shows(page, "Read 3 nodes. Each pair is a term and then an index.");
-  await shows(page, "Not used in line 1: “Consider the <i>following</i> logs”");
+  await shows(page, "Read 3 nodes.");
+  assert.match(await page.locator(".paste-unused").innerText(), /Consider the <i>following<\/i> logs/);
   assert.equal(await page.getByLabel("S1: log").inputValue(), "1 1 2");
+  assert.ok(await button(page, "Start from here").isDisabled());
+  await page.getByLabel("Confirm table").check();
+  await button(page, "Start from here").click();
+  await until(page, "the run", async () => (await logs(page)).join("/") === "1 1 2/1 1/1");
 });
 
-test("F01 an ambiguous paste is previewed both ways and starts only after a choice", async (t) => {
+test("F11 the keyboard gives a column its meaning, and nothing uses the table before it is confirmed", async (t) => {
   const page = await visit(t, "", CLIPBOARD);
-  await paste(page, "S1: 112\nS2: 11\nS3: 11");
-  await shows(page, "Which did you mean?");
-  const previews = await page.locator(".paste-card tr:first-child td").allTextContents();
-  assert.deepEqual(previews.map((text) => text.trim()), ["1 1 2", "112"]);
-  assert.ok(await button(page, "Start from here").isDisabled());
-  await button(page, "Use reading 1").focus();
-  await page.keyboard.press("Enter");
+  await paste(page, "Knoten;Amtszeit;Anzahl\nA;2;3\nB;2;3\nC;1;2");
+  await page.getByLabel("Paste logs").focus();
   await shows(page, "Read 3 nodes.");
-  assert.equal(await page.locator(":focus").getAttribute("aria-pressed"), "true");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("ArrowRight");
+  await page.getByLabel("Meaning of “Amtszeit”").waitFor();
+  await page.keyboard.press("Tab");
+  await page.locator(":focus").selectOption("last term");
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("End");
+  await page.getByLabel("Meaning of “Anzahl”").selectOption("number of entries (last index)");
+  await button(page, "2: number of entries (last index)").waitFor();
+  await page.reload();
+  await shows(page, "the missing terms were filled in");
+  assert.ok(await button(page, "Start from here").isDisabled());
+  assert.ok(await button(page, "How could these logs arise?").isDisabled());
+  assert.equal(await button(page, "Copy link to table").count(), 0);
+  await button(page, "Share").click();
+  await shows(page, "Confirm it in the editor before you share it.");
+  await button(page, "Edit table").click();
+  await page.getByLabel("Confirm table").press("Space");
   await button(page, "Start from here").click();
-  await until(page, "the run", async () => (await logs(page)).join("/") === "1 1 2/1 1/1 1");
+  await until(page, "the run", async () => (await logs(page)).join("/") === "1 1 2/1 1 2/1 1");
 });
 
 test("cells from a spreadsheet are read although a picture comes with them", async (t) => {
@@ -60,7 +76,7 @@ test("cells from a spreadsheet are read although a picture comes with them", asy
     clipboardData.items.add(new File([new Uint8Array(8)], "image.png", { type: "image/png" }));
     document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
   });
-  await shows(page, "Each column is a node.");
+  await shows(page, "Read 2 nodes.");
   assert.equal(await page.getByLabel("S1: log").inputValue(), "1 3");
 });
 

@@ -1,169 +1,116 @@
-//! Finds a node's role and variables among other text, as in `1 1 2 (leader, term 3) commitIndex=2`.
+//! Proposes meanings for the values that a word introduces, as in `(leader, term 3) commitIndex=2 x←3`.
 
-use super::token::{Kind, Token, mark_at, number_at, word_at};
+use super::answers::Meaning;
+use super::token::{Kind, Token, Tokens, after, glued_at, mark_at, mark_rest, number_at, word_at};
 use super::words::Word;
 use crate::setup::table::{Column, Role};
 
-#[derive(Clone, Debug)]
-pub struct Variable {
-    pub word: Word,
-    /// The tokens that name the variable.
-    pub key: Vec<Token>,
-    pub value: Vec<Token>,
+/// A word is related to at most this many tokens around it.
+const REACH: usize = 12;
+
+/// Whether the words before a position change its meaning, as in "cut off from the leader" or "was leader in term 2".
+fn is_qualified(tokens: Tokens<'_>, at: usize) -> bool {
+    let mut before = tokens[..at].iter().rev().take(REACH);
+    let word = before.find(|it| !(it.is(Word::Filler) || it.is_mark("-") && it.spaces == 0));
+    word.is_some_and(|it| {
+        it.meaning() == Meaning::Unused && matches!(it.word(), Some(Word::Other | Word::Negation | Word::Role(_)))
+    })
 }
 
-impl Variable {
-    pub const fn column(&self) -> Option<Column> {
-        match self.word {
-            Word::Variable(column) => Some(column),
-            Word::Term => Some(Column::Term),
-            Word::HighWatermark => Some(Column::Commit),
-            _ => None,
+/// The number of tokens in a list of evenly separated numbers at the start.
+fn list_length(tokens: Tokens<'_>) -> usize {
+    let step = 1 + usize::from(tokens.get(1).is_some_and(Token::is_separator));
+    let is_next = |&at: &usize| {
+        (number_at(tokens, at) || mark_at(tokens, at, "…"))
+            && (at == 0 || step == 1 || tokens[at - 1].kind == tokens[1].kind)
+    };
+    let length = (0..).step_by(step).take_while(is_next).last().map_or(0, |at| at + 1);
+    if number_at(tokens, length) { 1 } else { length }
+}
+
+/// Marks a key at the start, and its value. `is_first` says whether the key starts its line.
+fn mark_value(tokens: Tokens<'_>, meaning: Meaning, is_first: bool) {
+    let is_link = |it: &&Token<'_>| it.is_mark(":=←\t|") || it.is(Word::Filler) || is_first && it.is_separator();
+    let rest = &tokens[1 + tokens[1..].iter().take(2).take_while(is_link).count()..];
+    let Some(value) = rest.first() else { return };
+    let (is_vote, list) = (meaning == Meaning::Variable(Column::Vote), list_length(rest).max(after(rest, 0)));
+    let (length, meaning) = match value.kind {
+        // The numbers are the log.
+        _ if list > 1 && tokens[0].is(Word::Term) && (is_first || !mark_at(tokens, 1, "=") || value.span > 1) => {
+            (0, meaning)
         }
+        _ if list > 1 && meaning == Meaning::Index && (is_first || list > 3) => (list, meaning),
+        _ if list > 1 && (is_first || value.span > 1) => (list, Meaning::Unused),
+        Kind::Number if meaning == Meaning::Index && mark_at(rest, 1, "-.…") && number_at(rest, 2) => {
+            rest[2].mark(Meaning::RangeEnd);
+            (1, meaning)
+        }
+        Kind::Number if mark_at(rest, 1, ".-") && glued_at(rest, 2) && number_at(rest, 2) => (3, meaning),
+        Kind::Word(Word::Node) if is_vote => (after(rest, 1), meaning),
+        Kind::Number | Kind::Mark('-' | '_') | Kind::Word(Word::Empty | Word::Entry | Word::Invalid) => (1, meaning),
+        Kind::Word(word) if is_vote && word.key().is_none() && word != Word::Log => (1, meaning),
+        _ => return,
+    };
+    tokens[0].mark(if meaning == Meaning::Unused { meaning } else { Meaning::Label });
+    rest[..length].iter().filter(|it| meaning.is_variable() || !it.is_layout()).for_each(|it| it.mark(meaning));
+}
+
+/// The number of tokens in the command at the start: `x←3`, `put(x, 3)`, `SET x 3` or `cmd: …`.
+fn command_length(tokens: Tokens<'_>, is_first: bool) -> usize {
+    let is_inside = |it: &&Token<'_>| it.depth >= tokens[0].depth && it.word().and_then(Word::key).is_none();
+    let is_letter = |at: usize| matches!(word_at(tokens, at), Some(Word::Letter(_)));
+    if tokens[0].is(Word::Command) {
+        let continues = |it: &&Token<'_>| is_first || !it.is_separator() || it.depth > tokens[0].depth;
+        tokens.iter().take_while(is_inside).take_while(continues).count()
+    } else if (mark_at(tokens, 1, "←=") || is_letter(0) && mark_at(tokens, 1, "→")) && !mark_at(tokens, 2, "[{") {
+        after(tokens, if mark_at(tokens, 3, "+-") && glued_at(tokens, 3) { 4 } else { 2 })
+    } else if mark_at(tokens, 1, "(") && glued_at(tokens, 1) && is_letter(2) && !mark_at(tokens, 3, "=:") {
+        after(tokens, 1)
+    } else if is_letter(1) && number_at(tokens, 2) || tokens[0].is(Word::Other) && mark_at(tokens, 1, ":") {
+        if list_length(&tokens[2..]) > 1 || mark_at(tokens, 2, "[{") { 0 } else { after(tokens, 2) }
+    } else {
+        0
     }
 }
 
-#[derive(Clone, Debug)]
-pub struct RoleNote {
-    pub role: Role,
-    pub is_former: bool,
-    pub tokens: Vec<Token>,
-}
-
-#[derive(Clone, Debug, Default)]
-pub struct Facts {
-    pub roles: Vec<RoleNote>,
-    pub variables: Vec<Variable>,
-}
-
-/// The number of tokens in the value at the start.
-fn value_length(key: Word, tokens: &[Token]) -> usize {
-    let is_vote = key == Word::Variable(Column::Vote);
-    let is_glued = |at: usize| tokens.get(at).is_some_and(|it| it.spaces == 0);
-    match tokens.first().map(|it| &it.kind) {
-        Some(Kind::Mark('-')) if is_glued(1) && number_at(tokens, 1).is_some() => 2,
-        Some(Kind::Number(_)) if mark_at(tokens, 1, ".-") && is_glued(2) && number_at(tokens, 2).is_some() => 3,
-        Some(Kind::Word(Word::Node)) if is_vote && tokens.len() > 1 => 2,
-        Some(Kind::Number(_) | Kind::Mark('-' | '_' | '?') | Kind::Word(Word::Empty | Word::Entry(_))) => 1,
-        Some(Kind::Word(word)) if is_vote && !word.is_key() && *word != Word::Log => 1,
-        Some(Kind::Group(..)) if key != Word::Term => 1,
-        _ => 0,
-    }
-}
-
-fn is_role_word(token: &Token) -> bool {
-    matches!(token.word(), Some(Word::Role(_) | Word::Former | Word::Filler | Word::State))
-}
-
-impl Facts {
-    pub fn is_empty(&self) -> bool {
-        self.roles.is_empty() && self.variables.is_empty()
-    }
-
-    pub fn append(&mut self, mut other: Self) {
-        self.roles.append(&mut other.roles);
-        self.variables.append(&mut other.variables);
-    }
-
-    /// Takes the roles among these words, unless one is negated.
-    pub fn add_roles(&mut self, words: &[Token]) {
-        if words.iter().any(|it| it.is(Word::Negation)) {
-            return;
-        }
-        for clause in words.split_inclusive(|it| matches!(it.word(), Some(Word::Role(_)))) {
-            if let Some(Word::Role(role)) = word_at(clause, clause.len() - 1) {
-                let is_former = clause.iter().any(|it| it.is(Word::Former));
-                let tokens = clause.iter().filter(|it| is_role_word(it)).cloned().collect();
-                self.roles.push(RoleNote { role, is_former, tokens });
-            }
-        }
-    }
-
-    /// Reads a remark. A clause counts only if all of it is understood, so "cut off from the leader" sets no role.
-    pub fn add_remark(&mut self, tokens: &[Token]) {
-        for clause in tokens.split(Token::is_separator) {
-            let mut facts = Self::default();
-            let rest = facts.extract(clause, true);
-            if rest.iter().all(|it| it.is_layout() || it.is(Word::Filler) || it.inner().is_some()) {
-                self.append(facts);
-            }
-        }
-    }
-
-    /// Takes the facts out of a node's text, and returns the rest. The word "term" names the node's term only if
-    /// `has_own_term`; otherwise it belongs to an entry.
-    pub fn extract(&mut self, tokens: &[Token], has_own_term: bool) -> Vec<Token> {
-        let is_key = |word: Word| word.is_key() && (has_own_term || word != Word::Term);
-        let is_fact = |token: &Token| token.word().is_some_and(|word| is_key(word) || matches!(word, Word::Role(_)));
-        let (mut rest, mut at, mut has_entries) = (Vec::<Token>::new(), 0, false);
-        while let Some(token) = tokens.get(at) {
-            let starts_remark = match token.kind {
-                Kind::Mark('#' | '%') => true,
-                Kind::Mark('←') => has_entries && rest.last().is_some_and(|it| it.word().is_none()),
-                Kind::Mark('-') => {
-                    has_entries
-                        && token.spaces > 0
-                        && word_at(tokens, at + 1).is_some_and(|it| !matches!(it, Word::Entry(_)))
-                }
-                _ => false,
-            };
-            if starts_remark {
-                self.add_remark(&tokens[at + 1..]);
-                break;
-            }
-            let length = match &token.kind {
-                Kind::Word(word) if is_key(*word) => self.variable(*word, &tokens[at..]),
-                Kind::Word(_) if rest.last().is_none_or(|it| it.word().is_none()) => self.role(&tokens[at..]),
-                Kind::Group(_, inner) if inner.iter().any(is_fact) && !inner.iter().any(|it| it.is(Word::Index)) => {
-                    self.add_remark(inner);
-                    1
-                }
-                _ => 0,
-            };
-            if length == 0 {
-                has_entries |= token.number().is_some() || token.inner().is_some();
-                rest.push(token.clone());
-                at += 1;
-            } else {
-                // A fact that fills a cell takes the cell's delimiter with it.
-                let fills_cell = rest.last().is_none_or(Token::is_separator);
-                at += length;
-                at += usize::from(tokens.get(at).is_some_and(|it| fills_cell && it.is_separator() || it.is_mark(":")));
-            }
-        }
-        rest
-    }
-
-    /// Reads the variable at the start, and returns its number of tokens.
-    fn variable(&mut self, word: Word, tokens: &[Token]) -> usize {
-        let start = 1 + usize::from(mark_at(tokens, 1, ":=←") || word_at(tokens, 1) == Some(Word::Filler));
-        let length = value_length(word, &tokens[start..]);
-        if length == 0 {
-            return 0;
-        }
-        let (key, value) = (tokens[..start].to_vec(), tokens[start..start + length].to_vec());
-        // A leader's nextIndex[] is a list, which has no cell.
-        if value[0].inner().is_none() {
-            self.variables.push(Variable { word, key, value });
-        }
-        start + length
-    }
-
-    /// Reads the words at the start if they only state a role, and returns their number of tokens.
-    fn role(&mut self, tokens: &[Token]) -> usize {
-        let start = if tokens[0].is(Word::State) && mark_at(tokens, 1, ":=") { 2 } else { 0 };
-        let is_word = |token: &&Token| {
-            token.word().is_some_and(|it| !it.is_key() && !matches!(it, Word::Log | Word::Entry(_) | Word::Empty))
+pub fn mark(tokens: Tokens<'_>) {
+    let first = tokens.iter().position(|it| !it.is_layout());
+    let last_role = tokens.iter().rposition(|it| it.is_role() && !it.is(Word::Role(Role::Crashed)));
+    for (at, token) in tokens.iter().enumerate().filter(|(_, it)| it.is_unmarked()) {
+        let (Some(word), rest, is_first) = (token.word(), &tokens[at..], Some(at) == first) else { continue };
+        let is_assigned = mark_at(rest, 1, ":=");
+        let key = match word {
+            Word::Letter('t') if is_assigned || token.depth > 0 => Word::Term.key(),
+            Word::Letter('i') if is_assigned || token.depth > 0 => Word::Index.key(),
+            Word::Log if token.text.to_lowercase().starts_with("entr") && mark_at(rest, 2, ":-") => Word::Index.key(),
+            _ => word.key(),
         };
-        let end = start + tokens[start..].iter().take_while(is_word).count();
-        let has_role = tokens[start..end].iter().any(|it| matches!(it.word(), Some(Word::Role(_))));
-        if !has_role || !tokens[start..end].iter().all(is_role_word) {
-            return 0;
+        match word {
+            _ if let Some(meaning) = key => {
+                let is_other = !is_assigned && is_qualified(tokens, at);
+                mark_value(rest, if is_other { Meaning::Unused } else { meaning }, is_first && token.depth == 0);
+            }
+            Word::Role(role) => {
+                let is_past = role != Role::Crashed && last_role.is_some_and(|it| it > at && !is_qualified(tokens, it));
+                if !(is_past || is_qualified(tokens, at) || word_at(rest, 1) == Some(Word::Other)) {
+                    token.mark(Meaning::Role);
+                }
+            }
+            Word::Letter('l' | 'f') if at > 1 && tokens[at - 1].span == 3 && tokens[at - 2].means(Meaning::Name) => {
+                token.mark(Meaning::Role);
+            }
+            Word::Log | Word::Filler | Word::State => token.mark(Meaning::Label),
+            Word::Position => token.mark(Meaning::Index),
+            // Its terms are unknown, so it stays in the log cell until the user replaces it.
+            Word::Snapshot => {
+                token.mark(Meaning::Entry);
+                mark_rest(&rest[..after(rest, usize::from(mark_at(rest, 1, "([")))], Meaning::Unused);
+            }
+            Word::Command | Word::Letter(_) | Word::Identifier(_) | Word::Other => {
+                let meaning = if word == Word::Other && is_assigned { Meaning::Unused } else { Meaning::Command };
+                mark_rest(&rest[..command_length(rest, is_first)], meaning);
+            }
+            _ => {}
         }
-        self.add_roles(&tokens[..end]);
-        if let Some(note) = self.roles.last_mut() {
-            note.tokens.extend(tokens[..end].iter().rev().take_while(|it| it.is(Word::Filler)).cloned());
-        }
-        end
     }
 }

@@ -1,12 +1,25 @@
-//! Removes formatting, and gives each punctuation mark one spelling. This is the only stage that drops text without a
-//! note, so it drops nothing but the markup that it knows.
-//!
-//! In the result, `\n` ends a line of the source, and `\r` ends a row within such a line.
+//! Removes formatting, and gives each punctuation mark one spelling. This is the only stage that drops text, so it
+//! drops nothing but the markup that it knows.
 
 use crate::scenario::number::ascii_number;
 
 /// A comma that does not end a cell.
-pub const SOFT_COMMA: char = '、';
+const SOFT_COMMA: char = '、';
+
+fn is_latex(text: &str) -> bool {
+    text.contains(['\\', '$', '＼', '＄'])
+}
+
+fn is_html(text: &str) -> bool {
+    text.contains("</")
+}
+
+/// Whether the formatting may carry a meaning, such as a merged cell or a prime.
+pub fn is_typeset(text: &str) -> bool {
+    is_latex(text)
+        || is_html(text)
+        || text.contains(|it| "'‘’＇".contains(it) || !it.is_ascii() && circled(it).is_some())
+}
 
 pub fn strip(text: &str) -> String {
     let text: String = text.replace("\r\n", "\n").chars().filter_map(plain_char).collect();
@@ -14,8 +27,11 @@ pub fn strip(text: &str) -> String {
         line.trim_start().starts_with("```") && !line.contains(char::is_numeric) || line.starts_with("sep=")
     };
     let lines = text.split('\n').map(|line| if is_markup(line) { "" } else { line });
-    let mut text = lines.collect::<Vec<_>>().join("\n");
-    if text.contains(['\\', '$']) {
+    let mut text = plain_numbers(&lines.collect::<Vec<_>>().join("\n"));
+    if is_html(&text) {
+        text = strip_html(&text);
+    }
+    if is_latex(&text) {
         text = strip_latex(&text);
     }
     for (from, to) in [
@@ -35,6 +51,12 @@ pub fn strip(text: &str) -> String {
         ("->", "→"),
         ("=>", "→"),
         ("//", "#"),
+        ("log[]", "log"),
+        ("[]int", ""),
+        ("<<", "["),
+        (">>", "]"),
+        ("&lt;", "<"),
+        ("&gt;", ">"),
     ] {
         if text.contains(from) {
             text = text.replace(from, to);
@@ -74,6 +96,61 @@ fn plain_char(letter: char) -> Option<char> {
     })
 }
 
+fn circled(letter: char) -> Option<usize> {
+    ['①'..='⑳', '❶'..='❿', '➀'..='➉'].into_iter().find_map(|mut all| Some(all.position(|it| it == letter)? + 1))
+}
+
+/// Writes `①②` as `1 2`, `1³` as `1^3`, and `1₃` as `1_3`.
+fn plain_numbers(text: &str) -> String {
+    let (mut plain, mut previous) = (String::new(), ' ');
+    for letter in text.chars() {
+        let small = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|it| it == letter);
+        if letter.is_ascii() || !letter.is_numeric() {
+            plain.push(letter);
+        } else if let Some(number) = circled(letter) {
+            plain.extend([" ", &number.to_string()]);
+        } else if let Some(at) = small() {
+            plain.extend(previous.is_ascii_digit().then_some(if at < 10 { '^' } else { '_' }));
+            plain.push_str(&(at % 10).to_string());
+        } else {
+            plain.push(letter);
+        }
+        previous = letter;
+    }
+    plain
+}
+
+/// Turns the cells of an HTML table into tab-separated lines. Unknown tags stay as text.
+fn strip_html(text: &str) -> String {
+    let mut pieces = text.split('<');
+    let (mut plain, mut cells) = (pieces.next().unwrap_or_default().to_owned(), None);
+    for piece in pieces {
+        let (tag, mut rest) = piece.split_once('>').unwrap_or_default();
+        match tag.split(' ').next().unwrap_or_default().trim_matches('/').to_ascii_lowercase().as_str() {
+            "tr" if !tag.starts_with('/') => {
+                cells = Some(0);
+                plain.push('\n');
+            }
+            "td" | "th" if !tag.starts_with('/') => {
+                plain.extend((cells > Some(0)).then_some('\t'));
+                cells = cells.map(|count| count + 1);
+            }
+            "table" => {
+                cells = None;
+                plain.push('\n');
+            }
+            "br" | "p" | "li" | "div" | "caption" => plain.push(if cells.is_some() { ' ' } else { '\n' }),
+            "tr" | "td" | "th" | "thead" | "tbody" | "ul" | "ol" | "pre" | "code" | "span" | "b" | "strong" | "em" => {}
+            _ => {
+                plain.push('<');
+                rest = piece;
+            }
+        }
+        plain.extend(rest.chars().map(|it| if cells.is_some() && it.is_whitespace() { ' ' } else { it }));
+    }
+    plain
+}
+
 /// What replaces a LaTeX command, and how many of its arguments only describe the layout.
 fn latex_command(name: &str) -> Option<(&'static str, usize)> {
     Some(match name {
@@ -81,10 +158,11 @@ fn latex_command(name: &str) -> Option<(&'static str, usize)> {
         "rightarrow" | "to" => ("→", 0),
         "dots" | "ldots" | "cdots" | "vdots" => ("…", 0),
         "emptyset" | "varnothing" | "bot" => ("_", 0),
+        "times" => ("×", 0),
         "langle" => ("<", 0),
         "rangle" => (">", 0),
-        "caption" => ("\r# ", 0),
-        "item" | "newline" | "tabularnewline" => ("\r", 0),
+        "caption" => ("\nTable: ", 0),
+        "item" | "newline" | "tabularnewline" => ("\n", 0),
         "quad" | "qquad" => (" ", 0),
         "hline" | "toprule" | "midrule" | "bottomrule" | "centering" | "small" | "left" | "right" | "bf" | "tt"
         | "textbf" | "textit" | "texttt" | "textsf" | "textsc" | "text" | "emph" | "underline" | "mathbf"
@@ -125,7 +203,7 @@ fn strip_latex(mut text: &str) -> String {
                     text = (0..arguments).fold(rest, |rest, _| skip_argument(rest));
                 } else if let Some(escaped) = text.chars().next().filter(|it| "\\{}_&%#,;! ()[]".contains(*it)) {
                     plain.push(match escaped {
-                        '\\' => '\r',
+                        '\\' => '\n',
                         '{' | '}' | '_' | '&' | '%' | '#' => escaped,
                         // Markdown escapes brackets, and LaTeX encloses formulas in them.
                         _ => ' ',
@@ -143,13 +221,10 @@ fn strip_latex(mut text: &str) -> String {
 
 /// Quotes keep the commas and line breaks of a CSV cell from ending the cell.
 fn strip_quotes(text: &str) -> String {
-    let (mut plain, mut rest, mut hidden_lines) = (String::new(), text, 0);
+    let (mut plain, mut rest) = (String::new(), text);
     loop {
         let (outside, after) = rest.split_once('"').map_or((rest, None), |(outside, after)| (outside, Some(after)));
-        match outside.split_once('\n') {
-            Some((end, next)) => plain.extend([end, &"\n".repeat(1 + std::mem::take(&mut hidden_lines)), next]),
-            None => plain.push_str(outside),
-        }
+        plain.push_str(outside);
         let Some(after) = after else { return plain };
         let is_cell = plain.ends_with(['\t', ',', ';']);
         plain.push(' ');
@@ -157,7 +232,6 @@ fn strip_quotes(text: &str) -> String {
         if let Some((inside, after)) =
             after.split_once('"').filter(|(it, _)| it.matches('\n').count() <= usize::from(is_cell))
         {
-            hidden_lines += inside.matches('\n').count();
             plain.extend(inside.chars().map(|letter| match letter {
                 ',' | ';' => SOFT_COMMA,
                 '\n' => ' ',

@@ -1,40 +1,39 @@
-//! Reads logs as people copy them from slides, PDFs, spreadsheets, Markdown and LaTeX.
+//! Reads logs as people copy them from slides, PDFs, spreadsheets, source code, Markdown, HTML and LaTeX.
 //!
-//! Two rules keep a paste from silently becoming another state:
-//!
-//! - Every token is used or reported. A stage has to account for the tokens that it puts into a row, and all other
-//!   words, numbers and symbols become notes. Text that may be an entry but cannot be read stays in its cell.
-//! - A stage that sees several possibilities asks the `Reader`. The paste is read again for each answer, and the user
-//!   chooses among the results that differ.
+//! Every word and number gets a [`Meaning`], and the rows are built from the meanings alone. The reader only proposes
+//! them: the user sees them, corrects them and confirms the result. `plain` lists the few forms that need no
+//! confirmation, so a wrong proposal cannot start a run, and a new layout needs no new rule.
 //!
 //! | Stage | Modules |
 //! |---|---|
 //! | Text to tokens | `markup`, `token`, `words` |
-//! | Tables with a header | `grid`, `header`, `heading` |
-//! | Other lines | `list`, `records`, `ruler`, `verdict` |
-//! | One node | `node`, `label`, `facts`, `entries` |
-//! | All nodes to rows | `terms`, `indexes`, `rows` |
+//! | Tokens to records, each about at most one node | `table`, `heading`, `records` |
+//! | Proposed meanings | `proposal`, `name`, `facts`, `entries`, `numbers` |
+//! | The user's corrections | `answers`, `parts` |
+//! | Meanings to rows | `nodes`, `logs`, `rows` |
+//! | Whether to ask for confirmation | `plain` |
 
+mod answers;
 mod entries;
 mod facts;
-mod grid;
-mod header;
 mod heading;
-mod indexes;
-mod label;
-mod list;
+mod logs;
 mod markup;
-mod node;
-mod reader;
+mod name;
+mod nodes;
+mod numbers;
+mod parts;
+mod plain;
+mod proposal;
+mod read;
 mod reading;
 mod records;
 mod rows;
-mod ruler;
-mod search;
-mod terms;
+mod table;
 mod token;
-mod verdict;
 mod words;
 
-pub use reading::{BYTES_MAX, Choice, Note, PasteError, Reading, Readings};
-pub use search::read;
+pub use answers::{Answer, Choice, Meaning, Question, Scope};
+pub use parts::{Part, fitting_scope, targets};
+pub use read::read;
+pub use reading::{BYTES_MAX, Note, PasteError, Reading};

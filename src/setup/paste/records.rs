@@ -1,116 +1,112 @@
-//! Divides lines that describe several nodes, so that each record describes at most one.
+//! A record is a line, a part of a line, or a row or column of a table. It describes at most one node.
 
-use super::node::open_objects;
-use super::token::{Kind, Line, Token, mark_at, number_at, word_at};
+use super::answers::Meaning;
+use super::heading::Heading;
+use super::token::{Token, Tokens, after, mark_at, number_at, outer, word_at};
 use super::words::Word;
 
-pub struct Record {
-    /// Never empty.
-    pub tokens: Vec<Token>,
-    /// Whether punctuation set it apart, so that it cannot be a wrapped line or a heading.
+pub struct Field<'a> {
+    pub tokens: Tokens<'a>,
+    pub heading: Heading,
+    /// The text of the heading.
+    pub title: Tokens<'a>,
+}
+
+pub struct Record<'a> {
+    pub fields: Vec<Field<'a>>,
+    /// Whether it is set apart, so that it cannot continue the record before it.
     pub is_item: bool,
 }
 
-/// The items of `[[1, 1], [1]]` or `{"S1": [1, 1], "S2": [1]}`, perhaps after `logs =`.
-fn collection(tokens: &[Token], is_only_line: bool) -> Option<(&[Token], Vec<&[Token]>)> {
-    let at = tokens.iter().position(|it| it.inner().is_some())?;
-    let Kind::Group(bracket @ ('[' | '{'), inner) = &tokens[at].kind else { return None };
-    let is_title =
-        |token: &Token| token.is_layout() || matches!(token.word(), Some(Word::Log | Word::Node | Word::Other));
-    if !tokens[..at].iter().all(is_title) || !tokens[at + 1..].iter().all(Token::is_layout) {
-        return None;
+impl<'a> Record<'a> {
+    /// Its tokens, unless it is part of a table.
+    pub fn line(&self) -> Option<Tokens<'a>> {
+        if let [Field { tokens, heading: Heading::Data, .. }] = self.fields[..] { Some(tokens) } else { None }
     }
-    let items: Vec<&[Token]> = inner.split(Token::is_separator).filter(|it| !it.is_empty()).collect();
-    if let [item] = items[..]
-        && matches!(word_at(item, 0), Some(Word::Node | Word::Log))
-        && let Some(nested) = collection(item, is_only_line)
-    {
-        return Some(nested);
+
+    pub fn tokens(&self) -> impl Iterator<Item = &'a Token<'a>> {
+        self.fields.iter().flat_map(|it| it.tokens)
     }
-    let is_node = |item: &&[Token]| match item {
-        [only] if open_objects(item).len() > 1 => only.inner().is_some(),
-        [Token { kind: Kind::Group('[', _), .. }] => is_only_line,
-        [first, .., last] => *bracket == '{' && last.inner().is_some() && !first.is(Word::Log),
+
+    pub fn marked(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
+        self.tokens().filter(|it| it.means(meaning)).collect()
+    }
+
+    pub fn has(&self, meaning: Meaning) -> bool {
+        self.tokens().any(|it| it.means(meaning))
+    }
+
+    pub fn discard(&self) {
+        self.tokens().for_each(|it| it.mark(Meaning::Unused));
+    }
+}
+
+/// Whether the bracket at a position is one node in a list, as in `[[1, 1], [1]]` or `[{id: 1, log: [1]}]`.
+fn is_item(line: Tokens<'_>, at: usize, is_bare: bool) -> bool {
+    let inner = &line[at + 1..after(line, at)];
+    let has_log = || outer(inner).any(|at| inner[at].is(Word::Log) && mark_at(inner, at + 1, ":="));
+    (at == 0 || line[at - 1].is_mark("[,\n"))
+        && line[at].depth > 0
+        && (line[at].is_mark("{") && has_log() || is_bare && line[at].text.starts_with('['))
+}
+
+/// Whether another name like `first` starts at a position, as in `S1: 1 1 S2: 1`.
+fn is_next_name(line: Tokens<'_>, at: usize, first: &Token<'_>) -> bool {
+    let token = &line[at];
+    let before = word_at(line, at.wrapping_sub(1 + usize::from(line[at - 1].is_mark(":="))));
+    if token.depth != first.depth || matches!(before, Some(Word::Key(_) | Word::Node | Word::Id | Word::State)) {
+        return false;
+    }
+    let has_suffix = (token.is(Word::Node) || token.is_role()) && line.get(at + 1).is_some_and(|it| !it.is_layout());
+    let end = at + 1 + usize::from(has_suffix);
+    let end = if mark_at(line, end, "(") && !number_at(line, end + 1) { after(line, end) } else { end };
+    let has_colon = mark_at(line, end, ":") || mark_at(line, end, "=") && mark_at(line, end + 1, "[(<{");
+    let has_value = || line[end..].iter().take(4).any(|it| it.is_number() || it.is(Word::Empty));
+    match (token.word(), first.word()) {
+        (Some(Word::Identifier(_) | Word::Node), _) => has_colon || token.kind == first.kind && has_value(),
+        (Some(Word::Role(_)), _) => has_colon && (!line[at - 1].is_mark(",") || first.is_role()),
+        (Some(Word::Letter(_)), Some(Word::Letter(_) | Word::Role(_))) | (Some(Word::Other), Some(Word::Other)) => {
+            has_colon || token.text == first.text && has_value()
+        }
         _ => false,
-    };
-    (!items.is_empty() && items.iter().all(is_node)).then_some((&tokens[..at], items))
-}
-
-/// The number of tokens in the name at the start, if it is one that cannot be an entry.
-fn name_length(tokens: &[Token]) -> Option<usize> {
-    let has_suffix =
-        number_at(tokens, 1).is_some() || matches!(word_at(tokens, 1), Some(Word::Letter(_) | Word::Identifier(_)));
-    match tokens[0].word()? {
-        Word::Node if has_suffix => Some(2),
-        Word::Role(_) if has_suffix && mark_at(tokens, 2, ":") => Some(2),
-        Word::Identifier(_) | Word::Letter(_) | Word::Role(_) | Word::Other => Some(1),
-        _ => None,
     }
 }
 
-/// Divides `S1: 1 1 S2: 1` or `S1 has [1, 1] and S2 has [1]` before each name.
-fn at_names(tokens: &[Token]) -> Vec<&[Token]> {
-    let last_value = tokens.iter().rposition(|it| it.number().is_some() || it.inner().is_some() || it.is_mark(":"));
-    let (mut parts, mut start, mut at) = (Vec::new(), 0, 0);
-    let (mut first_name, mut has_values, mut has_colon) = (None, false, false);
-    while at < tokens.len() {
-        let is_value = at > 0
-            && (tokens[at - 1].is_mark("←=")
-                || word_at(tokens, at - 1).is_some_and(Word::is_key)
-                || at > 1
-                    && tokens[at - 1].is_mark(":")
-                    && tokens[at - 2]
-                        .word()
-                        .is_some_and(|it| it.is_key() || matches!(it, Word::Id | Word::Node | Word::State)));
-        let Some(length) = name_length(&tokens[at..]).filter(|_| !is_value) else {
-            has_values |= tokens[at].number().is_some() || tokens[at].inner().is_some() || tokens[at].is(Word::Empty);
-            has_colon |= tokens[at].is_mark(":");
-            at += 1;
-            continue;
-        };
-        let word = tokens[at].word();
-        let after = at + length + usize::from(tokens.get(at + length).is_some_and(|it| it.inner().is_some()));
-        let is_label = has_colon && mark_at(tokens, after, ":")
-            || mark_at(tokens, after, "=") && tokens.get(after + 1).is_some_and(|it| it.inner().is_some());
-        let is_sibling = word == first_name
-            && matches!(word, Some(Word::Identifier(_) | Word::Node))
-            && last_value >= Some(at + length);
-        let is_sure = matches!(word, Some(Word::Identifier(_) | Word::Node));
-        let is_alike = word != Some(Word::Other) || first_name == word && at > 0 && tokens[at - 1].is_separator();
-        if is_label && is_alike && (has_values || is_sure && has_colon) || is_sibling && has_values {
-            parts.push(&tokens[start..at]);
-            (start, has_values, has_colon, first_name) = (at, false, false, None);
+/// Divides a line that is not part of a table. In the only line with values, semicolons and slashes end a node.
+pub fn of_line<'a>(line: Tokens<'a>, is_only: bool, records: &mut Vec<Record<'a>>) {
+    let (mut starts, mut first, mut has_values) = (vec![(0, false)], None::<&Token<'_>>, false);
+    for (at, token) in line.iter().enumerate() {
+        let follows_end = at > 0 && (line[at - 1].is_mark(";") || line[at - 1].is_mark("/") && token.spaces > 0);
+        let is_bare = is_only && first.is_none_or(|it| it.is(Word::Other));
+        let is_item = is_only && follows_end && token.depth == 0 || is_item(line, at, is_bare);
+        // In `logs = {S1: [1]}`, the words before the brace are a title.
+        let opens_map = !has_values
+            && matches!(token.word(), Some(Word::Identifier(_) | Word::Letter(_) | Word::Other))
+            && token.depth > 0
+            && first.is_none_or(|it| it.is(Word::Other) && it.depth < token.depth)
+            && mark_at(line, at + 1, ":")
+            && mark_at(line, at + 2, "[{");
+        let is_numbered = first.is_none_or(|it| it.is(Word::Other))
+            && token.is_number()
+            && mark_at(line, at.wrapping_sub(1), "{,\n")
+            && mark_at(line, at + 1, ":")
+            && line.get(at + 2).is_some_and(|it| it.text.starts_with(['[', '{']));
+        if is_item || opens_map || is_numbered || has_values && first.is_some_and(|first| is_next_name(line, at, first))
+        {
+            starts.push((at, is_item));
+            (first, has_values) = (None, false);
         }
-        if first_name.is_none_or(|it| it == Word::Other) {
-            first_name = word;
+        let is_strong = matches!(token.word(), Some(Word::Identifier(_) | Word::Role(_)))
+            || token.is(Word::Node) && !mark_at(line, at + 1, ":=");
+        let is_weak = matches!(token.word(), Some(Word::Letter(_) | Word::Other));
+        if first.map_or(is_strong || is_weak, |it| is_strong && it.is(Word::Other) && it.depth == token.depth) {
+            first = Some(token);
         }
-        at += length;
+        has_values |= token.is_number() || token.is(Word::Entry) || token.is(Word::Empty) || token.is_mark("_");
     }
-    parts.push(&tokens[start..]);
-    parts
-}
-
-pub fn records(lines: &[&Line]) -> Vec<Record> {
-    let mut all = Vec::new();
-    let mut push = |tokens: &[Token], is_item| {
-        let end = tokens.iter().rposition(|it| !it.is_mark("/")).map_or(0, |at| at + 1);
-        if !tokens[..end].iter().all(Token::is_separator) {
-            all.push(Record { tokens: open_objects(&tokens[..end]), is_item });
-        }
-    };
-    let has_values = |line: &Line| line.tokens.iter().any(|it| it.number().is_some() || it.inner().is_some());
-    let is_only_line = lines.iter().filter(|line| has_values(line)).count() == 1;
-    for Line { tokens, .. } in lines {
-        if let Some((title, items)) = collection(tokens, is_only_line) {
-            push(title, false);
-            items.into_iter().for_each(|item| push(item, true));
-            continue;
-        }
-        let is_end = |token: &Token| token.is_mark(";") || token.is_mark("/") && token.spaces > 0;
-        let is_list = is_only_line && tokens.iter().any(is_end);
-        for item in tokens.split(|token| is_list && is_end(token)) {
-            at_names(item).into_iter().for_each(|part| push(part, is_list));
-        }
+    starts.push((line.len(), false));
+    for pair in starts.windows(2).filter(|it| it[0].0 < it[1].0) {
+        let field = Field { tokens: &line[pair[0].0..pair[1].0], heading: Heading::Data, title: &[] };
+        records.push(Record { fields: vec![field], is_item: pair[0].1 });
     }
-    all
 }

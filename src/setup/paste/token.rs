@@ -1,50 +1,68 @@
-//! Splits text without markup into lines of tokens. Every character but a space belongs to exactly one token.
+//! Splits text without markup into tokens. Every character but a space belongs to exactly one token.
 
-use super::markup::SOFT_COMMA;
+use super::answers::Meaning;
 use super::words::{Word, by_shape, keyword};
+use std::cell::Cell;
 use std::ops::Range;
-use std::rc::Rc;
 use unicode_width::UnicodeWidthStr;
 
-/// The marks that can separate the cells of a table, strongest first.
-pub const DELIMITERS: [char; 6] = ['\t', '|', '&', ';', ',', '→'];
 const DEPTH_MAX: usize = 8;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    Number(u64),
+    Number,
     Word(Word),
     Mark(char),
-    /// The opening bracket, and the tokens up to the closing one.
-    Group(char, Rc<[Token]>),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Token {
+/// The stages share the tokens, and write their results into the cells.
+#[derive(Debug)]
+pub struct Token<'a> {
     pub kind: Kind,
-    pub bytes: Range<usize>,
+    pub text: &'a str,
+    /// Its position among the tokens, and in bytes.
+    pub id: usize,
+    pub start: usize,
     pub line: usize,
     /// Where it appears in a fixed-width font.
     pub columns: Range<usize>,
     /// The number of spaces before it.
     pub spaces: usize,
+    /// For an opening bracket, the number of tokens through the closing one. Otherwise 1.
+    pub span: usize,
+    /// The number of brackets around it.
+    pub depth: usize,
+    meaning: Cell<Option<Meaning>>,
+    /// Its position among the numbers of a tuple, from 1.
+    pub slot: Cell<usize>,
+    /// Which heading, or which section of a line, it belongs to.
+    pub field: Cell<usize>,
+    /// Its column in a table.
+    pub column: Cell<Option<usize>>,
 }
 
-impl Token {
-    pub const fn number(&self) -> Option<u64> {
-        if let Kind::Number(number) = self.kind { Some(number) } else { None }
+pub type Tokens<'a> = &'a [Token<'a>];
+
+impl Token<'_> {
+    pub fn is_number(&self) -> bool {
+        self.kind == Kind::Number
+    }
+
+    /// The number in `3`, `T3` or `e3`.
+    pub fn value(&self) -> Option<u64> {
+        self.text.trim_start_matches(char::is_alphabetic).parse::<u32>().ok().map(u64::from)
     }
 
     pub const fn word(&self) -> Option<Word> {
         if let Kind::Word(word) = self.kind { Some(word) } else { None }
     }
 
-    pub fn inner(&self) -> Option<&[Self]> {
-        if let Kind::Group(_, inner) = &self.kind { Some(inner) } else { None }
-    }
-
     pub fn is(&self, word: Word) -> bool {
         self.word() == Some(word)
+    }
+
+    pub const fn is_role(&self) -> bool {
+        matches!(self.word(), Some(Word::Role(_)))
     }
 
     pub fn is_mark(&self, marks: &str) -> bool {
@@ -52,41 +70,90 @@ impl Token {
     }
 
     pub fn is_separator(&self) -> bool {
-        matches!(self.kind, Kind::Mark(mark) if DELIMITERS.contains(&mark) || mark == SOFT_COMMA || mark == '\n')
+        self.is_mark("\t|&;,→、\n")
     }
 
     /// Whether it is punctuation that only arranges other tokens.
     pub fn is_layout(&self) -> bool {
-        self.is_separator() || self.is_mark(":=.-_/\\#%•()[]{}<>←@")
+        self.is_separator() || self.is_mark(":=.-_/\\#%•()[]{}<>←@×^+")
     }
 
-    pub fn overlaps(&self, columns: &Range<usize>) -> bool {
-        self.columns.start < columns.end && columns.start < self.columns.end
+    /// Whether it can stand for the absence of a value.
+    pub fn is_blank(&self) -> bool {
+        self.is_mark("_-.") || self.is(Word::Empty)
     }
+
+    pub fn is_unmarked(&self) -> bool {
+        self.meaning.get().is_none()
+    }
+
+    pub fn meaning(&self) -> Meaning {
+        self.meaning.get().unwrap_or(Meaning::Unused)
+    }
+
+    pub fn means(&self, meaning: Meaning) -> bool {
+        self.meaning.get() == Some(meaning)
+    }
+
+    pub fn mark(&self, meaning: Meaning) {
+        self.meaning.set(Some(meaning));
+    }
+}
+
+/// Gives a meaning to the words and numbers that have none yet.
+pub fn mark_rest(tokens: Tokens<'_>, meaning: Meaning) {
+    tokens.iter().filter(|it| it.is_unmarked() && !it.is_layout()).for_each(|it| it.mark(meaning));
 }
 
 /// Whether the token at a position is one of these marks.
-pub fn mark_at(tokens: &[Token], at: usize, marks: &str) -> bool {
+pub fn mark_at(tokens: Tokens<'_>, at: usize, marks: &str) -> bool {
     tokens.get(at).is_some_and(|token| token.is_mark(marks))
 }
 
-pub fn word_at(tokens: &[Token], at: usize) -> Option<Word> {
+pub fn word_at(tokens: Tokens<'_>, at: usize) -> Option<Word> {
     tokens.get(at)?.word()
 }
 
-pub fn number_at(tokens: &[Token], at: usize) -> Option<u64> {
-    tokens.get(at)?.number()
+pub fn number_at(tokens: Tokens<'_>, at: usize) -> bool {
+    tokens.get(at).is_some_and(Token::is_number)
 }
 
-/// The tokens, with each group replaced by its content.
-pub fn leaves(tokens: &[Token]) -> Vec<&Token> {
-    tokens.iter().flat_map(|token| token.inner().map_or_else(|| vec![token], leaves)).collect()
+/// Whether there is a token at a position, without a space before it.
+pub fn glued_at(tokens: Tokens<'_>, at: usize) -> bool {
+    tokens.get(at).is_some_and(|it| it.spaces == 0 && !it.is_separator())
 }
 
-pub struct Line {
-    pub tokens: Vec<Token>,
-    /// Whether a rule such as `|---|---|` follows.
-    pub is_underlined: bool,
+pub fn has_word(tokens: Tokens<'_>, word: Word) -> bool {
+    tokens.iter().any(|it| it.is(word))
+}
+
+/// The position after a token, or after its closing bracket.
+pub fn after(tokens: Tokens<'_>, at: usize) -> usize {
+    tokens.get(at).map_or(at, |it| at + it.span).min(tokens.len())
+}
+
+/// The positions of the tokens outside brackets, and of the outer opening brackets.
+pub fn outer(tokens: Tokens<'_>) -> impl Iterator<Item = usize> {
+    std::iter::successors(Some(0), |&at| Some(after(tokens, at))).take_while(|&at| at < tokens.len())
+}
+
+/// Splits at a mark outside brackets.
+pub fn split(tokens: Tokens<'_>, mark: char) -> Vec<Tokens<'_>> {
+    let ends = outer(tokens).filter(|&at| tokens[at].kind == Kind::Mark(mark)).chain([tokens.len()]);
+    let mut start = 0;
+    ends.map(|end| &tokens[std::mem::replace(&mut start, end + 1)..end]).collect()
+}
+
+/// The text of these tokens, with at most one space between them.
+pub fn text(tokens: &[&Token<'_>]) -> String {
+    let (mut text, mut end) = (String::new(), None);
+    for token in tokens {
+        if end.replace(token.start + token.text.len()).is_some_and(|end| end != token.start) {
+            text.push(' ');
+        }
+        text.push_str(token.text);
+    }
+    text
 }
 
 fn is_chinese(letter: char) -> bool {
@@ -126,65 +193,87 @@ fn word(text: &str) -> (Word, usize) {
         if end == first && text[end..].strip_prefix('-').is_some_and(|rest| rest.starts_with(is_part)) {
             end += 1 + length_while(&text[end + 1..], is_part);
         }
+        // "T1I2" is a term and an index.
+        let half = first + length_while(&text[first..], |it| it.is_ascii_digit());
+        if matches!(by_shape(&text[..half]), Word::Entry | Word::Position) {
+            end = half;
+        }
         (by_shape(&text[..end]), end)
     })
 }
 
-fn next(text: &str, first: char) -> (Kind, usize) {
-    if first.is_ascii_digit() {
-        let end = length_while(text, |it| it.is_ascii_digit());
-        (Kind::Number(text[..end].parse::<u32>().unwrap_or(u32::MAX).into()), end)
-    } else if first.is_alphanumeric() {
-        let (word, end) = if is_chinese(first) { chinese_word(text) } else { word(text) };
-        (Kind::Word(word), end)
-    } else if "-_….".contains(first) {
-        (Kind::Mark(first), length_while(text, |it| it == first))
-    } else {
-        (Kind::Mark(if first == '\r' { '\n' } else { first }), first.len_utf8())
+/// The token at the start of a text, given the text before it.
+fn next(before: &str, text: &str, first: char) -> (Kind, usize) {
+    let digits = length_while(&text[first.len_utf8()..], |it| it.is_ascii_digit());
+    let follows_number = before.trim_end_matches(' ').ends_with(|it: char| it.is_ascii_digit());
+    match first {
+        '0'..='9' => (Kind::Number, 1 + digits),
+        'x' | '*' if digits > 0 && follows_number && !before.ends_with(' ') => (Kind::Mark('×'), 1),
+        '-' if digits > 0 && before.ends_with([' ', '\t', ',', ';', '=', ':', '[', '(', '|']) => {
+            (Kind::Word(Word::Invalid), 1 + digits)
+        }
+        '?' if !before.ends_with(char::is_alphanumeric) => (Kind::Word(Word::Invalid), 1),
+        _ if text.get(..3).is_some_and(|it| it.eq_ignore_ascii_case("n/a")) => (Kind::Word(Word::Invalid), 3),
+        _ if let Some(empty) = ["[]", "[ ]", "()", "{}", "<>"].iter().find(|it| text.starts_with(**it)) => {
+            (Kind::Word(Word::Empty), empty.len())
+        }
+        _ if first.is_alphanumeric() => {
+            let (word, end) = if is_chinese(first) { chinese_word(text) } else { word(text) };
+            (Kind::Word(word), end)
+        }
+        '-' | '_' | '…' | '.' => (Kind::Mark(first), length_while(text, |it| it == first)),
+        _ => (Kind::Mark(first), first.len_utf8()),
     }
 }
 
 /// The tokens of the whole text. Square brackets and braces can span lines.
-fn tokens(text: &str) -> Vec<Token> {
-    let (mut all, mut open): (Vec<Token>, Vec<(char, usize)>) = (Vec::new(), Vec::new());
-    let (mut at, mut line, mut column, mut spaces) = (0, 1, 0, 0);
-    while let Some(first) = text[at..].chars().next() {
+pub fn tokens(text: &str) -> Vec<Token<'_>> {
+    let (mut all, mut open): (Vec<Token<'_>>, Vec<usize>) = (Vec::new(), Vec::new());
+    let (mut start, mut line, mut column, mut spaces) = (0, 1, 0, 0);
+    while let Some(first) = text[start..].chars().next() {
         if first == ' ' {
-            (at, column, spaces) = (at + 1, column + 1, spaces + 1);
+            (start, column, spaces) = (start + 1, column + 1, spaces + 1);
             continue;
         }
-        let (kind, length) = next(&text[at..], first);
-        let columns = column..column + text[at..at + length].width();
-        let mut token = Token { kind, bytes: at..at + length, line, columns, spaces };
-        (at, column, spaces) = (token.bytes.end, token.columns.end, 0);
-        let opener = ")]}>".find(first).and_then(|position| "([{<".chars().nth(position));
-        if let Some(depth) = open.iter().rposition(|&(bracket, _)| Some(bracket) == opener) {
-            let (bracket, start) = open[depth];
+        let (kind, length) = next(&text[..start], &text[start..], first);
+        let (id, text) = (all.len(), &text[start..start + length]);
+        all.push(Token {
+            kind,
+            text,
+            id,
+            start,
+            line,
+            columns: column..column + text.width(),
+            spaces,
+            span: 1,
+            depth: 0,
+            meaning: Cell::default(),
+            slot: Cell::default(),
+            field: Cell::default(),
+            column: Cell::default(),
+        });
+        (start, column, spaces) = (start + length, all[id].columns.end, 0);
+        let opener = ")]}>".find(first).map(|at| &"([{<"[at..=at]);
+        if let Some(depth) = open.iter().rposition(|&at| Some(all[at].text) == opener) {
+            all[open[depth]].span = id + 1 - open[depth];
+            all[open[depth] + 1..id].iter_mut().for_each(|it| it.depth += 1);
             open.truncate(depth);
-            let inner = all.split_off(start + 1);
-            let opening = all.remove(start);
-            let (bytes, columns) = (opening.bytes.start..at, opening.columns.start..column);
-            token = Token { kind: Kind::Group(bracket, inner.into()), bytes, columns, ..opening };
-        } else if "([{<".contains(first) && open.len() < DEPTH_MAX {
-            open.push((first, all.len()));
-        } else if token.is_mark("\n") {
-            open.retain(|(bracket, _)| "[{".contains(*bracket));
-            (line, column, spaces) = (line + usize::from(first == '\n'), 0, 0);
+        } else if all[id].is_mark("([{<") && open.len() < DEPTH_MAX {
+            open.push(id);
+        } else if all[id].is_mark("\n") {
+            open.retain(|&at| all[at].is_mark("[{"));
+            (line, column) = (line + 1, 0);
         }
-        all.push(token);
     }
     all
 }
 
-pub fn lines(text: &str) -> Vec<Line> {
-    let mut lines: Vec<Line> = Vec::new();
-    for tokens in tokens(text).split(|token| token.is_mark("\n")) {
-        let dashes: usize = tokens.iter().filter(|it| it.is_mark("-=")).map(|it| it.bytes.len()).sum();
-        if dashes > 1 && tokens.iter().all(|it| it.is_mark("-=+|:")) {
-            lines.last_mut().into_iter().for_each(|line| line.is_underlined = true);
-        } else if !tokens.iter().all(Token::is_separator) {
-            lines.push(Line { tokens: tokens.to_vec(), is_underlined: false });
-        }
-    }
+/// The lines, without empty ones and rules such as `|---|---|`.
+pub fn lines(tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
+    let mut lines = split(tokens, '\n');
+    lines.retain(|line| {
+        let dashes: usize = line.iter().filter(|it| it.is_mark("-=")).map(|it| it.text.len()).sum();
+        !(line.iter().all(Token::is_separator) || dashes > 1 && line.iter().all(|it| it.is_mark("-=+|:")))
+    });
     lines
 }

@@ -1,5 +1,6 @@
 //! The words that have a meaning in a paste, in English and Chinese.
 
+use super::answers::Meaning;
 use crate::executor::Gather;
 use crate::setup::table::{Column, Role};
 use std::collections::BTreeMap;
@@ -15,19 +16,15 @@ pub enum Word {
     Index,
     /// The term of a node or of an entry.
     Term,
-    Variable(Column),
-    /// Unlike a commit index, it counts entries even where offsets start at 0.
-    HighWatermark,
-    /// A variable that the table does not have, such as lastApplied.
-    OtherVariable,
+    /// The name of a variable.
+    Key(Meaning),
     Command,
     /// It stands for entries whose terms are unknown.
     Snapshot,
     /// "role", "state"
     State,
     Role(Role),
-    /// "old", as in "old leader"
-    Former,
+    /// "old" or "not", before a role that the node does not have.
     Negation,
     /// A word that changes nothing, such as "the".
     Filler,
@@ -35,7 +32,11 @@ pub enum Word {
     /// The first word of a caption, such as "Figure".
     Caption,
     /// `T3`
-    Entry(u64),
+    Entry,
+    /// `I3`
+    Position,
+    /// A value that cannot be a term, such as `?` or `-1`.
+    Invalid,
     /// Letters with digits, such as `S1`. It holds the first letter.
     Identifier(char),
     Letter(char),
@@ -43,19 +44,30 @@ pub enum Word {
 }
 
 impl Word {
-    /// Whether a value follows it.
-    pub const fn is_key(self) -> bool {
-        matches!(self, Self::Term | Self::Variable(_) | Self::HighWatermark | Self::OtherVariable)
-    }
-
-    /// The role that a letter stands for in a column of roles. "C" could be a candidate or a crash.
-    pub const fn abbreviated_role(self) -> Option<Self> {
+    /// The meaning of the value that follows it, if it is a key.
+    pub const fn key(self) -> Option<Meaning> {
         match self {
-            Self::Letter('l') => Some(Self::Role(Role::Leader)),
-            Self::Letter('f') => Some(Self::Role(Role::Follower)),
+            Self::Term => Some(Meaning::Variable(Column::Term)),
+            Self::Index => Some(Meaning::Index),
+            Self::Key(meaning) => Some(meaning),
             _ => None,
         }
     }
+
+    /// The role that it stands for if it is marked as one.
+    pub const fn role(self) -> Option<Role> {
+        match self {
+            Self::Role(role) => Some(role),
+            Self::Letter('l') => Some(Role::Leader),
+            Self::Letter('f') => Some(Role::Follower),
+            Self::Letter('c') => Some(Role::Candidate),
+            _ => None,
+        }
+    }
+}
+
+const fn variable(column: Column) -> Word {
+    Word::Key(Meaning::Variable(column))
 }
 
 /// Lower case, without spaces, hyphens or underscores.
@@ -73,19 +85,21 @@ const WORDS: &[(Word, &str)] = &[
          索引 日志索引 下标 位置 偏移量 序号",
     ),
     (Word::Term, "term epoch 任期 任期号 纪元"),
-    (Word::Variable(Column::Term), "currentterm curterm currterm leaderepoch currentepoch 当前任期"),
-    (Word::Variable(Column::Vote), "votedfor votefor voted vote votedid 投票 投票给 投给"),
-    (Word::Variable(Column::Commit), "commitindex commitidx commit committedindex 提交索引 已提交索引"),
-    (Word::Variable(Column::Next), "nextindex nextidx"),
-    (Word::Variable(Column::Match), "matchindex matchidx"),
-    (Word::Variable(Column::Timeout), "timeout electiontimeout 超时 选举超时"),
-    (Word::Variable(Column::Side), "partition 分区"),
-    (Word::HighWatermark, "highwatermark hwm hw 高水位"),
+    (variable(Column::Term), "currentterm curterm currterm leaderepoch currentepoch 当前任期"),
+    (variable(Column::Vote), "votedfor votefor voted vote votedid 投票 投票给 投给"),
+    (variable(Column::Commit), "commitindex commitidx commit committedindex 提交索引 已提交索引"),
+    (variable(Column::Next), "nextindex nextidx"),
+    (variable(Column::Match), "matchindex matchidx"),
+    (variable(Column::Timeout), "timeout electiontimeout 超时 选举超时"),
+    (variable(Column::Side), "partition 分区"),
+    (Word::Key(Meaning::HighWatermark), "highwatermark hwm hw 高水位"),
     (
-        Word::OtherVariable,
-        "lastapplied applied committed lastindex lastterm lastlogindex lastlogterm length len 已提交 长度",
+        Word::Key(Meaning::Length),
+        "lastindex lastidx lastlogindex length len loglength loglen logsize logendoffset 长度 日志长度 最后索引",
     ),
-    (Word::Command, "command commands cmd value op data 命令 指令"),
+    (Word::Key(Meaning::LastTerm), "lastterm lastlogterm lastepoch 最后任期"),
+    (Word::Key(Meaning::Unused), "lastapplied applied committed 已提交"),
+    (Word::Command, "command commands cmd cmds value values op data 命令 指令"),
     (Word::Snapshot, "snapshot snap 快照"),
     (Word::State, "role state status 角色 状态"),
     (Word::Role(Role::Leader), "leader 领导者 领导人 领导 主节点"),
@@ -93,8 +107,7 @@ const WORDS: &[(Word, &str)] = &[
     (Word::Role(Role::Candidate), "candidate 候选人 候选者"),
     (Word::Role(Role::Crashed), "crashed down dead offline failed stopped 崩溃 宕机 故障 离线"),
     (Word::Role(Role::Spare), "spare learner observer nonvoter 备用 学习者 观察者"),
-    (Word::Former, "old former previous ex stale deposed was 旧 前 前任 原"),
-    (Word::Negation, "not non no never 非 不是 未"),
+    (Word::Negation, "old former previous ex stale deposed was not non no never 旧 前 前任 原 非 不是 未"),
     (
         Word::Filler,
         "the is has have of for in at and with per each by contains holds new current now \
@@ -124,11 +137,8 @@ pub fn by_shape(text: &str) -> Word {
     let first = letters.next().unwrap_or_default().to_ascii_lowercase();
     match letters.as_str() {
         "" if first.is_ascii() => Word::Letter(first),
-        rest if first == 't'
-            && let Ok(term) = rest.parse() =>
-        {
-            Word::Entry(term)
-        }
+        rest if first == 't' && rest.parse::<u32>().is_ok() => Word::Entry,
+        rest if first == 'i' && rest.parse::<u32>().is_ok() => Word::Position,
         _ if text.contains(char::is_numeric) => Word::Identifier(first),
         _ => Word::Other,
     }

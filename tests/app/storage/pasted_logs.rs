@@ -6,6 +6,7 @@ use raftwerk::page::documents::{Direction, DocumentMsg};
 use raftwerk::page::editor::EditorMsg;
 use raftwerk::page::look::{LookMsg, Panel};
 use raftwerk::scenario::{Record, link};
+use raftwerk::setup::paste::{Answer, Meaning, Scope};
 use raftwerk::setup::{Column, Problem};
 
 fn editor() -> Tab {
@@ -40,23 +41,99 @@ fn a_link_still_opens_and_a_damaged_one_is_named() {
     assert_eq!(tab.session().settings().seed, 77);
 }
 
+fn can_start(tab: &Tab) -> bool {
+    tab.editor().outcome.run.is_some()
+}
+
 #[test]
-fn an_ambiguous_paste_waits_for_a_choice_that_lasts() {
+fn f11_only_a_confirmation_releases_an_inferred_table() {
+    let detours: [fn(&mut Tab); 8] = [
+        |tab| {
+            *tab = Tab::new(&tab.browser.origin);
+            tab.show(Panel::Situation);
+            tab.document(DocumentMsg::Open(tab.drafts("table")[0].0));
+        },
+        Tab::reload,
+        |tab| [Direction::Undo, Direction::Redo].into_iter().for_each(|it| edit(tab, DocumentMsg::Travel(it))),
+        |tab| {
+            [DocumentMsg::Confirm(true), DocumentMsg::Travel(Direction::Undo)].into_iter().for_each(|it| edit(tab, it))
+        },
+        |tab| [Panel::Share, Panel::Situation].into_iter().for_each(|it| tab.send(Msg::Look(LookMsg::Show(it)))),
+        |tab| tab.write_logs(""),
+        |tab| tab.write_logs("No logs here."),
+        |tab| tab.write_cell(0, Column::Term, "4"),
+    ];
+    for (first, second) in detours.into_iter().flat_map(|first| detours.map(|second| (first, second))) {
+        let mut tab = editor();
+        tab.paste("Server,Term,Entries\nS1,3,3\nS2,3,3\nS3,3,2");
+        first(&mut tab);
+        second(&mut tab);
+        tab.send(Msg::Editor(EditorMsg::Start));
+        assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 1 1", "1 1 1", "1 1"], false));
+        edit(&mut tab, DocumentMsg::Confirm(true));
+        tab.reload();
+        tab.send(Msg::Editor(EditorMsg::Start));
+        assert_eq!(tab.session().sim().ids().count(), 3);
+    }
+}
+
+#[test]
+fn an_answer_outlasts_typing_but_a_confirmation_does_not() {
     let mut tab = editor();
-    tab.paste("S1: 112\nS2: 11");
-    tab.send(Msg::Editor(EditorMsg::Start));
-    assert_eq!(logs(&tab), [""; 5], "nothing is applied or started");
-    edit(&mut tab, DocumentMsg::ChooseReading(1));
-    assert_eq!(logs(&tab), ["112", "11"]);
-    edit(&mut tab, DocumentMsg::ChooseReading(0));
-    tab.reload();
-    assert!(tab.page.editor.as_ref().unwrap().outcome.run.is_some());
-    tab.send(Msg::Editor(EditorMsg::Paste("S1: 112\nS2: 112".into())));
-    assert_eq!(logs(&tab), ["1 1 2", "1 1 2"]);
-    tab.paste("A: 33\nB: 3");
-    assert_eq!((logs(&tab), &tab.page.editor.as_ref().unwrap().outcome.run), (vec!["1 1 2", "1 1 2"], &None));
+    tab.paste("S1: 3 1 2\nS2: 3 1");
+    edit(&mut tab, DocumentMsg::Answer(Answer::Mark((1, 1), Scope::Similar, Meaning::Unused)));
+    edit(&mut tab, DocumentMsg::Answer(Answer::Mark((1, 1), Scope::FromStart, Meaning::Unused)));
+    for text in ["S1: 3 1 2\nS2: 3 1 2", "\nS1: 3 1 2\nS2: 3 1 2"] {
+        edit(&mut tab, DocumentMsg::Confirm(true));
+        tab.reload();
+        assert!(can_start(&tab));
+        tab.write_logs(text);
+        assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 2", "1 2"], false));
+    }
+    edit(&mut tab, DocumentMsg::ResetAnswers);
+    assert_eq!(logs(&tab), ["3 1 2"; 2]);
     edit(&mut tab, DocumentMsg::Travel(Direction::Undo));
-    assert!(tab.page.editor.as_ref().unwrap().outcome.run.is_some());
+    tab.write_logs("A: 1 1 2\nB: 1 1");
+    assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 1 2", "1 1"], true));
+}
+
+#[test]
+fn f16_a_violation_is_reported_only_for_a_confirmed_table() {
+    let mut tab = editor();
+    tab.paste("A: 5 3\nB: 4 3");
+    assert_eq!(tab.editor().outcome.findings, []);
+    edit(&mut tab, DocumentMsg::Confirm(true));
+    assert!(matches!(tab.editor().outcome.findings[0].problem, Problem::TermDecreases { .. }));
+}
+
+#[test]
+fn text_without_logs_holds_the_earlier_table_until_it_is_deleted() {
+    let mut tab = editor();
+    tab.write_logs("Figure 7");
+    assert!(!can_start(&tab));
+    tab.write_logs("");
+    assert!(can_start(&tab));
+}
+
+#[test]
+fn an_older_draft_keeps_its_table_until_the_reading_is_reset() {
+    let mut tab = editor();
+    tab.write_logs("S1: 1 1 2\nS2: 1");
+    // Version 1.2 stored only the text, the position of a reading, and the rows.
+    for item in tab.browser.origin.borrow_mut().values_mut() {
+        *item = item.replace(r#""S1: 1 1 2\nS2: 1""#, r#""S1: 113\nS2: 1","reading":1"#);
+    }
+    let mut tab = Tab::new(&tab.browser.origin);
+    tab.show(Panel::Situation);
+    tab.document(DocumentMsg::Open(tab.drafts("table")[0].0));
+    assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 1 2", "1"], false));
+    tab.write_logs("");
+    assert!(!can_start(&tab));
+    tab.undo();
+    tab.document(DocumentMsg::Confirm(true));
+    assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 1 2", "1"], true));
+    tab.document(DocumentMsg::ResetAnswers);
+    assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 1 3", "1"], false));
 }
 
 #[test]
@@ -70,7 +147,7 @@ fn an_oversized_paste_changes_nothing() {
 
 #[test]
 fn unreadable_text_is_not_blamed_on_raft() {
-    for text in ["S1: 1 3 2 or 4", "S1: 1 … 2", "S1: (1,1) (3,1)", "S1: 1.1 1.2 2.1", "S1: 2 2 (1)", "S1: 1 -1"] {
+    for text in ["S1: 1 … 2", "S1: (1,1) (3,1)", "S1: 1 -1"] {
         let mut tab = editor();
         tab.paste(text);
         let outcome = tab.page.editor.unwrap().outcome;

@@ -5,7 +5,7 @@ use crate::seeds::seeds;
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, Verdict};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
-use raftwerk::setup::paste::{self, Choice};
+use raftwerk::setup::paste::{self, Answer, Meaning, Scope};
 use raftwerk::setup::{Cell, Column, Role, Table, evaluate};
 use raftwerk::sim::{Command, Groups, What};
 use raftwerk::view::findings::finding;
@@ -81,7 +81,7 @@ fn logs_are_read_as_people_write_them() {
     }
     assert_eq!(column(&table("1 2 3\n1 2"), Column::Log), ["1 2 3", "1 2"]);
     assert_eq!(column(&table("S1:\nS2: 1"), Column::Log), ["", "1"]);
-    assert_eq!(column(&table("S1,n/a,2\nS2 1.5 2"), Column::Log), ["n/a 2", "1.5 2"]);
+    assert_eq!(column(&table("S1,n/a,2\nS2 -1 2"), Column::Log), ["n/a 2", "-1 2"]);
     let mut kept = table("1");
     assert!(kept.paste(&"1\n".repeat(26)).is_err());
     assert_eq!(kept, table("1"));
@@ -132,12 +132,12 @@ fn states_of_real_runs_are_accepted_and_rebuilt() {
             assert_eq!(rebuilt.sim().violations(), [], "seed {seed}: {captured:?}");
             assert_eq!(Table::at_start(&rebuilt), again, "seed {seed}");
             let logs = column(&captured, Column::Log);
-            let readings = paste::read(&logs.iter().map(|log| format!("S: {log}\n")).collect::<String>()).unwrap();
-            // "1 12" may have lost a space, so it has two readings.
-            let right =
-                readings.all.iter().find(|it| readings.chosen.is_some() || it.choices == [Choice::WholeNumbers]);
+            let text: String = (1..).zip(&logs).map(|(id, log)| format!("S{id}: {log}\n")).collect();
+            // A single "12" may have lost a space.
+            let answers: Vec<_> =
+                (1..=logs.len()).map(|line| Answer::Mark((line, 1), Scope::Single, Meaning::Entry)).collect();
             let mut pasted = Table::empty(&Record::newcomer().into());
-            pasted.use_reading(right.unwrap());
+            pasted.use_rows(paste::read(&text, &answers).rows.unwrap());
             assert_eq!(column(&pasted, Column::Log), logs, "seed {seed}");
             start(&pasted);
         }

@@ -1,6 +1,6 @@
 //! The pastes in `examples.txt`, their variants, and the limits.
 
-use raftwerk::setup::paste::{BYTES_MAX, Note, PasteError, Reading, read};
+use raftwerk::setup::paste::{Answer, BYTES_MAX, Meaning, PasteError, read};
 use raftwerk::setup::{Column, Role, Row};
 
 pub struct Example {
@@ -12,7 +12,7 @@ pub struct Example {
 pub fn examples() -> Vec<Example> {
     let example = |text: &'static str| {
         let (title, text) = text.split_once('\n').unwrap();
-        let is_result = |line: &&str| ["=> ", "?? ", "!! "].iter().any(|it| line.starts_with(it));
+        let is_result = |line: &&str| ["=> ", "?? "].iter().any(|it| line.starts_with(it));
         let (expected, paste): (Vec<_>, Vec<_>) = text.trim_end().lines().partition(is_result);
         Example { title, paste: paste.join("\n").replace('⇥', "\t"), expected }
     };
@@ -31,41 +31,22 @@ pub fn describe_rows(rows: &[Row]) -> String {
     rows.iter().map(row).collect::<Vec<_>>().join(" / ")
 }
 
-fn describe_note(note: &Note) -> String {
-    match note {
-        Note::Unused { line, text } => format!("!! line {line}: {text}"),
-        Note::UnusedColumn { heading, .. } => format!("!! column: {heading}"),
-        Note::Commands(text) => format!("!! commands: {text}"),
-        Note::Unreadable { line, text } => format!("!! unreadable {line}: {text}"),
-        Note::Missing { line, first, last } => format!("!! missing {line}: {first}-{last}"),
-        Note::Filled { line, first, last, .. } => format!("!! filled {line}: {first}-{last}"),
-        Note::RepeatedName { line, name } => format!("!! repeated {line}: {name}"),
-        other => format!("{other:?}"),
-    }
-}
-
-fn describe(paste: &str) -> Vec<String> {
-    let readings = match read(paste) {
-        Ok(readings) => readings,
-        Err(error) => return vec![format!("{error:?}")],
-    };
-    match readings.chosen.map(|at| &readings.all[at]) {
-        Some(Reading { rows, notes, .. }) => {
-            [format!("=> {}", describe_rows(rows))].into_iter().chain(notes.iter().map(describe_note)).collect()
-        }
-        None => readings.all.iter().map(|it| format!("?? {}", describe_rows(&it.rows))).collect(),
-    }
-}
-
 fn check(change: fn(&str) -> String) {
-    let all = examples();
-    assert!(all.len() > 80);
-    let wrong = all.iter().filter_map(|Example { title, paste, expected }| {
-        let actual = describe(&change(paste));
-        (actual != *expected).then(|| format!("{title}\n  expected {expected:?}\n  actual   {actual:?}\n"))
-    });
-    let wrong: String = wrong.collect();
-    assert!(wrong.is_empty(), "\n{wrong}");
+    let (all, mut wrong) = (examples(), Vec::new());
+    assert!(all.len() > 130);
+    for Example { title, paste, expected } in all {
+        let mut answers: Vec<Answer> = Vec::new();
+        for line in expected {
+            let reading = read(&change(&paste), &answers);
+            if let Some(answer) = line.strip_prefix("?? ") {
+                answers.push(serde_json::from_str(answer).unwrap());
+                assert!(!reading.is_plain, "{title} has a second meaning");
+            } else if reading.rows.as_deref().map(describe_rows).as_deref() != Ok(&line[3..]) {
+                wrong.push(format!("{title} {line}, not {:?}", reading.rows.as_deref().map(describe_rows)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]
@@ -81,28 +62,36 @@ fn invisible_differences_change_nothing() {
     check(|text| text.replace(' ', "\u{3000}").replace(':', "：").replace(',', "，").replace('1', "１"));
 }
 
-/// Wherever a word is inserted, it shows up in a cell or in a note of every reading.
 #[test]
-fn no_word_disappears() {
-    let mut lost = Vec::new();
-    for Example { paste, .. } in examples().iter().filter(|it| !it.paste.contains('\\')) {
-        for (at, _) in paste.match_indices([' ', '\t', '\n', ',']).chain([(0, ""), (paste.len(), "")]) {
-            // In a header, a number is used as the index of a column that may be empty.
-            let line = paste.lines().nth(paste[..at].matches('\n').count()).unwrap_or_default();
-            let is_header = line.contains("index") || line.contains("node");
-            for word in ["zebra", "98765"].into_iter().take(if is_header { 1 } else { 2 }) {
-                let text = format!("{} {word} {}", &paste[..at], &paste[at..]);
-                let has_word = |it: &Reading| {
-                    let all = format!("{it:?}");
-                    all.contains(word) || word == "98765" && all.contains("9 8 7 6 5")
-                };
-                if read(&text).is_ok_and(|readings| !readings.all.iter().all(has_word)) {
-                    lost.push(text);
-                }
+fn f11_f16_each_paste_needs_confirmation() {
+    let all: Vec<Example> = examples().into_iter().filter(|it| it.title.starts_with("F1")).collect();
+    assert_eq!(all.len(), 19);
+    for Example { title, paste, .. } in all {
+        assert!(!read(&paste, &[]).is_plain, "{title}");
+    }
+}
+
+/// The marks are true: no word or number is without one, and the rows do not depend on an ignored number.
+#[test]
+fn the_marks_show_what_was_used() {
+    for Example { title, paste, .. } in examples() {
+        let reading = read(&paste, &[]);
+        for (at, _) in reading.text.match_indices(|it: char| it.is_alphanumeric() && it != 'x') {
+            assert!(reading.parts.iter().any(|it| it.bytes.contains(&at)), "{title}");
+        }
+        for part in reading.parts.iter().filter(|it| reading.text[it.bytes.clone()].parse().is_ok_and(|it: u8| it > 0))
+        {
+            let mut text = reading.text.clone();
+            text.replace_range(part.bytes.clone(), "77");
+            let changed = read(&text, &[]);
+            let is_in_rows = changed.rows.is_ok_and(|rows| describe_rows(&rows).contains("77"));
+            match changed.parts.iter().find(|it| it.place == part.place).unwrap().meaning {
+                Meaning::Unused | Meaning::Command | Meaning::Label => assert!(!is_in_rows, "{text}"),
+                Meaning::Entry => assert!(is_in_rows, "{text}"),
+                _ => {}
             }
         }
     }
-    assert!(lost.is_empty(), "{lost:#?}");
 }
 
 #[test]
@@ -117,7 +106,7 @@ fn a_paste_beyond_a_limit_is_rejected_by_name() {
         ("Nothing but words.\nAnd more of them.".to_owned(), PasteError::NoLogs),
         ("([{".repeat(20_000), PasteError::NoLogs),
     ] {
-        assert_eq!(read(&text).err(), Some(error), "{}", &text[..20]);
+        assert_eq!(read(&text, &[]).rows.err(), Some(error), "{}", &text[..20]);
     }
     assert!(log(10_000).repeat(25).len() <= BYTES_MAX, "the largest table fits");
 }

@@ -1,24 +1,24 @@
-//! Random states, printed in random layouts, come back unchanged or as one of the readings to choose from.
+//! Random states, printed in random layouts, come back unchanged.
 
 use super::examples::{describe_rows, examples};
 use crate::seeds::seeds;
 use raftwerk::raft::ReplicaId;
-use raftwerk::setup::paste::read;
+use raftwerk::setup::paste::{Answer, Meaning, Scope, read};
 use raftwerk::setup::{Column, Role, Row};
 use raftwerk::sim::{Stream, scale};
 
-struct Random(Stream);
+pub struct Random(Stream);
 
 impl Random {
-    fn new(seed: u64) -> Self {
+    pub fn new(seed: u64) -> Self {
         Self(Stream::of_link(seed, ReplicaId(0), ReplicaId(1)))
     }
 
-    fn below(&mut self, bound: usize) -> usize {
+    pub fn below(&mut self, bound: usize) -> usize {
         scale(self.0.draw(), u32::try_from(bound).unwrap()) as usize
     }
 
-    fn pick<T: Copy>(&mut self, values: &[T]) -> T {
+    pub fn pick<T: Copy>(&mut self, values: &[T]) -> T {
         values[self.below(values.len())]
     }
 }
@@ -45,7 +45,7 @@ impl Node {
     }
 }
 
-fn join(items: impl IntoIterator<Item = impl ToString>, separator: &str) -> String {
+pub fn join(items: impl IntoIterator<Item = impl ToString>, separator: &str) -> String {
     items.into_iter().map(|it| it.to_string()).collect::<Vec<_>>().join(separator)
 }
 
@@ -189,30 +189,31 @@ fn print(random: &mut Random) -> (Vec<Node>, String) {
 }
 
 #[test]
-fn f01_a_printed_state_comes_back_or_is_one_of_the_readings() {
-    const SEEDS: u64 = 4_000;
-    let (mut asked, mut wrong) = (0, Vec::new());
-    for seed in seeds(SEEDS) {
+fn f01_a_printed_state_comes_back() {
+    let mut wrong = Vec::new();
+    for seed in seeds(4_000) {
         let (nodes, text) = print(&mut Random::new(seed));
-        let rows: Vec<Row> = nodes.iter().map(Node::row).collect();
-        let readings =
-            read(&text).map(|it| it.chosen.map_or(it.all.clone(), |at| vec![it.all[at].clone()])).unwrap_or_default();
-        asked += u64::from(readings.len() > 1);
-        let is_named = readings.len() == 1 || readings.iter().all(|it| !it.choices.is_empty());
-        if !is_named || !readings.iter().any(|it| it.rows == rows) {
-            let found = join(readings.iter().map(|it| describe_rows(&it.rows)), "\n");
-            wrong.push(format!("seed {seed}\n{text}\nexpected\n{}\nfound\n{found}", describe_rows(&rows)));
+        let (rows, found) =
+            (nodes.iter().map(Node::row).collect::<Vec<_>>(), read(&text, &[]).rows.unwrap_or_default());
+        // If no log has two entries, "(1, 1)" is as likely two terms as one pair.
+        let is_open = nodes.iter().all(|it| it.log.len() < 2) && !read(&text, &[]).is_plain;
+        if found != rows && !is_open {
+            wrong.push(format!(
+                "seed {seed}\n{text}\nexpected {}\nfound {}",
+                describe_rows(&rows),
+                describe_rows(&found)
+            ));
         }
     }
     wrong.sort_by_key(String::len);
     assert!(wrong.is_empty(), "{} are wrong:\n{}", wrong.len(), join(wrong.iter().take(12), "\n\n"));
-    // An eighth of the layouts has lost its spaces. Hardly any other should need a question.
-    let count = seeds(SEEDS).count() as u64;
-    assert!((count / 12..count / 6).contains(&asked), "{asked} pastes led to a question");
 }
 
 #[test]
-fn damaged_pastes_cause_no_panic() {
+fn damaged_pastes_and_arbitrary_answers_cause_no_panic() {
+    use Meaning::{BareEntry, Digits, Entry, Index, LastTerm, Length, Name, RangeEnd, Repeat, Unused, Variable};
+    let meanings =
+        [Unused, Name, Entry, BareEntry, Digits, Index, Repeat, RangeEnd, Length, LastTerm, Variable(Column::Vote)];
     let all: Vec<Vec<char>> = examples().iter().map(|it| it.paste.chars().collect()).collect();
     for seed in seeds(4_000) {
         let mut random = Random::new(seed);
@@ -224,10 +225,19 @@ fn damaged_pastes_cause_no_panic() {
             text.splice(at..end, other[from..].iter().copied().take(random.below(12)));
         }
         let text: String = text.into_iter().collect();
-        let result = std::panic::catch_unwind(|| read(&text)).unwrap_or_else(|_| panic!("seed {seed}: {text:?}"));
-        assert!(
-            result.is_err() || result.is_ok_and(|it| it.all.iter().all(|it| (1..=25).contains(&it.rows.len()))),
-            "{text:?}"
-        );
+        let mut answers = Vec::new();
+        for _ in 0..4 {
+            let reading = std::panic::catch_unwind(|| read(&text, &answers));
+            let reading = reading.unwrap_or_else(|_| panic!("seed {seed}: {text:?} {answers:?}"));
+            assert!(reading.rows.iter().all(|rows| (1..=25).contains(&rows.len())), "{text:?}");
+            answers.push(match reading.questions.get(random.below(3)) {
+                Some(question) => Answer::Choose(random.pick(&question.options)),
+                None => Answer::Mark(
+                    (1 + random.below(3), random.below(4)),
+                    random.pick(&Scope::ALL),
+                    random.pick(&meanings),
+                ),
+            });
+        }
     }
 }

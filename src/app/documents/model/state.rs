@@ -3,6 +3,7 @@
 use super::history::Direction;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::setup::Column;
+use crate::setup::paste::Answer;
 use serde::{Deserialize, Serialize};
 
 /// A message for the editor that is open.
@@ -19,8 +20,12 @@ pub enum DocumentMsg {
     /// Pastes spreadsheet cells into the state table, from this row down and into these columns, which are given with
     /// their headings.
     PasteCells(usize, Vec<(Column, String)>, String),
-    /// Chooses a reading of the pasted logs by its position.
-    ChooseReading(usize),
+    /// Corrects the reading of the pasted logs.
+    Answer(Answer),
+    /// Reads the pasted logs again, without corrections.
+    ResetAnswers,
+    /// Confirms that the table matches the pasted logs, or withdraws that.
+    Confirm(bool),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

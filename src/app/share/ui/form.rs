@@ -327,7 +327,12 @@ fn Takes(props: &TakesProps) -> Html {
 
 pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
     if let Some(table) = page.shared_table() {
-        return html! { <ShareTable name={summary(table)} link={table.link().map_err(|error| language().bad_link(&error).1)} on={on.clone()} /> };
+        let link = if page.state_editor.pasted.is_pending() {
+            Err(label!("paste-not-shared"))
+        } else {
+            table.link().map_err(|error| language().bad_link(&error).1)
+        };
+        return html! { <ShareTable name={summary(table)} {link} on={on.clone()} /> };
     }
     let address = page.address_of_view(&browser::address());
     let lesson = page.school.latest().filter(|course| course.is_lesson());

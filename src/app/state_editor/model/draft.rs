@@ -26,15 +26,21 @@ pub struct Editor {
 }
 
 impl Editor {
-    pub(super) fn of(sheet: &Sheet, pasted: Option<&Pasted>) -> Self {
+    pub(super) fn of(sheet: &Sheet, pasted: &Pasted) -> Self {
         let mut outcome = evaluate(&sheet.table);
-        // Until the user chooses a reading, the table is not the one that was pasted.
-        outcome.run.take_if(|_| pasted.is_some_and(Pasted::is_undecided));
+        if pasted.is_pending() {
+            // A violation may come from a wrong reading, so only malformed cells are reported.
+            use Problem::{NotADelay, NotANumber, NotATime, UnknownNode};
+            outcome.run = None;
+            outcome
+                .findings
+                .retain(|it| matches!(it.problem, NotANumber { .. } | NotATime(_) | NotADelay(_) | UnknownNode(_)));
+        }
         Self {
             table: sheet.table.clone(),
             settings: sheet.settings(),
             pasted: sheet.pasted.clone(),
-            paste_error: pasted.and_then(|it| Some(it.result.as_ref().as_ref().err()?.problem())),
+            paste_error: pasted.reading.as_ref().and_then(|it| Some(it.rows.as_ref().err()?.problem())),
             outcome,
         }
     }

@@ -64,6 +64,11 @@ fn merge_row((origin, typed): &(Row, Row), read: &Row) -> Row {
 }
 
 impl Origins {
+    /// Whether these are the rows that the text last gave.
+    pub fn are(&self, read: &[Row]) -> bool {
+        !self.rows.is_empty() && read.starts_with(&self.rows)
+    }
+
     /// Forgets the origins of rows that were removed.
     pub fn truncate(&mut self, count: usize) {
         self.rows.truncate(count);

@@ -1,5 +1,4 @@
-//! Applies the text in *Paste logs* to the table. If the text has several plausible readings, the table waits for the
-//! user's choice.
+//! Applies the text in *Paste logs* to the table, with the user's corrections to its reading.
 
 use super::sheet::Sheet;
 use crate::app::Page;
@@ -8,7 +7,7 @@ use crate::app::documents::model::typing::difference;
 use crate::app::import_logs::model::worker::embedded_scenario;
 use crate::app::saved_runs::model::{current, input};
 use crate::app::state_editor::view::paste::error_text;
-use crate::setup::paste::{BYTES_MAX, PasteError};
+use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
 
 /// Whether a text is, or was before it got damaged, a link or a file of this page.
 fn is_link_or_file(text: &str) -> bool {
@@ -32,53 +31,57 @@ impl Page {
             return self.reject_edit(error_text(PasteError::TooLong));
         }
         self.notice = None;
-        // A choice holds while the text is corrected, as long as the question stays the same.
-        let sheet =
-            self.state_editor.sheet.as_ref().map(|draft| draft.content()).filter(|it| is_correction(&it.pasted, &text));
-        let earlier = sheet.and_then(|sheet| {
-            Some(
-                (*self.state_editor.last_read.of(&sheet.pasted))
-                    .as_ref()
-                    .ok()?
-                    .all
-                    .get(sheet.reading?)?
-                    .choices
-                    .clone(),
-            )
-        });
-        let result = self.state_editor.last_read.of(&text);
-        let choice = (*result)
-            .as_ref()
-            .ok()
-            .zip(earlier)
-            .and_then(|(it, earlier)| it.all.iter().position(|it| it.choices == earlier));
-        self.use_reading(text, choice, outside);
+        let Some(sheet) = self.state_editor.sheet.as_ref().map(|draft| draft.content()) else { return };
+        let answers = kept_answers(sheet, &text);
+        self.read_paste(text, answers, outside);
     }
 
-    pub(super) fn choose_reading(&mut self, choice: usize, outside: &mut dyn Outside) {
-        if let Some(text) = self.state_editor.sheet.as_ref().map(|draft| draft.content().pasted.clone()) {
-            self.use_reading(text, Some(choice), outside);
-        }
+    pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn Outside) {
+        let Some(sheet) = self.state_editor.sheet.as_ref().map(|draft| draft.content()) else { return };
+        let mut answers = sheet.answers.clone();
+        // Another answer about the same part revises the last one, whose scope may have been wider.
+        answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
+        answers.retain(|it| *it != answer);
+        answers.push(answer);
+        self.read_paste(sheet.pasted.clone(), answers, outside);
     }
 
-    fn use_reading(&mut self, text: String, choice: Option<usize>, outside: &mut dyn Outside) {
-        let result = self.state_editor.last_read.of(&text);
-        let reading = (*result).as_ref().ok().and_then(|it| it.all.get(choice.or(it.chosen)?));
+    pub(super) fn read_paste(&mut self, text: String, answers: Vec<Answer>, outside: &mut dyn Outside) {
+        let reading = self.state_editor.last_read.of(&text, &answers);
+        // A draft of version 1.2 does not record that its rows were inferred.
+        let pasted = &self.state_editor.pasted;
+        let was_inferred = pasted.is_pending() && pasted.reading.as_ref().is_some_and(|it| it.rows.is_ok());
         let change = |sheet: &mut Sheet| {
-            let table = reading.map(|reading| {
-                let mut table = sheet.table.clone();
-                table.use_reading(reading);
-                table
-            });
-            sheet.reading = choice;
-            sheet.set_pasted(text, table)
+            sheet.is_inferred |= was_inferred;
+            sheet.set_pasted(text, answers, &reading)
+        };
+        self.change_sheet(change, outside);
+    }
+
+    pub(super) fn confirm_paste(&mut self, is_confirmed: bool, outside: &mut dyn Outside) {
+        let change = |sheet: &mut Sheet| {
+            sheet.is_confirmed = is_confirmed;
+            None
         };
         self.change_sheet(change, outside);
     }
 }
 
-/// Whether a text differs from the earlier one in at most a few characters.
-fn is_correction(before: &str, after: &str) -> bool {
-    let (_, removed, inserted) = difference(before, after);
-    removed.chars().count() + inserted.chars().count() <= 2
+/// The answers hold while the user types or appends text. Any other change makes it a new paste.
+fn kept_answers(sheet: &Sheet, text: &str) -> Vec<Answer> {
+    let (start, removed, inserted) = difference(&sheet.pasted, text);
+    let is_typed = removed.chars().count() + inserted.chars().count() <= 2;
+    if text.trim().is_empty() || !is_typed && start < sheet.pasted.len() {
+        return Vec::new();
+    }
+    let breaks = |text: &str| text.matches('\n').count();
+    let (mut answers, lines_above) = (sheet.answers.clone(), text[..start].lines().count());
+    for answer in &mut answers {
+        if let Answer::Mark((line, _), ..) = answer
+            && *line > lines_above
+        {
+            *line = line.saturating_add(breaks(inserted)).saturating_sub(breaks(removed));
+        }
+    }
+    answers
 }

@@ -7,6 +7,7 @@ use crate::app::documents::model::typing::Keystroke;
 use crate::app::new_cluster::model::Draft as Settings;
 use crate::raft::REPLICAS_MAX;
 use crate::session::Session;
+use crate::setup::paste::{Answer, Reading};
 use crate::setup::{Row, Table};
 use serde::{Deserialize, Serialize};
 
@@ -21,9 +22,18 @@ const SETTINGS_FIELDS: usize = usize::MAX - 1;
 pub(crate) struct Sheet {
     /// The text in *Paste logs*.
     pub pasted: String,
-    /// The reading of that text that the user chose.
+    /// The reading that the user chose in version 1.2. It is kept only so that those drafts open unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub reading: Option<usize>,
+    reading: Option<usize>,
+    /// The user's corrections to the reading of the text.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub answers: Vec<Answer>,
+    /// Whether the rows come from a text that needs confirmation. Deleting the text does not make them right.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_inferred: bool,
+    /// Whether the user has confirmed the table since the text or the answers changed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_confirmed: bool,
     origins: Origins,
     pub table: Table,
     /// The fields of *Settings* as typed; empty if they show the table's settings.
@@ -50,6 +60,9 @@ impl Sheet {
         Self {
             pasted: String::new(),
             reading: None,
+            answers: Vec::new(),
+            is_inferred: false,
+            is_confirmed: false,
             origins: Origins::default(),
             table,
             settings: Vec::new(),
@@ -104,12 +117,19 @@ impl Sheet {
         Keystroke::among(fields).filter(|_| before.rows.len() == count)
     }
 
-    /// Sets the text in *Paste logs*. `read` is the table that the text describes, if it describes one.
-    pub fn set_pasted(&mut self, text: String, read: Option<Table>) -> Option<Keystroke> {
-        if let Some(mut read) = read {
-            read.rows = self.origins.merge(&self.table.rows, read.rows);
-            self.table = read;
+    pub fn comes_from(&self, read: &[Row]) -> bool {
+        self.origins.are(read)
+    }
+
+    /// Sets the text in *Paste logs*. The table changes only if the reading has rows.
+    pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, reading: &Reading) -> Option<Keystroke> {
+        self.is_inferred &= !self.is_confirmed;
+        if let Ok(read) = &reading.rows {
+            let rows = self.origins.merge(&self.table.rows, read.clone());
+            self.table.use_rows(rows);
+            self.is_inferred = !reading.is_plain;
         }
+        (self.reading, self.answers, self.is_confirmed) = (None, answers, false);
         let before = std::mem::replace(&mut self.pasted, text);
         Keystroke::of((PASTE_FIELD, 0), &before, &self.pasted)
     }

@@ -23,7 +23,7 @@ pub(crate) struct StateEditor {
     /// Whether the editor opened with an earlier table instead of the current moment.
     pub is_table_resumed: bool,
     /// What the editor has read from pasted logs.
-    pub pasted: Option<Pasted>,
+    pub pasted: Pasted,
     pub last_read: LastRead,
     pub history: HistorySearch,
 }

@@ -80,8 +80,9 @@ impl Page {
 
     fn project_sheet(&mut self) {
         let sheet = self.state_editor.sheet.as_ref().map(Draft::content);
-        self.state_editor.pasted = sheet.and_then(|sheet| Pasted::of(sheet, &mut self.state_editor.last_read));
-        self.editor = sheet.map(|sheet| Editor::of(sheet, self.state_editor.pasted.as_ref()));
+        self.state_editor.pasted =
+            sheet.map(|sheet| Pasted::of(sheet, &mut self.state_editor.last_read)).unwrap_or_default();
+        self.editor = sheet.map(|sheet| Editor::of(sheet, &self.state_editor.pasted));
     }
 
     fn show_sheet(&mut self, outside: &mut dyn Outside) {
@@ -115,6 +116,7 @@ impl Page {
 
     pub(crate) fn toggle_history_search(&mut self, outside: &mut dyn Outside) {
         if !self.stop_history_search(outside)
+            && !self.state_editor.pasted.is_pending()
             && let Some(Editor { table, .. }) = &self.editor
         {
             outside.hunt(&Task::new(&table.settings(), Job::History(table.clone())).to_json());
@@ -161,7 +163,9 @@ impl Page {
             DocumentMsg::Restore(index) => self.switch_table(Target::Deleted(index), outside),
             DocumentMsg::New => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),
             DocumentMsg::Delete => self.replace_sheet(Sheet::at_moment(session), outside),
-            DocumentMsg::ChooseReading(choice) => self.choose_reading(choice, outside),
+            DocumentMsg::Answer(answer) => self.answer_paste(answer, outside),
+            DocumentMsg::ResetAnswers => self.read_paste(editor.pasted.clone(), Vec::new(), outside),
+            DocumentMsg::Confirm(is_confirmed) => self.confirm_paste(is_confirmed, outside),
             DocumentMsg::PasteCells(row, columns, text) => match cells::fill(&editor.table, row, &columns, &text) {
                 Ok(table) => self.change_sheet(|sheet| sheet.set_table(table).and(None), outside),
                 Err(reason) => self.reject_edit(reason),

@@ -1,5 +1,6 @@
 //! The state editor: one row for each node, a matrix of link delays, and the settings.
 
+mod marks;
 mod paste;
 
 use crate::app::common::ui::browser;
@@ -32,7 +33,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 struct StateEditorProps {
     pub editor: Rc<Editor>,
-    pub pasted: Option<Pasted>,
+    pub pasted: Pasted,
     pub on_edit: Callback<EditorMsg>,
     pub on: Callback<RootMsg>,
     /// What to know about the draft, its undo and redo buttons, and the list of drafts.
@@ -235,14 +236,15 @@ fn StateEditor(
         event.prevent_default();
         EditorMsg::Start
     });
+    let (is_pending, on_msg) = (pasted.is_pending(), on.reform(|msg| RootMsg::Page(PageMsg::Document(msg))));
     let can_start = outcome.run.is_some() && editor.settings.error.is_none();
     let start = if can_start && !outcome.findings.is_empty() {
         label!("editor-start-anyway")
     } else {
         label!("panel-start-from-here")
     };
-    let verdict = if pasted.as_ref().is_some_and(Pasted::is_undecided) {
-        label!("paste-undecided")
+    let verdict = if is_pending {
+        label!("paste-pending")
     } else if let HistorySearch::Running(attempts) = *search {
         label!("history-progress", attempts = attempts, limit = ATTEMPTS_MAX)
     } else if let HistorySearch::Failed(reason) = search {
@@ -256,9 +258,8 @@ fn StateEditor(
             { heading(true, on) }
             <p class="note">{ label!("panel-initial-state-help") }</p>
             { status.clone() }
-            <PasteField text={editor.pasted.clone()} pasted={pasted.clone()} family={grid.family} columns={grid.columns()}
-                on_text={on_edit.reform(EditorMsg::Paste)}
-                on_choose={on.reform(|choice| RootMsg::Page(PageMsg::Document(DocumentMsg::ChooseReading(choice))))} />
+            <PasteField editor={editor.clone()} pasted={pasted.clone()} columns={grid.columns()}
+                on_text={on_edit.reform(EditorMsg::Paste)} on_msg={on_msg.clone()} />
             { grid.nodes() }
             <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
@@ -284,14 +285,21 @@ fn StateEditor(
                 { drafts.clone() }
             </details>
             <p class="do">
+                if pasted.needs_confirmation {
+                    <label class="button paste-confirm">
+                        <input type="checkbox" checked={!is_pending}
+                            onchange={on_msg.reform(move |_| DocumentMsg::Confirm(is_pending))} />
+                        { label!("paste-confirm") }
+                    </label>
+                }
                 <button class="button primary" type="submit" disabled={!can_start}>{ start }</button>
                 if grid.family == Family::PAPER {
-                    <button class="button" type="button" disabled={pasted.as_ref().is_some_and(Pasted::is_undecided)}
+                    <button class="button" type="button" disabled={is_pending}
                         onclick={on.reform(|_| RootMsg::Page(PageMsg::FindHistory))}>
                         { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
                     </button>
                 }
-                if let Ok(fragment) = editor.table.link() {
+                if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
                     <CopyButton class="button" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
                 }
                 <span class="note" role="status">{ verdict }</span>

@@ -1,6 +1,7 @@
 //! The summary of a state table, and the sentences for its findings.
 
 pub mod history;
+pub mod marks;
 pub mod paste;
 
 use crate::app::common::view::wording::language;

@@ -3,11 +3,9 @@
 use crate::label;
 use crate::raft::REPLICAS_MAX;
 use crate::scenario::plain;
-use crate::setup::ENTRIES_MAX;
-use crate::setup::paste::{BYTES_MAX, Choice, Note, PasteError, Reading};
+use crate::setup::paste::{BYTES_MAX, Choice, Meaning, Note, PasteError, Reading, Scope};
+use crate::setup::{Column, ENTRIES_MAX};
 
-/// The longest quotation from a paste, in characters.
-const QUOTE_MAX: usize = 80;
 /// A preview shows this many entries at each end of a log.
 const END_ENTRIES: usize = 8;
 
@@ -16,73 +14,88 @@ pub fn error_text(error: PasteError) -> String {
         PasteError::TooLong => label!("paste-too-long", limit = BYTES_MAX / 1_000_000),
         PasteError::TooManyNodes => label!("finding-too-many-nodes", limit = REPLICAS_MAX),
         PasteError::TooManyEntries => label!("finding-too-many-entries", limit = ENTRIES_MAX),
-        PasteError::TooManyReadings => label!("paste-too-many-readings"),
         PasteError::NoLogs => label!("paste-no-logs"),
     }
 }
 
-pub fn choice_text(choice: Choice) -> String {
+/// The subject of a choice's question, and the choice itself.
+pub fn choice_text(choice: Choice) -> (String, String) {
     match choice {
-        Choice::LineIsNode(line) => label!("paste-line-node", line = line),
-        Choice::LineIsText(line) => label!("paste-line-text", line = line),
-        Choice::LineIsIndexes(line) => label!("paste-line-indexes", line = line),
-        Choice::BulletsAreNodes => label!("paste-bullets-nodes"),
-        Choice::BulletsAreText => label!("paste-bullets-text"),
-        Choice::NamesBeforeLogs => label!("paste-names-first"),
-        Choice::UnnamedAreNodes => label!("paste-unnamed-nodes"),
-        Choice::UnnamedContinue => label!("paste-unnamed-continue"),
-        Choice::UnnamedAreText => label!("paste-unnamed-text"),
-        Choice::NumberInName => label!("paste-number-name"),
-        Choice::NumberInLog => label!("paste-number-log"),
-        Choice::TermIsCurrent => label!("paste-term-current"),
-        Choice::TermStartsLog => label!("paste-term-log"),
-        Choice::IndexFirst => label!("paste-index-first"),
-        Choice::TermFirst => label!("paste-term-first"),
-        Choice::NoPairs => label!("paste-no-pairs"),
-        Choice::Digits => label!("paste-digits"),
-        Choice::WholeNumbers => label!("paste-whole-numbers"),
-        Choice::KeepIndexes(index) => label!("paste-keep-indexes", index = index),
-        Choice::Renumber(index) => label!("paste-renumber", index = index),
-        Choice::FormerLeaderLeads => label!("paste-former-leads"),
-        Choice::FormerLeaderFollows => label!("paste-former-follows"),
-        Choice::RowsAreNodes => label!("paste-rows"),
-        Choice::ColumnsAreNodes => label!("paste-columns"),
-        Choice::Aligned => label!("paste-aligned"),
-        Choice::Packed => label!("paste-packed"),
-        Choice::ColumnsAreEntries => label!("paste-columns-entries"),
-        Choice::ColumnsAreText => label!("paste-columns-text"),
+        Choice::NoHeadings => (label!("paste-layout"), label!("paste-lines")),
+        Choice::RowsAreNodes => (label!("paste-layout"), label!("paste-rows")),
+        Choice::ColumnsAreNodes => (label!("paste-layout"), label!("paste-columns")),
+        Choice::Aligned => (label!("paste-alignment"), label!("paste-aligned")),
+        Choice::Packed => (label!("paste-alignment"), label!("paste-packed")),
+        Choice::IndexFirst => (label!("paste-pairs"), label!("paste-index-first")),
+        Choice::TermFirst => (label!("paste-pairs"), label!("paste-term-first")),
+        Choice::UnnamedContinue => (label!("paste-unnamed"), label!("paste-continue")),
+        Choice::UnnamedAreNodes => (label!("paste-unnamed"), label!("paste-separate")),
+        Choice::State(number) => (label!("paste-repeats"), label!("paste-state", number = number)),
+        Choice::RepeatsContinue => (label!("paste-repeats"), label!("paste-continue")),
+        Choice::RepeatsAreNodes => (label!("paste-repeats"), label!("paste-separate")),
+        Choice::KeepIndexes(index) => (label!("paste-earlier", index = index), label!("paste-keep-indexes")),
+        Choice::Renumber(index) => (label!("paste-earlier", index = index), label!("paste-renumber")),
     }
 }
 
-pub fn note_text(note: &Note) -> String {
-    let quote = |text: &str| plain(text, QUOTE_MAX);
-    let range = |first: u64, last: u64| if first == last { first.to_string() } else { format!("{first}–{last}") };
-    match *note {
-        Note::Unused { line, ref text } => label!("paste-unused", line = line, text = quote(text)),
-        Note::UnusedColumn { ref heading, ref text } => {
-            label!("paste-unused-column", heading = quote(heading), text = quote(text))
-        }
-        Note::Commands(ref text) => label!("paste-commands", text = quote(text)),
-        Note::Unreadable { line, ref text } => label!("paste-unreadable", line = line, text = quote(text)),
-        Note::Missing { line, first, last } => label!("paste-missing", line = line, range = range(first, last)),
-        Note::Filled { line, first, last, term } => {
-            label!("paste-filled", line = line, range = range(first, last), term = term)
-        }
-        Note::RepeatedName { line, ref name } => label!("paste-repeated-name", line = line, name = quote(name)),
+pub fn scope_text(scope: Scope, count: usize) -> String {
+    match scope {
+        Scope::Similar => label!("paste-scope-similar", count = count),
+        Scope::FromStart => label!("paste-scope-start", count = count),
+        Scope::FromEnd => label!("paste-scope-end", count = count),
+        Scope::Alternate => label!("paste-scope-alternate", count = count),
+        Scope::Line => label!("paste-scope-line", count = count),
+        Scope::Single => label!("paste-scope-single"),
     }
 }
 
-/// The choices that set a reading apart from the others.
-pub fn differences(reading: &Reading, all: &[Reading]) -> Vec<String> {
-    let is_own = |choice: &&Choice| all.iter().any(|other| !other.choices.contains(choice));
-    reading.choices.iter().filter(is_own).map(|&choice| choice_text(choice)).collect()
+/// Each meaning with its caption below the text and its description in the list. `columns` names the variables.
+pub fn meanings(columns: &[(Column, String)]) -> Vec<(Meaning, String, String)> {
+    let same = |meaning, text: String| (meaning, text.clone(), text);
+    let mut all = vec![
+        same(Meaning::Unused, label!("paste-mark-unused")),
+        same(Meaning::Name, label!("editor-node")),
+        same(Meaning::Role, label!("paste-mark-role")),
+        (Meaning::Entry, label!("paste-mark-entry"), label!("paste-means-entry")),
+        (Meaning::Index, label!("paste-mark-index"), label!("paste-means-index")),
+        (Meaning::Length, label!("paste-mark-length"), label!("paste-means-length")),
+        same(Meaning::LastTerm, label!("paste-mark-last-term")),
+    ];
+    all.extend(columns.iter().map(|(column, heading)| same(Meaning::Variable(*column), heading.clone())));
+    all.extend([
+        (Meaning::HighWatermark, label!("paste-mark-committed"), label!("paste-means-committed")),
+        (Meaning::Repeat, label!("paste-mark-repeat"), label!("paste-means-repeat")),
+        (Meaning::RangeEnd, label!("paste-mark-range-end"), label!("paste-means-range-end")),
+        (Meaning::Digits, label!("paste-mark-digits"), label!("paste-means-digits")),
+        (Meaning::BareEntry, label!("paste-mark-bare"), label!("paste-means-bare")),
+        (Meaning::Command, label!("paste-mark-command"), label!("paste-means-command")),
+        (Meaning::Label, String::new(), label!("paste-means-label")),
+    ]);
+    all
+}
+
+/// What the table holds, and why it needs a check.
+pub fn report(reading: &Reading, nodes: usize) -> String {
+    let mut sentences = vec![label!("paste-read", count = nodes)];
+    let mut unused = reading.parts.iter().filter(|it| it.meaning == Meaning::Unused && (it.is_value || it.is_role));
+    if let Some(first) = unused.next() {
+        let text = plain(&reading.text[first.bytes.clone()], 20);
+        sentences.push(label!("paste-unused", count = 1 + unused.count(), text = text));
+    }
+    sentences.extend(reading.notes.iter().map(|note| match *note {
+        Note::AssumedTerms => label!("paste-assumed"),
+        Note::MissingTerms => label!("paste-missing"),
+        Note::Decreasing => label!("paste-decreasing"),
+        Note::Renumbered(index) => label!("paste-renumbered", index = index),
+    }));
+    sentences.join(" ")
 }
 
 /// The entries of a log for a preview. The middle of a long log is left out.
 pub fn preview(log: &str) -> Vec<String> {
-    let mut entries: Vec<String> = log.split_whitespace().map(|entry| plain(entry, 12)).collect();
+    let mut entries: Vec<&str> = log.split_whitespace().collect();
     if entries.len() > 2 * END_ENTRIES + 1 {
-        entries.splice(END_ENTRIES..entries.len() - END_ENTRIES, ["…".to_owned()]);
+        entries.splice(END_ENTRIES..entries.len() - END_ENTRIES, ["…"]);
     }
-    entries
+    entries.into_iter().map(|entry| plain(entry, 12)).collect()
 }

@@ -81,7 +81,10 @@ impl Page {
             DocumentMsg::Restore(index) => self.switch_draft(Target::Deleted(index), outside),
             DocumentMsg::New => return self.update_author(AuthorMsg::Switch(None), outside),
             DocumentMsg::Delete => return self.update_author(AuthorMsg::DeleteDraft, outside),
-            DocumentMsg::PasteCells(..) | DocumentMsg::ChooseReading(_) => {}
+            DocumentMsg::PasteCells(..)
+            | DocumentMsg::Answer(_)
+            | DocumentMsg::ResetAnswers
+            | DocumentMsg::Confirm(_) => {}
         }
         self.finish_authoring(outside);
     }

@@ -1,0 +1,151 @@
+//! The parts of a paste that the user can select, and which of them correspond to each other.
+
+use super::answers::{Answer, Meaning, Scope};
+use super::heading::Heading;
+use super::records::Record;
+use super::token::{Token, Tokens};
+use super::words::Word;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// A word, a number or a symbol.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Part {
+    pub bytes: Range<usize>,
+    /// Its line, and its position among the parts of that line.
+    pub place: (usize, usize),
+    /// Its column, if it is in a table.
+    pub column: Option<usize>,
+    pub meaning: Meaning,
+    /// Whether it is a number or a placeholder for one.
+    pub is_value: bool,
+    pub is_role: bool,
+    pub(super) token: usize,
+    /// `None` in a header.
+    record: Option<usize>,
+    field: usize,
+    /// Similar parts have the same group.
+    group: usize,
+    is_key: bool,
+}
+
+impl Part {
+    #[must_use]
+    pub fn can_mean(&self, meaning: Meaning) -> bool {
+        if meaning == Meaning::Role { self.is_role } else { self.is_value || meaning.fits_words() }
+    }
+}
+
+/// The word or mark that introduces an unused value, such as "ct" in `ct=3`.
+fn key<'a>(tokens: Tokens<'a>, token: &Token<'a>) -> &'a str {
+    let previous = tokens[..token.id].iter().rev().take(3).find(|it| !it.is_mark(":="));
+    previous
+        .filter(|it| !it.means(Meaning::Name) && !it.is_separator() && it.value().is_none())
+        .map_or("", |it| it.text)
+}
+
+/// Lists the parts, and groups them by their proposed meaning and their surroundings.
+pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
+    let mut owners = vec![(None, false, false); tokens.len()];
+    for (at, record) in records.iter().enumerate() {
+        // A title and a numbered line differ from the lines that have a name and values.
+        let is_named = record.marked(Meaning::Name).iter().any(|it| it.word().is_some())
+            && record.tokens().any(|it| !it.means(Meaning::Name) && (it.value().is_some() || it.is_mark(":")));
+        for field in &record.fields {
+            let is_cell = field.heading == Heading::Entry || field.heading == Heading::Log && field.title.is_empty();
+            field.tokens.iter().for_each(|it| owners[it.id] = (Some(at), is_named, is_cell));
+        }
+    }
+    let (mut parts, mut groups) = (Vec::<Part>::new(), BTreeMap::new());
+    let mut last_key = "";
+    let is_placeholder = |it: &Token<'_>| it.means(Meaning::Entry) || it.is_blank() && it.meaning().is_variable();
+    for token in tokens.iter().filter(|it| !it.is_layout() || is_placeholder(it)) {
+        let ((record, is_named, is_cell), meaning) = (owners[token.id], token.meaning());
+        let is_number = token.is_number() || token.is(Word::Entry);
+        let previous = parts.last().filter(|it| it.place.0 == token.line);
+        let place = (token.line, previous.map_or(0, |it| it.place.1 + 1));
+        // The numbers of a list share the key of the first one.
+        last_key = match key(tokens, token) {
+            _ if meaning.is_used() || !is_named || token.slot.get() > 0 => "",
+            "" if previous.is_some_and(|it| it.meaning == meaning && it.is_value) && is_number => last_key,
+            key if is_number || tokens[..token.id].last().is_some_and(|it| it.is_mark(":=")) => key,
+            _ => "",
+        };
+        let field = if is_cell || record.is_none() { 0 } else { token.field.get() };
+        let follows_name = previous.is_some_and(|it| it.meaning == Meaning::Name) && meaning == Meaning::Name;
+        let class = (is_number && !follows_name, token.is_role() && meaning != Meaning::Name, is_named && field == 0);
+        let count = groups.len();
+        parts.push(Part {
+            bytes: token.start..token.start + token.text.len(),
+            place,
+            column: token.column.get(),
+            meaning,
+            is_value: is_number || token.value().is_some() || is_placeholder(token) || token.is_blank(),
+            is_role: token.word().and_then(Word::role).is_some(),
+            is_key: meaning == Meaning::Label && token.word().is_some(),
+            token: token.id,
+            record,
+            field: token.field.get(),
+            group: *groups.entry((field, token.slot.get(), class, meaning, last_key)).or_insert(count),
+        });
+    }
+    parts
+}
+
+/// The positions of the parts that change together with the selected one. A heading or a key stands for its values.
+#[must_use]
+pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
+    let own = &parts[selected];
+    let those = |test: &dyn Fn(&Part) -> bool| (0..parts.len()).filter(|&at| test(&parts[at])).collect::<Vec<_>>();
+    match scope {
+        Scope::Single => return vec![selected],
+        Scope::Line => return those(&|it| it.place.0 == own.place.0),
+        _ if own.record.is_none() && own.field > 0 => return those(&|it| it.record.is_some() && it.field == own.field),
+        _ if own.is_key && parts.get(selected + 1).is_some_and(|it| it.is_value && it.place.0 == own.place.0) => {
+            return targets(parts, selected + 1, scope);
+        }
+        _ => {}
+    }
+    let row = |part: &Part| part.record.map_or(0, |at| at + 1);
+    let mut counts = vec![0; parts.iter().map(row).max().unwrap_or(0) + 1];
+    let mut ranked = Vec::new();
+    for at in those(&|it| it.group == own.group) {
+        ranked.push((at, counts[row(&parts[at])]));
+        counts[row(&parts[at])] += 1;
+    }
+    let position = |&(at, rank): &(usize, usize)| match scope {
+        Scope::FromStart => rank,
+        Scope::FromEnd => counts[row(&parts[at])] - rank,
+        Scope::Alternate => rank % 2,
+        _ => 0,
+    };
+    let wanted = ranked.iter().find(|it| it.0 == selected).map(position);
+    ranked.iter().filter(|it| Some(position(it)) == wanted).map(|it| it.0).collect()
+}
+
+/// A node has one name and one value of each variable, so these meanings apply to only one number of a list.
+#[must_use]
+pub fn fitting_scope(parts: &[Part], selected: usize, scope: Scope, meaning: Meaning) -> Scope {
+    let own = &parts[selected];
+    let has_sibling = |side: &[Part]| side.iter().any(|it| (it.group, it.record) == (own.group, own.record));
+    let is_last = has_sibling(&parts[..selected]) && !has_sibling(&parts[selected + 1..]);
+    let narrow = if is_last { Scope::FromEnd } else { Scope::FromStart };
+    let is_single = scope == Scope::Similar && (meaning.is_variable() || meaning == Meaning::Name);
+    if is_single && targets(parts, selected, narrow) != targets(parts, selected, scope) { narrow } else { scope }
+}
+
+/// Gives the tokens the meanings that the user chose.
+pub(super) fn correct(parts: &[Part], tokens: Tokens<'_>, answers: &[Answer]) {
+    for answer in answers {
+        let Answer::Mark(place, scope, meaning) = *answer else { continue };
+        let Ok(selected) = parts.binary_search_by_key(&place, |it| it.place) else { continue };
+        let scope = fitting_scope(parts, selected, scope, meaning);
+        for part in targets(parts, selected, scope).into_iter().map(|at| &parts[at]) {
+            let token = &tokens[part.token];
+            let keeps_name = scope == Scope::Line && meaning.is_used() && token.means(Meaning::Name);
+            if !keeps_name && part.can_mean(meaning) {
+                token.mark(meaning);
+            }
+        }
+    }
+}

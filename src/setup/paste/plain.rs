@@ -1,0 +1,161 @@
+//! The forms that start without confirmation. Every token must have a place in one of them:
+//!
+//! - lines such as `S1: 1 1 2` or `S1 (leader, term 2): [1, 1, 2] commitIndex=1`;
+//! - a table with delimiters, in which each heading is one keyword or an index, and each cell is one value or a log.
+//!
+//! Add a form only if it has no second meaning. Any other text costs the user just one confirmation.
+
+use super::answers::{Choice, Meaning, Question};
+use super::heading::Heading;
+use super::records::{Field, Record};
+use super::token::{Token, Tokens, after, mark_at, split};
+use super::words::Word;
+use crate::setup::parse::log;
+use crate::setup::table::{Column, Row};
+
+/// After a larger step between terms, a number such as 12 may be two terms that have lost their space.
+const STEP_MAX: u32 = 8;
+
+/// Names such as `e1`, `t` or "Alice" could also label entries or variables.
+fn is_name(tokens: Tokens<'_>) -> bool {
+    let is_id = |token: &Token<'_>| match token.word() {
+        Some(Word::Identifier(first)) => "snpf".contains(first) && token.text[1..].parse::<u8>().is_ok(),
+        Some(Word::Letter(letter)) => letter <= 'h',
+        _ => false,
+    };
+    tokens.iter().all(|it| it.means(Meaning::Name))
+        && match tokens {
+            [only] => is_id(only) || only.is_role(),
+            [kind, id] => (kind.is(Word::Node) || kind.is_role()) && (id.is_number() || is_id(id)),
+            _ => false,
+        }
+}
+
+fn is_term(token: &Token<'_>) -> bool {
+    token.means(Meaning::Entry) && (token.is_number() || token.is(Word::Entry)) && !token.text.starts_with('0')
+}
+
+/// Terms with one space or a comma between them, perhaps in square brackets.
+fn is_log(tokens: Tokens<'_>) -> bool {
+    match tokens {
+        [] => true,
+        [only] if only.is_blank() => true,
+        [open, only, _] if open.span == 3 && only.is(Word::Empty) => true,
+        [open, inner @ .., _] if open.is_mark("[") && open.span == tokens.len() => {
+            !mark_at(inner, 0, "[") && is_log(inner)
+        }
+        [first, rest @ ..] => {
+            let is_next = |it: &Token<'_>| is_term(it) && it.kind == first.kind;
+            let is_listed = |pair: Tokens<'_>| matches!(pair, [comma, term] if comma.is_mark(",、") && is_next(term) && term.spaces == rest[1].spaces);
+            is_term(first) && (rest.iter().all(|it| is_next(it) && it.spaces == 1) || rest.chunks(2).all(is_listed))
+        }
+    }
+}
+
+/// Whether it is a variable's full name. For example, "vote" could also count votes.
+fn is_key(token: &Token<'_>) -> bool {
+    matches!(token.word(), Some(Word::Key(Meaning::Variable(_))))
+        && !["vote", "voted", "commit", "partition", "投票", "分区"].contains(&token.text.to_lowercase().as_str())
+}
+
+fn is_value(tokens: Tokens<'_>) -> bool {
+    // A vote for a number depends on whether the nodes count from 0.
+    let is_vote = tokens.iter().all(|it| it.means(Meaning::Variable(Column::Vote)));
+    match tokens {
+        [only] => matches!(only.meaning(), Meaning::Variable(_)) && (only.is_blank() || only.is_number() != is_vote),
+        [kind, _] => is_vote && kind.is(Word::Node),
+        _ => tokens.is_empty(),
+    }
+}
+
+/// Roles and variables. The word "term" is clear only beside the name.
+fn are_facts(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
+    while let [first, rest @ ..] = tokens {
+        let start = usize::from(mark_at(rest, 0, ":="));
+        tokens = if first.is_mark("(),") || first.is_role() && first.means(Meaning::Role) {
+            rest
+        } else if (is_key(first) || is_beside_name && first.is(Word::Term))
+            && rest.get(start..=start).is_some_and(is_value)
+        {
+            &rest[start + 1..]
+        } else {
+            return false;
+        };
+    }
+    true
+}
+
+fn is_line(line: Tokens<'_>) -> bool {
+    let (name, rest) = line.split_at(line.iter().take_while(|it| it.means(Meaning::Name)).count());
+    let (remark, rest) = rest.split_at(if mark_at(rest, 0, "(") { after(rest, 0) } else { 0 });
+    let [colon, body @ ..] = rest else { return false };
+    let last = body.iter().rposition(|it| it.means(Meaning::Entry));
+    let (log, facts) = body.split_at(last.map_or(0, |at| after(body, 0).max(at + 1)));
+    is_name(name)
+        && are_facts(remark, true)
+        && colon.is_mark(":=")
+        && is_log(log)
+        && are_facts(facts, false)
+        && (facts.is_empty() || !log.is_empty())
+}
+
+fn is_field(&Field { tokens, heading, title }: &Field<'_>, has_log_column: bool) -> bool {
+    match (heading, title) {
+        (Heading::Name, []) => is_name(tokens),
+        (Heading::Name, [only]) => matches!(only.word(), Some(Word::Node | Word::Id | Word::Index)) && is_name(tokens),
+        (_, []) => tokens.is_empty(),
+        // Unquoted commas could also separate columns that have no heading.
+        (Heading::Log, [only]) => {
+            ["log", "logs", "日志"].contains(&only.text.to_lowercase().as_str())
+                && is_log(tokens)
+                && (split(tokens, ',').len() == 1 || tokens.get(2).is_some_and(|it| it.spaces > 0))
+        }
+        (Heading::Entry, [only]) => only.is_number() && tokens.len() < 2 && is_log(tokens),
+        (Heading::Term, [_]) => has_log_column && is_value(tokens),
+        (Heading::Value(Meaning::Role), [_]) => tokens.iter().all(Token::is_role),
+        (Heading::Value(_), [only]) => is_key(only) && is_value(tokens),
+        _ => false,
+    }
+}
+
+fn is_row(record: &Record<'_>) -> bool {
+    let count = |heading| record.fields.iter().filter(|it| it.heading == heading && !it.title.is_empty()).count();
+    let logs = count(Heading::Log);
+    record.has(Meaning::Name)
+        && logs + count(Heading::Entry).min(1) == 1
+        && record.fields.iter().all(|it| is_field(it, logs == 1))
+}
+
+pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questions: &[Question]) -> bool {
+    let Ok(logs) = rows.iter().map(|row| log(row.get(Column::Log))).collect::<Result<Vec<_>, _>>() else {
+        return false;
+    };
+    let has_small_steps = |log: &Vec<u32>| [0].iter().chain(log).zip(log).all(|(one, next)| next - one <= STEP_MAX);
+    // One number per node could be its term or its length, and two could be its last term and index.
+    let is_summary = logs.len() > 1
+        && [1, 2].iter().any(|&length| logs.iter().all(|it| it.len() == length || it.is_empty()))
+        && logs.iter().flatten().any(|&term| term > 1);
+    let are_indexes =
+        logs.iter().any(|it| it.len() > 2) && logs.iter().all(|log| (1..).zip(log).all(|it| it.0 == *it.1));
+    // A name of another kind, such as "P1" below "S1" and "S2", may be a heading.
+    let names = records.iter().filter_map(|it| it.marked(Meaning::Name).first()?.word());
+    let kinds = names.filter(|it| !matches!(it, Word::Role(_)));
+    let are_alike =
+        kinds.is_sorted_by(|one, next| one == next || matches!((one, next), (Word::Letter(_), Word::Letter(_))));
+    let titles = records.iter().take(1).flat_map(|it| &it.fields).flat_map(|it| it.title);
+    let checked = records.iter().flat_map(Record::tokens).chain(titles).filter(|it| !it.is_layout());
+    let has_delimiters = tokens.iter().any(|it| it.is_mark("\t|,;") && it.column.get().is_none());
+    let lines = || records.iter().filter_map(|it| it.tokens().next()).map(|it| it.line);
+    let is_list =
+        records.iter().all(|it| it.line().is_some_and(is_line)) && lines().is_sorted_by(|one, next| one < next);
+    (is_list || has_delimiters && records.iter().all(is_row))
+        && checked.filter(|it| it.meaning() != Meaning::Unused).count()
+            == tokens.iter().filter(|it| !it.is_layout()).count()
+        && records.len() == rows.len()
+        && rows.iter().all(|row| !row.get(Column::Name).is_empty())
+        && questions.iter().all(|it| it.options.contains(&Choice::NoHeadings))
+        && logs.iter().all(has_small_steps)
+        && are_alike
+        && !is_summary
+        && !are_indexes
+}

@@ -1,0 +1,336 @@
+//! Finds a table with headings, and divides the text into records.
+
+use super::answers::{Choice, Meaning, Questions};
+use super::heading::Heading;
+use super::records::{Field, Record, of_line};
+use super::token::{Token, Tokens, has_word, mark_at, mark_rest, outer, split, word_at};
+use super::words::Word;
+use crate::raft::REPLICAS_MAX;
+
+/// The marks that can separate cells, strongest first.
+const DELIMITERS: [char; 6] = ['\t', '|', '&', ';', ',', '→'];
+/// A header is looked for in this many lines.
+const HEADER_LINES: usize = 20;
+/// Rows are padded to the width of the header, so this bounds the work.
+const CELLS_MAX: usize = 1_000_000;
+
+type Cells<'a> = Vec<Tokens<'a>>;
+
+fn is_padded(line: Tokens<'_>) -> bool {
+    line.iter().skip(1).any(|it| it.spaces > 1)
+}
+
+/// The cells between spaces. A remark, a command or the number in "Server 1" stays with the cell before it.
+fn spaced(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
+    let has_long_titles = is_header && is_padded(line);
+    let has_names = !is_header || line.iter().filter(|it| it.is(Word::Node)).count() > 1;
+    let joins = |at: usize| {
+        let (previous, token) = (&line[at - 1], &line[at]);
+        token.spaces == 0 && !previous.is_mark(":")
+            || token.is_mark(":(") && line.get(at + 1).is_none_or(|it| it.value().is_none() && !it.is_blank())
+            || mark_at(line, at + 1, "←")
+            || has_names && previous.is(Word::Node)
+            || has_long_titles && token.spaces == 1 && (previous.is(Word::Other) || token.is(Word::Other))
+    };
+    let starts: Vec<usize> = outer(line).filter(|&at| at == 0 || !joins(at)).chain([line.len()]).collect();
+    starts.windows(2).map(|it| &line[it[0]..it[1]]).collect()
+}
+
+/// The tokens of a line from the first of these cells through the last.
+fn joined<'a>(line: Tokens<'a>, cells: &[Tokens<'a>]) -> Tokens<'a> {
+    let ends = cells.iter().find_map(|it| it.first()).zip(cells.iter().rev().find_map(|it| it.last()));
+    ends.map_or(&[], |(first, last)| &line[first.id - line[0].id..=last.id - line[0].id])
+}
+
+struct Header<'a> {
+    /// `None` if spaces separate the cells.
+    delimiter: Option<char>,
+    titles: Cells<'a>,
+    headings: Vec<Heading>,
+}
+
+impl<'a> Header<'a> {
+    fn new(line: Tokens<'a>) -> Self {
+        let delimiter = DELIMITERS.into_iter().find(|&it| split(line, it).len() > 1);
+        let mut titles = delimiter.map_or_else(|| spaced(line, true), |it| split(line, it));
+        while titles.pop_if(|it| it.is_empty()).is_some() {}
+        Self { delimiter, headings: titles.iter().map(|it| Heading::read(it)).collect(), titles }
+    }
+
+    fn count(&self, heading: Heading) -> usize {
+        self.headings.iter().filter(|it| **it == heading).count()
+    }
+
+    fn position(&self, heading: Heading) -> Option<usize> {
+        self.headings.iter().position(|it| *it == heading)
+    }
+
+    /// `None` if the line is not a row of this table.
+    fn cells(&self, line: Tokens<'a>) -> Option<Cells<'a>> {
+        let mut cells = self.delimiter.map_or_else(|| spaced(line, false), |it| split(line, it));
+        let first = *cells.iter().find(|it| !it.is_empty())?;
+        let words = if self.delimiter.is_some() { first } else { line };
+        let is_text = first[0].is(Word::Caption)
+            || word_at(words, 1) == Some(Word::Filler)
+            || outer(words).filter(|&at| words[at].is(Word::Other)).count() > 2;
+        let is_row = cells.len() > 1 || self.delimiter.is_none() && first[0].is_number();
+        if let [name, rest @ [_, ..]] = split(cells[0], ':')[..]
+            && word_at(name, 0).is_some()
+        {
+            cells.splice(..1, [name, rest]);
+        }
+        (is_row && !is_text).then_some(cells)
+    }
+
+    /// The direction of the table, if this line is a header for the next one.
+    fn direction(&self, line: Tokens<'a>, next: Tokens<'a>) -> Option<Choice> {
+        let (row, corner) = (self.cells(next)?, self.headings.iter().position(|it| *it != Heading::Blank)?);
+        let start = row.iter().position(|it| !it.is_empty())?;
+        let (first, below) = (self.headings[corner], Heading::read(row[start]));
+        let keywords = self.headings.iter().filter(|it| it.is_keyword()).count();
+        let [nodes, unknown, entries] = [Heading::Node, Heading::Unknown, Heading::Entry].map(|it| self.count(it));
+        let is_grid = self.delimiter.is_some_and(|it| it != ',' || row.len() >= self.titles.len()) || is_padded(line);
+        let is_sentence = line.iter().any(|it| it.is_mark(":.?") || it.is(Word::Filler) || it.is(Word::Caption));
+        if self.count(Heading::Data) > 0 || keywords + nodes + unknown + entries < 2 - usize::from(start < corner) {
+            return None;
+        }
+        if entries > 0 {
+            let indexes = self.titles.iter().filter_map(|it| it.iter().find_map(Token::value));
+            let has_corner = matches!(first, Heading::Name | Heading::Index) && below != first
+                || start < corner
+                || (first.is_keyword() || keywords > 0) && below == Heading::Node;
+            let is_header = nodes == 0
+                && has_corner
+                && indexes.is_sorted_by(|one, next| one < next)
+                && (self.delimiter.is_some() || keywords > 1 && entries > 1 && !is_sentence && first != Heading::Entry);
+            return is_header.then_some(Choice::RowsAreNodes);
+        }
+        let has_plain_names = is_grid && keywords == self.count(Heading::Index) && below != Heading::Unknown;
+        if below != Heading::Node && (nodes > unknown.max(1) && (is_grid || !is_sentence) || has_plain_names) {
+            return Some(Choice::ColumnsAreNodes);
+        }
+        let is_header = first != Heading::Node
+            && (keywords > 2 || !mark_at(next, row[0].len().saturating_sub(1), ":"))
+            && (is_grid && !mark_at(line, line.len() - 1, ":.") || keywords > unknown.max(1) && !is_sentence);
+        is_header.then_some(Choice::RowsAreNodes)
+    }
+
+    /// Takes the indexes from a second line, as under a merged cell "Log". Returns whether it did.
+    fn merge(&mut self, second: &Self) -> bool {
+        let is_header = self.delimiter.is_some()
+            && self.count(Heading::Entry) == 0
+            && second.count(Heading::Entry) > 1
+            && second.position(Heading::Entry) > self.position(Heading::Name).or(Some(0))
+            && second.titles.iter().filter_map(|it| it.first()?.value()).is_sorted_by(|one, next| one + 1 == *next)
+            && second.headings.iter().all(|it| it.is_keyword() || matches!(it, Heading::Entry | Heading::Blank));
+        if is_header {
+            self.titles.resize(self.titles.len().max(second.titles.len()), &[]);
+            for (title, lower) in self.titles.iter_mut().zip(&second.titles).filter(|it| !it.1.is_empty()) {
+                mark_rest(std::mem::replace(title, lower), Meaning::Label);
+            }
+            self.headings = self.titles.iter().map(|it| Heading::read(it)).collect();
+        }
+        is_header
+    }
+
+    fn add_corner(&mut self, heading: Heading) {
+        self.titles.insert(0, &[]);
+        self.headings.insert(0, heading);
+    }
+
+    /// Proposes the columns of the names and of the log, if the headings do not name them.
+    fn complete(&mut self, rows: &[Cells<'a>]) {
+        let has_entries = self.headings.iter().any(|it| it.holds_entries());
+        // Between spaces, "log index" before the indexes is their title and has no column.
+        if let Some(at) = self.position(Heading::Entry).filter(|&at| at > 1 && self.delimiter.is_none())
+            && matches!(self.headings[at - 1], Heading::Log | Heading::Index)
+        {
+            self.headings.remove(at - 1);
+            mark_rest(self.titles.remove(at - 1), Meaning::Label);
+        }
+        if let Some(row) = rows.first().filter(|_| self.count(Heading::Name) == 0) {
+            let named = row.iter().zip(&self.headings).position(|(cell, heading)| {
+                *heading == Heading::Unknown && Heading::read(cell) == Heading::Node && !cell[0].is_role()
+            });
+            let at = named.or(row.iter().position(|it| !it.is_empty())).unwrap_or(0).min(self.titles.len() - 1);
+            let is_corner = self.count(Heading::Entry) > 0 && row.len() <= self.titles.len();
+            match self.headings[at] {
+                Heading::Blank | Heading::Unknown => self.headings[at] = Heading::Name,
+                Heading::Index if has_entries => self.headings[at] = Heading::Name,
+                Heading::Log | Heading::Term if is_corner => self.headings[at] = Heading::Name,
+                Heading::Value(Meaning::Role) => {}
+                _ if word_at(row[at], 0).is_some() => self.add_corner(Heading::Name),
+                _ => {}
+            }
+        }
+        let has_log = has_entries || self.count(Heading::Value(Meaning::Length)) > 0;
+        let is_by_entry = self.count(Heading::Index) > 0 && self.count(Heading::Term) > 0;
+        let has_unknown = self.count(Heading::Unknown) + self.count(Heading::Node) > 0;
+        let is_list = |cell: &Tokens<'_>| cell.iter().filter(|it| it.value().is_some()).count() > 1;
+        let has_lists = rows.iter().flatten().any(is_list);
+        let is_wider = rows.iter().any(|row| row.iter().skip(self.titles.len()).any(|it| !it.is_empty()));
+        let last_name = self.headings.iter().rposition(|it| *it == Heading::Name);
+        for at in 0..self.headings.len() {
+            let fits_log = !has_log && (!has_lists || rows.iter().any(|row| row.get(at).is_some_and(is_list)));
+            let may_count = self.titles[at].iter().any(|it| it.text.eq_ignore_ascii_case("entries"));
+            let is_merged = self.headings.get(at + 1) == Some(&Heading::Blank);
+            self.headings[at] = match self.headings[at] {
+                Heading::Name if Some(at) != last_name => Heading::Unknown,
+                Heading::Log if may_count && !(has_lists || is_wider || is_merged) => Heading::Value(Meaning::Length),
+                Heading::Term if is_by_entry && !has_log => Heading::Log,
+                Heading::Term | Heading::Index if fits_log && !is_by_entry && (has_lists || !has_unknown) => {
+                    Heading::Log
+                }
+                Heading::Unknown | Heading::Node | Heading::Data if fits_log && !is_by_entry => Heading::Log,
+                // A merged cell is copied as its text and empty cells.
+                Heading::Blank if at > 0 && self.headings[at - 1] == Heading::Log => Heading::Log,
+                Heading::Data => Heading::Unknown,
+                other => other,
+            };
+        }
+    }
+
+    /// Puts each cell under the heading that spaces have lined it up with. Only a log takes several cells.
+    fn aligned(&self, line: Tokens<'a>, cells: &[Tokens<'a>]) -> Option<Cells<'a>> {
+        let mut columns: Cells<'a> = vec![&[]; self.titles.len()];
+        for &cell in cells {
+            let own = cell.first()?.columns.start..cell.last()?.columns.end;
+            let starts_before = |title: &Tokens<'_>| title.first().is_none_or(|it| it.columns.start < own.end);
+            let at = self.titles.partition_point(starts_before).checked_sub(1)?;
+            let is_under = self.titles[at].last().is_none_or(|it| own.start < it.columns.end);
+            if self.headings[at] != Heading::Log && !(is_under && columns[at].is_empty()) {
+                return None;
+            }
+            columns[at] = joined(line, &[columns[at], cell]);
+        }
+        Some(columns)
+    }
+
+    /// At least one cell per heading. Where the count differs, the columns of the log take up the difference.
+    fn fit(&self, line: Tokens<'a>, questions: &mut Questions<'_>) -> Option<Cells<'a>> {
+        let (mut cells, width) = (self.cells(line)?, self.titles.len());
+        while cells.len() > width && cells.pop_if(|it| it.is_empty()).is_some() {}
+        let is_spaced = self.delimiter.is_none();
+        let aligned = (is_spaced && line.iter().any(|it| it.spaces > 1)).then(|| self.aligned(line, &cells)).flatten();
+        if let Some(last) = self.headings.iter().rposition(|it| it.holds_entries()) {
+            let end = (cells.len() + last + 1).saturating_sub(width);
+            if cells.len() > width && self.headings[last] == Heading::Log {
+                let log = joined(line, &cells[last..end]);
+                cells.splice(last..end, [log]);
+            } else if is_spaced && cells.len() < width && self.headings[end].holds_entries() {
+                cells.splice(end..end, vec![&line[..0]; width - cells.len()]);
+            }
+        }
+        cells.resize(cells.len().max(width), &[]);
+        let differs = |other: &Cells<'_>| !other.iter().map(|it| it.len()).eq(cells.iter().map(|it| it.len()));
+        let cells = aligned.filter(|it| differs(it) && questions.is_aligned()).unwrap_or(cells);
+        number_columns(&cells);
+        Some(cells)
+    }
+
+    fn rows(mut self, mut lines: &[Tokens<'a>], questions: &mut Questions<'_>, records: &mut Vec<Record<'a>>) {
+        if lines.len() > 1 && self.merge(&Self::new(lines[0])) {
+            lines = &lines[1..];
+        }
+        self.complete(&lines.iter().take(REPLICAS_MAX.into()).filter_map(|it| self.cells(it)).collect::<Vec<_>>());
+        number_columns(&self.titles);
+        let extra = if self.headings.last() == Some(&Heading::Entry) { Heading::Log } else { Heading::Unknown };
+        for line in lines {
+            let Some(cells) = self.fit(line, questions) else {
+                of_line(line, false, records);
+                continue;
+            };
+            let is_same = |(cell, title): (&Tokens<'_>, &Tokens<'_>)| {
+                cell.iter().map(|it| it.text).eq(title.iter().map(|it| it.text))
+            };
+            if cells.iter().zip(&self.titles).all(is_same) && line.iter().any(|it| it.word().is_some()) {
+                mark_rest(line, Meaning::Label);
+                continue;
+            }
+            let field = |(at, tokens)| Field {
+                tokens,
+                heading: self.headings.get(at).copied().unwrap_or(extra),
+                title: self.titles.get(at).copied().unwrap_or_default(),
+            };
+            records.push(Record { fields: cells.into_iter().enumerate().map(field).collect(), is_item: false });
+        }
+    }
+
+    fn columns(mut self, lines: &[Tokens<'a>], questions: &mut Questions<'_>, records: &mut Vec<Record<'a>>) {
+        let first = lines.iter().find_map(|it| self.cells(it)).unwrap_or_default();
+        let start = first.iter().position(|it| !it.is_empty()).unwrap_or(0).min(self.titles.len() - 1);
+        let has_names = self.count(Heading::Node) > 1;
+        let mut corner = self.position(Heading::Index).or(match self.headings[start] {
+            Heading::Node | Heading::Entry | Heading::Data => None,
+            Heading::Unknown if !has_names => None,
+            _ => Some(start),
+        });
+        if corner.is_none() && first.iter().rposition(|it| !it.is_empty()) >= Some(self.titles.len()) {
+            self.add_corner(Heading::Index);
+            corner = Some(0);
+        }
+        number_columns(&self.titles);
+        let is_unnamed = corner.is_none() && self.count(Heading::Entry) + self.count(Heading::Data) > 0;
+        let mut rows = vec![(if is_unnamed { Heading::Log } else { Heading::Name }, self.titles.clone())];
+        let mut rest = Vec::new();
+        for line in lines {
+            let Some(mut cells) = self.fit(line, questions) else {
+                of_line(line, false, &mut rest);
+                continue;
+            };
+            let (heading, above) = &rows[rows.len() - 1];
+            // Between single spaces, the values skip the logs that have ended.
+            if self.delimiter.is_none() && heading.holds_entries() && line.iter().all(|it| it.spaces < 2) {
+                let mut values = cells.into_iter();
+                cells = above.iter().map(|it| if it.is_empty() { it } else { values.next().unwrap_or(&[]) }).collect();
+                number_columns(&cells);
+            }
+            rows.push((corner.map_or(Heading::Log, |at| Heading::read(cells[at])), cells));
+        }
+        for at in (0..self.titles.len()).filter(|&at| Some(at) != corner && !self.titles[at].is_empty()) {
+            let field = |(heading, cells): &(Heading, Cells<'a>)| Field {
+                tokens: cells[at],
+                heading: *heading,
+                title: corner.map_or(&[], |corner| cells[corner]),
+            };
+            let record = Record { fields: rows.iter().map(field).collect(), is_item: true };
+            if self.headings[at].is_keyword() || has_names && self.headings[at] == Heading::Unknown {
+                record.discard();
+            }
+            records.push(record);
+        }
+        records.append(&mut rest);
+    }
+}
+
+fn number_columns(cells: &[Tokens<'_>]) {
+    for (at, cell) in cells.iter().enumerate() {
+        cell.iter().for_each(|it| it.column.set(Some(at)));
+    }
+}
+
+pub fn records<'a>(lines: &[Tokens<'a>], questions: &mut Questions<'_>) -> Vec<Record<'a>> {
+    let headers = || {
+        let all = (0..lines.len().saturating_sub(1).min(HEADER_LINES)).map(|at| (at, Header::new(lines[at])));
+        all.filter(|(_, header)| (2..=CELLS_MAX / lines.len()).contains(&header.titles.len()))
+    };
+    let found = headers().find_map(|(at, header)| Some((at, header.direction(lines[at], lines[at + 1])?, header)));
+    let possible = || {
+        let is_row = |(at, it): &(usize, Header<'a>)| it.cells(lines[*at]).and(it.cells(lines[at + 1])).is_some();
+        headers().find(is_row).map(|(at, header)| (at, Choice::NoHeadings, header))
+    };
+    let options = [Choice::NoHeadings, Choice::RowsAreNodes, Choice::ColumnsAreNodes];
+    let table = found.or_else(possible).map(|(at, proposed, header)| (at, questions.ask(&options, proposed), header));
+    let table = table.filter(|it| it.1 != Choice::NoHeadings);
+    let has_values = |line: &&Tokens<'_>| line.iter().any(Token::is_number) && !has_word(line, Word::Caption);
+    let (is_only, mut records) = (lines.iter().filter(has_values).count() == 1, Vec::new());
+    for line in &lines[..table.as_ref().map_or(lines.len(), |it| it.0)] {
+        of_line(line, is_only, &mut records);
+    }
+    match table {
+        Some((at, Choice::RowsAreNodes, header)) => header.rows(&lines[at + 1..], questions, &mut records),
+        Some((at, _, header)) => header.columns(&lines[at + 1..], questions, &mut records),
+        None => {}
+    }
+    records
+}

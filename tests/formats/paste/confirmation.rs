@@ -1,0 +1,128 @@
+//! Only the plain forms start without confirmation, and they are never another state.
+
+use super::layouts::{Random, join};
+use crate::seeds::seeds;
+use raftwerk::setup::paste::read;
+use raftwerk::setup::{Column, Role, Row};
+
+const PLAIN: [&str; 9] = [
+    "S1: 1 1 2\nS2: 1\nS3:",
+    "a = [1, 1, 2]\nb = []",
+    "Leader: T1 T1 T3\nFollower 1: (empty)",
+    "S1 (leader, term 3): 1 1 3\nS2: 1 1 (crashed) commitIndex=1",
+    "节点1：1，1，2\n节点2：1",
+    "node,currentTerm,log\nS1,2,\"1,1,2\"\nS2,2,1",
+    "| Server | Role | Term | votedFor | Log |\n|--|--|--|--|--|\n| S1 | leader | 2 | S1 | 1 1 2 |",
+    "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t\t",
+    "index\tS1\tS2\n1\t1\t1\n2\t3\t",
+];
+
+#[test]
+fn a_plain_form_starts_at_once_unless_anything_is_added() {
+    for text in PLAIN {
+        assert!(read(text, &[]).is_plain, "{text}");
+        for (at, _) in text.match_indices([' ', '\t', '\n', ',']).chain([(0, ""), (text.len(), "")]) {
+            for extra in ["zebra", "98", "(2)", "old leader", "*", "…", "x=1", "\nlength\n"] {
+                let text = format!("{} {extra} {}", &text[..at], &text[at..]);
+                assert!(!read(&text, &[]).is_plain, "{text}");
+            }
+        }
+    }
+}
+
+struct Node {
+    log: Vec<usize>,
+    term: usize,
+    commit: usize,
+    is_leader: bool,
+}
+
+/// `{i}` is an index, `{t}` a term, and `{v}` a command's value.
+const ENTRIES: &str = "{t}¦{t}¦{t}¦{t}¦{t}¦{i}¦T{t}¦{i}:{t}¦{t}:{v}¦({t},{v})¦{v}@{t}¦[{i}:x={v}]¦e{i}t{t}¦{t}_{i}¦{t}^{i}¦\
+                       #{i}={t}¦{{t} {v}}¦E({v},{t})¦{v}/{t}¦r{t}¦{t}'{v}'¦{i}→{t}¦{t}~{v}¦{v}${t}¦{t}.{v}";
+/// The entries of one term: `{k}` is their number, and `{i}` to `{j}` their indexes.
+const RUNS: &str = "{k}×{t}¦{t}*{k}¦{i}-{j}:{t}¦{t}({k})¦{k} of {t}¦{t}..{j}¦{k}T{t}";
+/// `{n}` is the length, `{l}` the last term, `{T}` the currentTerm and `{c}` the commitIndex.
+const LINES: &str = "{log}¦{log}¦{log}¦[{log}]¦{T} | {log}¦{log} | {c}¦{log} ({T})¦{log} / {T}¦{log}; {T}¦{log}   {T}¦\
+                     [{log}] {T}¦<{T}> {log}¦{log} @{T}¦{log} ct={T}¦{n}¦{n} {l}¦{l}, {n}¦1-{n}¦1..{n}¦{n} items¦\
+                     {log} #{c}¦{log}\t{T}¦{log} → {T}¦{log}\n{T}¦({l},{n})¦{log} - {T}¦{log}: {T}";
+const COLUMNS: &str = "log={log}¦log={log}¦log={log}¦Entries={n}¦Log={n}¦size={n}¦Term={T}¦currentTerm={T}¦round={T}¦\
+                       Index={n}¦tail={l}¦done={c}¦commitIndex={c}¦Terms={l}¦history={log}¦={T}¦log term={l}";
+
+fn pick(random: &mut Random, forms: &'static str) -> &'static str {
+    random.pick(&forms.split('¦').collect::<Vec<_>>())
+}
+
+fn filled(form: &str, values: &[(&str, usize)]) -> String {
+    values.iter().fold(form.to_owned(), |text, (key, value)| text.replace(&format!("{{{key}}}"), &value.to_string()))
+}
+
+fn state(random: &mut Random) -> Vec<Node> {
+    let (count, leader) = (2 + random.below(4), random.below(12));
+    let node = |at| {
+        let mut term = 1;
+        let log: Vec<usize> = (0..2 + random.below(5)).map(|_| (term += random.below(2), term).1).collect();
+        Node { term: term + random.below(2), commit: random.below(log.len()), log, is_leader: at == leader }
+    };
+    (0..count).map(node).collect()
+}
+
+/// The text, and the template of one node in it.
+fn print(nodes: &[Node], random: &mut Random) -> (String, String) {
+    let has_runs = random.below(6) == 0;
+    let (entry, separator) = (pick(random, if has_runs { RUNS } else { ENTRIES }), pick(random, " ¦ ¦ ¦, ¦,¦¦-"));
+    let name = pick(random, "S{id}¦S{id}¦S{id}¦Node {id}¦{id}¦db{id}");
+    let leader = pick(random, " (leader)¦*¦ (primary)¦ 👑¦ [L]¦+¦'¦ (was follower, now leads)");
+    let (header, form) = if random.below(3) == 0 {
+        let columns = (0..=random.below(3)).map(|_| pick(random, COLUMNS).split_once('=').unwrap());
+        let (titles, cells): (Vec<&str>, Vec<&str>) = [("node", "")].into_iter().chain(columns).unzip();
+        let delimiter = pick(random, "\t¦,¦;¦ | ¦  ¦ ");
+        (titles.join(delimiter) + "\n", cells.join(delimiter))
+    } else {
+        (String::new(), [pick(random, ": ¦: ¦: ¦ = ¦ ¦\n"), pick(random, LINES)].concat())
+    };
+    let line = |(id, node): (usize, &Node)| {
+        let mut end = 0;
+        let entries = node.log.chunk_by(|one, next| has_runs && one == next).map(|run| {
+            end += run.len();
+            filled(
+                entry,
+                &[("t", run[0]), ("k", run.len()), ("i", end + 1 - run.len()), ("j", end), ("v", end / 2 + 1)],
+            )
+        });
+        let text = [name, if node.is_leader { leader } else { "" }, &form.replace("{log}", &join(entries, separator))];
+        let last = node.log[node.log.len() - 1];
+        filled(&text.concat(), &[("id", id), ("n", node.log.len()), ("l", last), ("T", node.term), ("c", node.commit)])
+    };
+    let other = pick(random, "¦¦¦¦¦¦\nvalues: 1 2 3¦\nS1: 1¦\nv: 1 2 2¦\nQ1: 2");
+    (header + &join((1..).zip(nodes).map(line), "\n") + other, form)
+}
+
+fn is_right(rows: &[Row], nodes: &[Node], form: &str) -> bool {
+    let printed = |key, value: usize| if form.contains(key) { value.to_string() } else { String::new() };
+    rows.len() == nodes.len()
+        && rows.iter().zip(nodes).all(|(row, node)| {
+            row.get(Column::Log) == join(&node.log, " ")
+                && (row.role == Role::Leader) == node.is_leader
+                && row.get(Column::Term) == printed("{T}", node.term)
+                && row.get(Column::Commit) == printed("{c}", node.commit)
+        })
+}
+
+#[test]
+fn f11_no_unknown_layout_starts_as_another_state_without_confirmation() {
+    let (mut count, mut plain, mut misread, mut started) = (0, 0, 0, Vec::new());
+    for seed in seeds(30_000) {
+        let mut random = Random::new(seed);
+        let nodes = state(&mut random);
+        let (text, form) = print(&nodes, &mut random);
+        let reading = read(&text, &[]);
+        let is_wrong = reading.rows.is_ok_and(|rows| !is_right(&rows, &nodes, &form));
+        (count, plain, misread) = (count + 1, plain + u32::from(reading.is_plain), misread + u32::from(is_wrong));
+        started.extend((is_wrong && reading.is_plain).then_some((seed, text)));
+    }
+    println!("{count} pastes: {plain} plain, {misread} misread");
+    assert!(started.is_empty(), "{} start, such as {:#?}", started.len(), &started[..started.len().min(12)]);
+    // The test would fail without the confirmation, and a reader that always asks does not pass either.
+    assert!(misread > count / 4 && plain > count / 1_000);
+}

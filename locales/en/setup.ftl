@@ -93,6 +93,7 @@ paste-scope-end = this position from the end ({ $count })
 paste-scope-alternate = every second part ({ $count })
 paste-scope-line = this line ({ $count })
 paste-scope-single = only this part
+paste-scope-numbers = all numbers ({ $count })
 paste-layout = Layout
 paste-lines = lines without headings
 paste-rows = headings, then a row per node

@@ -83,6 +83,7 @@ paste-scope-end = 各节点倒数的同一位置（{ $count }）
 paste-scope-alternate = 每隔一个的部分（{ $count }）
 paste-scope-line = 这一行（{ $count }）
 paste-scope-single = 仅此部分
+paste-scope-numbers = 所有数字（{ $count }）
 paste-layout = 布局
 paste-lines = 没有表头的行
 paste-rows = 表头之后每行一个节点

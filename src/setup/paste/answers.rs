@@ -69,11 +69,13 @@ pub enum Scope {
     Alternate,
     Line,
     Single,
+    /// All numbers outside names and headings.
+    Numbers,
 }
 
 impl Scope {
-    pub const ALL: [Self; 6] =
-        [Self::Similar, Self::FromStart, Self::FromEnd, Self::Alternate, Self::Line, Self::Single];
+    pub const ALL: [Self; 7] =
+        [Self::Similar, Self::FromStart, Self::FromEnd, Self::Alternate, Self::Line, Self::Single, Self::Numbers];
 }
 
 /// An option in a question about the whole text.

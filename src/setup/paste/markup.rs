@@ -18,7 +18,7 @@ fn is_html(text: &str) -> bool {
 pub fn is_typeset(text: &str) -> bool {
     is_latex(text)
         || is_html(text)
-        || text.contains(|it| "'‘’＇".contains(it) || !it.is_ascii() && circled(it).is_some())
+        || text.contains(|it: char| "'‘’＇".contains(it) || !it.is_ascii() && circled(it).is_some())
 }
 
 pub fn strip(text: &str) -> String {
@@ -73,7 +73,7 @@ fn plain_char(letter: char) -> Option<char> {
             return None;
         }
         '\u{feff}' | '\u{fe0f}' => return None,
-        _ if letter.is_whitespace() || letter.is_control() || letter == '\u{200b}' => ' ',
+        _ if letter.is_whitespace() || letter.is_control() || matches!(letter, '\u{200b}' | '\u{20e3}') => ' ',
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0)?,
         '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => ascii_number(&letter.to_string()).chars().next()?,
         '。' => '.',
@@ -106,6 +106,7 @@ fn plain_numbers(text: &str) -> String {
     for letter in text.chars() {
         let small = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|it| it == letter);
         if letter.is_ascii() || !letter.is_numeric() {
+            plain.extend((letter.is_ascii_digit() && previous.is_numeric() && !previous.is_ascii()).then_some(' '));
             plain.push(letter);
         } else if let Some(number) = circled(letter) {
             plain.extend([" ", &number.to_string()]);

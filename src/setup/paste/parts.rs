@@ -26,7 +26,9 @@ pub struct Part {
     field: usize,
     /// Similar parts have the same group.
     group: usize,
+    /// Whether it was proposed as a key or as a name.
     is_key: bool,
+    is_name: bool,
 }
 
 impl Part {
@@ -83,6 +85,7 @@ pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
             is_value: is_number || token.value().is_some() || is_placeholder(token) || token.is_blank(),
             is_role: token.word().and_then(Word::role).is_some(),
             is_key: meaning == Meaning::Label && token.word().is_some(),
+            is_name: meaning == Meaning::Name,
             token: token.id,
             record,
             field: token.field.get(),
@@ -99,6 +102,7 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
     let those = |test: &dyn Fn(&Part) -> bool| (0..parts.len()).filter(|&at| test(&parts[at])).collect::<Vec<_>>();
     match scope {
         Scope::Single => return vec![selected],
+        Scope::Numbers => return those(&|it| it.is_value && it.record.is_some() && !it.is_name),
         Scope::Line => return those(&|it| it.place.0 == own.place.0),
         _ if own.record.is_none() && own.field > 0 => return those(&|it| it.record.is_some() && it.field == own.field),
         _ if own.is_key && parts.get(selected + 1).is_some_and(|it| it.is_value && it.place.0 == own.place.0) => {

@@ -149,9 +149,13 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
             Form::Caption => false,
             Form::Node => label.has_colon || !is_sentence,
             Form::Words if is_sentence && !(label.has_colon && follows_words) => false,
-            Form::Words if entries > 1 => true,
+            // Beside clear names, numbers that decrease are more likely a date.
+            Form::Words if entries > 1 => {
+                nodes < 2 || record.marked(Meaning::Entry).iter().filter_map(|it| it.value()).is_sorted()
+            }
+            Form::Words if follows_words && label.has_colon => true,
             Form::Words if nodes > 1 || record.marked(Meaning::Name).len() > 2 => false,
-            Form::Words => has_content(at) || word_blocks > 1 && heads_block(at) || follows_words && label.has_colon,
+            Form::Words => has_content(at) || word_blocks > 1 && heads_block(at),
             Form::Absent if is_sentence && !is_in_block => false,
             Form::Absent => {
                 let is_indented = line[0].columns.start > indent;

@@ -66,7 +66,8 @@ fn is_next_name(line: Tokens<'_>, at: usize, first: &Token<'_>) -> bool {
         (Some(Word::Identifier(_) | Word::Node), _) => has_colon || token.kind == first.kind && has_value(),
         (Some(Word::Role(_)), _) => has_colon && (!line[at - 1].is_mark(",") || first.is_role()),
         (Some(Word::Letter(_)), Some(Word::Letter(_) | Word::Role(_))) | (Some(Word::Other), Some(Word::Other)) => {
-            has_colon || token.text == first.text && has_value()
+            let is_next_letter = token.text.len() == 1 && token.text.as_bytes()[0] == first.text.as_bytes()[0] + 1;
+            has_colon || (token.text == first.text || is_next_letter && mark_at(line, end, "([")) && has_value()
         }
         _ => false,
     }

@@ -94,6 +94,10 @@ impl<'a> Header<'a> {
         if self.count(Heading::Data) > 0 || keywords + nodes + unknown + entries < 2 - usize::from(start < corner) {
             return None;
         }
+        // The next line is the header, and this one groups its columns.
+        if below == Heading::Name && first != Heading::Name {
+            return None;
+        }
         if entries > 0 {
             let indexes = self.titles.iter().filter_map(|it| it.iter().find_map(Token::value));
             let has_corner = matches!(first, Heading::Name | Heading::Index) && below != first

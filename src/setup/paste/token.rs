@@ -188,15 +188,15 @@ fn word(text: &str) -> (Word, usize) {
     let ends: Vec<usize> = std::iter::successors(Some(first), next_part).take(if first > 1 { 3 } else { 1 }).collect();
     let known = ends.into_iter().rev().find_map(|end| Some((keyword(&text[..end])?, end)));
     known.unwrap_or_else(|| {
+        // "T1I2" is a term and an index.
+        let half = first + length_while(&text[first..], |it| it.is_ascii_digit());
+        if let word @ (Word::Entry | Word::Position) = by_shape(&text[..half]) {
+            return (word, half);
+        }
         let mut end = length_while(text, is_part);
         // "kafka-0" is a name, but "T1-T2" is two entries.
         if end == first && text[end..].strip_prefix('-').is_some_and(|rest| rest.starts_with(is_part)) {
             end += 1 + length_while(&text[end + 1..], is_part);
-        }
-        // "T1I2" is a term and an index.
-        let half = first + length_while(&text[first..], |it| it.is_ascii_digit());
-        if matches!(by_shape(&text[..half]), Word::Entry | Word::Position) {
-            end = half;
         }
         (by_shape(&text[..end]), end)
     })

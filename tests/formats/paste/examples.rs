@@ -104,6 +104,7 @@ fn a_paste_beyond_a_limit_is_rejected_by_name() {
         ("S1:".to_owned() + &" 1".repeat(10_001), PasteError::TooManyEntries),
         ("S1: (1,1) (4000000000,1)".to_owned(), PasteError::TooManyEntries),
         ("Nothing but words.\nAnd more of them.".to_owned(), PasteError::NoLogs),
+        ("T1".repeat(50_000), PasteError::TooManyEntries),
         ("([{".repeat(20_000), PasteError::NoLogs),
     ] {
         assert_eq!(read(&text, &[]).rows.err(), Some(error), "{}", &text[..20]);

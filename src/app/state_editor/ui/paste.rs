@@ -15,6 +15,7 @@ use crate::scenario::{plain, plain_names};
 use crate::setup::paste::{Answer, BYTES_MAX, Meaning, Question, Reading, Scope, fitting_scope, targets};
 use crate::setup::{Column, Role, Row};
 use std::rc::Rc;
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 /// The position of the selected part, and which other parts change with it.
@@ -67,7 +68,8 @@ impl PasteFieldProps {
                 </tr>
             }
         };
-        html! { <table class="paste-result" aria-label={label!("paste-result")}>{ for (0..).zip(rows).map(row) }</table> }
+        let rows = (0..).zip(rows).map(row);
+        html! { <table class="paste-result" aria-label={label!("paste-result")}>{ for rows }</table> }
     }
 
     fn question(&self, question: &Question) -> Html {
@@ -96,7 +98,7 @@ impl PasteFieldProps {
         meanings.retain(|it| it.0 == current || affected.iter().any(|&at| parts[at].can_mean(it.0)));
         let mut scopes: Vec<(Scope, Vec<usize>)> = Vec::new();
         for (other, found) in Scope::ALL.map(|it| (it, targets(parts, at, it))) {
-            if other == scope || scopes.iter().all(|it| it.1 != found) {
+            if other == scope || found.contains(&at) && scopes.iter().all(|it| it.1 != found) {
                 scopes.push((other, found));
             }
         }
@@ -144,12 +146,12 @@ impl PasteFieldProps {
         html! {
             <>
                 <div class="field"><p>{ label!("paste-marked") }</p>{ marks.html() }</div>
-                <div class="paste-controls">
+                <div id="paste-controls" class="paste-controls">
                     { selected.map(|it| self.picker(reading, it, selection)).unwrap_or_default() }
                     if !reading.is_plain || selected.is_some() || can_reset {
                         <>{ for reading.questions.iter().map(|it| self.question(it)) }</>
                         <button type="button" class="button" aria-disabled={(!can_reset).to_string()}
-                            onclick={self.on_msg.filter_reform(move |_| can_reset.then_some(DocumentMsg::ResetAnswers))}>
+                            onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>
                             { label!("paste-reset") }
                         </button>
                     }
@@ -166,6 +168,14 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
     let selection: Selection = use_state_eq(|| None);
     let setter = selection.setter();
     use_effect_with(text.clone(), move |_| setter.set(None));
+    // On a small screen, the lists for the selected part would open out of view.
+    use_effect_with(selection.map(|it| it.0), |selected| {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        if let Some(controls) = selected.and(gloo_utils::document().get_element_by_id("paste-controls")) {
+            controls.scroll_into_view_with_scroll_into_view_options(&options);
+        }
+    });
     // The browser would take seconds to lay out an oversized text before it is rejected.
     let on_oversized = on_text.clone();
     let onpaste = move |event: Event| {

@@ -45,6 +45,7 @@ pub fn scope_text(scope: Scope, count: usize) -> String {
         Scope::FromEnd => label!("paste-scope-end", count = count),
         Scope::Alternate => label!("paste-scope-alternate", count = count),
         Scope::Line => label!("paste-scope-line", count = count),
+        Scope::Numbers => label!("paste-scope-numbers", count = count),
         Scope::Single => label!("paste-scope-single"),
     }
 }

@@ -46,7 +46,9 @@ fn is_log(tokens: Tokens<'_>) -> bool {
         }
         [first, rest @ ..] => {
             let is_next = |it: &Token<'_>| is_term(it) && it.kind == first.kind;
-            let is_listed = |pair: Tokens<'_>| matches!(pair, [comma, term] if comma.is_mark(",、") && is_next(term) && term.spaces == rest[1].spaces);
+            let is_listed = |pair: Tokens<'_>| {
+                pair[0].is_mark(",、") && pair.get(1).is_some_and(|it| is_next(it) && it.spaces == rest[1].spaces)
+            };
             is_term(first) && (rest.iter().all(|it| is_next(it) && it.spaces == 1) || rest.chunks(2).all(is_listed))
         }
     }

@@ -5,6 +5,7 @@ use raftwerk::lesson::walkthrough::{NOTE_MAX, STEPS_MAX};
 use raftwerk::page::Msg;
 use raftwerk::page::acts::Act;
 use raftwerk::page::author::AuthorMsg;
+use raftwerk::page::documents::DocumentMsg;
 use raftwerk::page::editor::EditorMsg;
 use raftwerk::page::keys::Shortcut;
 use raftwerk::page::look::{LookMsg, Panel};
@@ -99,6 +100,7 @@ fn an_invalid_table_survives_a_reload_and_can_be_shared() {
     let mut tab = Tab::new(&Origin::default());
     tab.send(Msg::Look(LookMsg::Show(Panel::Situation)));
     tab.send(Msg::Editor(EditorMsg::Paste("1 1 3 2\n1".into())));
+    tab.document(DocumentMsg::Confirm(true));
     let typed = tab.page.editor.clone().unwrap();
     tab.reload();
     for editor in [tab.page.editor, Tab::at(&Origin::default(), &typed.table.link().unwrap()).page.editor] {

@@ -38,8 +38,8 @@ struct Node {
 }
 
 /// `{i}` is an index, `{t}` a term, and `{v}` a command's value.
-const ENTRIES: &str = "{t}¦{t}¦{t}¦{t}¦{t}¦{i}¦T{t}¦{i}:{t}¦{t}:{v}¦({t},{v})¦{v}@{t}¦[{i}:x={v}]¦e{i}t{t}¦{t}_{i}¦{t}^{i}¦\
-                       #{i}={t}¦{{t} {v}}¦E({v},{t})¦{v}/{t}¦r{t}¦{t}'{v}'¦{i}→{t}¦{t}~{v}¦{v}${t}¦{t}.{v}";
+const ENTRIES: &str = "{t}¦{t}¦{t}¦{t}¦{t}¦{i}¦T{t}¦{i}:{t}¦{t}:{v}¦({t},{v})¦{v}@{t}¦[{i}:x={v}]¦e{i}t{t}¦{t}_{i}¦\
+                       {t}^{i}¦#{i}={t}¦{{t} {v}}¦E({v},{t})¦{v}/{t}¦r{t}¦{t}'{v}'¦{i}→{t}¦{t}~{v}¦{v}${t}¦{t}.{v}";
 /// The entries of one term: `{k}` is their number, and `{i}` to `{j}` their indexes.
 const RUNS: &str = "{k}×{t}¦{t}*{k}¦{i}-{j}:{t}¦{t}({k})¦{k} of {t}¦{t}..{j}¦{k}T{t}";
 /// `{n}` is the length, `{l}` the last term, `{T}` the currentTerm and `{c}` the commitIndex.

@@ -165,7 +165,7 @@ for (const [colorScheme, width, height] of [["light", 1280, 720], ["dark", 320, 
       assert.ok(await page.locator(selector).evaluate((it) => it.scrollWidth <= it.clientWidth + 1), selector);
     };
     await paste(page, "Quiz 3\nLeader: 1 1 3\nS2: 1 1 2\nS3: 1 2");
-    await click(page, "2: term of an entry");
+    await click(page, "2, term of an entry");
     await page.getByLabel("Confirm table").check();
     for (const summary of await page.locator(".state-editor > details > summary").all()) await summary.click();
     await check(".state-editor");

@@ -53,7 +53,7 @@ test("F11 the keyboard gives a column its meaning, and nothing uses the table be
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("End");
   await page.getByLabel("Meaning of “Anzahl”").selectOption("number of entries (last index)");
-  await button(page, "2: number of entries (last index)").waitFor();
+  await button(page, "2, number of entries (last index)").waitFor();
   await page.reload();
   await shows(page, "the missing terms were filled in");
   assert.ok(await button(page, "Start from here").isDisabled());

@@ -1,4 +1,4 @@
-//! The pasted text, with a caption below each part. It is one tab stop, and the arrow keys move the selection.
+//! The pasted text, with a caption for each part. It is one tab stop, and the arrow keys move the selection.
 
 use crate::app::state_editor::view::marks::{Mark, marked_lines};
 use crate::label;
@@ -54,7 +54,7 @@ impl Marks<'_> {
                     { before.clone() }
                     <button type="button" id={format!("paste-part-{at}")} {tabindex}
                         class={self.targets.binary_search(&at).is_ok().then_some("paste-target")}
-                        aria-label={format!("{text}: {description}")}
+                        aria-label={format!("{text}, {description}")}
                         aria-pressed={(self.selected == Some(at)).to_string()}
                         onclick={self.on_select.reform(move |_| at)}>{ text.clone() }</button>
                     { after.clone() }

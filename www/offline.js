@@ -58,10 +58,10 @@ async function answer(request) {
   return (await caches.match(short, { ...where, ignoreSearch: true }).catch(() => undefined)) ?? fetchMissing(request);
 }
 
-// The log and mail readers are not part of a first visit. They are cached when they are first used.
+// The log and mail readers and the recorder are not part of a first visit. They are cached when they are first used.
 async function fetchMissing(request) {
   const response = await fetch(request);
-  if (response.ok && files.length > 1 && /\/raftwerk-logs-\w+\.(js|wasm)$/.test(request.url)) {
+  if (response.ok && files.length > 1 && /\/(raftwerk-logs-\w+\.(js|wasm)|recorder\.go)$/.test(request.url)) {
     await caches.open(ours + version).then((cache) => cache.put(request, response.clone())).catch(() => {});
   }
   return response;

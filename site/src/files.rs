@@ -9,7 +9,7 @@ use std::path::Path;
 use walkdir::WalkDir;
 
 /// Files that the service worker does not cache by name. `index.html` is cached as `./`.
-const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "index.html"];
+const ONLINE_ONLY: [&str; 5] = ["recorder.go", "offline.js", "embed.html", "picture.png", "index.html"];
 /// The program that reads logs and mail. It is cached when it is first used.
 const READER: &str = "raftwerk-logs";
 

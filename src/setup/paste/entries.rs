@@ -152,14 +152,14 @@ pub fn mark_entry(tokens: Tokens<'_>) {
             mark(count, Meaning::Repeat);
         }
         [one, other, ..] if tokens[one].is(Word::Entry) && tokens[other].is(Word::Entry) => {
-            mark_rest(tokens, Meaning::Entry)
+            mark_rest(tokens, Meaning::Entry);
         }
         _ if let Some(term) = keyed => {
             term.mark(Meaning::Entry);
             if !tokens.iter().any(|it| it.means(Meaning::Index)) {
                 let mut rest = free.iter().copied().filter(|&at| tokens[at].is_unmarked());
                 rest.next().inspect(|&at| {
-                    mark(at, if tokens.iter().any(|it| it.is_mark("×")) { Meaning::Repeat } else { Meaning::Index })
+                    mark(at, if tokens.iter().any(|it| it.is_mark("×")) { Meaning::Repeat } else { Meaning::Index });
                 });
                 rest.next().filter(|at| mark_at(tokens, at - 1, "-.")).inspect(|&at| mark(at, Meaning::RangeEnd));
             }

@@ -48,6 +48,45 @@ impl App {
         self.mount(arrival);
     }
 
+    fn handle(&mut self, msg: AppMsg) -> bool {
+        match msg {
+            AppMsg::Go(Place::Practice) => {
+                let first = || address::of_practice(Some(Request::of(Kind::ALL[0])));
+                let href = Browser.tab_item(TAB_QUERY).map_or_else(first, |query| address::of_practice_query(&query));
+                self.open(&href, Arrival::Link);
+            }
+            AppMsg::Go(place) => {
+                let language = browser::query("lang");
+                let href = self.run_address.take().unwrap_or_else(|| address::of_practice(None));
+                self.open(&href, Arrival::Header(place));
+                language.inspect(|code| address::set_language(code));
+            }
+            AppMsg::Follow(href) => self.open(&href, Arrival::Link),
+            AppMsg::Link(link) => {
+                // The simulator opens a link without parameters in place, and rejects a damaged one without a change.
+                let is_damaged = || link.contains('#') && content::read(&link).is_err();
+                if !self.is_practice && (link.starts_with('#') || is_damaged()) {
+                    Bridge::Open.send(&link);
+                    return false;
+                }
+                self.open(&address::of_received(&link), Arrival::Link);
+            }
+            AppMsg::Input(event) => {
+                self.input = self.is_practice.then(|| payload(&event)).filter(|text| content::read(text).is_ok());
+                return self.input.is_some() && self.handle(AppMsg::Go(Place::Sandbox));
+            }
+            AppMsg::HistoryMoved if is_requested() == self.is_practice => return false,
+            AppMsg::HistoryMoved => self.mount(Arrival::History),
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(text) = self.input.take() {
+            Bridge::Open.send(&text);
+        }
+    }
+
     fn mount(&mut self, arrival: Arrival) {
         (self.is_practice, self.arrival) = (is_requested(), arrival);
         self.visit += 1;
@@ -81,43 +120,8 @@ impl Component for App {
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: AppMsg) -> bool {
-        match msg {
-            AppMsg::Go(Place::Practice) => {
-                let first = || address::of_practice(Some(Request::of(Kind::ALL[0])));
-                let href = Browser.tab_item(TAB_QUERY).map_or_else(first, |query| address::of_practice_query(&query));
-                self.open(&href, Arrival::Link);
-            }
-            AppMsg::Go(place) => {
-                let language = browser::query("lang");
-                let href = self.run_address.take().unwrap_or_else(|| address::of_practice(None));
-                self.open(&href, Arrival::Header(place));
-                language.inspect(|code| address::set_language(code));
-            }
-            AppMsg::Follow(href) => self.open(&href, Arrival::Link),
-            AppMsg::Link(link) => {
-                // The simulator opens a link without parameters in place, and rejects a damaged one without a change.
-                let is_damaged = || link.contains('#') && content::read(&link).is_err();
-                if !self.is_practice && (link.starts_with('#') || is_damaged()) {
-                    Bridge::Open.send(&link);
-                    return false;
-                }
-                self.open(&address::of_received(&link), Arrival::Link);
-            }
-            AppMsg::Input(event) => {
-                self.input = self.is_practice.then(|| payload(&event)).filter(|text| content::read(text).is_ok());
-                return self.input.is_some() && Component::update(self, ctx, AppMsg::Go(Place::Sandbox));
-            }
-            AppMsg::HistoryMoved if is_requested() == self.is_practice => return false,
-            AppMsg::HistoryMoved => self.mount(Arrival::History),
-        }
-        true
-    }
-
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(text) = self.input.take() {
-            Bridge::Open.send(&text);
-        }
+    fn update(&mut self, _: &Context<Self>, msg: AppMsg) -> bool {
+        self.handle(msg)
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

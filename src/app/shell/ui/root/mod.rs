@@ -274,7 +274,7 @@ impl Component for Root {
                     PageMsg::WhatIf(WhatIfMsg::FindOut) => self.wants_focus = Some("#change"),
                     // A reload must not replace the user's version with that of the link.
                     PageMsg::WhatIf(WhatIfMsg::Edit(_)) => {
-                        drop(address::take_parameter(what_if::model::state::PARAMETER))
+                        drop(address::take_parameter(what_if::model::state::PARAMETER));
                     }
                     PageMsg::LessonsLoaded(all) => self.lessons = all.clone(),
                     _ => {}

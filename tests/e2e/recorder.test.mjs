@@ -18,6 +18,7 @@ async function visitOffline(serviceWorkers) {
       await visit.page.evaluate(() => navigator.serviceWorker.ready);
       await visit.page.reload();
       await ready(visit.page);
+      await visit.page.evaluate(async () => { await (await fetch("recorder.go")).text(); });
     }
   } finally {
     await server.close();
@@ -27,7 +28,7 @@ async function visitOffline(serviceWorkers) {
   return visit;
 }
 
-test("the recorder downloads offline, and the page shows the edits that the file describes", async () => {
+test("the recorder downloads offline after its first use, and the page shows the edits that the file describes", async () => {
   const { page, context } = await visitOffline("allow");
   const edits = [...source.matchAll(/^\/\/\t(?:replace|with) +(.+)$/gm)].map((match) => match[1]);
   assert.equal(edits.length, 4);

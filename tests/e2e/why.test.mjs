@@ -114,6 +114,11 @@ test("the chain and the reason of every counterexample are in view on a laptop",
   for (const [change, link] of ["variants", "raft", "kraft"].flatMap((name) => Object.entries(read(name)))) {
     if (["pre_vote_lease", "catch_up", "transfer_when_caught_up"].includes(change)) continue;
     await ask(page, { open: link });
+    // A link opens shortly before its violation.
+    for (let steps = 0; !/violated/.test(await headline(page)); steps += 1) {
+      assert.ok(steps < 300, `${change} has no violation`);
+      await ask(page, "step");
+    }
     await button(page, "Why?").click();
     await page.locator(".reason").waitFor();
     const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".chain li", ".reason"] });

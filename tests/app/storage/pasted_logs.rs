@@ -56,7 +56,7 @@ fn f11_only_a_confirmation_releases_an_inferred_table() {
         Tab::reload,
         |tab| [Direction::Undo, Direction::Redo].into_iter().for_each(|it| edit(tab, DocumentMsg::Travel(it))),
         |tab| {
-            [DocumentMsg::Confirm(true), DocumentMsg::Travel(Direction::Undo)].into_iter().for_each(|it| edit(tab, it))
+            [DocumentMsg::Confirm(true), DocumentMsg::Travel(Direction::Undo)].into_iter().for_each(|it| edit(tab, it));
         },
         |tab| [Panel::Share, Panel::Situation].into_iter().for_each(|it| tab.send(Msg::Look(LookMsg::Show(it)))),
         |tab| tab.write_logs(""),

@@ -81,12 +81,6 @@ impl App {
         true
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(text) = self.input.take() {
-            Bridge::Open.send(&text);
-        }
-    }
-
     fn mount(&mut self, arrival: Arrival) {
         (self.is_practice, self.arrival) = (is_requested(), arrival);
         self.visit += 1;
@@ -122,6 +116,12 @@ impl Component for App {
 
     fn update(&mut self, _: &Context<Self>, msg: AppMsg) -> bool {
         self.handle(msg)
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(text) = self.input.take() {
+            Bridge::Open.send(&text);
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

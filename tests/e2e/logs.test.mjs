@@ -158,3 +158,15 @@ for (const serviceWorkers of ["allow", "block"]) {
     await context.close();
   });
 }
+
+test("logs that are dropped on the practice page open their report, and the problem remains", async () => {
+  const { page, done } = await open(browser, `${server.address}?practice=vote&seed=1`, { real: true });
+  const log = (node) => data(`etcd-json/n${node}.log`);
+  for (const files of [{ "n1.log": log(1) }, { "n1.log.gz": gzipSync(log(1)), "n2.log": log(2) }]) {
+    await drop(page, files);
+    await page.getByRole("heading", { name: "No violations found" }).waitFor();
+    await go(page, "Practice");
+    await page.getByText("Problem 1").first().waitFor();
+  }
+  await done();
+});

@@ -16,14 +16,17 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use yew::prelude::*;
 
+/// The events that a dropped file or pasted text causes. Only the simulator handles them.
+const INPUTS: [Bridge; 3] = [Bridge::Open, Bridge::LogsProgress, Bridge::Failed];
+
 pub enum AppMsg {
     /// The header leads from one of the two pages to the other.
     Go(Place),
     Follow(String),
     /// The payload of [`Bridge::Link`].
     Link(String),
-    /// The payload of [`Bridge::Open`].
-    Input(Event),
+    /// One of the [`INPUTS`].
+    Input(Bridge, Event),
     HistoryMoved,
 }
 
@@ -35,8 +38,12 @@ pub struct App {
     /// The simulator's URL while the practice page is shown.
     run_address: Option<String>,
     /// Input that the practice page received for the simulator, until that is mounted.
-    input: Option<String>,
-    _listeners: [EventListener; 4],
+    input: Option<(Bridge, String)>,
+    _listeners: Vec<EventListener>,
+}
+
+fn is_short(text: &str) -> bool {
+    text.len() < 100 && !text.trim().contains('\n')
 }
 
 impl App {
@@ -71,8 +78,12 @@ impl App {
                 }
                 self.open(&address::of_received(&link), Arrival::Link);
             }
-            AppMsg::Input(event) => {
-                self.input = self.is_practice.then(|| payload(&event)).filter(|text| content::read(text).is_ok());
+            AppMsg::Input(..) if !self.is_practice => return false,
+            AppMsg::Input(bridge, event) => {
+                let text = payload(&event);
+                // A few words that are pasted beside a field are no reason to leave the problem.
+                let is_stray = matches!(bridge, Bridge::Open) && is_short(&text) && content::read(&text).is_err();
+                self.input = (!is_stray).then_some((bridge, text));
                 return self.input.is_some() && self.handle(AppMsg::Go(Place::Sandbox));
             }
             AppMsg::HistoryMoved if is_requested() == self.is_practice => return false,
@@ -95,15 +106,18 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let (follow, moved) = (ctx.link().callback(AppMsg::Follow), ctx.link().callback(|()| AppMsg::HistoryMoved));
         let options = EventListenerOptions::enable_prevent_default();
-        let (link, input) = (ctx.link().callback(AppMsg::Link), ctx.link().callback(AppMsg::Input));
-        let listeners = [
+        let link = ctx.link().callback(AppMsg::Link);
+        let mut listeners = vec![
             EventListener::new(&document(), Bridge::Link.name(), move |event| link.emit(payload(event))),
-            EventListener::new(&document(), Bridge::Open.name(), move |event| input.emit(event.clone())),
             EventListener::new_with_options(&document(), "click", options, move |event| {
                 history::link_target(event).into_iter().for_each(|href| follow.emit(href));
             }),
             EventListener::new(&window(), "popstate", move |_| moved.emit(())),
         ];
+        for bridge in INPUTS {
+            let input = ctx.link().callback(move |event| AppMsg::Input(bridge, event));
+            listeners.push(EventListener::new(&document(), bridge.name(), move |event| input.emit(event.clone())));
+        }
         Self {
             is_practice: is_requested(),
             arrival: Arrival::Load,
@@ -119,8 +133,8 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(text) = self.input.take() {
-            Bridge::Open.send(&text);
+        if let Some((bridge, text)) = self.input.take() {
+            bridge.send(&text);
         }
     }
 

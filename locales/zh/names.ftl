@@ -87,6 +87,13 @@ field-sessions = 会话
 field-snapshot-up-to = 快照到
 field-state-machine = 状态机
 field-voters = 投票者
+field-correlation-id = 关联 ID
+field-directory-id = 目录 ID
+field-epoch-start-offset = 纪元起始偏移量
+field-hint-index = 提示：索引
+field-hint-term = 提示：任期
+field-request-offset = 请求的 offset
+field-request-prev-log-index = 被拒绝的 prevLogIndex
 field-voters-in-log = 日志中的投票者
 field-last-notified-leader = 已通知的领导者
 

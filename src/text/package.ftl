@@ -92,6 +92,13 @@ field-sessions = sessions
 field-snapshot-up-to = snapshot up to
 field-state-machine = state machine
 field-voters = voters
+field-correlation-id = correlation id
+field-directory-id = directory id
+field-epoch-start-offset = epoch start offset
+field-hint-index = hint: index
+field-hint-term = hint: term
+field-request-offset = of offset
+field-request-prev-log-index = of prevLogIndex
 field-voters-in-log = voters by its log
 field-last-notified-leader = was told
 

@@ -5,7 +5,9 @@ use raftwerk::page::settings::{Kind, fields};
 use raftwerk::raft::{Answer, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
 use raftwerk::scenario::Record;
 use raftwerk::sim::CommandError;
-use raftwerk::text::{Answers, Art, Chinese, English, Events, Labels, Language, Part, Sentence, TONGUES, Thing};
+use raftwerk::text::{
+    Answers, Art, Chinese, Details, English, Events, Labels, Language, Part, STABLE, Sentence, TONGUES, Thing,
+};
 use raftwerk::tr;
 
 fn glossary_links(sentence: &Sentence) -> Vec<(Art, &str)> {
@@ -24,6 +26,20 @@ fn arguments_stay_text_and_nodes_stay_nodes() {
     let error = English.cannot(&CommandError::IsUp(ReplicaId(1)));
     assert_eq!(error.plain(&[]), "node 2 is running");
     assert_eq!(error.plain(&["S1", "S2"].map(str::to_owned)), "S2 is running");
+}
+
+/// A name with a space is prose. The others are identifiers of the paper or of Kafka.
+#[test]
+fn protocol_fields_in_prose_are_translated_and_keep_their_package_key() {
+    let files = ["src/raft/classic", "src/raft/kraft"].into_iter().flat_map(|it| std::fs::read_dir(it).unwrap());
+    let source: &str = files.flat_map(|file| std::fs::read_to_string(file.unwrap().path())).collect::<String>().leak();
+    let names = source.split("put(\"").skip(1).map(|rest| rest.split_once('"').unwrap().0);
+    let prose: Vec<_> = names.filter(|name| name.contains(' ')).collect();
+    assert!(prose.len() > 20);
+    for name in prose {
+        assert_ne!(Chinese.protocol_field(name), name);
+        assert_eq!(STABLE.protocol_field(name), name);
+    }
 }
 
 #[test]

@@ -4,8 +4,7 @@ use super::answers::Phrases;
 use super::sentence::Sentence;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
-use crate::session::Fork;
-use crate::sim::{Action, CommandError, ExtendedNote, Plan};
+use crate::sim::{Action, CommandError, ExtendedNote};
 use crate::{label, tr};
 
 #[deny(clippy::wildcard_enum_match_arm)]
@@ -90,16 +89,15 @@ impl Phrases<'_> {
     }
 
     /// A scheduled action, and why it was skipped.
-    pub fn scheduled(self, plan: &Plan<Action>, error: Option<&CommandError>) -> Sentence {
-        let action =
-            tr!(in self.0, "view-scheduled", time = self.0.time(plan.at_us), command = self.action(&plan.command));
+    pub fn scheduled(self, at_us: u64, action: Sentence, error: Option<&CommandError>) -> Sentence {
+        let action = tr!(in self.0, "view-scheduled", time = self.0.time(at_us), command = action);
         let failure = error.map(|error| tr!(in self.0, "notice-action-failed", reason = self.0.cannot(error)));
         self.join([action].into_iter().chain(failure))
     }
 
     /// Where a branch of `count` events left its parent.
-    pub fn branch_origin(self, parent: &str, fork: &Fork<Action>, count: u64) -> Sentence {
-        let (time, action) = (self.0.time(fork.at_us), self.action(&fork.command));
+    pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, count: u64) -> Sentence {
+        let time = self.0.time(at_us);
         tr!(in self.0, "view-branch-origin", parent = parent, time = time, command = action, count = count)
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
-use crate::app::cluster::model::actions::{Chosen, menu};
+use crate::app::cluster::model::actions::{Chosen, menu, shutdown};
 use crate::app::cluster::view::scene::next_value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::details::view::causes::Thread;
@@ -12,7 +12,7 @@ use crate::app::next_events::view::rows::message_actions;
 use crate::app::playback::model::player::TimeMsg;
 use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::label;
-use crate::raft::{Replica, ReplicaId, RoleKind, SHUTDOWN_TIMEOUT_US, Traffic, Verdict};
+use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, EventName, FlightName, LinkConditions, What, client_id, fate};
 use crate::text::fluent::constant;
@@ -192,8 +192,7 @@ fn node_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
     if let Some(vote) = last_vote(session, id) {
         acts.push(Button { text: label!("details-explain-vote"), does: Deed::Look(Chosen::Message(vote)) });
     }
-    let timeout_ms = u32::try_from(SHUTDOWN_TIMEOUT_US / 1_000).unwrap_or(u32::MAX);
-    acts.push(button(label!("details-shut-down"), Command::Shutdown { replica, timeout_ms }));
+    acts.push(button(label!("details-shut-down"), shutdown(replica)));
     if running.status().role == RoleKind::Leader && sim.settings().protocol.has_resignation() {
         acts.push(button(label!("details-resign"), Command::Resign { replica }));
     }

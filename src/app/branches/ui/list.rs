@@ -17,9 +17,10 @@ fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<PageMsg>)
 
 fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, name_of(session, branch.id));
-    let origin = session
-        .fork_of(id)
-        .map(|fork| wording::phrases(session).branch_origin(&name_of(session, fork.from), &fork, branch.length));
+    let origin = session.fork_of(id).map(|fork| {
+        let action = wording::action_sentence(session, &fork.command);
+        wording::phrases(session).branch_origin(&name_of(session, fork.from), fork.at_us, action, branch.length)
+    });
     let rename = send.reform(move |name| PageMsg::Futures(FuturesMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>

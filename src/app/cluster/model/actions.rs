@@ -6,7 +6,7 @@ use crate::app::next_events::view::rows::duplicate;
 use crate::executor::in_order;
 use crate::explain::Question;
 use crate::label;
-use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, SHUTDOWN_TIMEOUT_US};
 use crate::session::Session;
 use crate::sim::Action;
 use crate::sim::{ClientOptions, Command, EventName, FlightName, Groups, What, client_id, client_number};
@@ -357,4 +357,9 @@ pub(crate) fn schedulable(session: &Session, action: Action) -> Option<Action> {
         }
         _ => (!command.names_an_event()).then_some(action),
     }
+}
+
+/// A graceful shutdown with the default timeout.
+pub(crate) fn shutdown(replica: ReplicaId) -> Command {
+    Command::Shutdown { replica, timeout_ms: u32::try_from(SHUTDOWN_TIMEOUT_US / 1_000).unwrap_or(u32::MAX) }
 }

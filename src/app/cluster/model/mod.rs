@@ -1,4 +1,5 @@
 //! State and update logic.
 
 pub mod actions;
+mod menu;
 pub mod update;

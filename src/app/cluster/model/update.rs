@@ -1,57 +1,14 @@
 //! Applies or schedules the commands of a manual action.
 
 use crate::app::Page;
-use crate::app::cluster::model::actions::{self, Chosen, Menu};
+use crate::app::cluster::model::actions;
 use crate::app::common::model::environment::Outside;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::toolbar::model::state::Toolbar;
 use crate::label;
-use crate::lesson::challenge::Tool;
-use crate::raft::SHUTDOWN_TIMEOUT_US;
 use crate::sim::{Action, Command, Plan};
 use crate::text::Notice;
 
 impl Page {
-    /// The menu of a subject, without the actions that an open challenge does not allow.
-    pub(crate) fn menu(&self, chosen: Chosen) -> Option<Menu> {
-        let session = self.session()?;
-        let mut menu = actions::menu(session, chosen)?;
-        if let Some(attempt) = self.attempt() {
-            let is_allowed =
-                |act| actions::commands(session, act).into_iter().all(|it| attempt.challenge.allows(it.into()));
-            menu.rows.retain(|row| row.act.is_none_or(is_allowed));
-        }
-        Some(menu)
-    }
-
-    /// Further rows of a node's menu: *Disks*, and the actions of *All details* that an open challenge allows.
-    pub(crate) fn extra_rows(&self, chosen: Chosen) -> Vec<(String, char, PageMsg)> {
-        let (Chosen::Node(replica), Some(session)) = (chosen, self.session()) else { return Vec::new() };
-        let mut rows = Vec::new();
-        if let Some(attempt) = self.attempt().filter(|_| session.sim().replica(replica).is_some()) {
-            let timeout_ms = u32::try_from(SHUTDOWN_TIMEOUT_US / 1_000).unwrap_or(u32::MAX);
-            let clock = |percent: u32, key| {
-                (
-                    label!("challenge-clock", percent = percent),
-                    key,
-                    Command::SetClock { replica, rate_ppm: percent * 10_000 },
-                )
-            };
-            let all = [
-                (label!("details-shut-down"), 'D', Command::Shutdown { replica, timeout_ms }),
-                (label!("details-take-a-snapshot"), 'P', Command::TakeSnapshot { replica }),
-                clock(25, 'L'),
-                clock(400, 'F'),
-            ];
-            let allowed = all.into_iter().filter(|&(.., command)| attempt.challenge.allows(command.into()));
-            rows.extend(allowed.map(|(text, key, command)| (text, key, PageMsg::Do(vec![command.into()]))));
-        }
-        if self.offers_actions() && self.allows_any(&[Tool::Durations, Tool::SyncInterval, Tool::Backup]) {
-            rows.push((label!("disks-menu"), 'K', PageMsg::ShowDisk(Some(replica))));
-        }
-        rows
-    }
-
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
     pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn Outside) {
         let all: Vec<Action> = all.into_iter().map(Into::into).collect();

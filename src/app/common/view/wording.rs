@@ -75,17 +75,22 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
 }
 
 /// The request of a counter client. The command alone reads as an assignment.
-fn increment(session: &Session, command: Command) -> Option<Sentence> {
-    let Command::ClientRequest { client, .. } = command else { return None };
+fn increment(session: &Session, action: &Action) -> Option<Sentence> {
+    let Command::ClientRequest { client, .. } = action.as_command()? else { return None };
     let is_counter = session.sim().clients().get(usize::from(client))?.options().writes != Writes::Set;
     is_counter.then(|| tr!("command-client-increment", client = language().who(client_id(client))).capital())
+}
+
+/// Says what an action does in this run.
+pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
+    increment(session, action).unwrap_or_else(|| phrases(session).action(action))
 }
 
 /// The sentences about a step, including its extended action and notes.
 pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
     let explanation = explain_step(trace, is_open);
     if let Trigger::Command(command) = explanation.trigger
-        && let Some(sentence) = increment(session, command)
+        && let Some(sentence) = increment(session, &command.into())
     {
         return sentence;
     }
@@ -129,14 +134,13 @@ pub fn step(session: &Session, trace: &[TraceEvent], is_open: bool) -> String {
 
 /// Says what an action did, as plain text.
 pub(crate) fn action(session: &Session, action: &Action) -> String {
-    let increment = action.as_command().and_then(|command| increment(session, command));
-    plain(session, &increment.unwrap_or_else(|| phrases(session).action(action)))
+    plain(session, &action_sentence(session, action))
 }
 
 /// Says what a command did, as plain text.
 #[must_use]
 pub fn command(session: &Session, done: &Command) -> String {
-    plain(session, &language().command(done))
+    action(session, &(*done).into())
 }
 
 /// Why something cannot be done.

@@ -5,6 +5,7 @@ use super::challenge::ChallengeMsg;
 use super::record::{Record, Status};
 use super::state::SchoolMsg;
 use crate::app::cluster::model::actions::{Act, Chosen};
+use crate::app::common::view::wording;
 use crate::app::disks::model::DiskAct;
 use crate::app::playback::model::player::TimeMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -241,6 +242,9 @@ fn an_increment_is_not_described_as_an_assignment() {
     let reason = |chosen| visit.page.menu(chosen).unwrap().reason.plain(&[]);
     assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
     assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
+    let request = Command::ClientRequest { client: 0, key: 0, value: 1 };
+    let text = wording::command(visit.page.session().unwrap(), &request);
+    assert_eq!(text, "The client sends a request to increment the counter.");
 }
 
 #[test]

@@ -6,13 +6,16 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::shell::model::message::PageMsg;
 use crate::label;
 use crate::session::Session;
-use crate::sim::{Action, Plan};
+use crate::sim::{Action, CommandError, Plan};
 use crate::text::Sentence;
 use yew::prelude::*;
 
 pub fn schedule(page: &Page, session: &Session, send: &Callback<PageMsg>) -> Html {
-    let pending = session.scheduled().iter().map(|plan| (wording::phrases(session).scheduled(plan, None), Some(*plan)));
-    let missed = session.skipped().map(|(plan, why)| (wording::phrases(session).scheduled(&plan, Some(&why)), None));
+    let describe = |plan: &Plan<Action>, error: Option<&CommandError>| {
+        wording::phrases(session).scheduled(plan.at_us, wording::action_sentence(session, &plan.command), error)
+    };
+    let pending = session.scheduled().iter().map(|plan| (describe(plan, None), Some(*plan)));
+    let missed = session.skipped().map(|(plan, why)| (describe(&plan, Some(&why)), None));
     let plan = |(says, plan): (Sentence, Option<Plan<Action>>)| {
         html! {
             <li>

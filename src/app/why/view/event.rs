@@ -64,7 +64,7 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
             _ if fault.is_some() || refused.is_some() || trace.action().is_some() => {
                 wording::describe(session, trace, false)
             }
-            (Trigger::Command(command), _) => language().command(&command),
+            (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
             (_, Some((node, note))) => wording::under_rules(session, || language().note(node, &note)),
             (_, None) => wording::describe(session, trace, false),
         };

@@ -175,7 +175,7 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Fault { actions } => match action(session, link.step) {
             Some(Action::Command(Command::Drop { .. })) if actions > 1 => tr!("cause-dropped", count = actions),
             Some(_) if actions > 1 => tr!("cause-blocked", count = actions),
-            action => action.map(|action| clause(say.action(&action))).unwrap_or_default(),
+            action => action.map(|action| clause(wording::action_sentence(session, &action))).unwrap_or_default(),
         },
         Event::Violated => first_violation(session.sim(), say).map(clause).unwrap_or_default(),
         Event::Stalled => inquiry.stall().map(|it| clause(stall::finding(say, it))).unwrap_or_default(),

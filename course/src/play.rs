@@ -1,24 +1,7 @@
-//! A small language of events, played on a whole run: `T1 * P1x2 1>2x +300`.
+//! Plays a sequence of events, such as `T1 * P1x2 1>2x +300`, on a run. `docs/raft.md` defines the notation.
 //!
-//! Events are done one after the other, and whatever one touches does at once all that is due there. Time stands still but
-//! for `+`; then it passes at once, and every server from the first on does what is due. No election timeout runs out by
-//! itself.
-//!
-//! | event | what happens |
-//! | --- | --- |
-//! | `T2`, `H1` | the election timeout of server 2 runs out, if it does not lead; the next heartbeat of server 1 is due |
-//! | `1>2`, `1>2x` | the oldest message in flight from 1 to 2 arrives; is lost |
-//! | `1>2=a`, `~a` | that message is taken out of the air and kept; a copy of it arrives, as often as this is written |
-//! | `*`, `*12`, `x` | everything that flies and all that comes of it arrives; among 1 and 2 only, the rest is lost; all is lost |
-//! | `+300`, `clock1x50` | 300 ms pass; the clock of server 1 goes at 50 % |
-//! | `cut3`, `cut13`, `heal` | what is sent between 3 and all others, or between 1 and 3, is lost from now on; no longer |
-//! | `K2`, `U2`, `W2` | server 2 crashes; starts from its disk; starts from an empty disk |
-//! | `P1`, `P1x4`, `R1` | a client has server 1 set x to the next number, once or four times; reads x there |
-//! | `reg@1`, `2#1@1` | a client opens a session at 1; in session 2 it has command number 1 add 1 to x |
-//! | `add4@1`, `rm4@1`, `learn4@1`, `set145@1` | server 1 is asked to change the members |
-//! | `to2@1`, `to@1`, `snap2` | server 1 is asked to hand over; server 2 takes a snapshot |
-//!
-//! An event that finds nothing to act on is left out.
+//! A node that an event affects runs all its due tasks at once. During `+`, the time advances in one jump, and the nodes
+//! then run their due tasks in order. An event that has nothing to act on is skipped.
 
 use raftwerk::raft::classic::{ChangeEnd, ClassicReplica, ClassicSettings, Note, Rules, WhenRefused};
 use raftwerk::raft::{

@@ -2,7 +2,7 @@
 
 import { mkdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { ask, button, chooseChange, elect, go, launch, open, pass, serve } from "./browser.mjs";
+import { ask, button, chooseChange, elect, go, launch, menu, open, pass, serve } from "./browser.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
 
@@ -24,6 +24,11 @@ async function splitBrain(page) {
 const PICTURES = {
   "sandbox": ["", splitBrain],
   "repair": ["?lesson=log-repair&chapter=2", (page) => page.locator(".legend .statement").waitFor()],
+  "paste": ["", async (page) => {
+    await menu(page, "Custom initial state");
+    await page.getByLabel("Paste logs").fill("Leader log: [1:x=3] [1:y=7] [3:z=1]\nFollower 1: [1:x=3] [1:y=7] [2:x=4]\nFollower 2: [1:x=3]");
+    await button(page, "Confirm table").waitFor();
+  }],
   "what-if": ["", async (page) => {
     await go(page, "What if?");
     await chooseChange(page, "Voters compare logs only by length");

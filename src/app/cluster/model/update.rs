@@ -4,8 +4,7 @@ use crate::app::Page;
 use crate::app::cluster::model::actions;
 use crate::app::common::model::environment::Outside;
 use crate::app::toolbar::model::state::Toolbar;
-use crate::label;
-use crate::sim::{Action, Command, Plan};
+use crate::sim::{Action, Plan};
 use crate::text::Notice;
 
 impl Page {

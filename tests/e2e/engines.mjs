@@ -43,7 +43,9 @@ async function webkit() {
   const display = `:${100 * (1 + process.pid % 500) + launched}`;
   const port = await freePort();
   const screen = spawn(XVFB_PATH, [display, "-screen", "0", "1400x1000x24", "-nolisten", "tcp"], { stdio: "ignore" });
-  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
+  // Without a GPU, compositing halves the frame rate.
+  const graphics = { DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_COMPOSITING_MODE: "1" };
+  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
   const call = async (method, path, body) => {
     const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(30_000) });
     const { value } = await answer.json();
@@ -80,8 +82,8 @@ export const engines = {
 /** The engines that `cargo xtask test` found. In CI it fails unless it finds all of them. */
 export const has = { Chromium: true, Firefox: Boolean(FIREFOX_PATH), WebKit: Boolean(WEBKIT_DRIVER && XVFB_PATH) };
 
-/** Asks until the answer is one that counts. */
-export async function wait(what, ask, seconds = 30) {
+/** Polls until the result is truthy. Playback needs a minimum number of frames, and a busy machine draws only a few per second. */
+export async function wait(what, ask, seconds = 120) {
   const end = Date.now() + seconds * 1_000;
   for (;;) {
     const answer = await ask();
@@ -91,7 +93,7 @@ export async function wait(what, ask, seconds = 30) {
   }
 }
 
-/** Presses the first thing that is seen and fits a selector and, if given, a text, once it stands still. */
+/** Clicks the first visible element with this selector and text, once two frames have not moved it. */
 export async function press(page, selector, text = "") {
   const find = () => page.run(`(selector, text) => {
     const says = (it) => it.getAttribute("aria-label") ?? it.textContent;
@@ -103,7 +105,7 @@ export async function press(page, selector, text = "") {
   }`, selector, text);
   const place = await wait(`${selector} ${text}`, async () => {
     const before = await find();
-    await sleep(50);
+    await page.run("() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))");
     const now = await find();
     return before && now && before.join() === now.join() && now;
   });

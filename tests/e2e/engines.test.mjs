@@ -54,7 +54,7 @@ for (const [name, launch] of Object.entries(engines)) {
   const skip = !has[name] && `${name} is not installed`;
 
   for (const [language, words] of Object.entries(languages)) {
-    test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip, timeout: 120_000 }, async () => {
+    test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip, timeout: 400_000 }, async () => {
       const page = await launch();
       try {
         await page.go(`${server.address}?lang=${language}`);
@@ -82,7 +82,7 @@ for (const [name, launch] of Object.entries(engines)) {
         await ask(page, "pause");
         await choose(page, first, words.cut);
         await ask(page, "play");
-        await wait("two leaders", async () => words.two.test(await headline(page)), 60);
+        await wait("two leaders", async () => words.two.test(await headline(page)));
         await ask(page, "pause");
         await press(page, "button", words.mend);
         await wait("the healed network", () => page.run("() => !document.querySelector('.cut')"));
@@ -98,7 +98,7 @@ for (const [name, launch] of Object.entries(engines)) {
       } finally { await page.close(); }
     });
 
-    test(`${name}, ${language}: the first lesson`, { skip, timeout: 120_000 }, async () => {
+    test(`${name}, ${language}: the first lesson`, { skip, timeout: 400_000 }, async () => {
       const page = await launch();
       try {
         await page.go(`${server.address}?lang=${language}&lesson=who-leads`);
@@ -122,7 +122,7 @@ for (const [name, launch] of Object.entries(engines)) {
     });
   }
 
-  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip, timeout: 120_000 }, async (context) => {
+  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip, timeout: 400_000 }, async (context) => {
     const page = await launch();
     context.after(() => page.close());
     await page.go(`${server.address}?lang=en`);
@@ -132,7 +132,7 @@ for (const [name, launch] of Object.entries(engines)) {
       dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))], "run.log.gz"));
       document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
     }`, readFileSync(new URL("../trace/data/own-raft/rpc-bugs.log.gz", import.meta.url), "base64"));
-    const finding = await wait("the first violation", () => text(page, ".first-violation .says"), 60);
+    const finding = await wait("the first violation", () => text(page, ".first-violation .says"));
     assert.match(finding, /^Node \d+ /);
     assert.match(await text(page, ".proof-arrows .alarm"), /run\.log\.gz:\d+/);
     await press(page, "button", "Show in the replay");
@@ -140,7 +140,7 @@ for (const [name, launch] of Object.entries(engines)) {
     assert.deepEqual(await page.faults(), []);
   });
 
-  test(`${name}: an uncaught error is reported, even after navigation`, { skip, timeout: 120_000 }, async (context) => {
+  test(`${name}: an uncaught error is reported, even after navigation`, { skip, timeout: 400_000 }, async (context) => {
     const faulty = await serve(site, { prelude: `${recordErrors}; if (location.search === "?fail") throw new Error("planted")` });
     const page = await launch();
     context.after(async () => { await page.close(); await faulty.close(); });
@@ -149,7 +149,7 @@ for (const [name, launch] of Object.entries(engines)) {
     assert.match((await page.faults()).join(), /planted/);
   });
 
-  test(`${name}: every link that must open for ever opens as the same run`, { skip, timeout: 120_000 }, async () => {
+  test(`${name}: every link that must open for ever opens as the same run`, { skip, timeout: 400_000 }, async () => {
     const page = await launch();
     try {
       await page.go(`${server.address}?embed`);

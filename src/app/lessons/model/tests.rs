@@ -244,7 +244,7 @@ fn an_increment_is_not_described_as_an_assignment() {
     assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
     let request = Command::ClientRequest { client: 0, key: 0, value: 1 };
     let text = wording::command(visit.page.session().unwrap(), &request);
-    assert_eq!(text, "The client sends a request to increment the counter.");
+    assert_eq!(text, "Client 1 sends a request to increment the counter.");
 }
 
 #[test]

@@ -14,20 +14,39 @@ fn is_html(text: &str) -> bool {
     text.contains("</")
 }
 
-/// Whether the formatting may carry a meaning, such as a merged cell or a prime.
+/// Whether [`strip`] removes anything that may carry a meaning, such as bold type, a merged cell or a ditto mark.
 pub fn is_typeset(text: &str) -> bool {
-    is_latex(text)
-        || is_html(text)
-        || text.contains(|it: char| "'‘’＇".contains(it) || !it.is_ascii() && circled(it).is_some())
+    let text = normalize(text);
+    strip_formatting(&text) != text || !quotes_only_cells(&text)
+}
+
+/// Whether each quotation mark starts or ends a whole cell that has content.
+fn quotes_only_cells(text: &str) -> bool {
+    const DELIMITERS: [char; 4] = ['\t', ',', ';', '\n'];
+    let text = format!("\n{text}\n");
+    let pieces: Vec<&str> = text.split('"').collect();
+    let is_right = |(at, piece): (usize, &&str)| match at % 2 {
+        0 => piece.starts_with(DELIMITERS) && piece.ends_with(DELIMITERS),
+        _ => piece.contains(char::is_alphanumeric) && !piece.contains('\n'),
+    };
+    pieces.iter().enumerate().all(is_right)
 }
 
 pub fn strip(text: &str) -> String {
+    strip_quotes(&strip_formatting(&normalize(text)))
+}
+
+/// Unifies the characters, and blanks the fences of a code block and a spreadsheet's `sep=` line.
+fn normalize(text: &str) -> String {
     let text: String = text.replace("\r\n", "\n").chars().filter_map(plain_char).collect();
     let is_markup = |line: &str| {
         line.trim_start().starts_with("```") && !line.contains(char::is_numeric) || line.starts_with("sep=")
     };
-    let lines = text.split('\n').map(|line| if is_markup(line) { "" } else { line });
-    let mut text = plain_numbers(&lines.collect::<Vec<_>>().join("\n"));
+    text.split('\n').map(|line| if is_markup(line) { "" } else { line }).collect::<Vec<_>>().join("\n")
+}
+
+fn strip_formatting(text: &str) -> String {
+    let mut text = plain_numbers(text);
     if is_html(&text) {
         text = strip_html(&text);
     }
@@ -62,7 +81,7 @@ pub fn strip(text: &str) -> String {
             text = text.replace(from, to);
         }
     }
-    strip_quotes(&text)
+    text
 }
 
 fn plain_char(letter: char) -> Option<char> {

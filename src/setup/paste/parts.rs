@@ -66,11 +66,20 @@ pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
         let is_number = token.is_number() || token.is(Word::Entry);
         let previous = parts.last().filter(|it| it.place.0 == token.line);
         let place = (token.line, previous.map_or(0, |it| it.place.1 + 1));
+        let follows_sign = tokens[..token.id].last().is_some_and(|it| it.is_mark(":="));
         // The numbers of a list share the key of the first one.
         last_key = match key(tokens, token) {
-            _ if meaning.is_used() || !is_named || token.slot.get() > 0 => "",
+            _ if meaning.is_used() || token.slot.get() > 0 => "",
+            // In a line without a name, a word before a colon and a space may be that name.
+            key if !is_named => {
+                if follows_sign && token.spaces == 0 {
+                    key
+                } else {
+                    ""
+                }
+            }
             "" if previous.is_some_and(|it| it.meaning == meaning && it.is_value) && is_number => last_key,
-            key if is_number || tokens[..token.id].last().is_some_and(|it| it.is_mark(":=")) => key,
+            key if is_number || follows_sign => key,
             _ => "",
         };
         let field = if is_cell || record.is_none() { 0 } else { token.field.get() };

@@ -11,7 +11,7 @@ use super::records::{Field, Record};
 use super::token::{Token, Tokens, after, mark_at, split};
 use super::words::Word;
 use crate::setup::parse::log;
-use crate::setup::table::{Column, Row};
+use crate::setup::table::{Column, Role, Row};
 
 /// After a larger step between terms, a number such as 12 may be two terms that have lost their space.
 const STEP_MAX: u32 = 8;
@@ -128,6 +128,22 @@ fn is_row(record: &Record<'_>) -> bool {
         && record.fields.iter().all(|it| is_field(it, logs == 1))
 }
 
+/// Whether no log is indented against the others. An indented one may start at a later index.
+fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
+    let start = |record: &Record<'_>| {
+        let first = record.tokens().find(|it| is_term(it))?;
+        let bracket = tokens[..first.id].last().filter(|it| it.is_mark("["));
+        Some((first.spaces + bracket.map_or(0, |it| it.spaces), first.columns.start))
+    };
+    let starts: Vec<(usize, usize)> = records.iter().filter_map(start).collect();
+    starts.is_sorted_by(|one, next| one.0.max(1) == next.0.max(1)) || starts.is_sorted_by(|one, next| one.1 == next.1)
+}
+
+/// A leader's row has no nextIndex or matchIndex, so such a value belongs to some other node.
+fn has_own_progress(row: &Row) -> bool {
+    row.role == Role::Leader && [Column::Next, Column::Match].into_iter().any(|it| !row.get(it).is_empty())
+}
+
 pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questions: &[Question]) -> bool {
     let Ok(logs) = rows.iter().map(|row| log(row.get(Column::Log))).collect::<Result<Vec<_>, _>>() else {
         return false;
@@ -158,6 +174,8 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
         && questions.iter().all(|it| it.options.contains(&Choice::NoHeadings))
         && logs.iter().all(has_small_steps)
         && are_alike
+        && are_aligned(tokens, records)
+        && !rows.iter().any(has_own_progress)
         && !is_summary
         && !are_indexes
 }

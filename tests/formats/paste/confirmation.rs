@@ -2,7 +2,7 @@
 
 use super::layouts::{Random, join};
 use crate::seeds::seeds;
-use raftwerk::setup::paste::read;
+use raftwerk::setup::paste::{Answer, Meaning, Scope, read};
 use raftwerk::setup::{Column, Role, Row};
 
 const PLAIN: [&str; 9] = [
@@ -22,12 +22,43 @@ fn a_plain_form_starts_at_once_unless_anything_is_added() {
     for text in PLAIN {
         assert!(read(text, &[]).is_plain, "{text}");
         for (at, _) in text.match_indices([' ', '\t', '\n', ',']).chain([(0, ""), (text.len(), "")]) {
-            for extra in ["zebra", "98", "(2)", "old leader", "*", "…", "x=1", "\nlength\n"] {
+            for extra in ["zebra", "98", "(2)", "old leader", "*", "…", "x=1", "\nlength\n", "\"", "**", "`", "<br>"]
+            {
                 let text = format!("{} {extra} {}", &text[..at], &text[at..]);
                 assert!(!read(&text, &[]).is_plain, "{text}");
             }
         }
     }
+}
+
+#[test]
+fn formatting_and_alignment_that_may_carry_a_meaning_need_confirmation() {
+    for text in [
+        "S1: 1 1 2\nS2: \"\nS3: 1 1",
+        "S1: 1 1 2\nS2: “\nS3: ”",
+        "node,log\nS1,1 1 2\nS2,\"\"\"\"\nS3,1 1",
+        "node\tlog\nS1\t1 1 2\nS2\t\"\nS3\t\"",
+        "S1: **1 1** 2\nS2: **1** 1",
+        "S1: 1 1 1 1 1\nS2:       1 1\nS3: 1 1 1",
+        "S1: [1, 1, 1]\nS2:    [1, 1]",
+        "| node | log |\n|--|--|\n| S1 | 1 1 1 |\n| S2 |   1 1 |",
+        "S1 (leader, term 3): [1, 1, 3] nextIndex=3\nS2: [1, 1]",
+    ] {
+        assert!(!read(text, &[]).is_plain, "{text}");
+    }
+    for text in ["Leader: 1 1 2\nS2:     1 1", "S1:   1 1 2\nS10:   1", "```\nS1: 1 1 2\nS2: 1\n```"] {
+        assert!(read(text, &[]).is_plain, "{text}");
+    }
+}
+
+#[test]
+fn a_correction_applies_to_the_values_of_one_key_in_lines_that_were_not_understood() {
+    let text = "2024/03/01 10:22:01 [0] commit=2 log=[{Term:1 Command:101} {Term:1 Command:102} {Term:3 Command:103}]\n\
+                2024/03/01 10:22:01 [1] commit=1 log=[{Term:1 Command:101}]";
+    let reading = read(text, &[]);
+    let first = reading.parts.iter().find(|it| reading.text[..it.bytes.start].ends_with("Term:")).unwrap();
+    let rows = read(text, &[Answer::Mark(first.place, Scope::Similar, Meaning::Entry)]).rows.unwrap();
+    assert_eq!(rows.iter().map(|row| row.get(Column::Log)).collect::<Vec<_>>(), ["1 1 3", "1"]);
 }
 
 struct Node {
@@ -45,7 +76,8 @@ const RUNS: &str = "{k}×{t}¦{t}*{k}¦{i}-{j}:{t}¦{t}({k})¦{k} of {t}¦{t}..{
 /// `{n}` is the length, `{l}` the last term, `{T}` the currentTerm and `{c}` the commitIndex.
 const LINES: &str = "{log}¦{log}¦{log}¦[{log}]¦{T} | {log}¦{log} | {c}¦{log} ({T})¦{log} / {T}¦{log}; {T}¦{log}   {T}¦\
                      [{log}] {T}¦<{T}> {log}¦{log} @{T}¦{log} ct={T}¦{n}¦{n} {l}¦{l}, {n}¦1-{n}¦1..{n}¦{n} items¦\
-                     {log} #{c}¦{log}\t{T}¦{log} → {T}¦{log}\n{T}¦({l},{n})¦{log} - {T}¦{log}: {T}";
+                     {log} #{c}¦{log}\t{T}¦{log} → {T}¦{log}\n{T}¦({l},{n})¦{log} - {T}¦{log}: {T}¦\
+                     \"¦{log}<br>{T}¦{log} **{T}**";
 const COLUMNS: &str = "log={log}¦log={log}¦log={log}¦Entries={n}¦Log={n}¦size={n}¦Term={T}¦currentTerm={T}¦round={T}¦\
                        Index={n}¦tail={l}¦done={c}¦commitIndex={c}¦Terms={l}¦history={log}¦={T}¦log term={l}";
 

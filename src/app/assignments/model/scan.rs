@@ -99,8 +99,10 @@ pub fn scan(text: &str) -> Vec<Find> {
     let characters = [("\0", ""), ("\r\n", "\n"), ("\r", "\n")];
     // JSON writers escape the characters of markup.
     let escapes = [("\\u003c", "<"), ("\\u003C", "<"), ("\\u003e", ">"), ("\\u003E", ">"), ("\\u0026", "&")];
+    // So do exports that hold HTML as text.
+    let references = [("&amp;", "&"), ("&lt;", "<"), ("&gt;", ">")];
     let mut text = Cow::Borrowed(text);
-    for (old, new) in characters.into_iter().chain(escapes) {
+    for (old, new) in characters.into_iter().chain(escapes).chain(references) {
         if text.contains(old) {
             text = text.replace(old, new).into();
         }

@@ -70,13 +70,20 @@ fn in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
     }
 }
 
+/// A picture that the HTML body shows, such as the logo of a signature. A mail without a result is listed anyway.
+fn is_inline_image(part: &MessagePart<'_>) -> bool {
+    part.content_id().is_some()
+        && part.content_type().is_some_and(|it| it.ctype() == "image")
+        && !part.content_disposition().is_some_and(|it| it.is_attachment())
+}
+
 fn in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
     if depth > DEPTH_MAX {
         return vec![(String::new(), UNDECODED.to_owned())];
     }
     let mut items = Vec::<Item>::new();
     // The text and the HTML version repeat each other.
-    for item in message.parts.iter().flat_map(|part| in_part(part, depth)) {
+    for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| in_part(part, depth)) {
         if item.1 == NO_RESULT || !items.contains(&item) {
             items.push(item);
         }

@@ -173,6 +173,8 @@ fn f13_a_result_is_read_through_the_escapes_of_a_copied_body_or_an_export() {
     for (text, line) in [
         (format!("<p>Dear=\r\n all: {start}<w=\r\nbr>{end}</p>"), 2),
         (format!(r#"{{"text":"{start}\u003cbr\u003e\u00a0{end}"}}"#), 1),
+        (format!("Ann,&lt;p&gt;{start}&lt;wbr&gt;&amp;nbsp;{end}&lt;/p&gt;"), 1),
+        (format!("<p>&lt;{start}\n{end}&gt;</p>"), 1),
     ] {
         let storage = &mut Storage::default();
         let mut collection = Collection::open(small(), storage);

@@ -91,6 +91,17 @@ fn f13_every_mail_and_attachment_without_a_result_is_named() {
 }
 
 #[test]
+fn the_logo_of_a_signature_is_not_listed_but_an_attached_picture_is() {
+    let picture =
+        |disposition| format!("Content-ID: <1>\nContent-Disposition: {disposition}\n{}", encoded("image/png", "PNG"));
+    let with =
+        |text: &str, disposition| ids(mail("a", &multipart("related", &[format!("\n{text}"), picture(disposition)])));
+    assert_eq!(with(&result("ann"), "inline"), ["ann"]);
+    assert_eq!(with(&result("ann"), "attachment"), ["ann", NO_RESULT]);
+    assert_eq!(with("See my screenshot.", "inline"), [NO_RESULT]);
+}
+
+#[test]
 fn f13_sources_and_plain_results_can_be_pasted_together_and_quoted() {
     let text = |id| encoded("text/plain", result(id));
     let all = [

@@ -71,13 +71,8 @@ pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
         last_key = match key(tokens, token) {
             _ if meaning.is_used() || token.slot.get() > 0 => "",
             // In a line without a name, a word before a colon and a space may be that name.
-            key if !is_named => {
-                if follows_sign && token.spaces == 0 {
-                    key
-                } else {
-                    ""
-                }
-            }
+            key if !is_named && follows_sign && token.spaces == 0 => key,
+            _ if !is_named => "",
             "" if previous.is_some_and(|it| it.meaning == meaning && it.is_value) && is_number => last_key,
             key if is_number || follows_sign => key,
             _ => "",

@@ -144,6 +144,19 @@ test("on a phone held either way, what moves a lesson on is whole and free", asy
   }
 });
 
+test("on a phone, a node's menu is whole in a lesson without a table, and the cluster holds still", async () => {
+  for (const chapter of [5, 6]) {
+    const { page, done } = await open(browser, `${server.address}?lesson=who-leads&chapter=${chapter}`, { viewport: { width: 390, height: 650 }, hasTouch: true });
+    await waits(page);
+    const before = await page.locator(".stage").boundingBox();
+    await node(page, 2).tap();
+    const [visible, whole] = await page.locator(".page > .menu").evaluate((it) => [it.clientHeight, it.scrollHeight]);
+    assert.equal(visible, whole);
+    assert.deepEqual(await page.locator(".stage").boundingBox(), before);
+    await done();
+  }
+});
+
 test("who comes again, or for a lesson, never sees the picture of the first one", async () => {
   for (const [address, lessons] of [["?lesson=two-leaders", true], ["", false]]) {
     const seen = () => {

@@ -106,7 +106,7 @@ async function editTable() {
   await page.getByLabel("Paste logs").fill("Leader: 1 1 3\nS2: 1 1 2\nS3: 1");
   await field("S2: currentTerm").fill("3");
   await page.getByLabel("S3: timeout").fill("150");
-  await page.getByText("Settings", { exact: true }).click();
+  await page.locator(".state-editor summary", { hasText: "Settings" }).click();
   await page.getByLabel("Backtracking").selectOption({ index: 1 });
   keep("table", await copied("Copy link to table"));
   await button(page, "Remove last node").click();

@@ -21,27 +21,28 @@ async function splitBrain(page) {
   await stepUntil(".slot > .committed", 8);
 }
 
+/** The query, the steps, and the height if it is not that of a laptop. */
 const PICTURES = {
   "sandbox": ["", splitBrain],
   "repair": ["?lesson=log-repair&chapter=2", (page) => page.locator(".legend .statement").waitFor()],
   "paste": ["", async (page) => {
     await menu(page, "Custom initial state");
     await page.getByLabel("Paste logs").fill("Leader log: [1:x=3] [1:y=7] [3:z=1]\nFollower 1: [1:x=3] [1:y=7] [2:x=4]\nFollower 2: [1:x=3]");
-    await button(page, "Confirm table").waitFor();
+    await page.getByLabel("Confirm table").waitFor();
   }],
   "what-if": ["", async (page) => {
     await go(page, "What if?");
     await chooseChange(page, "Voters compare logs only by length");
     await button(page, "Find out").click();
     await page.locator(".node-table").waitFor({ timeout: 120_000 });
-  }],
+  }, 800],
 };
 
 await mkdir(folder, { recursive: true });
 const server = await serve();
 const browser = await launch();
-for (const [name, [query, arrange]] of Object.entries(PICTURES)) {
-  const { page, done } = await open(browser, server.address + query, { viewport: { width: 1366, height: 650 }, colorScheme: "light", reducedMotion: "no-preference" });
+for (const [name, [query, arrange, height = 650]] of Object.entries(PICTURES)) {
+  const { page, done } = await open(browser, server.address + query, { viewport: { width: 1366, height }, colorScheme: "light", reducedMotion: "no-preference" });
   await arrange(page);
   await pass(page, 1_000);
   await page.mouse.move(1, 1);

@@ -1,6 +1,7 @@
 // The cluster and the logs, frame by frame: nothing jumps, and an entry can be followed from log to log.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { act, ask, button, elect, node, pass } from "./browser.mjs";
 import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
@@ -139,4 +140,12 @@ test("the menu of a node names it and touches it", async (t) => {
     assert.ok(gap >= 0 && gap < 12 && menu.y < own.y + own.height && own.y < menu.y + menu.height, `node ${id}: ${gap}`);
     await page.keyboard.press("Escape");
   }
+});
+
+// Chromium shares the dependants of all :has() rules. One that ends in `*` restyles the whole page for each new arrow.
+test("no :has() rule has a universal subject [quick]", () => {
+  const folder = new URL("../../www/styles/", import.meta.url);
+  const selectors = readdirSync(folder).flatMap((name) => readFileSync(new URL(name, folder), "utf8").match(/^.*:has\(.*[{,]$/gm) ?? []);
+  assert.ok(selectors.length > 10);
+  assert.deepEqual(selectors.filter((it) => /[\s>+~]\*\s*[{,]$/.test(it)), []);
 });

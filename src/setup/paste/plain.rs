@@ -139,6 +139,19 @@ fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
     starts.is_sorted_by(|one, next| one.0.max(1) == next.0.max(1)) || starts.is_sorted_by(|one, next| one.1 == next.1)
 }
 
+/// Whether no rule, blank line or empty column divides the nodes into groups, such as the sides of a partition.
+fn are_evenly_spaced(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
+    let starts: Vec<&Token<'_>> = records.iter().filter_map(|it| it.tokens().next()).collect();
+    let neighbours = || starts.iter().zip(starts.iter().skip(1));
+    let column = |token: &Token<'_>| token.column.get().unwrap_or(0);
+    let distances = neighbours().map(|(one, next)| (one.line.abs_diff(next.line), column(one).abs_diff(column(next))));
+    let has_rule = neighbours().any(|(one, next)| {
+        let mut between = tokens[one.id..].iter().take_while(|it| it.line < next.line);
+        between.any(|it| it.line > one.line && !it.is_mark("\n"))
+    });
+    distances.is_sorted_by(|one, next| one == next) && !has_rule
+}
+
 /// A leader's row has no nextIndex or matchIndex, so such a value belongs to some other node.
 fn has_own_progress(row: &Row) -> bool {
     row.role == Role::Leader && [Column::Next, Column::Match].into_iter().any(|it| !row.get(it).is_empty())
@@ -175,6 +188,7 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
         && logs.iter().all(has_small_steps)
         && are_alike
         && are_aligned(tokens, records)
+        && are_evenly_spaced(tokens, records)
         && !rows.iter().any(has_own_progress)
         && !is_summary
         && !are_indexes

@@ -52,6 +52,30 @@ fn formatting_and_alignment_that_may_carry_a_meaning_need_confirmation() {
 }
 
 #[test]
+fn a_gap_between_groups_of_nodes_needs_confirmation() {
+    let lines = ["S1: 1 1 2", "S2: 1 1 2", "S3: 1 1", "S4: 1 1 3"].map(String::from);
+    let rows = lines.clone().map(|line| line.replace(": ", ","));
+    for (header, nodes) in [("", lines), ("node,log\n", rows)] {
+        for spacing in ["\n", "\n\n"] {
+            assert!(read(&format!("{header}{spacing}{}{spacing}", nodes.join(spacing)), &[]).is_plain, "{spacing:?}");
+            for gap in ["", "-----", "=====", "|", ",", "- - - -"] {
+                for (one, other) in (1..nodes.len()).map(|at| nodes.split_at(at)) {
+                    let text = format!("{header}{}{spacing}{gap}\n{}", one.join(spacing), other.join(spacing));
+                    assert!(!read(&text, &[]).is_plain, "{text}");
+                }
+            }
+        }
+    }
+    for text in [
+        "S1: 1 1 2\n\nS2: 1 1\n-----\nS3: 1 1 3",
+        "S1: 1 1 2\n-----\nS2: 1 1",
+        "index\tS1\tS2\t\tS3\n1\t1\t1\t\t1\n2\t3\t\t\t1\n3\t3\t\t\t1",
+    ] {
+        assert!(!read(text, &[]).is_plain, "{text}");
+    }
+}
+
+#[test]
 fn a_correction_applies_to_the_values_of_one_key_in_lines_that_were_not_understood() {
     let text = "2024/03/01 10:22:01 [0] commit=2 log=[{Term:1 Command:101} {Term:1 Command:102} {Term:3 Command:103}]\n\
                 2024/03/01 10:22:01 [1] commit=1 log=[{Term:1 Command:101}]";

@@ -66,12 +66,13 @@ fn a_gap_between_groups_of_nodes_needs_confirmation() {
             }
         }
     }
-    for text in [
-        "S1: 1 1 2\n\nS2: 1 1\n-----\nS3: 1 1 3",
-        "S1: 1 1 2\n-----\nS2: 1 1",
-        "index\tS1\tS2\t\tS3\n1\t1\t1\t\t1\n2\t3\t\t\t1\n3\t3\t\t\t1",
+    for (form, without, gap) in [
+        ("S1: 1 1 2\n\nS2: 1 1\n{gap}\nS3: 1 1 3", "", "-----"),
+        ("S1: 1 1 2\n{gap}S2: 1 1", "", "-----\n"),
+        ("index\tS1\tS2{gap}S3\n1\t1\t1{gap}1\n2\t3\t1{gap}1\n3\t3\t1{gap}1", "\t", "\t\t"),
     ] {
-        assert!(!read(text, &[]).is_plain, "{text}");
+        assert!(read(&form.replace("{gap}", without), &[]).is_plain, "{form}");
+        assert!(!read(&form.replace("{gap}", gap), &[]).is_plain, "{form}");
     }
 }
 

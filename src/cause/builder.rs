@@ -3,7 +3,6 @@
 use super::chain::{EntryId, Event, Hop, Link, SENTENCES_MAX};
 use super::faults::Dependency;
 use super::journal::{Change, Fact, Journal};
-use crate::executor::Order;
 use crate::raft::{ReplicaId, Value};
 use crate::session::Session;
 use crate::sim::{Action, Mail, Sim};
@@ -143,7 +142,7 @@ impl<'a> Builder<'a> {
     /// The links in order, within the limit of sentences.
     pub fn finish(mut self) -> Vec<Link> {
         let mut order: Vec<usize> = (0..self.links.len()).collect();
-        order.order_by_key(|&index| (self.links[index].step, index));
+        order.sort_by_key(|&index| (self.links[index].step, index));
         self.links = order.into_iter().map(|index| self.links[index].clone()).collect();
         // A single voter appends and commits an entry in one step.
         for index in 1..self.links.len() {

@@ -6,7 +6,6 @@ use super::chain::{Blame, Chain, Effect, EntryId, Event, Remark, Topic};
 use super::deviation;
 use super::faults::{node_of, suspects};
 use super::journal::{Change, EVENTS_MAX, Fact, Journal};
-use crate::executor::Order;
 use crate::explain::stall::{Past, Stall, diagnose};
 use crate::explain::{is_superseded, stored_log};
 use crate::raft::{ReplicaId, Theme};
@@ -95,7 +94,7 @@ impl Inquiry {
         };
         let mut all: Vec<(u64, usize)> =
             Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - recency(topic)?, topic as usize))).collect();
-        all.order();
+        all.sort();
         all.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
     }
 

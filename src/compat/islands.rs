@@ -5,7 +5,6 @@ use crate::app::cluster::view::placement::{
     FULL, Ground, Measures, Places, Point, distance, has_large_places, measures, usual,
 };
 use crate::app::cluster::view::shapes::{closed, on, pill};
-use crate::executor::in_order;
 use crate::label;
 
 /// How far the client reaches above and below its place. Beside small nodes, its button stands next to it.
@@ -128,7 +127,8 @@ pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voter
         let low = y + below - rem * 1.1;
         [((x, y - above + rem * 0.8), corner), ((x - side, low), corner), ((x + side, low), corner)]
     };
-    let sorted = in_order(groups.iter().collect(), |group: &&Group| [(usize::MAX - group.nodes.len()) as u64, 0, 0]);
+    let mut sorted: Vec<_> = groups.iter().collect();
+    sorted.sort_by_key(|group: &&Group| std::cmp::Reverse(group.nodes.len()));
     let island = |group: &Group| {
         let mut rounds: Vec<(Point, f64)> = group.nodes.iter().flat_map(|&node| around(node)).collect();
         rounds.extend(places.client.filter(|_| group.has_client).into_iter().flat_map(client));

@@ -26,7 +26,7 @@ mod time;
 
 pub use default::DefaultEventExecutor;
 pub use mock::{MockEventExecutor, advance, earliest};
-pub use order::{Gather, Order, in_order};
+pub use order::in_order;
 pub use queue::{Handle, OrderedQueue};
 pub use tasks::{TaskQueue, Turn};
 pub use time::{MICROS_PER_MILLI, MockTime, NEVER};

@@ -2,7 +2,6 @@
 
 use super::design::Preset;
 use super::trial::Trial;
-use crate::executor::Order;
 use serde::Serialize;
 
 /// A quantity that is measured in each trial.
@@ -62,7 +61,7 @@ pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
         .filter(|(_, it)| it.is_limited || measure.of(it).is_some())
         .map(|(number, it)| (number, measure.of(it)))
         .collect();
-    all.order_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
+    all.sort_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
     all
 }
 

@@ -9,7 +9,6 @@
 
 use super::election::votes_cast;
 use super::entry::{holders, stored_log};
-use crate::executor::Order;
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::sim::{Command, Placed, Sim};
 use std::collections::BTreeMap;
@@ -55,7 +54,7 @@ pub(crate) fn segments(sim: &Sim) -> Vec<Segment> {
         let first = all.last().filter(|it| it.entry.epoch == term).map_or(first, |it| first.max(it.last + 1));
         all.push(Segment { first, last, entry, holders: holders(sim, last, entry) });
     }
-    all.order_by_key(|it| (it.first, it.entry.epoch));
+    all.sort_by_key(|it| (it.first, it.entry.epoch));
     all
 }
 

@@ -6,7 +6,6 @@
 
 use super::election::{has_quorum, votes_cast};
 use super::entry::{entry_on, is_same, voting_holders};
-use crate::executor::Order;
 use crate::raft::{
     AnyNote, Entry, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Theme, Verdict, Votes,
 };
@@ -344,7 +343,7 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
         .filter(|(_, status, _)| status.role == RoleKind::Leader)
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
-    leaders.order_by_key(|&(id, epoch)| (u32::MAX - epoch, id));
+    leaders.sort_by_key(|&(id, epoch)| (u32::MAX - epoch, id));
     let asks = asking(sim, &running);
     match leaders[..] {
         [] => {

@@ -2,7 +2,6 @@
 //!
 //! No time passes for the candidate, and only the candidate's vote requests and their responses are delivered.
 
-use crate::executor::Order;
 use crate::raft::{
     AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, Purpose, Random, Replica, ReplicaId, ReplicaSet,
     RoleKind, Theme, Traffic, Verdict,
@@ -100,9 +99,8 @@ impl<'a> Trial<'a> {
     pub(super) fn finish_current_round(&mut self) {
         let mut flights: Vec<_> = self.sim.flights().collect();
         // Requests go in the order of sending, so that a voter's ballot is its response to the latest one.
-        flights.order_by_key(
-            |(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) },
-        );
+        flights
+            .sort_by_key(|(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) });
         for (key, flight) in flights {
             let Mail::Peer(message) = &flight.message else { continue };
             let summary = message.summary();

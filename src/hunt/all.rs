@@ -6,8 +6,6 @@
 //! knows the same and the same messages fly are one state.
 
 use super::play::{FoundRun, Shown};
-use crate::executor::Order;
-use crate::executor::in_order;
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -98,7 +96,7 @@ impl All {
                     let reign = leads.map(|status| (status.epoch, id));
                     next.leaders.extend(reign.filter(|reign| !next.leaders.contains(reign)));
                 }
-                next.leaders.order();
+                next.leaders.sort();
                 let broken = next.sim.violations().first().map(|violation| violation.property);
                 if broken.is_none() && !self.seen.insert(digest(&next)) {
                     continue;
@@ -205,7 +203,9 @@ fn digest(state: &State) -> u64 {
         message.encode(&mut out);
         Some([u64::from(key.from.0), u64::from(key.to.0), out.digest(0)])
     });
-    for flight in in_order(flights.collect(), |flight| *flight) {
+    let mut flights: Vec<[u64; 3]> = flights.collect();
+    flights.sort_unstable();
+    for flight in flights {
         flight.into_iter().for_each(|part| out.u64(part));
     }
     (0..).map_while(|offset| sim.ever_committed(offset)).for_each(|entry| encode_entry(entry, &mut out));

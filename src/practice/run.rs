@@ -1,7 +1,6 @@
 //! A run of five nodes under random faults, with short logs and single-digit terms.
 
 use super::random::Draws;
-use crate::executor::Order;
 use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
 use crate::scenario::{Record, from_json};
@@ -59,7 +58,7 @@ impl Run {
     /// The messages in flight, in a fixed order.
     pub fn flights(&self) -> Vec<FlightName> {
         let mut all: Vec<_> = self.sim.flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
-        all.order();
+        all.sort();
         all
     }
 

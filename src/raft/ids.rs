@@ -156,8 +156,7 @@ impl FromIterator<ReplicaId> for ReplicaSet {
     }
 }
 
-/// Something known of each of some replicas. There are few, so they stand in a list; a map of the standard library would add
-/// 5 kB to what the page loads.
+/// A value for each of some replicas, ordered by id. A cluster is small, so a list suffices.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ById<T>(Vec<(ReplicaId, T)>);
 

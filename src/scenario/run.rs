@@ -1,6 +1,5 @@
 //! A run as data.
 
-use crate::executor::in_order;
 use crate::raft::classic::{ClassicSettings, Revision};
 use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
@@ -217,13 +216,15 @@ impl Run {
     pub fn under(&self, family: Family) -> Self {
         let done = self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
         let all = done.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
+        let mut plans: Vec<_> = all.collect();
+        plans.sort_by_key(|plan| plan.at_us);
         let is_other = self.protocol.family() != family;
         let start = |start: &Start| Start { leader: start.leader.filter(|_| !is_other), ..start.clone() };
         Self {
             protocol: self.protocol.under(family),
             starts: self.starts.iter().map(start).collect(),
             commands: Vec::new(),
-            plans: in_order(all.collect(), |plan| [plan.at_us, 0, 0]),
+            plans,
             // They speak of positions of the other run.
             chapters: Vec::new(),
             ..self.clone()

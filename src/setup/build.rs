@@ -4,7 +4,6 @@ use super::finding::{Cell, Finding, Problem};
 use super::invariants::check;
 use super::parse::{NO_VOTE, Node, State, last, parse};
 use super::table::{Column, Role, Row, Table};
-use crate::executor::{Gather, Order};
 use crate::raft::{Family, StateEdit};
 use crate::scenario::{Code, InputError, Run, Start};
 use crate::session::Session;
@@ -89,7 +88,7 @@ pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
         },
         None => Command::SetCut { from, to, is_cut: true },
     });
-    let sides: std::collections::BTreeSet<_> = state.nodes.iter().map(|node| node.side).gather();
+    let sides: std::collections::BTreeSet<_> = state.nodes.iter().map(|node| node.side).collect();
     let mut groups = Groups::default();
     for (group, side) in (0..).zip(sides) {
         state.those(|node| node.side == side).iter().for_each(|id| groups.put(id, group));
@@ -104,7 +103,7 @@ pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
 fn roles(state: &State) -> Vec<Command> {
     // The safety checks would compare a stale leader with any later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
-    nodes.order_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
+    nodes.sort_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
     let roles = nodes.into_iter().filter_map(|node| match node.role {
         Role::Leader => Some((node.id, StateEdit::Leader)),
         Role::Candidate => Some((node.id, StateEdit::Candidate)),

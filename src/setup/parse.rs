@@ -3,7 +3,6 @@
 use super::finding::{Cell, Finding, Problem};
 use super::log_cell::{GAP, entries};
 use super::table::{Column, Role, Table};
-use crate::executor::Order;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::scenario::number::read;
 use std::ops::RangeInclusive;
@@ -127,7 +126,7 @@ impl State {
             .cloned()
             .collect();
         winners
-            .order_by_key(|it| std::cmp::Reverse((it.term, it.role == Role::Leader, it.log.len(), it.vote.is_some())));
+            .sort_by_key(|it| std::cmp::Reverse((it.term, it.role == Role::Leader, it.log.len(), it.vote.is_some())));
         winners.dedup_by_key(|it| it.term);
         for winner in winners {
             for node in

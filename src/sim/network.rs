@@ -12,7 +12,7 @@ use super::clients::{CLIENTS_MAX, FIRST_CLIENT, Mail, client_id, client_number};
 use super::command::{FlightName, Groups};
 use super::random::{PPM, Stream, scale};
 use super::settings::LinkConditions;
-use crate::executor::{Handle, NEVER, OrderedQueue, in_order};
+use crate::executor::{Handle, NEVER, OrderedQueue};
 use crate::raft::{Encoder, ReplicaId, ReplicaSet};
 
 /// The most messages in flight: more than any cluster has whose links are not absurd. What comes on top is lost.
@@ -338,7 +338,9 @@ impl Network {
                 (link.random, link.in_order_us) = (Stream::of_link(seed, from, to), 0);
             }
         }
-        for (key, sent_us) in in_order(self.flights().map(|(key, it)| (key, it.sent_us)).collect(), |it| it.0.rank()) {
+        let mut flights: Vec<_> = self.flights().map(|(key, it)| (key, it.sent_us)).collect();
+        flights.sort_by_key(|(key, _)| key.rank());
+        for (key, sent_us) in flights {
             let index = self.index(key.from, key.to);
             let link = &mut self.links[index];
             let first_us = (sent_us + u64::from(link.conditions.latency_min_us)).max(now_us);
@@ -467,7 +469,9 @@ impl Network {
         }
         self.groups.encode(out);
         out.u32(self.paused.0);
-        for (key, flight) in in_order(self.flights().collect(), |(key, _)| key.rank()) {
+        let mut flights: Vec<_> = self.flights().collect();
+        flights.sort_by_key(|(key, _)| key.rank());
+        for (key, flight) in flights {
             out.u64(key.at_us);
             out.u8(key.to.0);
             out.u8(key.from.0);

@@ -2,7 +2,6 @@
 
 use super::judge::{Fault, Wrong};
 use super::line::{Event, Kind, Message, What};
-use crate::executor::Gather;
 use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeSet;
 
@@ -83,5 +82,5 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
         Wrong::AppliedOutOfOrder { .. } => vec![previous(&|it| matches!(it.what, What::Apply(_)))],
         Wrong::AppliedTooEarly { .. } => Vec::new(),
     };
-    places.into_iter().flatten().chain([fault.event]).gather::<BTreeSet<_>>().into_iter().collect()
+    places.into_iter().flatten().chain([fault.event]).collect::<BTreeSet<_>>().into_iter().collect()
 }

@@ -5,7 +5,6 @@
 
 use super::import::{Format, Restart};
 use super::line::{Event, Known, Note, What};
-use crate::executor::Order;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::BTreeMap;
 
@@ -231,10 +230,10 @@ pub(super) fn split(
     }
     let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&index| &events[index]);
     let mut victories: Vec<_> = wins.filter(|it| it.now.role == Some(RoleKind::Leader)).filter_map(sighting).collect();
-    victories.order_by_key(|it| it.at);
+    victories.sort_by_key(|it| it.at);
     let log = Log { events, sequences: &sequences, format, directories, victories };
     let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| log.resets(sequence)).collect();
-    pending.order_by_key(|reset| reset.at);
+    pending.sort_by_key(|reset| reset.at);
     pending.truncate(RESETS_MAX);
 
     // The reason for each history, and where it starts in each node's sequence.

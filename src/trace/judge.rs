@@ -5,7 +5,6 @@
 use super::detail::{Detail, Entry};
 use super::line::{Event, Kind, Known, Message, Note, What};
 use super::mind::{Heard, Mind};
-use crate::executor::Gather;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -388,7 +387,7 @@ impl Judge {
         if leads {
             let by_counting = mind.elected.is_some_and(|had| index <= had);
             let detail = || Detail::Acknowledged {
-                indexes: mind.matched.iter().map(|(&follower, &index)| (ReplicaId(follower), index)).gather(),
+                indexes: mind.matched.iter().map(|(&follower, &index)| (ReplicaId(follower), index)).collect(),
                 entry_term: now.log.as_ref().and(mind.log.get(&index).copied()),
             };
             if by_counting {

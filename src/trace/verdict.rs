@@ -9,7 +9,6 @@ use super::line::{Event, What};
 use super::printing::Misprint;
 use super::rpc;
 use super::violation::{Hint, Violation};
-use crate::executor::Order;
 use crate::raft::RoleKind;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -78,7 +77,7 @@ impl Verdict {
             coverage.add_messages(events, calls, &checked);
             (is_complete, departures) = (checked.is_complete && calls.missing_from().is_none(), checked.hints);
         }
-        violations.order_by_key(|violation| violation.fault.event);
+        violations.sort_by_key(|violation| violation.fault.event);
         violations.truncate(FAULTS_MAX);
         let has_times = is_own && section.clock.is_some();
         let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };

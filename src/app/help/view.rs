@@ -1,6 +1,5 @@
 //! The terms of the glossary.
 
-use crate::executor::{Gather, Order};
 use crate::raft::Family;
 use crate::text::{Art, Language};
 use std::collections::BTreeMap;
@@ -32,7 +31,7 @@ pub(crate) struct Term {
 pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
     let mut vocabularies = Family::ALL.map(|family| language.words(family));
     // The paper's wording comes last, so it defines the terms that both protocols use.
-    vocabularies.order_by_key(|words| !words.pulls);
+    vocabularies.sort_by_key(|words| !words.pulls);
     let linked = vocabularies.into_iter().flat_map(|words| LINKED.map(|term| language.art(words, term)));
     let further = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
     linked.chain(further).enumerate().map(|(number, (name, meaning))| Term { number, name, meaning }).collect()
@@ -41,5 +40,5 @@ pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
 /// Each term once, in alphabetical order.
 pub(crate) fn glossary(language: &dyn Language) -> Vec<Term> {
     let by_name = all_terms(language).into_iter().map(|term| (term.name.to_lowercase(), term));
-    by_name.gather::<BTreeMap<_, _>>().into_values().collect()
+    by_name.collect::<BTreeMap<_, _>>().into_values().collect()
 }

@@ -1,7 +1,6 @@
 //! Exports a run as a list of events or as a Mermaid sequence diagram. Node names are user text and are escaped.
 
 use crate::app::common::view::wording::{self, language};
-use crate::executor::in_order;
 use crate::explain::explain_step;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -133,7 +132,7 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
             }
         }
     });
-    let mut callers = in_order(callers, |id| [id.0.into(), 0, 0]);
+    callers.sort();
     callers.dedup();
     let mut out = String::from("sequenceDiagram\n");
     for id in session.sim().ids().chain(callers) {

@@ -1,7 +1,7 @@
 //! A Raft client on a mock executor: queue inspection, out-of-order execution and the state digest.
 
 use super::{Environment, Form, RaftClient};
-use crate::executor::{EventExecutor, MockEventExecutor, MockTime, Outcome, Turn, in_order};
+use crate::executor::{EventExecutor, MockEventExecutor, MockTime, Outcome, Turn};
 use crate::raft::digest::Encoder;
 use crate::raft::either::AnyMessage;
 use crate::raft::ids::ReplicaId;
@@ -64,8 +64,10 @@ impl RaftClient<MockEventExecutor<Task>> {
     #[must_use]
     #[inline]
     pub fn queue(&self) -> Vec<(u64, u64, TaskKind)> {
-        let queue = self.executor.waiting().map(|(due_us, number, task)| (due_us, number, task.kind())).collect();
-        in_order(queue, |&(due_us, number, _)| [due_us, number, 0])
+        let mut queue: Vec<_> =
+            self.executor.waiting().map(|(due_us, number, task)| (due_us, number, task.kind())).collect();
+        queue.sort_by_key(|&(due_us, number, _)| (due_us, number));
+        queue
     }
 
     /// Messages that wait for the one poll event.
@@ -169,8 +171,9 @@ impl RaftClient<MockEventExecutor<Task>> {
             timer.encode(out);
         }
         // Tasks in their order; their numbers are part of their names.
-        let waiting = self.executor.waiting().collect();
-        for (due_us, number, task) in in_order(waiting, |&(due_us, number, _)| [due_us, number, 0]) {
+        let mut waiting: Vec<_> = self.executor.waiting().collect();
+        waiting.sort_by_key(|&(due_us, number, _)| (due_us, number));
+        for (due_us, number, task) in waiting {
             out.u64(due_us);
             out.u64(number);
             match task {

@@ -9,7 +9,7 @@ use super::rulebook;
 use super::settings::Behaviour;
 use super::state::{Follower, QuorumRecord, Role, Tally};
 use super::voter_set::UpdatePeriod;
-use crate::executor::{MICROS_PER_MILLI, NEVER, in_order};
+use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::checks::{applied, check_votes};
 use crate::raft::context::Purpose;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -216,11 +216,11 @@ impl KRaftReplica {
         let Role::Leader { followers, .. } = &self.role else {
             panic!("Resigned from {from:?}");
         };
-        let others = self.voters.others(self.id).iter().collect();
+        let mut others: Vec<_> = self.voters.others(self.id).iter().collect();
         // Furthest first, unknown last, ties by ascending id (spec 2.3).
-        let others = in_order(others, |id: &ReplicaId| {
+        others.sort_by_key(|id: &ReplicaId| {
             let known = followers.get(*id).and_then(|follower| follower.end_offset);
-            [u64::from(known.is_none()), known.map_or(0, |end| u64::MAX - end), id.0.into()]
+            (std::cmp::Reverse(known), *id)
         });
         let successors = Successors::new(others);
         applied!(rulebook::RESIGN, ["epoch" = self.epoch]);

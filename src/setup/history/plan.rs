@@ -4,7 +4,6 @@
 //! everywhere is therefore not found.
 
 use super::goal::{Goal, Vote};
-use crate::executor::Order;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::setup::parse::last;
 use crate::setup::table::Role;
@@ -96,7 +95,7 @@ impl<'a> Planner<'a> {
             .filter(|goal| typed.is_none_or(|it| it.id == goal.id) && self.can_lead(goal, &plan, own))
             .collect();
         // The leader has most of its own entries, and learns of their commit first.
-        leaders.order_by_key(|goal| std::cmp::Reverse((last(goal.through(term)), goal.commit)));
+        leaders.sort_by_key(|goal| std::cmp::Reverse((last(goal.through(term)), goal.commit)));
         let mut choices: Vec<Option<ReplicaId>> = leaders.iter().map(|goal| Some(goal.id)).collect();
         if own.is_none() && typed.is_none() {
             choices.insert(0, None);

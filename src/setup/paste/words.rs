@@ -1,7 +1,6 @@
 //! The words that have a meaning in a paste, in English and Chinese.
 
 use super::answers::Meaning;
-use crate::executor::Gather;
 use crate::setup::table::{Column, Role};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -125,7 +124,7 @@ const WORDS: &[(Word, &str)] = &[
 pub fn keyword(text: &str) -> Option<Word> {
     static INDEX: OnceLock<BTreeMap<&str, Word>> = OnceLock::new();
     let index = INDEX.get_or_init(|| {
-        WORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).gather()
+        WORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).collect()
     });
     let key: String = text.chars().filter(|it| !" -_".contains(*it)).flat_map(char::to_lowercase).collect();
     index.get(key.as_str()).copied()

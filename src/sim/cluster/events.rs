@@ -4,7 +4,7 @@
 //! standalone executor tasks, in that order, so a state poll precedes a message of the same instant.
 
 use super::{Client, NextEvent, Sim};
-use crate::executor::{NEVER, in_order};
+use crate::executor::NEVER;
 use crate::raft::{Armed, ReplicaId, TaskKind, Timer, Upcoming};
 use crate::sim::clients::{client_id, client_number};
 use crate::sim::command::EventName;
@@ -124,7 +124,7 @@ impl Sim {
         all.extend(flights.map(|(key, _)| NextEvent { at_us: key.at_us, replica: key.to, name: delivery_name(key) }));
         // Tasks that have waited for work keep the order of their deadlines.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
-        let mut all = in_order(all, |event| {
+        all.sort_by_key(|event| {
             let [class, a, b, c] = match event.name {
                 EventName::Timer { timer, number, .. } => {
                     [1, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0)), number.into()]
@@ -134,7 +134,7 @@ impl Sim {
                 EventName::Task { number, .. } => [3, 0, 0, number.into()],
                 EventName::Client { alarm, number, .. } => [1, alarm as u64, 0, number.into()],
             };
-            [event.at_us.max(earliest_us), u64::from(event.replica.0) << 16 | class << 8 | a, b << 32 | c]
+            (event.at_us.max(earliest_us), event.replica, class, a, b, c)
         });
         for event in &mut all {
             event.at_us = event.at_us.max(self.now_us());

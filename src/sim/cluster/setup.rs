@@ -1,7 +1,6 @@
 //! The commands that set up a custom state.
 
 use super::Sim;
-use crate::executor::Gather;
 use crate::raft::{Log, Payload, ReplicaId, StateEdit, TaskKind};
 use crate::sim::settings::SimSettings;
 use std::collections::BTreeSet;
@@ -28,7 +27,7 @@ impl Sim {
             (0..log.end_offset()).filter_map(|offset| Some((log.get(offset)?.epoch, offset))).collect()
         };
         let mut settings = SimSettings::clone(&self.settings);
-        let all = Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).gather::<BTreeSet<_>>());
+        let all = Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).collect::<BTreeSet<_>>());
         for disk in &mut settings.disks {
             for entry in entries(&std::mem::take(disk.log_mut())) {
                 let value = all.partition_point(|&other| other <= entry) as u64;

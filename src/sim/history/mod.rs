@@ -12,14 +12,12 @@
 //! Holds always: a plan that waits comes after every command on record.
 
 use super::cluster::Sim;
-use crate::executor::Order;
 mod cached;
 mod released;
 
 use super::action::Action;
 use super::command::{Command, CommandError, Placed, Plan};
 use super::trace::{Mark, Marked, TraceEvent, What};
-use crate::executor::in_order;
 use cached::Cached;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -64,7 +62,8 @@ fn refusal(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
 impl History {
     /// The history of a new cluster, with actions that are performed when their positions are reached.
     #[must_use]
-    pub fn starting_from(now: Sim, commands: Vec<Placed<Action>>, plans: Vec<Plan<Action>>) -> Self {
+    pub fn starting_from(now: Sim, commands: Vec<Placed<Action>>, mut plans: Vec<Plan<Action>>) -> Self {
+        plans.sort_by_key(|plan| plan.at_us);
         Self {
             checkpoints: vec![Arc::new(now.clone())],
             spacing: SPACING,
@@ -72,7 +71,7 @@ impl History {
             now,
             commands: commands.into(),
             done: 0,
-            plans: VecDeque::from(in_order(plans, |plan| [plan.at_us, 0, 0])).into(),
+            plans: VecDeque::from(plans).into(),
             missed: Vec::new(),
             end: 0,
             end_us: 0,
@@ -134,7 +133,7 @@ impl History {
         }
         let mut plans: Vec<Plan<Action>> =
             missed.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
-        plans.order_by_key(|plan| plan.at_us);
+        plans.sort_by_key(|plan| plan.at_us);
         plans
     }
 
@@ -324,7 +323,7 @@ impl History {
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
         let mut all: Vec<(u64, Plan<Action>)> = skipped.chain(executed).chain(waiting).collect();
         // Plans of one instant keep their order.
-        all.order_by_key(|&(step, plan)| (plan.at_us, step));
+        all.sort_by_key(|&(step, plan)| (plan.at_us, step));
         *self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
@@ -332,7 +331,7 @@ impl History {
     pub fn schedule(&mut self, plan: Plan<Action>) {
         self.forget_ahead();
         self.plans.push_back(plan);
-        self.plans.make_contiguous().order_by_key(|plan| plan.at_us);
+        self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
     }
 
     /// Cancels a scheduled action.

@@ -1,7 +1,6 @@
 //! Defines technical terms and finds them in a text.
 
 use super::locale::{Locale, Localized, selectable};
-use crate::executor::Order;
 use crate::text::{Art, Sentence, Thing, Words};
 
 pub fn define(locale: Locale, words: &Words, term: Art) -> (&'static str, String) {
@@ -83,7 +82,7 @@ pub fn link_terms(locale: Locale, before: &[&str], text: &str) -> Sentence {
         find(text).filter(|_| before.iter().all(|text| find(text).is_none())).map(|range| (range, term))
     };
     let mut found: Vec<_> = terms.into_iter().filter_map(first_use).collect();
-    found.order_by_key(|&(range, _)| range);
+    found.sort_by_key(|&(range, _)| range);
     let (mut sentence, mut rest) = (Sentence::default(), 0);
     for ((start, end), term) in found {
         if start >= rest {

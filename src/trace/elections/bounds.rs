@@ -12,7 +12,6 @@ use super::election::{Cause, Interval};
 use super::history::{History, TIMEOUT_MAX_US, is_start};
 use super::signs::{Signs, abdication};
 use super::victories::Victory;
-use crate::executor::Order;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
 use crate::trace::line::{Event, Note, What};
@@ -194,7 +193,7 @@ impl<'a> Outage<'a> {
     /// The time in which a blocking number of voters was looking for a leader.
     fn shortest_at_end(&self) -> Option<Interval> {
         let mut all: Vec<_> = self.voters().filter_map(|(_, it)| Some((it.last_event, it.searching?))).collect();
-        all.order();
+        all.sort();
         let latest = &all[all.len().checked_sub(self.signs.electorate.blocking)?..];
         let (from, to) = (latest.iter().map(|it| it.1).max()?, latest[0].0);
         (from < to).then_some(Interval { from, to })
@@ -218,7 +217,7 @@ impl<'a> Outage<'a> {
             it.left.filter(|&left| it.is_final || self.history.covers(node, left, to))
         };
         let mut all: Vec<_> = self.voters().filter_map(left).collect();
-        all.order();
+        all.sort();
         all.get(self.signs.electorate.blocking.checked_sub(1)?).copied()
     }
 

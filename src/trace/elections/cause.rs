@@ -6,7 +6,6 @@ use super::election::Cause;
 use super::history::{History, INCIDENT_US, TIMEOUT_MAX_US};
 use super::signs::{Signs, Witness};
 use super::victories::Victory;
-use crate::executor::Gather;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::import::Format;
 use crate::trace::line::{Note, What};
@@ -33,7 +32,7 @@ pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Vict
         let all = (0..).map(ReplicaId).zip(&signs.witnesses);
         all.filter(|&(node, it)| !is_settled(node) && (!it.has_restarted || signs.leader.is_none())).map(|it| it.1)
     };
-    let first_signs: BTreeSet<usize> = witnesses().filter_map(Witness::first_sign).gather();
+    let first_signs: BTreeSet<usize> = witnesses().filter_map(Witness::first_sign).collect();
     let abdication = signs.abdication.filter(|&(_, cause)| cause != Cause::Restart).map(|(place, _)| place);
     // By this event the leadership was over. A follower that gave up long before was isolated.
     let by_majority = first_signs.iter().nth(signs.electorate.blocking.saturating_sub(1)).copied();

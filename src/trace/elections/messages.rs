@@ -1,7 +1,6 @@
 //! The elections of a trace that has messages but no roles. A leader shows itself by its first request in a term.
 
 use super::election::{Cause, Election, Interval};
-use crate::executor::Order;
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Stage, stage};
 use crate::trace::import::{Format, Trace};
@@ -35,7 +34,7 @@ fn last_followed(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usiz
             _ => {}
         }
     }
-    followed.order();
+    followed.sort();
     followed[nodes - (nodes / 2).max(1)]
 }
 

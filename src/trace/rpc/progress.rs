@@ -1,6 +1,5 @@
 //! Hints about messages that never come. They need a complete recording with real times.
 
-use crate::executor::Order;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::line::{Event, Kind, Message, What};
@@ -146,7 +145,7 @@ impl Watch<'_> {
         follower.acknowledged = follower.acknowledged.max(previous + request.terms.len() as u64);
         if leader.committable.is_none() {
             let mut indexes: Vec<u64> = leader.followers.iter().map(|it| it.acknowledged).collect();
-            indexes.order();
+            indexes.sort();
             let index = indexes[indexes.len() - (indexes.len() / 2).max(1)];
             leader.committable = (index > leader.commit).then_some((index, position));
         }

@@ -119,7 +119,7 @@ impl Assignment {
 
     /// The kind and the seed of each of a student's problems. No case repeats until its kind has used every case.
     pub fn seeds(&self, id: &StudentId) -> Vec<(Kind, u64)> {
-        const HASH: crc::Crc<u64, crc::NoTable> = crc::Crc::<u64, crc::NoTable>::new(&crc::CRC_64_XZ);
+        const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
         let mut draws = Draws::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
         let mut seeds = Vec::new();
         for (kind, count) in Kind::ALL.into_iter().zip(self.counts) {

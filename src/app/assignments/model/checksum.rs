@@ -4,7 +4,7 @@ const DIGITS: usize = 8;
 
 /// The CRC-32 of a text in hexadecimal.
 pub fn checksum(text: &str) -> String {
-    const CRC: crc::Crc<u32, crc::NoTable> = crc::Crc::<u32, crc::NoTable>::new(&crc::CRC_32_ISO_HDLC);
+    const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
     format!("{:0DIGITS$X}", CRC.checksum(text.as_bytes()))
 }
 

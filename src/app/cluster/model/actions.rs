@@ -3,7 +3,6 @@
 use crate::app::cluster::view::scene::next_value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::next_events::view::rows::duplicate;
-use crate::executor::in_order;
 use crate::explain::Question;
 use crate::label;
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, SHUTDOWN_TIMEOUT_US};
@@ -276,7 +275,7 @@ fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8)
         }
     }
     let size = |group: u8| wanted.iter().filter(|(id, it)| *it == group && client_number(*id).is_none()).count();
-    let numbers = in_order(numbers, |&group| [(usize::MAX - size(group)) as u64, 0, 0]);
+    numbers.sort_by_key(|&group| std::cmp::Reverse(size(group)));
     let mut groups = Groups::default();
     for (id, group) in wanted {
         let number = numbers.iter().position(|&known| known == group).unwrap_or(0);

@@ -13,7 +13,6 @@ use crate::app::cluster::view::shapes::{fuse, moved, on};
 use crate::app::common::ui::browser;
 use crate::app::details::view::causes::MessageId;
 use crate::app::disks::view::percent;
-use crate::executor::Gather;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -187,14 +186,14 @@ impl Motion {
         let keys = parts.arrows.arrows.iter().map(|arrow| arrow.key());
         parts.flights = keys
             .map(|key| (key, gone.remove(&key).unwrap_or_else(|| Moving { since_ms, ..Moving::default() })))
-            .gather();
+            .collect();
         let arrived =
             previous.arrows.iter().filter(|it| delivered.contains(&(it.flight.from, it.flight.to, it.flight.number)));
         parts.arriving = arrived
             .filter_map(|it| {
                 Some((it.clone(), Moving { progress: gone.get(&it.key())?.progress, ..Moving::default() }))
             })
-            .gather();
+            .collect();
         let is_crowded = scene.nodes.len() > CROWDED;
         parts.bundles.prepare(if is_crowded { &parts.arrows.arrows } else { &[] });
         let is_forward = since_ms.is_none() && at_us >= previous.at_us;

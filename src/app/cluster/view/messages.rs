@@ -3,7 +3,6 @@
 use crate::app::common::view::checks::Check;
 use crate::app::common::view::message_filter::kind;
 use crate::app::common::view::rpc::{Namer, Rpc, carried, describe};
-use crate::executor::in_order;
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
@@ -183,11 +182,9 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
         }
     }
     all.extend(dropped(session));
-    let all = in_order(all, |flight| {
-        let link = u64::from(flight.from.0) << 8 | u64::from(flight.to.0);
-        // Lost ones have no name; the second delivery of a message comes after the first.
-        let copy = flight.name.map_or(0, |name| 1 + u64::from(name.3));
-        [flight.flight_us.1, link, u64::from(flight.number) << 2 | copy]
+    all.sort_by_key(|flight| {
+        // A lost message has no name, and a duplicate follows its original.
+        (flight.flight_us.1, flight.from, flight.to, flight.number, flight.name.map(|name| name.3))
     });
     all.into_iter().map(Rc::new).collect()
 }

@@ -2,7 +2,6 @@
 //! drafts belong to one tab.
 
 use crate::app::common::model::environment::Outside;
-use crate::executor::Order;
 
 /// How many deleted drafts of each kind a tab can restore.
 const DELETED_MAX: usize = 10;
@@ -45,7 +44,7 @@ impl Keys {
         let prefix = format!("{}.1.", self.0);
         let draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
         let mut all: Vec<(u64, String)> = outside.items().into_iter().filter_map(draft).collect();
-        all.order_by_key(|(id, _)| std::cmp::Reverse(*id));
+        all.sort_by_key(|(id, _)| std::cmp::Reverse(*id));
         all
     }
 

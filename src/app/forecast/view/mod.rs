@@ -5,7 +5,6 @@ pub mod report;
 
 use crate::app::common::view::answers::Candidacy;
 use crate::app::common::view::wording::{self, language};
-use crate::executor::Order;
 use crate::explain::durability::{
     Segment, committed_end, has_guarantees, is_protected, is_provable, restarted, segments,
 };
@@ -90,7 +89,7 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
     let protected = all.iter().rev().find(is_safe);
     let mut rivals: Vec<_> = sim.ids().map(|id| (id, OnceCell::new())).collect();
     let is_leader = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
-    rivals.order_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
+    rivals.sort_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
     let outlook = |&Segment { last: offset, first, entry, holders }: &Segment| {
         if is_superseded(sim, offset, entry) {
             return Outlook::Superseded;

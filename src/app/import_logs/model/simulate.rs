@@ -2,7 +2,6 @@
 
 use crate::app::import_logs::view::replay::voters;
 use crate::app::state_editor::view::finding;
-use crate::executor::{Gather, Order};
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
@@ -36,13 +35,13 @@ fn logs(replay: &Replay, ids: &[ReplicaId]) -> BTreeMap<ReplicaId, Vec<u32>> {
     let mind = |id: &ReplicaId| &replay.minds()[id.index()];
     let first = ids.iter().filter_map(|id| mind(id).last).max().unwrap_or(0).saturating_sub(ENTRIES);
     let mut ids = ids.to_vec();
-    ids.order_by_key(|id| std::cmp::Reverse((mind(id).log.values().next_back(), mind(id).last)));
+    ids.sort_by_key(|id| std::cmp::Reverse((mind(id).log.values().next_back(), mind(id).last)));
     let mut logs: Vec<Vec<u32>> = Vec::new();
     for id in &ids {
         let assumed = logs.first().filter(|_| !replay.knows_log(*id)).cloned();
         logs.push(assumed.unwrap_or_else(|| fill(mind(id), first, &logs)));
     }
-    ids.into_iter().zip(logs).gather()
+    ids.into_iter().zip(logs).collect()
 }
 
 /// A run with the voters of the current moment, in their current state. Silent nodes are down.

@@ -6,7 +6,6 @@ use crate::app::common::view::rpc::Rpc;
 use crate::app::common::view::wording::language;
 use crate::app::narration::view::summary::Narration;
 use crate::app::timeline::view::{Campaign, Reign, Reigns};
-use crate::executor::in_order;
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
 use crate::text::{Sentence, Words, capital, fluent, log_event};
@@ -130,8 +129,8 @@ pub fn scene(replay: &Replay) -> Scene {
             log: Strip::default(),
         })
     };
-    let nodes: Vec<Rc<Node>> = ids(replay).map(node).collect();
-    let nodes = in_order(nodes, |node| [node.is_observer.into(), 0, 0]);
+    let mut nodes: Vec<Rc<Node>> = ids(replay).map(node).collect();
+    nodes.sort_by_key(|node| node.is_observer);
     Scene {
         observers: nodes.iter().filter(|node| node.is_observer).count(),
         nodes,
@@ -215,7 +214,8 @@ pub fn narration(replay: &Replay) -> Narration {
         (Some(RoleKind::Leader), term) => Some((id, term?)),
         _ => None,
     };
-    let leaders = in_order(ids(replay).filter_map(leads).collect(), |&(_, term)| [(u32::MAX - term).into(), 0, 0]);
+    let mut leaders: Vec<_> = ids(replay).filter_map(leads).collect();
+    leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
     let says = |headline| language().headline(words(replay), &headline);
     let headline = match replay.leadership().and_then(|it| Some((it.leader?, it.term))) {
         _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => says(Headline::Leaders(leaders)),

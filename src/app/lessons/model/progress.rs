@@ -1,7 +1,6 @@
 //! The stored progress in one variant of a lesson.
 
 use crate::app::common::model::environment::Outside;
-use crate::executor::Gather;
 use crate::lesson::{Course, Guess, Stage};
 use crate::raft::ReplicaId;
 use serde::{Deserialize, Serialize};
@@ -47,7 +46,7 @@ impl LessonProgress {
             is_answered: course.stage() != Stage::Told,
             is_finished: course.is_over(),
             attempt: attempt.map(str::to_owned),
-            answers: course.questions().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).gather(),
+            answers: course.questions().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).collect(),
         }
     }
 

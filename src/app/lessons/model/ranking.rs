@@ -3,8 +3,6 @@
 //! English words are stemmed by a few suffix rules, and Chinese text is split into pairs of characters. A stemming crate
 //! would add the tables of all its languages to the download.
 
-use crate::executor::in_order;
-
 /// The weight and the typical number of terms of a title, of keywords, and of a text.
 const FIELDS: [(f64, f64); 3] = [(3.0, 6.0), (2.5, 20.0), (1.0, 90.0)];
 /// BM25's saturation of the term frequency.
@@ -151,11 +149,11 @@ impl Index {
             *score *= if document.fields[0].0.starts_with(&terms) { TITLE } else { 1.0 };
         }
         let least = CUTOFF * scores.iter().copied().fold(0.0, f64::max);
-        let found = (0..scores.len()).filter(|&number| scores[number] > least).collect();
+        let mut found: Vec<_> = (0..scores.len()).filter(|&number| scores[number] > least).collect();
         // The bits of positive numbers are in the same order as the numbers.
-        let mut ranked = in_order(found, |&number| [!scores[number].to_bits(), 0, 0]);
-        ranked.truncate(RESULTS_MAX);
-        ranked
+        found.sort_by_key(|&number| std::cmp::Reverse(scores[number].to_bits()));
+        found.truncate(RESULTS_MAX);
+        found
     }
 
     /// Adds the scores of one pattern, and says whether any document has it.

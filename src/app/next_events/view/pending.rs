@@ -1,7 +1,7 @@
 //! The pending events and tasks, in the order in which they are due.
 
 use crate::app::common::view::wording::{self, language};
-use crate::executor::{NEVER, in_order};
+use crate::executor::NEVER;
 use crate::raft::{AnyKind, Form, MessageSummary, ReplicaId, TaskKind, Timer};
 use crate::session::Session;
 use crate::sim::{EventName, Sim};
@@ -78,11 +78,9 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
     };
     let what = |kind: TaskKind, due_us: u64| match kind {
         TaskKind::Poll => {
-            let over: Vec<_> =
+            let mut over: Vec<_> =
                 client.waking().filter(|(_, line)| client.clock().global_us(line.at_us) <= due_us).collect();
-            let over = in_order(over, |(timer, line)| {
-                [line.at_us, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0))]
-            });
+            over.sort_by_key(|(timer, line)| (line.at_us, timer.kind as u64, timer.peer));
             let timers: Vec<Timer> = over.into_iter().map(|(timer, _)| timer).collect();
             language().poll_finds(&timers, client.inbox_len())
         }

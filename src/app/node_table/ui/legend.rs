@@ -2,7 +2,6 @@
 
 use crate::app::node_table::view::columns::State;
 use crate::app::node_table::view::table::{Mark, NodeTable};
-use crate::executor::Gather;
 use crate::label;
 use std::collections::BTreeSet;
 use yew::prelude::*;
@@ -52,7 +51,7 @@ pub fn legend(table: &NodeTable) -> Html {
     let basic = [State::Committed, State::Uncommitted]
         .into_iter()
         .filter(|_| table.cells().all(|it| it.slot.state != State::Stored));
-    let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).gather();
+    let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
     let state = |state: State| {
         let (class, name) = appearance(state);
         Some(html! { <li><span class={classes!("entry", class)} />{ label!(name?) }</li> })

@@ -1,7 +1,6 @@
 //! Chooses which log positions get a column, and folds the stretches between them.
 
 use crate::app::cluster::view::shapes::text_width;
-use crate::executor::{Gather, Order};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's font size, the padding of a cell with text, and the narrowest column, in rem.
@@ -123,7 +122,7 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
         terms.extend(found);
     }
     let mut states: Vec<_> = states.into_iter().collect();
-    states.order_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
+    states.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
     (states.into_iter().map(|(_, offset)| offset).collect(), terms.into_iter().rev().collect())
 }
 
@@ -232,7 +231,7 @@ pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room:
         let mut selection = Selection { logs, end, has_commands, room, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
-            let all: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).gather();
+            let all: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
             if all.values().sum::<f64>() <= room.width_rem {
                 return Selection { widths: all, ..selection };
             }

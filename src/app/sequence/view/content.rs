@@ -5,7 +5,6 @@ use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
 use crate::app::common::view::rpc::{Namer, Rpc, describe};
 use crate::app::common::view::wording::{self, language};
 use crate::app::details::view::causes::MessageId;
-use crate::executor::Order;
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
 use crate::session::Session;
@@ -164,7 +163,7 @@ pub fn sequence(session: &Session, count: usize, hidden: Kinds) -> Sequence {
         .map(|(key, it)| (key.at_us, (key.from, key.to, key.number), it.message.summary()))
         .collect();
     flights.retain(|(_, id, summary)| !ends_later(*id) && !hidden.has(kind(summary)));
-    flights.order_by_key(|&(at_us, id, _)| (at_us, id));
+    flights.sort_by_key(|&(at_us, id, _)| (at_us, id));
     let omitted = flights.len().saturating_sub(IN_FLIGHT_MAX);
     ends.extend(flights.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
 

@@ -5,7 +5,6 @@ use crate::app::cluster::view::arrows::{Rect, Route};
 use crate::app::cluster::view::placement::Point;
 use crate::app::cluster::view::shapes::text_width;
 use crate::app::common::view::wording::language;
-use crate::executor::Order;
 use crate::raft::ReplicaId;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -220,9 +219,8 @@ impl<'a> Diagram<'a> {
             }
         }
         let mut order: Vec<(usize, &Message)> = sequence.messages.iter().enumerate().collect();
-        order.order_by_key(|(_, it)| {
-            (it.end != End::Delivered(sequence.here), it.end == End::InFlight, it.is_heartbeat)
-        });
+        order
+            .sort_by_key(|(_, it)| (it.end != End::Delivered(sequence.here), it.end == End::InFlight, it.is_heartbeat));
         let mut labelled_losses = Vec::new();
         for (index, message) in order {
             // A broadcast that is lost on several links needs one label.

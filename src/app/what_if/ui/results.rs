@@ -6,7 +6,6 @@ use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::select::Select;
 use crate::app::what_if::model::state::{Activity, PARAMETER, Source, Tab, WhatIf, WhatIfMsg};
 use crate::app::what_if::view::{chart, finding, wording};
-use crate::executor::Order;
 use crate::experiment::{Distribution, Ending, Measure, Preset, Report, Setting, Summary, Trial, published, ranked};
 use crate::label;
 use crate::scenario::plain_names;
@@ -92,7 +91,7 @@ fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) ->
 fn shares(report: &Report, names: &[String]) -> Html {
     let all: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
     let mut winners: Vec<u8> = all.iter().flat_map(|(_, it)| it.winners.iter().map(|winner| winner.node)).collect();
-    winners.order();
+    winners.sort();
     winners.dedup();
     let has_elections = !winners.is_empty() || all.iter().any(|(_, it)| it.split_vote.count > 0);
     let has_violations = all.iter().any(|(_, it)| it.violated.count > 0);

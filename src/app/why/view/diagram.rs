@@ -6,7 +6,6 @@ use crate::app::common::view::wording;
 use crate::app::sequence::view::content::{self, End, Message, Sequence, lifelines};
 use crate::app::sequence::view::geometry::Marker;
 use crate::cause::{Chain, Event, Hop, Link};
-use crate::executor::Order;
 use crate::session::Session;
 use crate::sim::{Action, Command};
 use crate::text::Sentence;
@@ -52,7 +51,7 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
     }
     let ends = hops.iter().flat_map(|hop| [hop.sent, hop.delivered]);
     let mut steps: Vec<u64> = chain.links.iter().map(|link| link.step).chain(ends).collect();
-    steps.order();
+    steps.sort();
     steps.dedup();
 
     let mut lifelines = lifelines(session, steps[0], steps[steps.len() - 1]);

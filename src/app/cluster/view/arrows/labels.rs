@@ -9,7 +9,6 @@ use crate::app::cluster::view::partitions::CAPTION_HALF_REM;
 use crate::app::cluster::view::placement::Point;
 use crate::app::cluster::view::scene::Scene;
 use crate::app::cluster::view::shapes::text_width;
-use crate::executor::in_order;
 use std::rc::Rc;
 
 /// The most labels in one scene.
@@ -166,10 +165,11 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor) {
     let font_sizes = [(floor.radius * 0.36).clamp(0.75 * rem, 0.9375 * rem), 0.75 * rem];
     let longest = arrows.iter().map(|arrow| arrow.route.length()).fold(0.0, f64::max);
     // In a broadcast, a long arrow has the most room, and the one that arrives last keeps the label longest.
-    let order = in_order((0..arrows.len()).collect(), |&index: &usize| {
+    let mut order: Vec<_> = (0..arrows.len()).collect();
+    order.sort_by_key(|&index: &usize| {
         let Arrow { flight, route, .. } = &arrows[index];
         let ranks = [flight.is_quiet, previous[index].is_none(), flight.lost.is_some(), route.length() < 0.8 * longest];
-        [ranks.into_iter().fold(0, |rank, it| 2 * rank + u64::from(it)), u64::MAX - flight.flight_us.1, 0]
+        (ranks, std::cmp::Reverse(flight.flight_us.1))
     });
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
     for index in order {

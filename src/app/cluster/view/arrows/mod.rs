@@ -15,7 +15,6 @@ use super::layout::Floor;
 use super::messages::Flight;
 use super::placement::Point;
 use super::scene::Scene;
-use crate::executor::{Gather, Order};
 use crate::raft::ReplicaId;
 use arrow::{START, key};
 use route::LANES;
@@ -40,7 +39,7 @@ impl Arrows {
     /// Lays out a scene. Arrows that are also in `previous`, a layout on the same floor, keep their places.
     #[must_use]
     pub fn new(scene: &Scene, floor: &Floor, at_us: u64, previous: &Self) -> Self {
-        let known: BTreeMap<Key, &Rc<Arrow>> = previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).gather();
+        let known: BTreeMap<Key, &Rc<Arrow>> = previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut links: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
         // All clients share one place, and therefore their lanes.
         let place = |id: ReplicaId| id.index().min(crate::sim::client_id(0).index());
@@ -56,7 +55,7 @@ impl Arrows {
                 layout.unplaced += flights.len();
                 continue;
             };
-            flights.order_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
+            flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
             if flights.len() > LANES.into() {
                 layout.overflow.push((outermost.at(0.5), flights.len() - usize::from(LANES)));
                 flights.truncate(LANES.into());

@@ -6,7 +6,6 @@
 
 use super::snapshot::Snapshot;
 use crate::app::common::model::environment::{Outside, Slot};
-use crate::executor::Order;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -82,7 +81,7 @@ pub(super) struct Entries {
 impl Entries {
     pub(super) fn read(outside: &dyn Outside) -> Self {
         let mut all: Vec<Entry> = outside.items().into_iter().filter_map(Entry::parse).collect();
-        all.order_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
+        all.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
         let mirror = outside.read(Slot::Run).unwrap_or_default();
         let (sum, id) = (checksum(&mirror), legacy_id(&mirror));
         let is_mirror_original =

@@ -1,6 +1,5 @@
 //! The stored form of a run with its branches, which is also the format of a backup file.
 
-use crate::executor::Order;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
     Code, InputError, POSITION_MAX, Run, action_from_wire, action_to_wire, read_json, v1, validate_action,
@@ -127,7 +126,7 @@ impl Snapshot {
         let edits = |snapshot: &Self| {
             let rewind = |branch: SavedBranch| SavedBranch { length: 0, run: branch.run.rewound(), ..branch };
             let mut branches: Vec<_> = snapshot.branches().ok()?.into_iter().map(rewind).collect();
-            branches.order_by_key(|branch| branch.id);
+            branches.sort_by_key(|branch| branch.id);
             Some(branches)
         };
         self == other || edits(self).is_some_and(|ours| Some(ours) == edits(other))

@@ -34,17 +34,17 @@ pub mod trace;
 /// The answers that the command and the package share, as JSON. The Rust calls are not a stable interface.
 #[doc(hidden)]
 pub mod reports {
-    pub use crate::app::forecast::view::report::outcomes;
-    pub use crate::app::state_editor::view::history::report as history;
-    pub use crate::app::why::view::report::causes;
+    pub use crate::app::panels::outcomes::view::report::outcomes;
+    pub use crate::app::panels::state_editor::view::history::report as history;
+    pub use crate::app::panels::why::view::report::causes;
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod entry {
-    pub use crate::app::assignments::model::mail::read as read_mail;
     pub use crate::app::common::ui::languages::load_language;
+    pub use crate::app::places::assignments::model::mail::read as read_mail;
     pub use crate::app::shell::ui::startup::{begin, show};
-    pub use crate::app::worker::ui::hunt;
+    pub use crate::app::shell::ui::worker::hunt;
 }

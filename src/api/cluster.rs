@@ -3,7 +3,7 @@
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
 use crate::app::common::view::wording;
-use crate::app::details::view::fields;
+use crate::app::panels::details::view::fields;
 use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
 use crate::scenario::{Code, v1};
 use crate::session::{ActError, Session};

@@ -3,7 +3,7 @@
 use super::shapes::{Need, Wanted};
 use super::{Simulation, error, input_error, no_entry, read, write};
 use crate::app::common::view::wording::language;
-use crate::app::find_violation::view::needs;
+use crate::app::places::what_if::view::needs::needs;
 use crate::hunt;
 use crate::hunt::{FoundRun, Hunt, Shown, Shrink};
 use crate::raft::{Family, ProtocolSettings};

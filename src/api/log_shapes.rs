@@ -1,9 +1,9 @@
 //! The result of `judgeTrace`.
 
-use crate::app::import_logs::view::citation::Citation;
-use crate::app::import_logs::view::findings::Finding;
-use crate::app::import_logs::view::hints::HintRow;
-use crate::app::import_logs::view::report::{CitedInterval, ElectionRow, SectionReport};
+use crate::app::places::check_logs::view::citation::Citation;
+use crate::app::places::check_logs::view::findings::Finding;
+use crate::app::places::check_logs::view::hints::HintRow;
+use crate::app::places::check_logs::view::report::{CitedInterval, ElectionRow, SectionReport};
 use serde::Serialize;
 use tsify::Tsify;
 

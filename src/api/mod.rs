@@ -16,9 +16,9 @@ mod tracing;
 
 use crate::app::common::view::codes::reason;
 use crate::app::common::view::wording;
-use crate::app::next_events::view::pending::pending;
-use crate::app::share::view as export;
-use crate::app::statistics::view::costs;
+use crate::app::panels::analysis::view::costs;
+use crate::app::panels::events::view::pending::pending;
+use crate::app::panels::share::view as export;
 use crate::executor::NEVER;
 use crate::explain::{Question, explain_step};
 use crate::raft::ReplicaId;

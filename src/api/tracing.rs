@@ -2,7 +2,7 @@
 
 use super::log_shapes::{Judgement, Unread};
 use super::{error, write};
-use crate::app::import_logs::view::report::report;
+use crate::app::places::check_logs::view::report::report;
 use crate::scenario::Code;
 use crate::text::stable_section_title;
 use crate::trace::{FileProblem, Importer, ReadError};

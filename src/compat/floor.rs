@@ -1,9 +1,9 @@
 //! The released parts of a [`Floor`] that the page does not use: its islands, and a free place for a menu.
 
 use super::islands::{heal_labels, outlines};
-use crate::app::cluster::view::layout::{Floor, Spot};
-use crate::app::cluster::view::placement::{Ground, Places, Point};
-use crate::app::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::layout::{Floor, Spot};
+use crate::app::stage::cluster::view::placement::{Ground, Places, Point};
+use crate::app::stage::cluster::view::scene::Scene;
 
 impl Floor {
     /// Lays out a scene, with the islands of its partition.

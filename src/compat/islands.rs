@@ -1,10 +1,10 @@
 //! Outlines each side of a network partition as an island. The page draws a partition as cuts instead.
 
-use crate::app::cluster::view::partitions::{Group, Island, Islands};
-use crate::app::cluster::view::placement::{
+use crate::app::stage::cluster::view::partitions::{Group, Island, Islands};
+use crate::app::stage::cluster::view::placement::{
     FULL, Ground, Measures, Places, Point, distance, has_large_places, measures, usual,
 };
-use crate::app::cluster::view::shapes::{closed, on, pill};
+use crate::app::stage::cluster::view::shapes::{closed, on, pill};
 use crate::label;
 
 /// How far the client reaches above and below its place. Beside small nodes, its button stands next to it.
@@ -201,8 +201,8 @@ impl Islands {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::cluster::view::placement::Crowd;
-    use crate::app::cluster::view::ring::place;
+    use crate::app::stage::cluster::view::placement::Crowd;
+    use crate::app::stage::cluster::view::ring::place;
 
     #[test]
     fn who_is_parted_stands_on_different_islands_with_water_between() {

@@ -2,55 +2,55 @@
 
 /// The state and update logic of the page, without a browser.
 pub mod page {
-    pub use crate::app::branches::model::message::FuturesMsg;
     pub use crate::app::shell::model::released::Msg;
+    pub use crate::app::stage::run::model::branch_message::FuturesMsg;
     pub use crate::app::{Draws, Page};
 
     pub mod acts {
-        pub use crate::app::cluster::model::actions::{Act, Chosen, Menu, Row, commands, menu};
+        pub use crate::app::stage::cluster::model::actions::{Act, Chosen, Menu, Row, commands, menu};
     }
 
     #[doc(hidden)]
     pub mod author {
-        pub use crate::app::walkthrough::model::choices::{ChoiceEdit, field_count};
-        pub use crate::app::walkthrough::model::editor::{Author, AuthorMsg};
+        pub use crate::app::panels::walkthrough::model::choices::{ChoiceEdit, field_count};
+        pub use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
     }
 
     pub mod beside {
-        pub use crate::app::branches::model::comparison::{Beside, Which};
+        pub use crate::app::stage::run::model::comparison::{Beside, Which};
     }
 
     pub mod choices {
-        pub use crate::app::settings::model::{Choices, ChoicesMsg, Wish};
+        pub use crate::app::common::model::preferences::{Choices, ChoicesMsg, Wish};
     }
 
     #[doc(hidden)]
     pub mod content {
-        pub use crate::app::saved_runs::model::content::{Content, read};
+        pub use crate::app::stage::saved_runs::model::content::{Content, read};
     }
 
     pub mod details {
-        pub use crate::app::details::model::{Button, Deed, Details, List, Purpose, Table, details};
+        pub use crate::app::panels::details::model::{Button, Deed, Details, List, Purpose, Table, details};
     }
 
     #[doc(hidden)]
     pub mod documents {
-        pub use crate::app::documents::model::history::Direction;
-        pub use crate::app::documents::model::screen::has_shown_document;
-        pub use crate::app::documents::model::state::DocumentMsg;
+        pub use crate::app::panels::documents::model::history::Direction;
+        pub use crate::app::panels::documents::model::state::DocumentMsg;
+        pub use crate::app::shell::model::documents::has_shown_document;
     }
 
     #[doc(hidden)]
     pub mod editor {
-        pub use crate::app::state_editor::model::cells::is_cells;
-        pub use crate::app::state_editor::model::draft::{Editor, EditorMsg};
+        pub use crate::app::panels::state_editor::model::cells::is_cells;
+        pub use crate::app::panels::state_editor::model::draft::{Editor, EditorMsg};
     }
 
     #[doc(hidden)]
     pub mod export {
         #[doc(hidden)]
-        pub use crate::app::share::model::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
-        pub use crate::app::share::model::export::{file_name, range};
+        pub use crate::app::panels::share::model::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
+        pub use crate::app::panels::share::model::export::{file_name, range};
     }
 
     pub mod fields {
@@ -60,9 +60,9 @@ pub mod page {
     pub mod host {}
 
     pub mod hunting {
-        pub use crate::app::find_violation::model::search::{AIMS, HuntMsg, Hunting, Progress, Wish};
-        pub use crate::app::worker::model::protocol::{Catch, Task};
-        pub use crate::app::worker::model::released::{News, work};
+        pub use crate::app::common::model::worker::{Catch, Task};
+        pub use crate::app::places::what_if::model::find_violation::{AIMS, HuntMsg, Hunting, Progress, Wish};
+        pub use crate::app::shell::model::worker::released::{News, work};
     }
 
     #[doc(hidden)]
@@ -71,16 +71,16 @@ pub mod page {
     }
 
     pub mod log_import {
-        pub use crate::app::import_logs::model::worker::{Imported, LogRequest};
+        pub use crate::app::common::model::log_import::{Imported, LogRequest};
     }
 
     pub mod look {
-        pub use crate::app::shell::model::view_state::{Asks, Look, LookMsg, Panel, Tab};
+        pub use crate::app::stage::run::model::look::{Asks, Look, LookMsg, Panel, Tab};
     }
 
     #[doc(hidden)]
     pub mod membership {
-        pub use crate::app::membership::model::configuration::Membership;
+        pub use crate::app::stage::run::model::membership::Membership;
     }
 
     pub mod outside {
@@ -89,7 +89,7 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod practice {
-        pub use crate::app::practice::model::{
+        pub use crate::app::places::practice::model::{
             Attempt, Control, Exhibit, Frame, Input, LogRow, PARAMETERS, Playback, Progress, Request, Score,
             WORKSHEET_MAX, demonstration_names, exhibits, explanation, inputs, instructions, name, question,
             rule_wording,
@@ -98,28 +98,30 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod protocol {
-        pub use crate::app::next_events::model::{Bulk, Scope};
-        pub use crate::app::protocol_view::model::options::{Pane, ProtocolMsg, ProtocolView};
-        pub use crate::app::protocol_view::model::panels::Rules;
-        pub use crate::app::protocol_view::model::url::PARAMETERS;
+        pub use crate::app::panels::events::model::{Bulk, Scope};
+        pub use crate::app::panels::protocol_view::model::panels::Rules;
+        pub use crate::app::panels::protocol_view::model::url::PARAMETERS;
+        pub use crate::app::stage::run::model::panes::{Pane, ProtocolMsg, ProtocolView};
         pub use crate::compat::panels::{Logs, Panels};
     }
 
     pub mod runs {
-        pub use crate::app::saved_runs::model::current::{Run, Runs, RunsMsg, Source, is_run};
-        pub use crate::app::saved_runs::model::opening::Progress;
+        pub use crate::app::stage::saved_runs::model::current::{Run, Runs, RunsMsg, Source, is_run};
+        pub use crate::app::stage::saved_runs::model::opening::Progress;
     }
 
     pub mod school {
-        pub use crate::app::lessons::model::state::{School, SchoolMsg, finished};
+        pub use crate::app::stage::run::model::course::{School, SchoolMsg, finished};
     }
 
     pub mod settings {
-        pub use crate::app::new_cluster::model::{Draft, Field, Kind, Network, broken_runs, cluster, fields, keeps};
+        pub use crate::app::panels::new_cluster::model::{
+            Draft, Field, Kind, Network, broken_runs, cluster, fields, keeps,
+        };
     }
 
     pub mod share {
-        pub use crate::app::share::model::links::{embed_code, figure, lesson, links};
+        pub use crate::app::panels::share::model::links::{embed_code, figure, lesson, links};
     }
 
     pub mod situation {
@@ -127,15 +129,17 @@ pub mod page {
     }
 
     pub mod store {
-        pub use crate::app::saved_runs::model::store::{SavedRun, backup, export, list};
+        pub use crate::app::stage::saved_runs::model::store::{SavedRun, backup, export, list};
     }
 
     pub mod time {
-        pub use crate::app::playback::model::player::{Pace, Ticked, Time, TimeMsg};
+        pub use crate::app::stage::playback::model::player::{Pace, Ticked, Time, TimeMsg};
     }
 
     pub mod traced {
-        pub use crate::app::import_logs::model::state::{EXAMPLE, FINDINGS_MAX, FOUND_MAX, ROWS, TraceMsg, Traced};
+        pub use crate::app::places::check_logs::model::state::{
+            EXAMPLE, FINDINGS_MAX, FOUND_MAX, ROWS, TraceMsg, Traced,
+        };
     }
 }
 
@@ -143,44 +147,44 @@ pub mod page {
 pub mod view {
     pub use crate::app::common::view::answers::Candidacy;
     pub use crate::app::common::view::message_filter::Kinds;
-    pub use crate::app::details::view::causes::{MessageId, Part, Thread};
-    pub use crate::app::find_violation::view::{Need, needs};
-    pub use crate::app::history::view::{EventLine, Sieve, events};
-    pub use crate::app::next_events::view::pending::{PendingItem, QueuedTask, pending, tasks};
+    pub use crate::app::panels::details::view::causes::{MessageId, Part, Thread};
+    pub use crate::app::panels::events::view::history::{EventLine, Sieve, events};
+    pub use crate::app::panels::events::view::pending::{PendingItem, QueuedTask, pending, tasks};
+    pub use crate::app::places::what_if::view::needs::{Need, needs};
     pub use crate::compat::log_table::{Cell, CellState, LogRow, LogTable, log_table};
 
     #[doc(hidden)]
     pub mod arrows {
-        pub use crate::app::cluster::view::arrows::{Arrow, Arrows, ENTRY_WIDTH, Key, Label, Rect, Route};
+        pub use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, ENTRY_WIDTH, Key, Label, Rect, Route};
     }
 
     pub mod costs {
-        pub use crate::app::statistics::view::{Costs, costs};
+        pub use crate::app::panels::analysis::view::{Costs, costs};
     }
 
     pub mod draw {
-        pub use crate::app::cluster::view::shapes::{
+        pub use crate::app::stage::cluster::view::shapes::{
             bars, closed, cross, fuse, long, moved, on, pill, point, px, rays, shape, spark,
         };
     }
 
     pub mod export {
-        pub use crate::app::share::view::{Line, as_json_lines, as_text, kind, lines, mermaid};
+        pub use crate::app::panels::share::view::{Line, as_json_lines, as_text, kind, lines, mermaid};
     }
 
     #[doc(hidden)]
     pub mod findings {
-        pub use crate::app::state_editor::view::{finding, summary};
+        pub use crate::app::panels::state_editor::view::{finding, summary};
     }
 
     pub mod inspect {
-        pub use crate::app::details::view::fields::{
+        pub use crate::app::panels::details::view::fields::{
             MessageView, PeerLine, Row, in_flight, in_flight_in, link, marked, message, peers, replica, replica_in,
         };
     }
 
     pub mod islands {
-        pub use crate::app::cluster::view::partitions::{Group, Island, Islands};
+        pub use crate::app::stage::cluster::view::partitions::{Group, Island, Islands};
         pub use crate::compat::islands::islands;
     }
 
@@ -189,81 +193,85 @@ pub mod view {
     }
 
     pub mod layout {
-        pub use crate::app::cluster::view::layout::{Floor, Spot, Track};
+        pub use crate::app::stage::cluster::view::layout::{Floor, Spot, Track};
     }
 
     pub mod log_panels {
-        pub use crate::app::import_logs::view::panels::{Axis, axis, sequence, state_table};
+        pub use crate::app::places::check_logs::view::panels::{Axis, axis, sequence, state_table};
     }
 
     pub mod log_report {
-        pub use crate::app::import_logs::view::citation::{Citation, place};
-        pub use crate::app::import_logs::view::findings::{Compared, Finding};
-        pub use crate::app::import_logs::view::hints::HintRow;
-        pub use crate::app::import_logs::view::report::{
+        pub use crate::app::places::check_logs::view::citation::{Citation, place};
+        pub use crate::app::places::check_logs::view::findings::{Compared, Finding};
+        pub use crate::app::places::check_logs::view::hints::HintRow;
+        pub use crate::app::places::check_logs::view::report::{
             CitedInterval, ElectionRow, SectionReport, Unchecked, columns, notes, report, summary, title, unchecked,
         };
     }
 
     pub mod narration {
-        pub use crate::app::narration::view::changes::{change_at, last_moment};
-        pub use crate::app::narration::view::summary::{Narration, narration};
+        pub use crate::app::common::view::changes::{change_at, last_moment};
+        pub use crate::app::stage::narration::view::summary::{Narration, narration};
     }
 
     pub mod place {
-        pub use crate::app::cluster::view::placement::{
+        pub use crate::app::stage::cluster::view::placement::{
             Crowd, FULL, Ground, Measures, Places, Point, SMALL, has_large_places, measures,
         };
-        pub use crate::app::cluster::view::ring::place;
+        pub use crate::app::stage::cluster::view::ring::place;
         pub use crate::compat::islands::{between, client_half};
     }
 
     #[doc(hidden)]
     pub mod protocol {
-        pub use crate::app::protocol_view::view::Transition;
+        pub use crate::app::panels::protocol_view::view::Transition;
 
         pub mod diagram {
-            pub use crate::app::sequence::view::geometry::{Diagram, Spacing, Text};
+            pub use crate::app::panels::sequence::view::geometry::{Diagram, Spacing, Text};
         }
 
         pub mod executor {
-            pub use crate::app::executor::view::queues::{Executors, Queues, Task};
+            pub use crate::app::panels::executor::view::queues::{Executors, Queues, Task};
         }
 
         pub mod forecast {
-            pub use crate::app::forecast::view::{EntryOutlook, Forecast, Outlook, elections, entries, outlooks};
+            pub use crate::app::panels::outcomes::view::{
+                EntryOutlook, Forecast, Outlook, elections, entries, outlooks,
+            };
         }
 
         pub mod mirror {
-            pub use crate::app::executor::view::other_mode::{Comparison, EVENTS_MAX, Mirror};
+            pub use crate::app::panels::executor::view::other_mode::{Comparison, EVENTS_MAX, Mirror};
         }
 
         pub mod narration {
-            pub use crate::app::narration::view::last_event::last_event;
+            pub use crate::app::stage::narration::view::last_event::last_event;
         }
 
         pub mod next {
-            pub use crate::app::next_events::view::rows::{
+            pub use crate::app::panels::events::view::rows::{
                 DUPLICATE_US, NextEvent, arguments, duplicate, message_actions, next_events,
             };
         }
 
         pub mod rules {
-            pub use crate::app::rules::view::{AppliedRule, applied_rules, wording};
+            pub use crate::app::panels::rules::view::{AppliedRule, applied_rules, wording};
         }
 
         pub mod sequence {
-            pub use crate::app::sequence::view::content::{End, Event, Lifeline, Message, Phase, Sequence, sequence};
+            pub use crate::app::panels::sequence::view::content::{
+                End, Event, Lifeline, Message, Phase, Sequence, sequence,
+            };
         }
 
         pub mod state {
-            pub use crate::app::node_table::view::variables::{ABSENT, StateCell, StateTable, Variable};
+            pub use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, StateTable, Variable};
             pub use crate::compat::panels::state_table;
         }
     }
 
     pub mod reigns {
-        pub use crate::app::timeline::view::{Campaign, Reign, Reigns, reigns};
+        pub use crate::app::stage::timeline::view::{Campaign, Reign, Reigns, reigns};
     }
 
     #[doc(hidden)]
@@ -280,16 +288,16 @@ pub mod view {
     }
 
     pub mod scene {
-        pub use crate::app::cluster::view::messages::{Flight, Manner};
-        pub use crate::app::cluster::view::scene::{
+        pub use crate::app::stage::cluster::view::messages::{Flight, Manner};
+        pub use crate::app::stage::cluster::view::scene::{
             Client, Fuse, LOG_PLACES, Link, List, Node, Place, Scene, Strip, next_value,
         };
         pub use crate::compat::scene::scene;
     }
 
     pub mod traced {
-        pub use crate::app::import_logs::view::duration::duration;
-        pub use crate::app::import_logs::view::replay::{narration, plain, reigns, words};
+        pub use crate::app::places::check_logs::view::duration::duration;
+        pub use crate::app::places::check_logs::view::replay::{narration, plain, reigns, words};
         pub use crate::compat::scene::imported_scene as scene;
     }
 }

@@ -1,10 +1,10 @@
 //! Scenes with a strip of the log under each node and the outlines of a joint configuration. The page shows both in the
 //! node table instead.
 
-use crate::app::cluster::view::scene::{self as current, LOG_PLACES, List, Place, Scene, Strip};
 use crate::app::common::view::wording::language;
-use crate::app::import_logs::view::replay;
-use crate::app::narration::view::brief::is_lost;
+use crate::app::places::check_logs::view::replay;
+use crate::app::stage::cluster::view::scene::{self as current, LOG_PLACES, List, Place, Scene, Strip};
+use crate::app::stage::narration::view::brief::is_lost;
 use crate::explain::stored_log;
 use crate::raft::{Log, Payload, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;

@@ -1,8 +1,8 @@
 //! The initial-state form of version 1.0. The state editor supersedes it.
 
-use crate::app::cluster::model::actions::{Act, commands};
 use crate::app::common::model::fields::read;
 use crate::app::common::view::wording;
+use crate::app::stage::cluster::model::actions::{Act, commands};
 use crate::explain::Question;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::{Code, InputError, Record, Start};

@@ -12,7 +12,7 @@ import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"));
-const [lessons, references] = [read("lessons/all.json"), read("src/app/lessons/model/references.json")];
+const [lessons, references] = [read("lessons/all.json"), read("src/app/stage/run/model/references.json")];
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 760 };
 

@@ -144,7 +144,7 @@ function isolate(stage, sheet) {
 export function draw({ fonts, sheet }, title, caption) {
   const stage = document.querySelector(".page .stage");
   if (!(stage instanceof SVGElement)) return undefined;
-  // The size that the nodes were laid out for; see src/app/cluster/ui/viewport.rs.
+  // The size that the nodes were laid out for; see src/app/stage/cluster/ui/viewport.rs.
   const stageWidth = parseFloat(stage.style.getPropertyValue("--layout-width"));
   const stageHeight = parseFloat(stage.style.getPropertyValue("--layout-height"));
   if (!(stageWidth > 0)) return undefined;

@@ -8,7 +8,7 @@ export interface Failure {
   detail?: string;
 }
 
-/** See `Content` in `src/app/assignments/model/collection.rs`. */
+/** See `Content` in `src/app/places/assignments/model/collection.rs`. */
 export type Content = { text: string } | { mail: MailItem[] } | { undecoded: string } | "unreadable";
 export type MailItem = [origin: string, line: number, symbols: string];
 
@@ -56,7 +56,7 @@ export interface TextFromPage {
 
 /** Events with a JSON payload that the Rust code sends. */
 export interface DataFromPage {
-  /** See `LogRequest` in `src/app/import_logs/model/worker.rs`. */
+  /** See `LogRequest` in `src/app/common/model/log_import.rs`. */
   "logs": { action: "read"; text: string } | { action: "reread"; patterns: string } | { action: "retain" | "cancel" };
   "save": { name: string; type: string; text: string };
   "picture": { name: string; format: "svg" | "png"; title: string; caption: string };

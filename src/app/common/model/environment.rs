@@ -1,7 +1,7 @@
 //! The model's interface to storage, the URL and workers. The browser implements it, and tests use an in-memory
 //! version.
 
-use crate::app::import_logs::model::worker::{Imported, LogRequest};
+use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::lesson::LessonStart;
 
 /// Something that is kept between visits.

@@ -2,4 +2,7 @@
 
 pub mod environment;
 pub mod fields;
+pub mod log_import;
 pub mod loopback;
+pub mod preferences;
+pub mod worker;

@@ -1,8 +1,8 @@
 //! Builds and rewrites URLs. A rewrite keeps every parameter that it is not about.
 
-use crate::app::assignments::model::route::{self, Route};
-use crate::app::practice::model::{PARAMETERS, Request};
-use crate::app::what_if::model::state::PARAMETER as EXPERIMENT;
+use crate::app::places::assignments::model::route::{self, Route};
+use crate::app::places::practice::model::{PARAMETERS, Request};
+use crate::app::places::what_if::model::state::PARAMETER as EXPERIMENT;
 use crate::lesson::LessonStart;
 use gloo_utils::window;
 use std::cell::RefCell;
@@ -40,7 +40,7 @@ pub fn replace(href: &str) {
 fn put_lesson(url: &Url, lesson: Option<(&str, LessonStart)>) {
     let parameters = url.search_params();
     LESSON_PARAMETERS.into_iter().chain(PARAMETERS).for_each(|name| parameters.delete(name));
-    parameters.delete(crate::app::lessons::model::goal::PARAMETER);
+    parameters.delete(crate::app::stage::run::model::goal::PARAMETER);
     // Without an assignment, its other parameters may belong to the host.
     if parameters.has("assignment") {
         route::PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
@@ -72,7 +72,9 @@ pub fn set_lesson(lesson: Option<(&str, LessonStart)>) {
 }
 
 fn view_parameters() -> impl Iterator<Item = &'static str> {
-    crate::app::protocol_view::model::url::PARAMETERS.into_iter().chain([crate::app::why::model::state::NAME])
+    crate::app::panels::protocol_view::model::url::PARAMETERS
+        .into_iter()
+        .chain([crate::app::panels::why::model::state::NAME])
 }
 
 /// Replaces the parameters of the view, and removes the selection that a link came with.
@@ -144,7 +146,7 @@ pub fn of_lesson(name: &str) -> String {
         parameters.delete("tab");
         parameters.delete("step");
         parameters.delete(EXPERIMENT);
-        parameters.delete(crate::app::lessons::model::goal::PARAMETER);
+        parameters.delete(crate::app::stage::run::model::goal::PARAMETER);
         PARAMETERS.into_iter().for_each(|name| parameters.delete(name));
         url.set_hash("");
     })

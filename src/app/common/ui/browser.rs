@@ -3,7 +3,7 @@
 use super::address;
 use super::bridge::Bridge;
 use crate::app::common::model::environment::{Outside, Slot};
-use crate::app::import_logs::model::worker::{Imported, LogRequest};
+use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::lesson::LessonStart;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};

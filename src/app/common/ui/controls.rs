@@ -1,7 +1,7 @@
 //! The controls that all features share. Their styles are in `controls.css`.
 
-use crate::app::protocol_view::model::options::{Pane, ProtocolMsg};
 use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::label;
 use yew::prelude::*;
 

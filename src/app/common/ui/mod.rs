@@ -12,5 +12,4 @@ pub mod number_field;
 pub mod number_form;
 pub mod select;
 pub mod sentence;
-pub mod svg;
 pub mod text_field;

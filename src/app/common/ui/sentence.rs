@@ -1,8 +1,8 @@
 //! Renders a sentence in which node names highlight their nodes and terms open their definitions.
 
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::view_state::LookMsg;
 use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::run::model::look::LookMsg;
 use crate::raft::ReplicaSet;
 use crate::text::{Part, Sentence, Thing};
 use yew::prelude::*;

@@ -1,8 +1,11 @@
 //! Projections of the run.
 
 pub mod answers;
+pub mod changes;
 pub mod checks;
 pub mod codes;
+pub mod counterexample;
+pub mod disk_work;
 pub mod message_filter;
 pub mod rpc;
 pub mod values;

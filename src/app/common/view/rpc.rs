@@ -2,7 +2,7 @@
 
 use super::wording;
 use super::wording::language;
-use crate::app::details::view::causes::MessageId;
+use crate::app::panels::details::view::causes::MessageId;
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;

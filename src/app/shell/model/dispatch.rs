@@ -1,18 +1,18 @@
 //! Routes each message to the run or to the imported log. Both matches are exhaustive, so a new message cannot change
 //! the run by accident while a log hides it.
 
-use super::view_state::{LookMsg, Panel};
-use crate::app::cluster::model::actions::commands;
+use super::message::PageMsg;
 use crate::app::common::model::environment::Outside;
-use crate::app::disks::model::actions as disk_actions;
-use crate::app::find_violation::model::search::HuntMsg;
-use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::new_cluster::model::switched;
-use crate::app::playback::model::player::TimeMsg;
-use crate::app::settings::model::ChoicesMsg;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::state_editor::model::state::HistorySearch;
-use crate::app::what_if::model::state::Tab;
+use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::panels::disks::model::actions as disk_actions;
+use crate::app::panels::new_cluster::model::switched;
+use crate::app::panels::state_editor::model::state::HistorySearch;
+use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::places::what_if::model::state::Tab;
+use crate::app::stage::cluster::model::actions::commands;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::{Draws, Page};
 use crate::lesson::unit::Unit;
 use crate::lesson::{Lesson, LessonStart, Words};

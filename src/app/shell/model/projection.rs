@@ -1,11 +1,11 @@
 //! The scene, narration and timeline of whichever is open: a run or an imported log.
 
 use crate::app::Page;
-use crate::app::cluster::view::scene::scene;
-use crate::app::details::view::causes::MessageId;
-use crate::app::narration::view::last_event::last_event;
-use crate::app::narration::view::summary::{Narration, narration};
-use crate::app::timeline::view::{Reigns, reigns};
+use crate::app::panels::details::view::causes::MessageId;
+use crate::app::stage::cluster::view::scene::scene;
+use crate::app::stage::narration::view::last_event::last_event;
+use crate::app::stage::narration::view::summary::{Narration, narration};
+use crate::app::stage::timeline::view::{Reigns, reigns};
 use crate::sim::What;
 use std::rc::Rc;
 
@@ -17,7 +17,8 @@ impl Page {
 
     pub(crate) fn project(&mut self) {
         if let Some(traced) = &self.traced {
-            self.scene = traced.read.as_ref().ok().map(|replay| crate::app::import_logs::view::replay::scene(replay));
+            self.scene =
+                traced.read.as_ref().ok().map(|replay| crate::app::places::check_logs::view::replay::scene(replay));
             return;
         }
         self.restore_selection();
@@ -69,7 +70,7 @@ impl Page {
     #[must_use]
     pub fn narration(&self) -> Option<Narration> {
         match &self.traced {
-            Some(traced) => traced.read.as_deref().ok().map(crate::app::import_logs::view::replay::narration),
+            Some(traced) => traced.read.as_deref().ok().map(crate::app::places::check_logs::view::replay::narration),
             None => {
                 let session = self.session()?;
                 let is_paused = !self.time.is_going();

@@ -8,22 +8,22 @@
 )]
 
 use super::message::PageMsg;
-use super::view_state::LookMsg;
-use crate::app::branches::model::message::FuturesMsg;
-use crate::app::cluster::model::actions::Act;
 use crate::app::common::model::environment::Outside;
-use crate::app::documents::model::history::Direction;
-use crate::app::documents::model::state::DocumentMsg;
-use crate::app::find_violation::model::search::HuntMsg;
-use crate::app::import_logs::model::state::TraceMsg;
-use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::next_events::model::Bulk;
-use crate::app::playback::model::player::TimeMsg;
-use crate::app::protocol_view::model::options::ProtocolMsg;
-use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::settings::model::ChoicesMsg;
-use crate::app::state_editor::model::draft::EditorMsg;
-use crate::app::walkthrough::model::editor::AuthorMsg;
+use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::panels::documents::model::history::Direction;
+use crate::app::panels::documents::model::state::DocumentMsg;
+use crate::app::panels::events::model::Bulk;
+use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
+use crate::app::places::check_logs::model::state::TraceMsg;
+use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::panes::ProtocolMsg;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::{Draws, Page};
 use crate::scenario::Record;
 use crate::sim::{Command, Plan};

@@ -1,12 +1,12 @@
 //! Keyboard commands whose meaning depends on what the page is showing.
 
-use super::view_state::{LookMsg, Panel};
+use super::released::Msg;
 use crate::app::Page;
-use crate::app::import_logs::model::state::TraceMsg;
-use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::playback::model::player::TimeMsg;
-use crate::app::settings::model::ChoicesMsg;
-use crate::app::shell::model::released::Msg;
+use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::places::check_logs::model::state::TraceMsg;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::lesson::Guess;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! Maps key presses to actions, unless the focused element handles the key itself.
 
-use crate::app::documents::model::history::Direction;
-use crate::app::playback::model::player::TimeMsg;
+use crate::app::panels::documents::model::history::Direction;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::Shortcut;
-use crate::app::shell::model::view_state::{LookMsg, Panel};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

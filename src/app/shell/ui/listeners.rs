@@ -1,13 +1,13 @@
 //! Listens to the keyboard, the window, the URL, system preferences and the bridge scripts.
 
 use super::keyboard;
+use crate::app::common::model::log_import::Imported;
 use crate::app::common::ui::bridge::{Bridge, bytes, payload};
 use crate::app::common::ui::{address, browser};
-use crate::app::import_logs::model::state::TraceMsg;
-use crate::app::import_logs::model::worker::Imported;
-use crate::app::saved_runs::model::current::RunsMsg;
+use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::Notice;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};

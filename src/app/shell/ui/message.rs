@@ -1,13 +1,13 @@
 //! The events that components and listeners send to the root component.
 
 use super::keyboard::Key;
-use crate::app::common::ui::svg::Press;
-use crate::app::navigation::model::state::{Place, Screen};
-use crate::app::navigation::ui::header::HeaderMsg;
-use crate::app::share::ui::downloads::Format;
+use crate::app::panels::share::ui::downloads::Format;
+use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::places::{Place, Screen};
 use crate::app::shell::model::shortcuts::Shortcut;
-use crate::app::what_if::model::state::WhatIfMsg;
+use crate::app::shell::ui::header::HeaderMsg;
+use crate::app::stage::cluster::ui::svg::Press;
 use crate::raft::ReplicaSet;
 
 /// A browser event. It changes the model only by becoming a [`PageMsg`].

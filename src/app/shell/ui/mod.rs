@@ -1,13 +1,18 @@
 //! Components.
 
 pub mod app;
+pub mod embed;
+pub mod footer;
+pub mod header;
+pub mod history;
 pub mod keyboard;
 pub mod listeners;
 pub mod message;
-pub mod panel;
 pub mod registry;
 pub mod root;
+pub mod settings;
 pub mod sidebar;
 pub mod sizes;
 pub mod startup;
 pub mod update_offer;
+pub mod worker;

@@ -1,9 +1,9 @@
 //! The measured sizes from which the page lays out its drawings.
 
-use crate::app::cluster::view::placement::Point;
 use crate::app::common::ui::browser;
-use crate::app::node_table::view::columns::Room;
-use crate::app::protocol_view::model::panels::Widths;
+use crate::app::panels::protocol_view::model::panels::Widths;
+use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::node_table::view::columns::Room;
 use gloo_utils::document;
 
 /// The lowest row whose entries have two lines.

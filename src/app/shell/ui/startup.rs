@@ -4,7 +4,7 @@ use super::app::App;
 use super::root;
 use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
-use crate::app::practice::ui::app;
+use crate::app::places::practice::ui::app;
 
 /// Creates the model.
 pub fn begin() {

@@ -1,13 +1,13 @@
 //! The page while it shows imported logs: the report, or the replay in the simple or the protocol view.
 
 use super::Root;
-use crate::app::cluster::ui::drawing::Stage;
 use crate::app::common::view::wording::language;
-use crate::app::import_logs::model::state::Traced;
-use crate::app::import_logs::ui::{report, sidebar};
-use crate::app::narration::ui::notice;
+use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::check_logs::ui::{report, sidebar};
 use crate::app::shell::model::message::PageMsg;
-use crate::app::toolbar::ui::bar::toolbar;
+use crate::app::stage::cluster::ui::drawing::Stage;
+use crate::app::stage::narration::ui::notice;
+use crate::app::stage::toolbar::ui::bar::toolbar;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -6,52 +6,54 @@ mod model;
 pub mod regions;
 pub mod screens;
 
+use super::header::Popup;
 use super::listeners::listen;
-use super::panel::PanelContext;
+use super::message::RootMsg;
+use super::settings;
 use super::sidebar::{has_drawer, sidebar};
 use super::sizes::Sizes;
-use crate::app::cluster::model::actions::Chosen;
-use crate::app::cluster::ui::viewport::Viewport;
-use crate::app::cluster::view::badges::{Badges, badges};
-use crate::app::cluster::view::cargo::cargoes;
 use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::preferences::Choices;
 use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser::{self, Browser};
-use crate::app::common::ui::svg::Press;
 use crate::app::common::view::wording::{PRODUCT, language};
-use crate::app::documents::model::screen::has_shown_document;
-use crate::app::help::ui::legend::marks;
-use crate::app::import_logs::ui::{report, start};
-use crate::app::lessons::model::goal;
-use crate::app::lessons::model::record::Record;
-use crate::app::lessons::model::state::SchoolMsg;
-use crate::app::lessons::ui::list::{self, All, Lessons};
-use crate::app::narration::ui::notice::notice;
-use crate::app::narration::view::summary::Narration;
-use crate::app::navigation::model::state::{NavigationMsg, Place, Screen};
-use crate::app::navigation::ui::header::Popup;
-use crate::app::playback::model::player::{Pace, TimeMsg};
-use crate::app::playback::model::speed::word_count;
-use crate::app::protocol_view::model::panels::Contents;
-use crate::app::protocol_view::model::url::ignored_parameters;
-use crate::app::protocol_view::model::workspace::Arrangement;
-use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::settings;
-use crate::app::settings::model::Choices;
-use crate::app::share::ui::downloads::take;
+use crate::app::panels::protocol_view::model::panels::Contents;
+use crate::app::panels::protocol_view::model::url::ignored_parameters;
+use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::panels::share::ui::downloads::take;
+use crate::app::panels::why;
+use crate::app::places::check_logs::ui::{report, start};
+use crate::app::places::help::ui::legend::marks;
+use crate::app::places::lessons::model::record::Record;
+use crate::app::places::lessons::ui::list::{self, All, Lessons};
+use crate::app::places::what_if;
+use crate::app::places::what_if::model::state::WhatIfMsg;
+use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::view_state::Panel;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::timeline::view::Reigns;
-use crate::app::toolbar::ui::bar::toolbar;
-use crate::app::what_if::model::state::WhatIfMsg;
-use crate::app::{Draws, Page, timeline, what_if, why};
+use crate::app::shell::model::places::{NavigationMsg, Place, Screen};
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::ui::svg::Press;
+use crate::app::stage::cluster::ui::viewport::Viewport;
+use crate::app::stage::cluster::view::badges::{Badges, badges};
+use crate::app::stage::cluster::view::cargo::cargoes;
+use crate::app::stage::narration::ui::notice::notice;
+use crate::app::stage::narration::view::summary::Narration;
+use crate::app::stage::playback::model::player::{Pace, TimeMsg};
+use crate::app::stage::playback::model::speed::word_count;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::goal;
+use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::run::ui::PanelContext;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::timeline;
+use crate::app::stage::timeline::view::Reigns;
+use crate::app::stage::toolbar::ui::bar::toolbar;
+use crate::app::{Draws, Page};
 use crate::lesson;
 use crate::raft::ReplicaSet;
 use crate::scenario::plain;
-use crate::text::Failure;
-use crate::text::Notice;
+use crate::text::{Failure, Notice};
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::document;
@@ -110,7 +112,7 @@ fn take_page(arrival: Arrival) -> (Page, bool) {
     };
     if arrival != Arrival::Load {
         // The practice page may have changed the settings.
-        page.choices = Choices { is_projector: settings::ui::is_presenting(), ..Choices::kept(&Browser) };
+        page.choices = Choices { is_projector: settings::is_presenting(), ..Choices::kept(&Browser) };
         page.refresh_text();
     }
     if arrival == Arrival::Link {
@@ -258,8 +260,10 @@ impl Component for Root {
         let cause = msg.cause();
         let view = (self.page.view_parameters(), self.page.protocol.selected(), self.step_parameter());
         let explained = self.page.why_parameter();
-        let is_new_step =
-            matches!(msg, RootMsg::Page(PageMsg::Author(crate::app::walkthrough::model::editor::AuthorMsg::Add)));
+        let is_new_step = matches!(
+            msg,
+            RootMsg::Page(PageMsg::Author(crate::app::panels::walkthrough::model::editor::AuthorMsg::Add))
+        );
         // Whoever goes by keyboard is led on when what has the focus goes away. After a click `Space` plays, wherever that was.
         let chosen = self.page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
         let draws = match msg {
@@ -310,7 +314,7 @@ impl Component for Root {
             RootMsg::FragmentChanged => self.open_fragment(),
             RootMsg::Panic => panic!("a deliberate panic"),
         };
-        if crate::app::practice::ui::app::is_requested() {
+        if crate::app::places::practice::ui::app::is_requested() {
             // The URL now belongs to the practice page, which is about to replace this one.
             return false;
         }
@@ -505,7 +509,7 @@ impl Root {
 
     /// Recomputes the data that the components show.
     fn refresh(&mut self) {
-        settings::ui::apply(self.page.choices);
+        settings::apply(self.page.choices);
         self.leave_guard = self.page.has_unsaved_draft().then(browser::ask_before_leaving);
         self.has_stale_panels = true;
         self.refresh_panels();

@@ -1,19 +1,20 @@
 //! Keeps the screen and the browser's history in step, and handles the header.
 
 use super::{Arrival, Root};
+use crate::app::Draws;
 use crate::app::common::ui::{address, browser};
-use crate::app::documents::model::state::Kind;
-use crate::app::embed::ui::OpenInFull;
-use crate::app::navigation::model::state::{NavigationMsg, Place, Screen};
-use crate::app::navigation::ui::header::{Header, HeaderMsg, Shared, focus_target};
-use crate::app::navigation::ui::history;
-use crate::app::practice::ui::app::is_requested;
-use crate::app::saved_runs::model::current::RunsMsg;
-use crate::app::settings::ui::set_language;
+use crate::app::panels::documents::model::state::Kind;
+use crate::app::places::practice::ui::app::is_requested;
+use crate::app::places::what_if;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::view_state::{LookMsg, Panel};
+use crate::app::shell::model::places::{NavigationMsg, Place, Screen};
+use crate::app::shell::ui::embed::OpenInFull;
+use crate::app::shell::ui::header::{Header, HeaderMsg, Shared, focus_target};
+use crate::app::shell::ui::history;
 use crate::app::shell::ui::message::{Cause, RootMsg};
-use crate::app::{Draws, what_if};
+use crate::app::shell::ui::settings::set_language;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::saved_runs::model::current::RunsMsg;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,5 +1,0 @@
-//! State and update logic.
-
-pub mod comparison;
-pub mod message;
-pub mod update;

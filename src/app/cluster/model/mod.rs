@@ -1,5 +1,0 @@
-//! State and update logic.
-
-pub mod actions;
-mod menu;
-pub mod update;

@@ -1,0 +1,27 @@
+//! Finds the last change in a run that is worth a sentence.
+
+use crate::explain::{Change, change};
+use crate::session::Session;
+use crate::sim::{Marked, TraceEvent};
+
+/// How many steps before the present are searched for the last change. The number is fixed, so that the words do not
+/// depend on how many traces are kept.
+pub(crate) const STEPS_BACK: u64 = 600;
+
+/// The change that a step made; `None` if the step was routine.
+#[must_use]
+pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<Change> {
+    let marks = session.marks();
+    let at = marks.partition_point(|mark| mark.step < step);
+    let mut here = marks[at..].iter().take_while(|mark| mark.step == step);
+    change(trace, here.any(|mark| matches!(mark.what, Marked::Committed { .. })))
+}
+
+/// The last change up to now: the position after its step, the change, and the trace of the step.
+#[must_use]
+pub fn last_moment(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
+    let here = session.begun();
+    let past = session.recent().rev().skip_while(|&(step, _)| step > here);
+    let mut near = past.take_while(|&(step, _)| step + STEPS_BACK > here);
+    near.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
+}

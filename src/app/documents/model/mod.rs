@@ -1,9 +1,0 @@
-//! State and update logic.
-
-pub mod draft;
-pub mod history;
-pub mod screen;
-pub mod state;
-pub mod storage;
-pub mod typing;
-pub mod update;

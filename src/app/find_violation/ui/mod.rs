@@ -1,3 +1,0 @@
-//! Components.
-
-pub mod form;

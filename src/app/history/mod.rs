@@ -1,5 +1,0 @@
-//! *History*: the list of past events.
-
-#[cfg(all(feature = "page", target_arch = "wasm32"))]
-pub mod ui;
-pub mod view;

@@ -1,6 +1,0 @@
-//! State and update logic.
-
-pub mod simulate;
-pub mod state;
-pub mod update;
-pub mod worker;

@@ -1,4 +1,0 @@
-//! State and update logic.
-
-pub mod state;
-pub mod update;

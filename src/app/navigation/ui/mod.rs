@@ -1,4 +1,0 @@
-//! Components.
-
-pub mod header;
-pub mod history;

@@ -1,5 +1,0 @@
-//! Components.
-
-pub mod form;
-pub mod link_conditions;
-pub mod schedule;

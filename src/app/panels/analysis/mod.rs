@@ -1,0 +1,5 @@
+//! The side panel *Analysis*.
+
+#[cfg(all(feature = "page", target_arch = "wasm32"))]
+pub mod ui;
+pub mod view;

@@ -1,0 +1,5 @@
+//! Components.
+
+pub mod panel;
+pub mod safety;
+pub mod statistics;

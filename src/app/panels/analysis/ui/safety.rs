@@ -1,0 +1,47 @@
+//! The *Safety* part of *Analysis*: each property and its first violation.
+
+use crate::app::common::view::wording::{self, language};
+use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::ui::PanelContext;
+use crate::label;
+use crate::sim::Property;
+use yew::prelude::*;
+
+pub fn properties(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
+    let (words, violations) = (wording::words(session), session.sim().violations());
+    let seek = |text: String, step: u64| {
+        let onclick = send.reform(move |_| PageMsg::Time(TimeMsg::GoToStep(step)));
+        html! { <button class="button" type="button" {onclick}>{ text }</button> }
+    };
+    let item = |property: Property| {
+        let (name, meaning) = language().property(words, property);
+        let violation = violations.iter().find(|violation| violation.property == property);
+        let state = if violation.is_some() { label!("panel-violated") } else { label!("panel-holds") };
+        html! {
+            <>
+                <dt class={violation.map(|_| "alarm")}>{ format!("{name}: {state}") }</dt>
+                <dd>
+                    { meaning }
+                    if let Some(violation) = violation {
+                        <p class="alarm">{ wording::plain(session, &wording::violation(session, violation)) }</p>
+                        <p class="do">
+                            { seek(label!("panel-go-to-preceding-event"), violation.step.saturating_sub(1)) }
+                            { seek(label!("page-go-there"), violation.step) }
+                        </p>
+                    }
+                </dd>
+            </>
+        }
+    };
+    let shrink = send.reform(|_| PageMsg::Hunt(HuntMsg::Small));
+    html! {
+        <section aria-label={label!("panel-safety")}>
+            if !violations.is_empty() {
+                <p class="do"><button class="button primary" type="button" onclick={shrink}>{ label!("search-shrink") }</button></p>
+            }
+            <dl class="promises">{ for Property::ALL.map(item) }</dl>
+        </section>
+    }
+}

@@ -1,0 +1,91 @@
+//! The *Statistics* part of *Analysis*, with a second column while two runs are compared.
+
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::analysis::view::{Costs, costs};
+use crate::app::panels::branches::ui::comparison::headings;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::ui::PanelContext;
+use crate::label;
+use crate::session::Session;
+use yew::prelude::*;
+
+/// The statistics of one run.
+struct Column {
+    pub name: String,
+    pub costs: Costs,
+    /// Who led: the names of the nodes, in the order of `costs.led`.
+    pub leaders: Vec<String>,
+}
+
+pub fn tables(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
+    let column = |session: &Session, name: String| {
+        let costs = costs(session, page.look.counts_from_us);
+        Column { name, leaders: costs.led.iter().map(|(id, _)| wording::node(session, *id)).collect(), costs }
+    };
+    let (name, other_name) = headings(page).unwrap_or_default();
+    let mut runs = vec![column(session, name)];
+    runs.extend(page.beside.as_ref().map(|other| column(other.session(), other_name)));
+    let first = &runs[0];
+    let (from_us, to_us) = first.costs.span_us;
+    let head = html! {
+        if runs.len() > 1 {
+            <thead><tr><td></td>{ for runs.iter().map(|run| html! { <th scope="col">{ run.name.clone() }</th> }) }</tr></thead>
+        }
+    };
+    let row = |name: String, value: &dyn Fn(&Column) -> String| {
+        html! { <tr><th scope="row">{ name }</th>{ for runs.iter().map(|run| html! { <td>{ value(run) }</td> }) }</tr> }
+    };
+    // The protocols name their parts of the traffic differently, and some have no such part.
+    let sent = |part: usize| {
+        let mut names: Vec<&str> = runs.iter().map(|run| run.costs.sent[part].0).filter(|it| !it.is_empty()).collect();
+        names.dedup();
+        let count = move |run: &Column| run.costs.sent[part].1.to_string();
+        if names.is_empty() {
+            html! {}
+        } else {
+            row(names.join(" / "), &count)
+        }
+    };
+    let mut leaders: Vec<&String> = Vec::new();
+    for name in runs.iter().flat_map(|run| &run.leaders) {
+        if !leaders.contains(&name) {
+            leaders.push(name);
+        }
+    }
+    let led = |name: &String| {
+        row(name.clone(), &|run| {
+            let place = run.leaders.iter().position(|it| it == name);
+            place.map_or_else(String::new, |place| language().time(run.costs.led[place].1))
+        })
+    };
+    let sum = |run: &Column| run.costs.sent.iter().map(|(_, count)| u64::from(*count)).sum::<u64>().to_string();
+    let count_from = |us: u64| send.reform(move |_| PageMsg::Look(LookMsg::CountFrom(us)));
+    html! {
+        <section aria-label={label!("statistics-title")}>
+            <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>
+            <table class="others costs">
+                <caption>{ label!("statistics-messages-sent") }</caption>
+                { head.clone() }
+                <tbody>
+                    { for (0..first.costs.sent.len()).map(sent) }
+                    { row(label!("statistics-total"), &sum) }
+                </tbody>
+            </table>
+            <table class="others costs">
+                <caption>{ label!("statistics-time-as-leader") }</caption>
+                { head }
+                <tbody>
+                    { for leaders.into_iter().map(led) }
+                    { row(label!("statistics-no-leader"), &|run| language().time(run.costs.nobody_us)) }
+                </tbody>
+            </table>
+            <p class="do">
+                <button class="button" type="button" onclick={count_from(to_us)}>{ label!("statistics-count-from-here") }</button>
+                if from_us > 0 {
+                    <button class="button" type="button" onclick={count_from(0)}>{ label!("statistics-count-from-the-start") }</button>
+                }
+            </p>
+        </section>
+    }
+}

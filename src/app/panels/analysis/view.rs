@@ -1,0 +1,53 @@
+//! Counts the messages sent, each node's time as leader, and the time without a leader.
+
+use crate::app::common::view::wording;
+use crate::app::stage::timeline::view::{Reign, reigns};
+use crate::raft::{ReplicaId, TRAFFIC_PARTS};
+use crate::session::Session;
+
+/// What a run has cost from one time to its present moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Costs {
+    /// Where the counting begins and ends, in global microseconds.
+    pub span_us: (u64, u64),
+    /// The messages that were sent: the name of each part of the traffic, and its number. A name is empty if the
+    /// protocol has no such part.
+    pub sent: [(&'static str, u32); TRAFFIC_PARTS],
+    /// Who led, the first leader first, and for how many microseconds.
+    pub led: Vec<(ReplicaId, u64)>,
+    /// For how many microseconds no node led.
+    pub nobody_us: u64,
+}
+
+/// Counts from a time on, in global microseconds.
+#[must_use]
+pub fn costs(session: &Session, from_us: u64) -> Costs {
+    let now_us = session.playhead_us();
+    let from_us = from_us.min(now_us);
+    let mut sent = *session.sim().sent();
+    if from_us > 0 {
+        let mut then = session.clone();
+        then.seek_time(from_us);
+        for (count, before) in sent.iter_mut().zip(then.sim().sent()) {
+            *count -= before;
+        }
+    }
+    let (mut led, mut nobody_us) = (Vec::<(ReplicaId, u64)>::new(), 0);
+    // Reigns stand in the order in which they began. Until `known_us` somebody led, or it was counted that nobody did.
+    let mut known_us = from_us;
+    for Reign { node, span_us: (begins_us, ends_us), .. } in reigns(session).reigns {
+        let (begins_us, ends_us) = (begins_us.max(from_us), ends_us.min(now_us));
+        if begins_us >= ends_us {
+            continue;
+        }
+        nobody_us += begins_us.saturating_sub(known_us);
+        known_us = known_us.max(ends_us);
+        match led.iter_mut().find(|(id, _)| *id == node) {
+            Some((_, us)) => *us += ends_us - begins_us,
+            None => led.push((node, ends_us - begins_us)),
+        }
+    }
+    nobody_us += now_us - known_us;
+    let names = wording::words(session).traffic;
+    Costs { span_us: (from_us, now_us), sent: std::array::from_fn(|part| (names[part], sent[part])), led, nobody_us }
+}

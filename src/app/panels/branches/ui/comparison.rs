@@ -1,0 +1,82 @@
+//! The cluster view of the run that is being compared.
+
+use crate::app::Page;
+use crate::app::common::view::wording::language;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::ui::drawing::Stage;
+use crate::app::stage::cluster::ui::viewport::Viewport;
+use crate::app::stage::node_table::ui::legend::legend;
+use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::node_table::view::run::{Request, node_table};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::comparison::Which;
+use crate::label;
+use crate::raft::ReplicaSet;
+use crate::session::Session;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What a future is called.
+pub fn name_of(session: &Session, id: u32) -> String {
+    let branch = session.branches().into_iter().find(|branch| branch.id == id);
+    branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().future(id))
+}
+
+/// What the run on the page and the one beside it are called while there are two.
+pub fn headings(page: &Page) -> Option<(String, String)> {
+    let (beside, session) = (page.beside.as_ref()?, page.session()?);
+    let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
+    Some(match beside.which() {
+        Which::Future(id) => (name_of(session, session.branch()), name_of(session, id)),
+        Which::Protocol => (protocol(session), protocol(beside.session())),
+    })
+}
+
+/// The heading above the run on the page while another one lies beside.
+pub fn here(page: &Page) -> Html {
+    let name = headings(page).map(|(here, _)| here);
+    html! { if let Some(name) = name { <p class="heading"><b>{ name }</b></p> } }
+}
+
+/// The compared run's cluster view, and its node table if `table_rem` gives a width for that.
+pub fn beside(
+    page: &Page,
+    picture: &Viewport,
+    pointed: ReplicaSet,
+    table_rem: Option<f64>,
+    tell: &Callback<PageMsg>,
+) -> Html {
+    let (Some(beside), Some(session)) = (&page.beside, page.session()) else { return html! {} };
+    let heading = headings(page).map_or_else(String::new, |(_, there)| there);
+    let put_away = tell.reform(|_: MouseEvent| PageMsg::Futures(FuturesMsg::Compare(None)));
+    let difference = session.first_difference(beside.session()).filter(|_| matches!(beside.which(), Which::Future(_)));
+    let stage = match &picture.floor {
+        Some(floor) => html! {
+            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} floor={floor.clone()} motion={picture.motion.clone()}
+                chosen={None::<Chosen>} pointed={pointed} on_press={Callback::noop()} />
+        },
+        None => html! { <svg class="stage" ref={picture.motion.stage()} /> },
+    };
+    let table =
+        table_rem.map(|width_rem| Rc::new(node_table(beside.session(), &Request { width_rem, ..Request::default() })));
+    html! {
+        <section class="beside" aria-label={heading.clone()}>
+            <p class="heading">
+                <b>{ heading }</b>
+                if beside.is_behind() {
+                    <span class="note" role="status">{ label!("panel-catching-up") }</span>
+                }
+                if let Some(step) = difference {
+                    <button class="text-button" type="button" onclick={tell.reform(move |_: MouseEvent| PageMsg::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
+                }
+                <button class="text-button" type="button" onclick={put_away}>{ label!("panel-close") }</button>
+            </p>
+            { stage }
+            if let Some(table) = table {
+                <div class="panel"><Table table={table.clone()} is_playing={page.is_moving()} />{ legend(&table) }</div>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,403 @@
+//! The content of *All details* for a node, message, link, client or entry.
+//!
+//! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
+
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::details::view::causes::Thread;
+use crate::app::panels::details::view::fields::{self, Row};
+use crate::app::panels::events::view::pending::tasks;
+use crate::app::panels::events::view::rows::message_actions;
+use crate::app::stage::cluster::model::actions::{Chosen, menu, shutdown};
+use crate::app::stage::cluster::view::scene::next_value;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::explain::{Question, entry_at, entry_on, holders};
+use crate::label;
+use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
+use crate::session::Session;
+use crate::sim::{Command, EventName, FlightName, LinkConditions, What, client_id, fate};
+use crate::text::fluent::constant;
+use crate::text::{Sentence, capital};
+
+/// A table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Table {
+    /// What it is about.
+    pub caption: String,
+    /// The heads of its columns.
+    pub heads: Vec<String>,
+    /// Its cells, row by row.
+    pub rows: Vec<Vec<String>>,
+}
+
+/// Buttons below each other.
+#[derive(Clone, Debug, PartialEq)]
+pub struct List {
+    /// What they are.
+    pub heading: &'static str,
+    /// What there is to say of all of them.
+    pub note: String,
+    /// The buttons.
+    pub buttons: Vec<Button>,
+}
+
+/// The effect of a button.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Deed {
+    /// Applies commands as one action.
+    Do(Vec<Command>),
+    Time(TimeMsg),
+    /// Opens the details of another subject.
+    Look(Chosen),
+}
+
+/// A button.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Button {
+    /// What it says.
+    pub text: String,
+    /// What it does.
+    pub does: Deed,
+}
+
+/// What a number is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// A message arrives so much later.
+    Delay(FlightName),
+    /// A message arrives again, so much later.
+    Again(ReplicaId, ReplicaId, u32),
+    /// A node's clock goes so fast.
+    Clock(ReplicaId),
+    /// A client has something to write so often.
+    Steadily(u8),
+    /// Timeouts end so far apart.
+    Apart,
+    /// A timer goes off so much later.
+    PushBack(EventName),
+}
+
+impl Purpose {
+    /// The command, with a number of the smallest unit.
+    #[must_use]
+    pub const fn command(self, number: u32) -> Command {
+        match self {
+            Self::Delay((from, to, n, is_copy)) => Command::Delay { from, to, number: n, is_copy, by_us: number },
+            Self::Again(from, to, n) => Command::Duplicate { from, to, number: n, after_us: number },
+            Self::Clock(replica) => Command::SetClock { replica, rate_ppm: number },
+            Self::Steadily(client) => Command::SetRate { client, every_us: number },
+            Self::Apart => Command::SpaceTimers { apart_us: number },
+            Self::PushBack(event) => Command::PushBack { event, by_us: number },
+        }
+    }
+
+    /// The number that stands there at first, and how many of the smallest unit are one of those that people type.
+    #[must_use]
+    pub const fn first(self) -> (u32, u32) {
+        match self {
+            Self::Delay(_) => (100_000, 1_000),
+            Self::Again(..) => (20_000, 1_000),
+            Self::Clock(_) => (1_000_000, 10_000),
+            Self::Steadily(_) | Self::PushBack(_) => (500_000, 1_000),
+            Self::Apart => (300_000, 1_000),
+        }
+    }
+}
+
+/// Everything about a thing.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Details {
+    /// What it is.
+    pub title: String,
+    /// Why it is as it is.
+    pub reason: Sentence,
+    /// Its fields, by the protocol's own names.
+    pub rows: Vec<Row>,
+    /// What it knows of others.
+    pub tables: Vec<Table>,
+    /// What can be done to it.
+    pub acts: Vec<Button>,
+    /// What can be done to it with a number.
+    pub numbers: Vec<Purpose>,
+    /// How its link treats messages, where that can be set.
+    pub conditions: Option<(ReplicaId, ReplicaId, LinkConditions)>,
+    /// What it came of, or what waits for it, each with where that leads.
+    pub list: Option<List>,
+    /// Other things to look into.
+    pub links: Vec<Button>,
+}
+
+fn button(text: String, command: Command) -> Button {
+    Button { text, does: Deed::Do(vec![command]) }
+}
+
+/// Everything about a thing; `None` if it is not there.
+#[must_use]
+pub fn details(session: &Session, chosen: Chosen) -> Option<Details> {
+    match chosen {
+        Chosen::Node(id) => node(session, id),
+        Chosen::Message(name) => message(session, name),
+        Chosen::Link(from, to) => session.sim().has_link(from, to).then(|| link(session, from, to)),
+        Chosen::Client(number) => client(session, number),
+        Chosen::Entry(offset) => Some(entry(session, None, offset)),
+        Chosen::EntryOn(id, offset) => Some(entry(session, Some(id), offset)),
+        Chosen::Water => {
+            let menu = menu(session, Chosen::Water)?;
+            Some(Details { title: menu.name, reason: menu.reason, ..Details::default() })
+        }
+    }
+}
+
+fn node(session: &Session, id: ReplicaId) -> Option<Details> {
+    let sim = session.sim();
+    let menu = menu(session, Chosen::Node(id))?;
+    let now = fields::replica(session, sim, id);
+    let rows = match session.before() {
+        Some(before) => fields::marked(now, &fields::replica(session, before, id)),
+        None => now,
+    };
+    let others = sim.ids().filter(|&other| other != id);
+    let links = others
+        .map(|to| Button { text: wording::plain(session, &language().to(to)), does: Deed::Look(Chosen::Link(id, to)) });
+    Some(Details {
+        title: menu.name,
+        reason: menu.reason,
+        rows,
+        tables: peers(session, id).into_iter().collect(),
+        acts: node_acts(session, id),
+        numbers: vec![Purpose::Clock(id)],
+        list: executor(session, id),
+        links: links.collect(),
+        conditions: None,
+    })
+}
+
+fn node_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
+    let sim = session.sim();
+    let replica = id;
+    let Some(running) = sim.replica(id) else {
+        return vec![
+            button(label!("action-restart"), Command::Restart { replica, is_wiped: false }),
+            button(label!("action-restart-with-an-empty-disk"), Command::Restart { replica, is_wiped: true }),
+        ];
+    };
+    let mut acts = vec![
+        button(label!("action-crash"), Command::Crash { replica, keep_unflushed: false }),
+        button(label!("details-flush-and-crash"), Command::Crash { replica, keep_unflushed: true }),
+    ];
+    if sim.is_paused(id) {
+        acts.push(button(label!("action-resume"), Command::Resume { replica }));
+        return acts;
+    }
+    acts.push(button(label!("details-pause"), Command::Pause { replica }));
+    if let Some(vote) = last_vote(session, id) {
+        acts.push(Button { text: label!("details-explain-vote"), does: Deed::Look(Chosen::Message(vote)) });
+    }
+    acts.push(button(label!("details-shut-down"), shutdown(replica)));
+    if running.status().role == RoleKind::Leader && sim.settings().protocol.has_resignation() {
+        acts.push(button(label!("details-resign"), Command::Resign { replica }));
+    }
+    acts.extend(log_acts(session, id));
+    if sim.next_event().is_some_and(|event| event.replica == id) || sim.open_on() == Some(id) {
+        acts.push(Button { text: label!("details-run-one-task"), does: Deed::Time(TimeMsg::Task) });
+    }
+    acts
+}
+
+/// What can be done to a log, and to where the voters stand.
+fn log_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
+    let sim = session.sim();
+    let settings = &sim.settings().protocol;
+    let mut acts = vec![button(label!("details-take-a-snapshot"), Command::TakeSnapshot { replica: id })];
+    if settings.is_upgradable() && sim.leader().is_some_and(|(leader, _)| leader == id) {
+        acts.push(button(label!("details-upgrade-to-dynamic-quorum"), Command::Upgrade { replica: id }));
+    }
+    acts
+}
+
+/// The answer in which a node gave or refused its vote last.
+fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
+    let answers = session.sent().filter_map(|event| match event.what {
+        What::Sent { to, number, summary, .. }
+            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
+        {
+            Some((id, to, number, false))
+        }
+        _ => None,
+    });
+    answers.last()
+}
+
+/// What a leader knows of the others.
+fn peers(session: &Session, id: ReplicaId) -> Option<Table> {
+    let lines = fields::peers(session.sim(), id);
+    let pushes = lines.iter().any(|line| line.next.is_some());
+    let [matched, next, heard, _] = wording::words(session).peers;
+    let node = label!("details-node");
+    let heads = [node.as_str(), matched].into_iter().chain(pushes.then_some(next)).chain([heard]);
+    let row = |line: &fields::PeerLine| {
+        let first = [wording::short(session, line.id), line.matched.clone()];
+        let next = line.next.clone().filter(|_| pushes);
+        first.into_iter().chain(next).chain([line.heard.clone()]).collect()
+    };
+    let caption = label!("details-replication-state");
+    let rows: Vec<Vec<String>> = lines.iter().map(row).collect();
+    (!rows.is_empty()).then(|| Table { caption, heads: heads.map(str::to_owned).collect(), rows })
+}
+
+/// The tasks that wait on a node's executor. Each can be made to run now, and be cancelled in the menu of the event.
+fn executor(session: &Session, id: ReplicaId) -> Option<List> {
+    let sim = session.sim();
+    let client = sim.raft_client(id)?;
+    let (_, ran) = client.executor().counters();
+    let last = sim.last_ran(id).map(|last| wording::plain(session, &language().last_task(last)));
+    let says = [Some(language().task_counters(ran, client.empty_polls())), last].into_iter().flatten();
+    let task = |task: crate::app::panels::events::view::pending::QueuedTask| {
+        let number = u32::try_from(task.number).ok()?;
+        let event = EventName::Task { replica: id, number };
+        let text = language().task_at(&wording::plain(session, &task.says), task.due_us);
+        Some(Button { text, does: Deed::Do(vec![Command::RunNow { event }]) })
+    };
+    let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
+    let all: Vec<String> = says.collect();
+    Some(List { heading: constant(language().code(), "details-executor"), note: all.join(" "), buttons })
+}
+
+fn message(session: &Session, name: FlightName) -> Option<Details> {
+    let (from, to, number, is_copy) = name;
+    let event = EventName::Delivery { from, to, number, is_copy };
+    let view = fields::message(session, &event)?;
+    let thread = Thread::of(session, (from, to, number));
+    let cause = |&step: &u64| {
+        let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
+        let does = Deed::Time(TimeMsg::GoToStep(step));
+        Some(Button { text, does })
+    };
+    let causes = thread.cause_steps.iter().take(6).filter_map(cause).collect();
+    let flies = menu(session, Chosen::Message(name));
+    let (mut acts, mut numbers) = (Vec::new(), Vec::new());
+    if flies.is_some() {
+        numbers = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
+        acts.extend(session.sim().flights().filter_map(|(key, flight)| {
+            let other = (key.from, key.to, key.number, key.is_copy);
+            let is_flying = other != name && flight.held.is_none() && flight.door_us.is_none();
+            let label = EventName::from(other).to_string();
+            is_flying.then(|| button(language().swap(&label), Command::Swap { one: name, other }))
+        }));
+        acts.truncate(4);
+        let actions = message_actions(session.sim(), name).into_iter();
+        acts.splice(0..0, actions.filter_map(|(id, command)| Some(button(label!(id), command?))));
+    }
+    Some(Details {
+        title: view.line,
+        reason: flies.map(|menu| menu.reason).unwrap_or_default(),
+        rows: view.rows,
+        acts,
+        numbers,
+        list: Some(List {
+            heading: constant(language().code(), "details-caused-by"),
+            note: String::new(),
+            buttons: causes,
+        }),
+        ..Details::default()
+    })
+}
+
+fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
+    let sim = session.sim();
+    let is_cut = sim.is_cut(from, to);
+
+    let both = |is_cut: bool| {
+        let command = |(from, to)| Command::SetCut { from, to, is_cut };
+        Deed::Do([(from, to), (to, from)].map(command).to_vec())
+    };
+    let text = if is_cut { label!("details-restore-one-way") } else { label!("details-block-one-way") };
+    Details {
+        title: capital(&wording::plain(session, &language().link(from, to))),
+        rows: fields::link(session, from, to),
+        acts: vec![
+            button(text, Command::SetCut { from, to, is_cut: !is_cut }),
+            Button {
+                text: if is_cut { label!("details-restore-both-ways") } else { label!("details-block-both-ways") },
+                does: both(!is_cut),
+            },
+        ],
+        conditions: Some((from, to, sim.link(from, to))),
+        links: vec![Button {
+            text: capital(&wording::plain(session, &language().link(to, from))),
+            does: Deed::Look(Chosen::Link(to, from)),
+        }],
+        ..Details::default()
+    }
+}
+
+fn field((name, value): (&'static str, String)) -> Row {
+    Row { name, value, is_changed: false }
+}
+
+/// How many requests of a client are listed.
+const REQUESTS: usize = 12;
+
+fn client(session: &Session, client: u8) -> Option<Details> {
+    let (sim, words) = (session.sim(), wording::words(session));
+    let menu = menu(session, Chosen::Client(client))?;
+    let state = sim.clients().get(usize::from(client));
+    let request = |request: &crate::sim::ClientRequest| {
+        let truth = request
+            .taken
+            .iter()
+            .map(|&taken| language().truth(words, fate(sim, client, request.number, taken), taken.offset));
+        let truth: Vec<String> = truth.collect();
+        vec![
+            language().write(request.key, request.value),
+            language().outcome(words, request.outcome),
+            if truth.is_empty() { label!("details-not-accepted") } else { truth.join(", ") },
+        ]
+    };
+    let requests: Vec<Vec<String>> =
+        state.into_iter().flat_map(|state| state.requests().rev().take(REQUESTS).map(request)).collect();
+    let heads = vec![label!("details-write"), label!("details-clients-view"), label!("details-actual-outcome")];
+    let table = Table { caption: label!("details-requests-newest-first"), heads, rows: requests };
+    let write = state.map(|_| {
+        let write = Command::ClientRequest { client, key: 0, value: next_value(sim) };
+        button(label!("action-write"), write)
+    });
+    let steady = state.filter(|state| state.every_us() > 0);
+    let stop = steady.map(|_| button(label!("action-stop-writing"), Command::SetRate { client, every_us: 0 }));
+    let links = state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
+        text: wording::plain(session, &language().to(to)),
+        does: Deed::Look(Chosen::Link(client_id(client), to)),
+    });
+    Some(Details {
+        title: capital(&wording::plain(session, &language().who(client_id(client)))),
+        reason: menu.reason,
+        rows: state.map(|state| language().client_fields(state)).unwrap_or_default().into_iter().map(field).collect(),
+        tables: (!table.rows.is_empty()).then_some(table).into_iter().collect(),
+        acts: write.into_iter().chain(stop).collect(),
+        numbers: state.map(|_| Purpose::Steadily(client)).into_iter().collect(),
+        links: links.collect(),
+        ..Details::default()
+    })
+}
+
+/// Describes the entry of the node `on`. Without one, or once that node has deleted it, the offset alone identifies the entry.
+fn entry(session: &Session, on: Option<ReplicaId>, offset: u64) -> Details {
+    let (sim, words) = (session.sim(), wording::words(session));
+    let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
+    let row = |id: ReplicaId| {
+        let entry = log(id).and_then(|log| log.get(offset));
+        let says = entry.map(|entry| wording::plain(session, &language().payload(entry.payload)));
+        let term = entry.map_or_else(String::new, |entry| entry.epoch.to_string());
+        vec![wording::short(session, id), term, says.unwrap_or_else(|| label!("details-none"))]
+    };
+    let heads = vec![label!("details-node"), words.epoch.to_owned(), label!("details-content")];
+    let meant = on.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));
+    let caption = language().on_nodes(meant.map_or(0, |entry| holders(sim, offset, entry).len()));
+    Details {
+        title: format!("{} {}", capital(words.entry), words.number(offset)),
+        reason: on
+            .and_then(|id| wording::entry(session, id, offset))
+            .unwrap_or_else(|| wording::answer(session, Question::WhyNotCommitted { offset })),
+        tables: vec![Table { caption, heads, rows: sim.ids().map(row).collect() }],
+        ..Details::default()
+    }
+}

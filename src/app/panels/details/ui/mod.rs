@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod link_conditions;
+pub mod panel;

@@ -1,0 +1,101 @@
+//! The *All details* panel.
+
+use super::link_conditions::conditions;
+use crate::app::common::ui::number_field::Number;
+use crate::app::common::ui::sentence::says;
+use crate::app::panels::details::model::{Button, Deed, Purpose, Table, details};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::narration::ui::summary;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::label;
+use yew::prelude::*;
+
+/// The label and the unit of a numeric field.
+fn caption(purpose: Purpose) -> (String, &'static str) {
+    match purpose {
+        Purpose::Delay(_) => (label!("details-delay"), "ms"),
+        Purpose::Again(..) => (label!("details-duplicate-after"), "ms"),
+        Purpose::Clock(_) => (label!("details-clock-rate"), "%"),
+        Purpose::Steadily(_) => (label!("details-write-interval"), "ms"),
+        Purpose::Apart => (label!("details-stagger-timeouts"), "ms"),
+        Purpose::PushBack(_) => (label!("details-delay-timer"), "ms"),
+    }
+}
+
+/// A number that does something.
+pub fn number(purpose: Purpose, send: &Callback<PageMsg>) -> Html {
+    let ((label, unit), (first, scale)) = (caption(purpose), purpose.first());
+    let on_set = send.reform(move |number: u32| PageMsg::perform([purpose.command(number)]));
+    html! { <Number {label} {unit} {first} {scale} {on_set} /> }
+}
+
+fn button(button: &Button, send: &Callback<PageMsg>) -> Html {
+    let msg = match button.does.clone() {
+        Deed::Do(commands) => PageMsg::perform(commands),
+        Deed::Time(msg) => PageMsg::Time(msg),
+        Deed::Look(subject) => PageMsg::Look(LookMsg::Show(Panel::Details(subject))),
+    };
+    let press = send.reform(move |_| msg.clone());
+    html! { <button type="button" onclick={press}>{ button.text.clone() }</button> }
+}
+
+fn table(table: &Table) -> Html {
+    let cell = |(place, text): (usize, &String)| {
+        if place == 0 {
+            html! { <th scope="row">{ text.clone() }</th> }
+        } else {
+            html! { <td>{ text.clone() }</td> }
+        }
+    };
+    html! {
+        <table class="others">
+            <caption>{ table.caption.clone() }</caption>
+            <thead><tr>{ for table.heads.iter().map(|head| html! { <th scope="col">{ head.clone() }</th> }) }</tr></thead>
+            <tbody>{ for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }</tbody>
+        </table>
+    }
+}
+
+pub fn panel(context: &PanelContext<'_>) -> Html {
+    let PanelContext { page, session, on, send, .. } = *context;
+    let subject = if let Panel::Details(subject) = page.look.panel { Some(subject) } else { None };
+    let Some(details) = subject.and_then(|subject| details(session, subject)) else { return summary::panel(context) };
+    let rows = details.rows.iter().map(|row| {
+        html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
+    });
+    let buttons = |all: &[Button]| html! { <p class="buttons">{ for all.iter().map(|it| button(it, send)) }</p> };
+    html! {
+        <section class="details" aria-label={details.title.clone()}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ details.title.clone() }</h1>
+            <p class="says">
+                { says(&details.reason, session.names(), on) }
+                { " " }<span class="source">{ details.reason.reference }</span>
+            </p>
+            if !details.rows.is_empty() {
+                <dl class="inside">{ for rows }</dl>
+            }
+            if let Some(list) = &details.list {
+                <h2>{ list.heading }</h2>
+                <ol class="queue">{ for list.buttons.iter().map(|it| html! { <li>{ button(it, send) }</li> }) }</ol>
+                if !list.note.is_empty() {
+                    <p class="note">{ list.note.clone() }</p>
+                }
+            }
+            { for details.tables.iter().map(table) }
+            if !details.acts.is_empty() || !details.numbers.is_empty() {
+                <h2>{ label!("details-actions") }</h2>
+                { buttons(&details.acts) }
+                { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
+            }
+            if let Some((from, to, now)) = details.conditions {
+                { conditions(Some((from, to)), &now, &send.reform(PageMsg::perform)) }
+            }
+            if !details.links.is_empty() {
+                <h2>{ label!("details-links") }</h2>
+                { buttons(&details.links) }
+            }
+        </section>
+    }
+}

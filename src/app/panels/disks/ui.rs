@@ -1,0 +1,132 @@
+//! The *Disks* panel.
+
+use super::model::{DiskAct, damageable};
+use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::number_field::Number;
+use crate::app::common::ui::number_form::{Field, Numbers};
+use crate::app::common::ui::select::Select;
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::network::ui::schedule::schedule;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::label;
+use crate::raft::ReplicaId;
+use crate::session::Session;
+use crate::sim::{Durations, SyncMode};
+use crate::text::capital;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const SECOND_US: u32 = 1_000_000;
+/// The longest duration that a run accepts.
+const HOUR_US: u32 = 3_600 * SECOND_US;
+
+#[derive(PartialEq, Properties)]
+struct DurationsProps {
+    current: Durations,
+    on: Callback<DiskAct>,
+}
+
+#[component]
+fn DurationsForm(DurationsProps { current, on }: &DurationsProps) -> Html {
+    let mode = use_state_eq(|| current.sync_mode);
+    let field = |id, first| Field { label: label!(id), unit: "ms", first, scale: 1_000 };
+    let fields: Rc<[Field]> = Rc::new([
+        field("disks-sync-time", current.sync_us),
+        field("disks-apply-time", current.apply_us),
+        field("disks-snapshot-time", current.snapshot_us),
+    ]);
+    let chosen = *mode;
+    let on_set = on
+        .reform(move |(_, us): (usize, Rc<[u32]>)| DiskAct::SetDurations(Durations::new(us[0], us[1], us[2], chosen)));
+    let modes = [("disks-blocking", SyncMode::Blocking), ("disks-background", SyncMode::Background)];
+    let options = modes.map(|(id, it)| (label!(id), it == chosen, it));
+    html! {
+        <>
+            { switch(label!("disks-sync-mode"), options, &Callback::from(move |it| mode.set(it))) }
+            <Numbers {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct DamageProps {
+    /// The name and the offset of each entry, from the last one backwards.
+    entries: Vec<(String, u32)>,
+    on: Callback<DiskAct>,
+}
+
+#[component]
+fn DamageForm(DamageProps { entries, on }: &DamageProps) -> Html {
+    let chosen = use_state_eq(|| None);
+    let selected = entries.iter().position(|&(_, offset)| Some(offset) == *chosen).unwrap_or(0);
+    let Some(&(_, offset)) = entries.get(selected) else { return Html::default() };
+    let (names, offsets): (Vec<String>, Vec<u32>) = entries.iter().cloned().unzip();
+    let on_change = Callback::from(move |index: usize| chosen.set(offsets.get(index).copied()));
+    html! {
+        <p class="buttons">
+            <Select options={Rc::from(names)} {selected} {on_change} label={label!("disks-damaged-entry")} />
+            <button type="button" onclick={on.reform(move |_| DiskAct::Damage(offset))}>{ label!("disks-damage") }</button>
+        </p>
+    }
+}
+
+fn choice_of_node(session: &Session, node: Option<ReplicaId>, send: &Callback<PageMsg>) -> Html {
+    let names = session.sim().ids().map(|id| capital(&wording::node(session, id)));
+    let options: Rc<[String]> = [label!("disks-all-nodes")].into_iter().chain(names).collect();
+    let on_change = send.reform(|index: usize| {
+        PageMsg::ShowDisk(index.checked_sub(1).and_then(|it| it.try_into().ok()).map(ReplicaId))
+    });
+    html! { <p class="buttons"><Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} /></p> }
+}
+
+pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+    let (sim, now_us) = (session.sim(), session.playhead_us());
+    let node = page.look.disk.filter(|id| id.0 < sim.replicas());
+    let states: Vec<_> =
+        sim.ids().filter(|&id| node.is_none_or(|it| it == id)).map(|id| sim.node_work(id, now_us)).collect();
+    let disk = states[0].disk;
+    let act = send.reform(move |act| PageMsg::Disk(node, act));
+    let button = |id, it: DiskAct, is_enabled: bool| {
+        html! { <button type="button" disabled={!is_enabled} onclick={act.reform(move |_| it)}>{ label!(id) }</button> }
+    };
+    let words = wording::words(session);
+    let entry =
+        |offset| Some((format!("{} {}", capital(words.entry), words.number(offset)), u32::try_from(offset).ok()?));
+    let entries: Vec<_> =
+        node.map(|id| damageable(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry).collect();
+    html! {
+        <section aria-label={label!("disks")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("disks") }</h1>
+            { choice_of_node(session, node, send) }
+            <div>
+                // The fields start again when they would show the values of another node or moment.
+                <div key={format!("{node:?} {disk:?}")}>
+                    if states.iter().any(|it| it.disk != disk) {
+                        <p class="note">{ label!("disks-differ") }</p>
+                    }
+                    <h2>{ label!("disks-durations") }</h2>
+                    <DurationsForm current={disk.durations} on={act.clone()} />
+                    <Number label={label!("disks-stall")} unit="s" first={5 * SECOND_US} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::Stall)} />
+                    if states.iter().any(|it| it.stalled_until_us.is_some()) {
+                        <p class="buttons">{ button("disks-end-stall", DiskAct::Stall(0), true) }</p>
+                    }
+                    <h2>{ label!("disks-data-loss") }</h2>
+                    <p class="note">{ label!("disks-outside-assumptions") }</p>
+                    <Number label={label!("disks-sync-interval")} unit="s" first={disk.sync_interval_us} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::SetSyncInterval)} />
+                </div>
+            </div>
+            <p class="buttons">
+                { button("disks-power-failure", DiskAct::FailPower, true) }
+                { button("disks-back-up", DiskAct::BackUp, true) }
+                { button("disks-restore", DiskAct::Restore, states.iter().all(|it| it.backup_us.is_some())) }
+            </p>
+            if let Some(at_us) = states[0].backup_us.filter(|_| node.is_some()) {
+                <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>
+            }
+            <DamageForm {entries} on={act.clone()} />
+            { schedule(page, session, send) }
+        </section>
+    }
+}

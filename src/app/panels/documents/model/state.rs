@@ -1,0 +1,63 @@
+//! The messages that both editors accept, and the tab's record of the document on screen.
+
+use super::history::Direction;
+use crate::lesson::walkthrough::Walkthrough;
+use crate::setup::Column;
+use crate::setup::paste::Answer;
+use serde::{Deserialize, Serialize};
+
+/// A message for the editor that is open.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum DocumentMsg {
+    Travel(Direction),
+    /// Opens a stored draft by its id.
+    Open(u64),
+    /// Opens a deleted draft by its index.
+    Restore(usize),
+    New,
+    Delete,
+    /// Pastes spreadsheet cells into the state table, from this row down and into these columns, which are given with
+    /// their headings.
+    PasteCells(usize, Vec<(Column, String)>, String),
+    /// Corrects the reading of the pasted logs.
+    Answer(Answer),
+    /// Reads the pasted logs again, without corrections.
+    ResetAnswers,
+    /// Confirms that the table matches the pasted logs, or withdraws that.
+    Confirm(bool),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Kind {
+    Walkthrough,
+    Table,
+}
+
+/// What a reload returns to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Screen {
+    /// The fragment and the lesson in the URL. Another URL is not a reload.
+    pub fragment: String,
+    pub lesson: Option<String>,
+    pub editor: Option<Kind>,
+    pub playing: Option<Walkthrough>,
+    /// The selected step of the draft, while the authoring controls are shown.
+    pub step: Option<usize>,
+    /// Whether the run on screen exists only in that step.
+    pub shows_step: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Documents {
+    /// The editor that is open, or that *Share* has replaced.
+    pub editor: Option<Kind>,
+    /// Whether the run was edited after the walkthrough beside it, so that Ctrl+Z applies to the run.
+    pub run_has_keys: bool,
+    /// The screen as it was last stored.
+    pub(crate) stored: Screen,
+    /// The screen to return to once its lesson has loaded.
+    pub(crate) awaited: Option<Screen>,
+}

@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod history;
+pub mod next_events;

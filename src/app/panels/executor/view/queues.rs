@@ -1,0 +1,184 @@
+//! The event executor of each node: its queues, and what the last event did to them.
+
+use crate::app::common::view::disk_work::Progress;
+use crate::app::common::view::wording::{self, language};
+use crate::raft::{Form, ReplicaId, TaskKind};
+use crate::session::Session;
+use crate::sim::{Command, Sim, TraceEvent, What};
+use crate::tr;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Task {
+    pub number: u64,
+    pub name: String,
+    /// The deadline, in global microseconds.
+    pub due_us: u64,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Queues {
+    /// The tasks that have run in the current event, in order. The last one is the current task.
+    pub ran: Vec<Task>,
+    pub ready: Vec<Task>,
+    pub scheduled: Vec<Task>,
+    /// The tasks that were waiting before the current event, and were removed without running.
+    pub cancelled: Vec<Task>,
+    /// The number of tasks run since the node started, and of the polls among them that found nothing to do.
+    pub count: u64,
+    pub idle: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NodeExecutor {
+    pub id: ReplicaId,
+    pub name: String,
+    /// For a stopped executor, `ran` ends with its last task, and `cancelled` has the tasks that it dropped.
+    pub queues: Queues,
+    pub is_stopped: bool,
+    pub can_cancel: bool,
+    /// The number of messages in the `RaftMessageQueue`, which exists only with one poll event.
+    pub queued_messages: usize,
+    /// The message that the current event took from that queue.
+    pub taken_message: Option<String>,
+    /// The task whose work blocks the executor.
+    pub busy: Option<(String, Progress)>,
+    pub background_sync: Option<Progress>,
+    /// The number of outgoing messages that wait for that work.
+    pub withheld: usize,
+}
+
+/// The executors of all nodes in one executor mode.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mode {
+    pub form: Form,
+    /// The time of the picture, in global microseconds.
+    pub now_us: u64,
+    pub nodes: Vec<NodeExecutor>,
+}
+
+/// Names the tasks of one event.
+struct Reader<'a> {
+    session: &'a Session,
+    sim: &'a Sim,
+    before: Option<&'a Sim>,
+    trace: &'a [TraceEvent],
+    now_us: u64,
+}
+
+impl Reader<'_> {
+    fn task(&self, (due_us, number, kind): (u64, u64, TaskKind)) -> Task {
+        let name = match kind {
+            TaskKind::Poll => "poll".into(),
+            TaskKind::PollState => "poll-state".into(),
+            TaskKind::PollListeners => "poll-listeners".into(),
+            TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().mark(from)),
+            TaskKind::Request => match self.trace.first().map(|event| event.what) {
+                Some(What::Command(Command::Shutdown { .. })) => tr!("task-shutdown"),
+                Some(What::Command(Command::Resign { .. })) => tr!("task-resign"),
+                Some(What::Command(Command::Append { .. })) => tr!("task-append"),
+                _ => tr!("task-request"),
+            },
+            TaskKind::Timer(_) => language().task(kind),
+        };
+        Task { number, name: wording::plain(self.session, &name), due_us }
+    }
+
+    fn ran(&self, id: ReplicaId) -> Vec<Task> {
+        let task = |event: &TraceEvent| match event.what {
+            What::Task { number, kind, .. } if event.replica == id => Some(self.task((event.at_us, number, kind))),
+            _ => None,
+        };
+        self.trace.iter().filter_map(task).collect()
+    }
+
+    /// The tasks of an idle node run when they are due, so only a busy node has tasks that became due since the event.
+    fn ready_until_us(&self, id: ReplicaId) -> u64 {
+        if self.sim.node_work(id, self.now_us).busy.is_some() { self.now_us } else { self.sim.now_us() }
+    }
+
+    fn running(&self, id: ReplicaId) -> Option<Queues> {
+        let (client, ran) = (self.sim.raft_client(id)?, self.ran(id));
+        let (ready, scheduled): (Vec<Task>, Vec<Task>) =
+            client.queue().into_iter().map(|it| self.task(it)).partition(|it| it.due_us <= self.ready_until_us(id));
+        let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
+        let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|it| it.number != number);
+        let cancelled = waiting.into_iter().filter(|it| is_gone(it.1)).map(|it| self.task(it)).collect();
+        Some(Queues {
+            ran,
+            ready,
+            scheduled,
+            cancelled,
+            count: client.executor().counters().1,
+            idle: client.empty_polls(),
+        })
+    }
+
+    fn stopped(&self, id: ReplicaId) -> Option<Queues> {
+        let (history, mut ran) = (self.sim.stopped_executor(id)?, self.ran(id));
+        if ran.is_empty() {
+            ran.extend(history.last.map(|task| self.task((0, task.number, task.kind))));
+        }
+        let cancelled = history.dropped.iter().map(|&task| self.task(task)).collect();
+        Some(Queues { ran, cancelled, count: history.count, idle: history.idle, ..Queues::default() })
+    }
+
+    fn node(&self, id: ReplicaId) -> NodeExecutor {
+        let client = self.sim.raft_client(id);
+        let queued_messages = client.map_or(0, |client| client.inbox_len());
+        let delivered = self.trace.iter().find_map(|event| match event.what {
+            What::Delivered { from, is_wasted: false, .. } if event.replica == id && queued_messages == 0 => Some(from),
+            _ => None,
+        });
+        let message = |from| wording::plain(self.session, &tr!("executor-message-taken", from = language().mark(from)));
+        let work = self.sim.node_work(id, self.now_us);
+        let progress = |work| Progress::of(work, self.now_us);
+        NodeExecutor {
+            id,
+            name: wording::node(self.session, id),
+            queues: self.running(id).or_else(|| self.stopped(id)).unwrap_or_default(),
+            is_stopped: client.is_none(),
+            can_cancel: client.is_some() && !self.sim.is_paused(id),
+            queued_messages,
+            taken_message: delivered.map(message),
+            busy: work.busy.map(|it| (self.task((it.start_us, it.task, it.task_kind)).name, progress(it))),
+            background_sync: work.background_sync.map(progress),
+            withheld: work.withheld,
+        }
+    }
+}
+
+impl Mode {
+    /// The executors of `sim`, whose last event started from `before` and left `trace`.
+    pub(crate) fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
+        let now_us = session.playhead_us().max(sim.now_us());
+        let reader = Reader { session, sim, before, trace, now_us };
+        Self { form: sim.settings().client.form, now_us, nodes: sim.ids().map(|id| reader.node(id)).collect() }
+    }
+}
+
+/// The executors of the running nodes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Executors {
+    pub form: Form,
+    /// Each node with its name; a node that is down has no executor.
+    pub nodes: Vec<(ReplicaId, String, Option<Queues>)>,
+}
+
+impl Executors {
+    /// The executors of `sim`, whose last event started from `before` and left `trace`.
+    #[must_use]
+    pub fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
+        Self::of(Mode::new(session, sim, before, trace))
+    }
+
+    pub(crate) fn of(mode: Mode) -> Self {
+        let node = |it: NodeExecutor| (it.id, it.name, (!it.is_stopped).then_some(it.queues));
+        Self { form: mode.form, nodes: mode.nodes.into_iter().map(node).collect() }
+    }
+
+    /// The number of tasks that the running nodes have run.
+    #[must_use]
+    pub fn count(&self) -> u64 {
+        self.nodes.iter().filter_map(|(.., queues)| queues.as_ref()).map(|queues| queues.count).sum()
+    }
+}

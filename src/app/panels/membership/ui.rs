@@ -1,0 +1,113 @@
+//! Controls for single-node membership changes, joint consensus and learners.
+
+use crate::app::common::view::wording;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::membership::Membership;
+use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::label;
+use crate::raft::{Family, MemberChange, ReplicaId, ReplicaSet};
+use crate::session::{Condition, Session};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+struct JointChangeProps {
+    nodes: Vec<(ReplicaId, String)>,
+    voters: ReplicaSet,
+    on_change: Callback<ReplicaSet>,
+}
+
+#[component]
+fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps) -> Html {
+    let state = use_state_eq(|| *voters);
+    let chosen = *state;
+    let checkbox = |(id, name): &(ReplicaId, String)| {
+        let (state, node, checked) = (state.setter(), ReplicaSet::only(*id), chosen.contains(*id));
+        let onchange = move |_| state.set(if checked { chosen.without(node) } else { chosen.union(node) });
+        html! { <label><input type="checkbox" {checked} {onchange} />{ name.clone() }</label> }
+    };
+    html! {
+        <>
+            <h2>{ label!("members-joint") }</h2>
+            <fieldset><legend>{ label!("members-new-voters") }</legend>{ for nodes.iter().map(checkbox) }</fieldset>
+            <p class="buttons">
+                <button type="button" disabled={chosen.is_empty() || chosen == *voters} onclick={on_change.reform(move |_| chosen)}>
+                    { label!("members-start-joint") }
+                </button>
+            </p>
+        </>
+    }
+}
+
+fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_action: &Callback<RootMsg>) -> Html {
+    let is_paper = session.base().protocol.family() == Family::PAPER;
+    let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
+    // The panel closes, so that the narration reports whether the leader accepts the change.
+    let (current, send, close) = (members.clone(), on.clone(), on_action.clone());
+    let change = Callback::from(move |(how, who)| {
+        close.emit(RootMsg::ClosePanel);
+        send.emit(PageMsg::perform([current.change(how, who)]));
+    });
+    let row = |&(id, ref name): &(ReplicaId, String)| {
+        let (is_voter, is_learner) = (members.voters.contains(id), members.learners.contains(id));
+        let status = match (is_voter, is_learner) {
+            (true, _) => label!("members-voter"),
+            (_, true) => label!("members-learner"),
+            _ => label!("editor-spare"),
+        };
+        let actions = [
+            (!is_voter, MemberChange::Add, label!("members-make-voter")),
+            (is_paper && !is_learner, MemberChange::Learn, label!("members-make-learner")),
+            (is_voter || is_learner, MemberChange::Remove, label!("members-remove")),
+        ];
+        let button = |(_, how, text): (bool, MemberChange, String)| {
+            let onclick = change.reform(move |_| (how, ReplicaSet::only(id)));
+            html! { <button type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
+        };
+        html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|it| it.0).map(button) }</li> }
+    };
+    let commit = |offset| {
+        let (on, leader) = (on.clone(), members.leader);
+        move |_| {
+            on.emit(PageMsg::Act(Act::WriteHere(leader)));
+            on.emit(PageMsg::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
+        }
+    };
+    html! {
+        <>
+            if let Some(offset) = members.awaited_offset {
+                <p class="note">{ label!("members-needs-commit") }</p>
+                <p class="buttons"><button type="button" onclick={commit(offset)}>{ label!("members-commit") }</button></p>
+            }
+            if is_paper {
+                <JointChange nodes={nodes.clone()} voters={members.voters.all()} on_change={change.reform(|who| (MemberChange::Replace, who))} />
+            }
+            <h2>{ label!("members-single") }</h2>
+            <ul class="queue">{ for nodes.iter().map(row) }</ul>
+            <p class="do">
+                <button class="button" type="button" onclick={on.reform(|_| PageMsg::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</button>
+            </p>
+        </>
+    }
+}
+
+pub fn panel(&PanelContext { session, on: on_action, send: on, .. }: &PanelContext<'_>) -> Html {
+    let elect = on.reform(|_| PageMsg::Time(TimeMsg::Until(Condition::Leaders(1))));
+    html! {
+        <section class="membership" aria-label={label!("members")}>
+            { back(on_action) }
+            <h1 class="headline" tabindex="-1">{ label!("members") }</h1>
+            if !session.base().protocol.changes_voters() {
+                <p class="note">{ label!("members-static") }</p>
+            } else if let Some(members) = Membership::of(session) {
+                { controls(session, &members, on, on_action) }
+            } else {
+                <p class="note">{ label!("members-no-leader") }</p>
+                <p class="buttons"><button type="button" onclick={elect}>{ label!("members-elect") }</button></p>
+            }
+        </section>
+    }
+}

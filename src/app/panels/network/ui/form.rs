@@ -1,0 +1,66 @@
+//! The *Network and clients* panel: links, clients, election timers and scheduled actions.
+
+use super::schedule::schedule;
+use crate::app::common::ui::number_form::{Field, Numbers};
+use crate::app::common::view::wording;
+use crate::app::panels::details::model::Purpose;
+use crate::app::panels::details::ui::link_conditions::conditions;
+use crate::app::panels::details::ui::panel::number;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::explain::Question;
+use crate::label;
+use crate::sim::{ClientOptions, Command, Writes, client_id};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The kinds of client, each with the Fluent id of the button that adds one.
+const CLIENTS: [(Writes, &str); 3] = [
+    (Writes::Set, "panel-add-a-client"),
+    (Writes::Add, "panel-add-counter-client"),
+    (Writes::AddOnce, "panel-add-counter-client-with-session"),
+];
+
+pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+    let answer = page.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
+    let do_it = |command: Command| send.reform(move |_: MouseEvent| PageMsg::perform([command]));
+    let client = |number: u8| {
+        let onclick = send.reform(move |_| PageMsg::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
+        html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
+    };
+    let usual = ClientOptions::default();
+    let options: Rc<[Field]> = Rc::new([
+        Field { label: label!("panel-request-timeout"), unit: "ms", first: usual.timeout_ms, scale: 1 },
+        Field { label: label!("panel-retry-backoff"), unit: "ms", first: usual.backoff_ms, scale: 1 },
+        Field { label: label!("panel-max-attempts"), unit: "", first: usual.attempts.into(), scale: 1 },
+    ]);
+    let add = send.reform(|(button, numbers): (usize, Rc<[u32]>)| {
+        let attempts = u8::try_from(numbers[2]).unwrap_or(u8::MAX);
+        let options =
+            ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes: CLIENTS[button].0 };
+        PageMsg::perform([Command::AddClient { options }])
+    });
+    html! {
+        <section aria-label={label!("panel-network-and-clients")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("panel-network-and-clients") }</h1>
+            <h2>{ label!("panel-all-links") }</h2>
+            { conditions(None, &session.base().links, &send.reform(PageMsg::perform)) }
+            <h2>{ label!("panel-clients") }</h2>
+            <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
+            <Numbers fields={options} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />
+            <h2>{ label!("panel-election-timers") }</h2>
+            { number(Purpose::Apart, send) }
+            <p class="buttons">
+                <button type="button" onclick={do_it(Command::SpaceTimers { apart_us: 0 })}>{ label!("panel-align-timeouts") }</button>
+                <button type="button" onclick={send.reform(|_| PageMsg::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
+            </p>
+            if let Some(answer) = answer {
+                <p class="note" role="status">{ wording::plain(session, &answer) }</p>
+            }
+            { schedule(page, session, send) }
+        </section>
+    }
+}

@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod form;
+pub mod schedule;

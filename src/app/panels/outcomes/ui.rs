@@ -1,0 +1,76 @@
+//! How an election can end, and what can become of each entry.
+
+use crate::app::Page;
+use crate::app::common::ui::controls::send;
+use crate::app::panels::outcomes::view::Forecast;
+use crate::app::panels::outcomes::view::outcomes::{Card, Cards};
+use crate::app::shell::model::message::PageMsg;
+use crate::label;
+use yew::prelude::*;
+
+fn show(subject: &str, msg: Option<PageMsg>, on: &Callback<PageMsg>) -> Html {
+    html! {
+        if let Some(msg) = msg {
+            <button class="button small" type="button" aria-label={format!("{}: {subject}", label!("forecast-show"))}
+                onclick={send(msg, on)}>{ label!("forecast-show") }</button>
+        }
+    }
+}
+
+/// Only an outcome that always or never happened reads 100% or 0%.
+fn percent(count: u32, runs: u32) -> String {
+    match (count * 200 + runs) / (2 * runs) {
+        0 if count > 0 => "<1%".to_owned(),
+        100 if count < runs => ">99%".to_owned(),
+        percent => format!("{percent}%"),
+    }
+}
+
+pub fn outcomes(cards: Option<&Cards>, on: &Callback<PageMsg>) -> Html {
+    let Some(Cards { title, cards, note }) = cards else {
+        return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
+    };
+    let card = |Card { title, reason, outcome, attempt, share }: &Card| {
+        let msg = outcome.map(PageMsg::ShowOutcome).or(attempt.map(PageMsg::Demonstrate));
+        html! {
+            <li class={outcome.is_some().then_some("possible")}>
+                <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
+                if outcome.is_some() {
+                    <span class="share">
+                        if let Some((count, runs)) = *share {
+                            { percent(count, runs) }
+                            <progress value={count.to_string()} max={runs.to_string()} aria-hidden="true" />
+                        }
+                    </span>
+                }
+                { show(title, msg, on) }
+            </li>
+        }
+    };
+    html! {
+        <div class="winners scrolls" tabindex="0" role="group" aria-label={title.clone()}>
+            <h2>{ title.clone() }</h2>
+            <ul>{ for cards.iter().map(card) }</ul>
+            <p class="hint">{ note.clone() }</p>
+        </div>
+    }
+}
+
+pub fn entries(page: &Page, rows: Option<&[Forecast]>, on: &Callback<PageMsg>) -> Html {
+    let row = |Forecast { subject, reason, demonstration }: &Forecast| {
+        html! {
+            <li>
+                <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
+                { show(subject, demonstration.map(PageMsg::Demonstrate), on) }
+            </li>
+        }
+    };
+    match rows {
+        None if page.is_moving() => html! { <p class="hint">{ label!("forecast-playing") }</p> },
+        None => html! { <p class="hint">{ label!("forecast-hidden") }</p> },
+        Some([]) => html! { <p class="hint">{ label!("state-logs-empty") }</p> },
+        Some(rows) => {
+            html! { <ul class="winners scrolls" tabindex="0" aria-label={label!("outlook")}>{ for rows.iter().map(row) }</ul> }
+        }
+    }
+}

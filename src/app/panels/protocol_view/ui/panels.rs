@@ -1,0 +1,220 @@
+//! Draws the panels beside the cluster view: one in the dock, or all of them as a workspace.
+
+use super::frame::framed;
+use crate::app::Page;
+use crate::app::common::ui::browser;
+use crate::app::common::ui::controls::{send, tab, toggle};
+use crate::app::common::view::wording;
+use crate::app::panels::events::ui::history::history;
+use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents};
+use crate::app::panels::executor::ui::panel::ExecutorPanel;
+use crate::app::panels::protocol_view::model::panels::Contents;
+use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::panels::rules::ui::RuleList;
+use crate::app::panels::sequence::ui::SequenceDiagram;
+use crate::app::panels::sequence::view::geometry::Spacing;
+use crate::app::panels::{analysis, outcomes, sequence};
+use crate::app::places::what_if::model::choice::Choice;
+use crate::app::places::what_if::model::state::WhatIfMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::node_table::ui::legend::legend;
+use crate::app::stage::node_table::ui::table::{Highlights, Table};
+use crate::app::stage::run::model::frames::Frame;
+use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
+use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
+use crate::label;
+use crate::raft::Variant;
+use yew::prelude::*;
+
+/// The tabs, each with the Fluent id of its label and its panes. Selecting a tab opens its first pane.
+const TABS: [(&str, &[Pane]); 6] = [
+    ("tab-next", &[Pane::Next]),
+    ("state", &[Pane::State]),
+    ("tab-rules", &[Pane::Rules, Pane::AllRules]),
+    ("tab-sequence", &[Pane::Sequence]),
+    ("executor", &[Pane::Executor, Pane::Modes]),
+    ("tab-analysis", &[Pane::Election, Pane::Entries]),
+];
+
+#[derive(Clone, Copy)]
+pub struct Panels<'a> {
+    pub page: &'a Page,
+    pub arrangement: Arrangement,
+    pub contents: &'a Contents,
+    /// The size of the sequence diagram.
+    pub diagram: Point,
+    pub rem: f64,
+    pub on: &'a Callback<RootMsg>,
+    pub send: &'a Callback<PageMsg>,
+}
+
+impl Panels<'_> {
+    pub fn view(self) -> Html {
+        match self.arrangement {
+            Arrangement::Simple(None) => Html::default(),
+            Arrangement::Simple(Some(pane)) => self.dock(pane, Html::default()),
+            Arrangement::Tabs(pane) => {
+                self.dock(pane, html! { <div class="panel-bar">{ self.tabs(pane, &|_| true) }</div> })
+            }
+            Arrangement::Workspace { inspector, has_sequence } => self.workspace(inspector, has_sequence),
+        }
+    }
+
+    fn dock(self, pane: Pane, bar: Html) -> Html {
+        let table = || html! { <div class="panel-body">{ self.table() }{ self.legend() }</div> };
+        let name = TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(name, _)| name);
+        html! {
+            <section class="panel dock" aria-label={label!(name)} data-tab={name}>
+                { bar }
+                <div class="dock-bodies">
+                    if self.arrangement.shows(Pane::State) { { table() } }
+                    if pane == Pane::Next {
+                        <div class="panel-body">{ self.lists() }{ self.events() }</div>
+                    } else if pane != Pane::State {
+                        <div class="panel-body">{ self.body(pane) }</div>
+                    }
+                </div>
+            </section>
+        }
+    }
+
+    fn workspace(self, inspector: Pane, has_sequence: bool) -> Html {
+        let frame = |frame: Frame, bar: Html, body: Html| framed(frame, &self.page.protocol.frames, bar, body, self.on);
+        let is_listed =
+            |pane: Pane| !(matches!(pane, Pane::Next | Pane::State) || has_sequence && pane == Pane::Sequence);
+        let edit = send(PageMsg::Look(LookMsg::Show(Panel::Situation)), self.send);
+        let table_bar = html! {
+            <>
+                { self.legend() }
+                if self.page.session().is_some() && !browser::is_embedded() {
+                    <button class="text-button" type="button" onclick={edit}>{ label!("editor-open") }</button>
+                }
+            </>
+        };
+        html! {
+            <>
+                if self.page.session().is_some() { { frame(Frame::Events, self.lists(), self.events()) } }
+                { frame(Frame::Inspector, self.tabs(inspector, &is_listed), self.body(inspector)) }
+                if has_sequence {
+                    { frame(Frame::Sequence, html! { <p class="panel-name">{ label!("sequence") }</p> }, self.body(Pane::Sequence)) }
+                }
+                { frame(Frame::Table, table_bar, self.table()) }
+            </>
+        }
+    }
+
+    fn tabs(self, current: Pane, is_listed: &dyn Fn(Pane) -> bool) -> Html {
+        let exists = |pane: Pane| self.page.traced.is_none() || matches!(pane, Pane::State | Pane::Sequence);
+        let tabs = TABS.iter().filter(|(_, panes)| exists(panes[0]) && is_listed(panes[0]));
+        html! {
+            <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
+                { for tabs.map(|(name, panes)| tab(label!(name), panes.contains(&current), panes[0], self.send)) }
+            </p>
+        }
+    }
+
+    fn table(self) -> Html {
+        let Some(table) = &self.contents.table else { return Html::default() };
+        let references = self.page.references().unwrap_or_default();
+        let highlights = Highlights {
+            nodes: references.nodes,
+            variables: references.variables,
+            offsets: self.page.referenced_offsets(),
+        };
+        let (has_details, is_playing) = (self.page.session().is_some(), self.page.is_moving());
+        html! { <Table table={table.clone()} {highlights} on={self.send.clone()} {has_details} {is_playing} /> }
+    }
+
+    /// The legend, or while the user pages through a long log, the controls for that.
+    fn legend(self) -> Html {
+        let Some(table) = &self.contents.table else { return Html::default() };
+        let Some(offset) = self.page.protocol.first_entry else { return legend(table) };
+        let browse = |first| PageMsg::Protocol(ProtocolMsg::FirstEntry(first));
+        let oninput = self.send.reform(move |event: InputEvent| {
+            browse(event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().ok())
+        });
+        html! {
+            <p class="legend browsing">
+                <input type="range" aria-label={label!("table-position")} min="0"
+                    max={table.columns.last().map_or(0, |column| column.last).to_string()} value={offset.to_string()} {oninput} />
+                <button class="text-button" type="button" onclick={send(browse(None), self.send)}>{ label!("table-follow") }</button>
+            </p>
+        }
+    }
+
+    fn lists(self) -> Html {
+        let list = |text: String, list: Tab| {
+            toggle(text, self.page.look.tab == list, PageMsg::Look(LookMsg::Tab(list)), self.send)
+        };
+        html! { <p class="tabs">{ list(label!("next-events"), Tab::Next) }{ list(label!("past-events"), Tab::Events) }</p> }
+    }
+
+    fn events(self) -> Html {
+        let (page, Some(session), Some(events)) = (self.page, self.page.session(), &self.contents.next) else {
+            return Html::default();
+        };
+        if page.look.tab == Tab::Events {
+            return history(session, &page.look.sieve, self.send);
+        }
+        let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short(session, id))).collect();
+        html! {
+            <>
+                <BulkActions {nodes} on={self.send.clone()} />
+                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={page.protocol.selected()} expanded={page.protocol.expanded} on={self.on.clone()} />
+            </>
+        }
+    }
+
+    /// The content of a pane of the inspector.
+    fn body(self, pane: Pane) -> Html {
+        let (page, contents, on) = (self.page, self.contents, self.send);
+        let choice = |options: [(&str, Pane); 2]| {
+            html! { <p class="switch small">{ for options.map(|(name, it)| tab(label!(name), it == pane, it, on)) }</p> }
+        };
+        let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
+        match (pane, contents) {
+            (Pane::Rules | Pane::AllRules, Contents { rules: Some(rules), .. }) => html! {
+                <>
+                    { choice([("rules-applied", Pane::Rules), ("rules-all", Pane::AllRules)]) }
+                    <RuleList rules={rules.clone()} shows_all={pane == Pane::AllRules}
+                        is_playing={page.is_moving()} found={page.protocol.found_rule} on={on.clone()}
+                        protocol={page.session().map(|session| session.base().protocol.clone())}
+                        on_variant={self.on.reform(|variant: Variant| RootMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() }))))} />
+                </>
+            },
+            (Pane::Election | Pane::Entries, _) => html! {
+                <>
+                    <div class="buttons small">
+                        { choice([("outcomes", Pane::Election), ("outlook", Pane::Entries)]) }
+                        { for analysis::ui::panel::PARTS.map(|(id, name)| html! {
+                            <button type="button" onclick={send(PageMsg::ShowPanel(id), on)}>{ label!(name) }</button>
+                        }) }
+                    </div>
+                    if pane == Pane::Election {
+                        { outcomes::ui::outcomes(contents.outcomes.as_ref(), on) }
+                    } else {
+                        { outcomes::ui::entries(page, contents.forecasts.as_deref(), on) }
+                    }
+                </>
+            },
+            (Pane::Executor | Pane::Modes, Contents { executors: Some(modes), .. }) => html! {
+                <ExecutorPanel modes={modes.clone()} compares={pane == Pane::Modes} has_controls={!is_lesson}
+                    referenced={page.references().unwrap_or_default().nodes} on={on.clone()} />
+            },
+            (Pane::Sequence, Contents { sequence: Some(sequence), .. }) => html! {
+                <>
+                    // The lessons use the diagram to show delays.
+                    <SequenceDiagram sequence={sequence.clone()} activity={contents.activity.clone()}
+                        spacing={if is_lesson { Spacing::ByTime } else { page.protocol.spacing }}
+                        size={self.diagram} rem={self.rem} on={on.clone()} />
+                    if let Some(session) = page.session().filter(|_| !is_lesson) {
+                        { sequence::ui::tools(page, sequence, session.length(), on) }
+                    }
+                </>
+            },
+            _ => Html::default(),
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The rules applied in the last event, and all rules of the protocol.
+
+use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::view::counterexample::example;
+use crate::app::common::view::wording::{change, language};
+use crate::app::panels::protocol_view::model::panels::Rules;
+use crate::app::panels::rules::view::{AppliedRule, wording};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::label;
+use crate::raft::checks::ProtocolRule;
+use crate::raft::{Family, ProtocolSettings, Variant};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct RuleListProps {
+    pub rules: Rc<Rules>,
+    pub shows_all: bool,
+    pub is_playing: bool,
+    /// The settings of the run, which can change rules.
+    pub protocol: Option<ProtocolSettings>,
+    /// The rule that a search has led to. *All rules* then lists its protocol, which may not be the run's.
+    pub found: Option<(Family, &'static ProtocolRule)>,
+    pub on: Callback<PageMsg>,
+    pub on_variant: Callback<Variant>,
+}
+
+/// The CSS class, the symbol and the accessible name of a rule's outcome.
+fn outcome(applied: &AppliedRule) -> (&'static str, &'static str, String) {
+    match applied.passed {
+        Some(true) => ("passed", "✓", label!("rules-passed")),
+        Some(false) => ("failed", "✗", label!("rules-failed")),
+        None => ("taken", "→", label!("rules-action")),
+    }
+}
+
+/// A rule with its source and, if it was applied, its outcome and the values compared.
+pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled: bool) -> Html {
+    html! {
+        <>
+            if let Some((_, sign, name)) = applied.map(outcome) {
+                <span class="verdict" role="img" aria-label={name}>{ sign }</span>
+            }
+            if rule.source.is_empty() { <b class="alarm">{ label!("rules-changed") }{ ": " }</b> }
+            { wording(rule) }{ " " }<cite>{ rule.source }</cite>{ " " }
+            if is_disabled { <b class="alarm">{ label!("rules-disabled") }</b>{ " " } }
+            if let Some(applied) = applied { <span class="values">{ applied.values.join("; ") }</span> }
+        </>
+    }
+}
+
+fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
+    let RuleListProps { rules, on, shows_all, .. } = props;
+    let found = props.found.filter(|_| *shows_all);
+    let is_found = found.is_some_and(|(_, found)| found == rule);
+    let class = classes!(applied.map(outcome).map(|it| it.0), is_found.then_some("search-target"));
+    if found.is_some_and(|(family, _)| family != rules.family) {
+        return html! { <li {class} tabindex={is_found.then_some("-1")}>{ statement(rule, None, false) }</li> };
+    }
+    let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
+    let open_without = rule.switch.map(|switch| {
+        let family = rules.family;
+        on.reform(move |_: MouseEvent| PageMsg::Runs(RunsMsg::Given(example(family, switch).to_owned())))
+    });
+    let variant = |&variant: &Variant| {
+        let name = label!("rules-what-if", change = change(variant.name()));
+        html! { <button type="button" onclick={props.on_variant.reform(move |_| variant)}>{ name }</button> }
+    };
+    let variants = Variant::ALL.iter().filter(|variant| *shows_all && variant.standard_rule() == rule).map(variant);
+    // The actions of the deciding rule are in view; those of the others are one click away.
+    let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
+    html! {
+        <li {class} tabindex={is_found.then_some("-1")} aria-current={(*shows_all && applied.is_some()).then_some("true")}>
+            <details open={is_deciding || is_found}>
+                <summary>{ statement(rule, applied, is_disabled) }</summary>
+                <p class="buttons small">
+                    <button type="button" onclick={send(PageMsg::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
+                    if let Some(onclick) = open_without {
+                        <button type="button" {onclick}>{ label!("rules-without") }</button>
+                    }
+                    { for variants }
+                </p>
+            </details>
+        </li>
+    }
+}
+
+#[component]
+pub fn RuleList(props: &RuleListProps) -> Html {
+    let (rules, list) = (&props.rules, use_node_ref());
+    // During playback the list changes too often to follow, and scrolling it would force a layout each time.
+    use_effect_with((!props.is_playing && props.found.is_none()).then(|| (rules.caption.clone(), props.shows_all)), {
+        let list = list.clone();
+        move |shown| {
+            if shown.is_some() {
+                // The list of applied rules starts at its top, unless that would hide why a request was rejected.
+                reveal(&list, ":scope > .hint:first-child");
+                reveal(&list, "[aria-current]:has([open]), ol .failed [open]");
+            }
+        }
+    });
+    let topic = |(topic, all): &(&str, &[&'static ProtocolRule])| {
+        let applied = |rule: &ProtocolRule| rules.applied.iter().rfind(|applied| applied.rule == rule);
+        let listed = all
+            .iter()
+            .flat_map(|&rule| [rule].into_iter().chain(props.protocol.as_ref().and_then(|it| it.changed_rule(rule))));
+        html! {
+            <>
+                <h2>{ label!(&format!("topic-{topic}")) }</h2>
+                <ul>{ for listed.map(|rule| item(rule, applied(rule), props)) }</ul>
+            </>
+        }
+    };
+    let family = props.found.map_or(rules.family, |(family, _)| family);
+    let [listed, running] = [family, rules.family].map(|family| language().words(family).protocol);
+    html! {
+        <>
+            if props.shows_all && family != rules.family {
+                <p class="hint">{ label!("rules-other-protocol", listed = listed, running = running) }</p>
+            }
+            <div class="rule-list scrolls" ref={list}>
+                if props.shows_all {
+                    { for family.rulebook().iter().map(topic) }
+                    <p class="hint">{ label!("rules-sources") }</p>
+                } else {
+                    <p class="hint">{ rules.caption.clone() }</p>
+                    <ol aria-label={label!("rules-applied")}>{ for rules.applied.iter().map(|it| item(it.rule, Some(it), props)) }</ol>
+                }
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,196 @@
+//! The sequence diagram and its controls.
+
+use crate::app::Page;
+use crate::app::common::ui::controls::{reveal, send, toggle};
+use crate::app::common::view::wording;
+use crate::app::panels::sequence::view::activity::Activity;
+use crate::app::panels::sequence::view::content::{End, Lifeline, Message, Sequence};
+use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS, Marker, Spacing, Text};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::ui::svg::{hue, look, px};
+use crate::app::stage::cluster::view::arrows::Route;
+use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::cluster::view::shapes::{cross, moved};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::panes::ProtocolMsg;
+use crate::label;
+use crate::raft::ReplicaId;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct SequenceProps {
+    pub sequence: Rc<Sequence>,
+    pub activity: Rc<Activity>,
+    #[prop_or_default]
+    pub markers: Vec<Marker>,
+    pub spacing: Spacing,
+    pub size: Point,
+    pub rem: f64,
+    pub on: Callback<PageMsg>,
+}
+
+fn text(text: &Text) -> Html {
+    html! { <text x={px(text.rect.centre.0)} y={px(text.rect.centre.1)}>{ text.text.clone() }</text> }
+}
+
+/// The node of the current event.
+fn active(sequence: &Sequence) -> Option<ReplicaId> {
+    let delivered = sequence.messages.iter().find(|message| message.end == End::Delivered(sequence.here));
+    let noted = || Some(sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref()?.0);
+    delivered.map(|message| message.id.1).or_else(noted)
+}
+
+fn lifeline(line: &Lifeline, diagram: &Diagram<'_>, is_active: bool) -> Html {
+    let y = px(diagram.y(line.id));
+    let ends = line.phases.iter().skip(1).map(|&(step, _)| diagram.x(step)).chain([diagram.size.0]);
+    let phases = line.phases.iter().zip(ends).map(|(&(step, (role, term)), end)| {
+        html! { <path class={classes!("phase", look(role), hue(term))} d={format!("M{} {y}H{}", px(diagram.x(step)), px(end))} /> }
+    });
+    html! { <>{ for phases }<text class={classes!("lifeline", is_active.then_some("active"))} y={y.clone()}>{ line.name.clone() }</text></> }
+}
+
+fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
+    let (description, here, (from, to, number)) = (message.description.as_str(), props.sequence.here, message.id);
+    let (step, name) = match message.end {
+        End::Delivered(step) => (Some(step), label!("sequence-delivered", event = step, message = description)),
+        End::Lost(step) => (Some(step), label!("sequence-lost", event = step, message = description)),
+        End::InFlight => (None, label!("sequence-in-flight", message = description)),
+    };
+    let select = PageMsg::Look(LookMsg::Choose(Some(Chosen::Message((from, to, number, false)))));
+    let msg = step.map_or(select, |step| PageMsg::Time(TimeMsg::GoToStep(step)));
+    let class = classes!(
+        "call",
+        hue(message.term),
+        message.rpc.outcome.is_some().then_some("answer"),
+        step.is_none_or(|step| step > here).then_some("later"),
+    );
+    html! {
+        <g {class} role="button" tabindex={if step.is_some() { "0" } else { "-1" }} aria-label={name}
+            aria-current={(step == Some(here)).then_some("true")} onclick={send(msg, &props.on)}>
+            <path class="reach" d={route.path(1.0)} />
+            <path class="trail" d={route.path(1.0)} />
+            if matches!(message.end, End::Lost(_)) {
+                <path class="lost" transform={moved(route.to)} d={cross(0.2 * props.rem)} />
+            } else {
+                <path class="arrowhead" d={route.head(1.0, 0.55 * props.rem)} />
+            }
+        </g>
+    }
+}
+
+/// The sentence with the same number is the control for keyboards and screen readers.
+fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on: &Callback<PageMsg>) -> Html {
+    let (x, y) = diagram.markers[number - 1];
+    html! {
+        <g class={classes!("marker", marker.is_cause.then_some("cause"))} onclick={send(PageMsg::Time(TimeMsg::GoToStep(marker.step)), on)}>
+            if marker.node.is_none() {
+                <path d={format!("M{} {}V{}", px(x), px(y + 2.5 * diagram.font_size), px(diagram.size.1 - 1.5 * diagram.font_size))} />
+            }
+            <circle cx={px(x)} cy={px(y)} r={px(MARKER_RADIUS * diagram.font_size)} />
+            <text x={px(x)} y={px(y)}>{ number.to_string() }</text>
+        </g>
+    }
+}
+
+/// A bar for each piece of work, which is hollow after the current event, and a dotted line for each waiting timer.
+fn activity(activity: &Activity, diagram: &mut Diagram<'_>, here: u64) -> (Html, Vec<Text>) {
+    let (now, size) = (diagram.x(here), diagram.font_size);
+    let (mut shapes, mut texts) = (Vec::new(), Vec::new());
+    // The work in progress is labelled first.
+    let (current, other): (Vec<_>, Vec<_>) = activity.spans.iter().partition(|span| span.covers(here));
+    for span in current.into_iter().chain(other) {
+        let start = span.start.map_or(diagram.left, |step| diagram.x(step));
+        let end = span.end.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
+        let (y, half) = (diagram.y(span.node), if span.is_blocking { 0.7 * size } else { 0.3 * size });
+        let bar = |class: &'static str, from: f64, to: f64| {
+            html! { if from < to { <rect {class} x={px(from)} y={px(y - half)} width={px(to - from)} height={px(2.0 * half)} rx="3" /> } }
+        };
+        shapes.extend([bar("work", start, end.min(now)), bar("work remaining", start.max(now), end)]);
+        let places = [0.0, 1.4 * size, -1.4 * size].map(|aside| (start.midpoint(end), y + aside));
+        if span.covers(here) || end - start > 5.0 * size {
+            texts.extend(diagram.place(span.text.clone(), &places[usize::from(!span.is_blocking)..]));
+        }
+    }
+    for timer in &activity.timers {
+        let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * size);
+        let end = now.max(x + size);
+        shapes.push(html! { <g class="waiting"><circle cx={px(x)} cy={px(y)} r="3.5" /><path d={format!("M{} {}H{}", px(x), px(y), px(end))} /></g> });
+        let places = [-0.8 * size, 2.5 * size].map(|aside| (x.midpoint(end), (y + aside).max(0.6 * size)));
+        texts.extend(diagram.place(timer.text.clone(), &places));
+    }
+    (shapes.into_iter().collect(), texts)
+}
+
+#[component]
+pub fn SequenceDiagram(props: &SequenceProps) -> Html {
+    let sequence = &props.sequence;
+    let mut diagram = Diagram::with_markers(sequence, &props.markers, props.spacing, props.size, props.rem);
+    let (work, work_texts) = activity(&props.activity, &mut diagram, sequence.here);
+    let (element, active) = (use_node_ref(), active(sequence));
+    // Scrolling forces a layout, so it is done only for a diagram that is taller than its panel.
+    use_effect_with((active.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
+        let element = element.clone();
+        move |_| reveal(&element, ".lifeline.active")
+    });
+    let arrows = || sequence.messages.iter().zip(&diagram.arrows);
+    let labels = |is_in_flight: bool| {
+        let all = arrows().filter(move |(message, _)| (message.end == End::InFlight) == is_in_flight);
+        all.filter_map(|(_, (_, label))| label.as_ref()).map(text)
+    };
+    html! {
+        <div class="diagram" ref={element} tabindex="0" role="group" aria-label={label!("sequence")}>
+            <svg height={px(diagram.size.1.floor())} font-size={px(diagram.font_size)}>
+                <g aria-hidden="true">
+                    { for sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active == Some(line.id))) }
+                    { work }
+                    <path class="cursor" d={format!("M{} 0V{}", px(diagram.x(sequence.here)), px(diagram.size.1 - props.rem))} />
+                </g>
+                <g>{ for arrows().map(|(message, (route, _))| arrow(message, route, props)) }</g>
+                <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(text).chain(labels(true)) }</g>
+                <g aria-hidden="true">{ for diagram.notes.iter().chain(&work_texts).map(text).chain(labels(false)) }</g>
+                <g aria-hidden="true">{ for (1..).zip(&props.markers).map(|(number, it)| marker(number, it, &diagram, &props.on)) }</g>
+            </svg>
+        </div>
+    }
+}
+
+/// `length` is the last position that the slider reaches.
+pub fn tools(page: &Page, sequence: &Sequence, length: u64, on: &Callback<PageMsg>) -> Html {
+    let spacing = |text: String, it: Spacing| {
+        toggle(text, page.protocol.spacing == it, PageMsg::Protocol(ProtocolMsg::Spacing(it)), on)
+    };
+    let zoom = |is_more: bool| send(PageMsg::Protocol(ProtocolMsg::Zoom(is_more)), on);
+    let seek = on.reform(|event: InputEvent| {
+        let step = event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().unwrap_or(0);
+        PageMsg::Time(TimeMsg::GoToStep(step))
+    });
+    let kind = |(kind, name): (usize, &str)| {
+        (!name.is_empty())
+            .then(|| toggle(name.to_owned(), !page.look.hidden.has(kind), PageMsg::Look(LookMsg::Kind(kind)), on))
+    };
+    html! {
+        <div class="diagram-tools">
+            <input type="range" aria-label={label!("sequence-position")} min="0" max={length.to_string()}
+                value={sequence.here.to_string()} oninput={seek} />
+            <span class="hint">{ label!("sequence-event", event = sequence.here) }</span>
+            <p class="switch small">
+                { spacing(label!("sequence-by-event"), Spacing::ByEvent) }
+                { spacing(label!("sequence-by-time"), Spacing::ByTime) }
+                <button type="button" aria-label={label!("sequence-more")} onclick={zoom(true)}>{ "−" }</button>
+                <button type="button" aria-label={label!("sequence-fewer")} onclick={zoom(false)}>{ "+" }</button>
+            </p>
+            if let Some(session) = page.session() {
+                <details>
+                    <summary>{ label!("sequence-filter") }</summary>
+                    <p class="kinds">{ for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }</p>
+                </details>
+            }
+            if sequence.omitted > 0 {
+                <span class="hint">{ label!("arrow-hidden", count = sequence.omitted) }</span>
+            }
+        </div>
+    }
+}

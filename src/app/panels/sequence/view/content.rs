@@ -1,0 +1,194 @@
+//! The content of the sequence diagram. It is read from the traces of events, not from the times at which messages
+//! were scheduled to arrive, so it shows the order in which things happened.
+
+use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
+use crate::app::common::view::rpc::{Namer, Rpc, describe};
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::details::view::causes::MessageId;
+use crate::label;
+use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
+use crate::session::Session;
+use crate::sim::{Command, EventName, Fate, Marked, TraceEvent, What, client_id};
+use std::collections::BTreeMap;
+
+/// The most messages in flight that the diagram shows. The rest are counted.
+const IN_FLIGHT_MAX: usize = 30;
+
+/// A node's role (`None` while it is down) and term.
+pub type Phase = (Option<RoleKind>, u32);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lifeline {
+    pub id: ReplicaId,
+    pub name: String,
+    /// Each phase with the step at which it starts, in order.
+    pub phases: Vec<(u64, Phase)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Event {
+    /// The position after the event.
+    pub step: u64,
+    pub at_us: u64,
+    /// A timer or a command, and the node that it concerns.
+    pub note: Option<(ReplicaId, String)>,
+}
+
+/// What became of a message, and at which step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum End {
+    Delivered(u64),
+    /// Lost, dropped, or sent to a node that was down when it arrived.
+    Lost(u64),
+    InFlight,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    pub id: MessageId,
+    pub rpc: Rpc,
+    /// The accessible name.
+    pub description: String,
+    pub term: u32,
+    pub is_heartbeat: bool,
+    /// The step that sent it; `None` if that is before the first event shown.
+    pub sent: Option<u64>,
+    pub end: End,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sequence {
+    pub lifelines: Vec<Lifeline>,
+    pub events: Vec<Event>,
+    pub messages: Vec<Message>,
+    /// The number of messages in flight that are left out.
+    pub omitted: usize,
+    /// The current position.
+    pub here: u64,
+}
+
+fn note(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> {
+    let (id, message) = match trace.first()?.what {
+        What::Fired { event: EventName::Timer { replica, timer, .. } }
+        | What::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
+            return Some((replica, wording::plain(session, &language().task(TaskKind::Timer(timer)))));
+        }
+        What::Command(Command::Append { replica, key, value, .. }) => {
+            return Some((replica, language().write(key, value)));
+        }
+        What::Command(Command::Crash { replica, .. }) => (replica, "sequence-crash"),
+        What::Command(Command::Restart { replica, .. }) => (replica, "sequence-restart"),
+        What::Command(Command::Pause { replica }) => (replica, "sequence-pause"),
+        What::Command(Command::Resume { replica }) => (replica, "sequence-resume"),
+        _ => return None,
+    };
+    Some((id, label!(message)))
+}
+
+pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifeline> {
+    let clients = (0..).take(session.sim().clients().len()).map(client_id);
+    let lifeline = |id: ReplicaId| {
+        let term = session.base().starts.get(id.index()).map_or(0, |start| start.epoch);
+        Lifeline { id, name: wording::short(session, id), phases: vec![(0, (Some(RoleKind::Follower), term))] }
+    };
+    let mut lifelines: Vec<Lifeline> = session.sim().ids().chain(clients).map(lifeline).collect();
+    for mark in session.marks().iter().take_while(|mark| mark.step <= last) {
+        let phase = match mark.what {
+            Marked::Became { role, epoch } => (Some(role), epoch),
+            Marked::Stopped => (None, 0),
+            Marked::Committed { .. } | Marked::Fault | Marked::Broken => continue,
+        };
+        let phases = &mut lifelines[mark.replica.index()].phases;
+        if mark.step < first {
+            phases.clear();
+        }
+        phases.push((mark.step, phase));
+    }
+    lifelines
+}
+
+/// Up to `count` events around the current one. Events that involve only hidden kinds of messages are skipped.
+fn window(session: &Session, count: usize, hidden: Kinds) -> Vec<(u64, &[TraceEvent])> {
+    let here = session.begun();
+    let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
+        let mut kinds = trace.iter().filter_map(|event| match &event.what {
+            What::Sent { summary, .. } | What::Delivered { summary, .. } => Some(kind(summary)),
+            _ => None,
+        });
+        step == here || kinds.clone().next().is_none() || kinds.any(|kind| !hidden.has(kind))
+    };
+    let future: Vec<_> = session.recent().skip_while(|&(step, _)| step <= here).filter(is_shown).take(count).collect();
+    let past = session.recent().rev().skip_while(|&(step, _)| step > here).filter(is_shown);
+    let mut events: Vec<_> = past.take(count - future.len().min(count / 3)).collect();
+    events.reverse();
+    events.extend(future);
+    events.truncate(count);
+    events
+}
+
+/// The diagram of up to `count` events.
+#[must_use]
+pub fn sequence(session: &Session, count: usize, hidden: Kinds) -> Sequence {
+    let (here, window) = (session.begun(), window(session, count, hidden));
+    let mut sent: BTreeMap<MessageId, u64> = BTreeMap::new();
+    let mut ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
+    for (step, event) in window.iter().flat_map(|&(step, trace)| trace.iter().map(move |event| (step, event))) {
+        match event.what {
+            What::Sent { to, number, fate, summary, .. } => {
+                sent.insert((event.replica, to, number), step);
+                if matches!(fate, Fate::Lost | Fate::Cut) {
+                    ends.push(((event.replica, to, number), summary, End::Lost(step)));
+                }
+            }
+            What::Delivered { from, number, summary, is_wasted } => {
+                let end = if is_wasted { End::Lost(step) } else { End::Delivered(step) };
+                ends.push(((from, event.replica, number), summary, end));
+            }
+            What::Command(Command::Drop { from, to, number, .. }) => {
+                let id = (from, to, number);
+                let before = session.after_step(step - 1);
+                let dropped =
+                    before.iter().flat_map(|sim| sim.flights()).find(|(key, _)| (key.from, key.to, key.number) == id);
+                ends.extend(dropped.map(|(_, flight)| (id, flight.message.summary(), End::Lost(step))));
+            }
+            _ => {}
+        }
+    }
+    let ends_later = |id: MessageId| {
+        ends.iter().any(|it| it.0 == id && matches!(it.2, End::Delivered(step) | End::Lost(step) if step > here))
+    };
+    let mut flights: Vec<_> = session
+        .sim()
+        .flights()
+        .map(|(key, it)| (key.at_us, (key.from, key.to, key.number), it.message.summary()))
+        .collect();
+    flights.retain(|(_, id, summary)| !ends_later(*id) && !hidden.has(kind(summary)));
+    flights.sort_by_key(|&(at_us, id, _)| (at_us, id));
+    let omitted = flights.len().saturating_sub(IN_FLIGHT_MAX);
+    ends.extend(flights.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
+
+    let namer = Namer::since(session, 0);
+    let message = |(id, summary, end): (MessageId, MessageSummary<AnyKind>, End)| {
+        let rpc = namer.summary(id, &summary);
+        let description = describe(session, &rpc, id.0, id.1);
+        Message {
+            id,
+            rpc,
+            description,
+            term: summary.epoch,
+            is_heartbeat: is_quiet(&summary),
+            sent: sent.get(&id).copied(),
+            end,
+        }
+    };
+    let event = |&(step, trace): &(u64, &[TraceEvent])| {
+        Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: note(session, trace) })
+    };
+    Sequence {
+        lifelines: lifelines(session, window.first().map_or(0, |it| it.0), window.last().map_or(0, |it| it.0)),
+        events: window.iter().filter_map(event).collect(),
+        messages: ends.into_iter().filter(|(_, summary, _)| !hidden.has(kind(summary))).map(message).collect(),
+        omitted,
+        here,
+    }
+}

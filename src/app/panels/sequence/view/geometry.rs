@@ -1,0 +1,252 @@
+//! The geometry of the sequence diagram: one row for each node, one column for each event.
+
+use super::content::{End, Message, Sequence};
+use crate::app::common::view::wording::language;
+use crate::app::stage::cluster::view::arrows::{Rect, Route};
+use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::cluster::view::shapes::text_width;
+use crate::raft::ReplicaId;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Spacing {
+    #[default]
+    ByEvent,
+    /// In proportion to time. Simultaneous events still keep a small gap, so their order stays visible.
+    ByTime,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Text {
+    pub text: String,
+    pub rect: Rect,
+}
+
+/// A numbered event of an explanation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Marker {
+    pub step: u64,
+    /// `None` if it concerns the whole cluster.
+    pub node: Option<ReplicaId>,
+    pub caption: String,
+    pub is_cause: bool,
+}
+
+/// The radius of a marker, in font sizes.
+pub(crate) const MARKER_RADIUS: f64 = 0.9;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Diagram<'a> {
+    sequence: &'a Sequence,
+    pub size: Point,
+    pub font_size: f64,
+    /// Where the lifelines start.
+    pub left: f64,
+    /// The x of each event.
+    pub columns: Vec<f64>,
+    /// The line and the label of each message.
+    pub arrows: Vec<(Route, Option<Text>)>,
+    /// Timers and commands.
+    pub notes: Vec<Text>,
+    /// Event numbers or times.
+    pub ticks: Vec<Text>,
+    /// The centre of each marker.
+    pub(crate) markers: Vec<Point>,
+    row_height: f64,
+    taken: Vec<Rect>,
+}
+
+#[expect(clippy::cast_precision_loss, reason = "pixel positions need few digits")]
+const fn float(number: u64) -> f64 {
+    number as f64
+}
+
+fn columns(sequence: &Sequence, spacing: Spacing, first: f64, width: f64, gap_max: f64) -> Vec<f64> {
+    let (Some(start), Some(end)) = (sequence.events.first(), sequence.events.last()) else { return Vec::new() };
+    let gaps = float(sequence.events.len() as u64 - 1).max(1.0);
+    let (gap, per_us) = match spacing {
+        Spacing::ByTime if end.at_us > start.at_us => {
+            (0.15 * width / gaps, 0.85 * width / float(end.at_us - start.at_us))
+        }
+        _ => ((width / gaps).min(gap_max), 0.0),
+    };
+    (0..)
+        .zip(&sequence.events)
+        .map(|(index, event)| first + float(index) * gap + float(event.at_us - start.at_us) * per_us)
+        .collect()
+}
+
+impl<'a> Diagram<'a> {
+    /// Lays out a sequence. With many nodes the result is higher than `size`.
+    #[must_use]
+    pub fn new(sequence: &'a Sequence, spacing: Spacing, size: Point, rem: f64) -> Self {
+        Self::with_markers(sequence, &[], spacing, size, rem)
+    }
+
+    /// A diagram with markers has few events, so it spreads them out and uses larger text if it can.
+    pub(crate) fn with_markers(
+        sequence: &'a Sequence,
+        markers: &[Marker],
+        spacing: Spacing,
+        (width, height): Point,
+        rem: f64,
+    ) -> Self {
+        let font_size = if markers.is_empty() || width < 40.0 * rem { 0.75 * rem } else { 0.9 * rem };
+        let (margins, gap_max) =
+            if markers.is_empty() { ([2.6 * rem, 4.0 * rem], 6.5 * rem) } else { ([width / 12.0; 2], 14.0 * rem) };
+        let rows = float(sequence.lifelines.len() as u64).max(1.0);
+        let row_height = ((height - 1.5 * rem) / rows).clamp(1.1 * rem, 8.0 * rem);
+        let name_width = sequence.lifelines.iter().map(|line| text_width(&line.name)).fold(1.0, f64::max);
+        let left = (name_width.min(8.0) + 0.8) * font_size;
+        let first = left + margins[0];
+        let mut diagram = Self {
+            sequence,
+            size: (width, rows * row_height + 1.5 * rem),
+            font_size,
+            left,
+            columns: columns(sequence, spacing, first, (width - first - margins[1]).max(rem), gap_max),
+            arrows: Vec::new(),
+            notes: Vec::new(),
+            ticks: Vec::new(),
+            markers: Vec::new(),
+            row_height,
+            taken: Vec::new(),
+        };
+        diagram.place_markers(markers);
+        diagram.arrows = sequence.messages.iter().map(|message| (diagram.route(message), None)).collect();
+        diagram.place_texts(spacing);
+        diagram
+    }
+
+    /// The x of a step, or of the last event shown before it.
+    #[must_use]
+    pub fn x(&self, step: u64) -> f64 {
+        let count = self.sequence.events.partition_point(|event| event.step <= step);
+        count.checked_sub(1).map_or(self.left, |index| self.columns[index])
+    }
+
+    /// The x of a time, between those of the events around it.
+    pub(crate) fn x_at(&self, at_us: u64) -> f64 {
+        let events = &self.sequence.events;
+        let next = events.partition_point(|event| event.at_us <= at_us);
+        let Some(last) = next.checked_sub(1) else { return self.left };
+        let Some(after) = events.get(next) else { return self.columns[last] };
+        let part = float(at_us - events[last].at_us) / float(after.at_us - events[last].at_us);
+        self.columns[last] + part * (self.columns[next] - self.columns[last])
+    }
+
+    #[must_use]
+    pub fn y(&self, id: ReplicaId) -> f64 {
+        let lifelines = &self.sequence.lifelines;
+        let row = lifelines.iter().position(|line| line.id == id).unwrap_or(lifelines.len());
+        0.6 * self.font_size + (float(row as u64) + 0.5) * self.row_height
+    }
+
+    /// The distance between the messages in flight to a node. They end right of all events, in the order they are due.
+    fn gap_ahead(&self, to: ReplicaId) -> f64 {
+        let count = self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to).count();
+        ((self.size.0 - 4.0 - self.x(u64::MAX)) / float(count as u64)).min(10.0 * self.font_size)
+    }
+
+    /// Moves the end of an arrow to the edge of the marker that it points at, if there is one.
+    fn before_marker(&self, start: Point, end: Point) -> Point {
+        let (dx, dy) = (end.0 - start.0, end.1 - start.1);
+        let share =
+            if self.markers.contains(&end) { MARKER_RADIUS * self.font_size / dx.hypot(dy).max(1.0) } else { 0.0 };
+        (end.0 - share * dx, end.1 - share * dy)
+    }
+
+    fn place_markers(&mut self, markers: &[Marker]) {
+        let radius = MARKER_RADIUS * self.font_size;
+        for marker in markers {
+            let mut centre = (self.x(marker.step), marker.node.map_or(radius, |id| self.y(id)));
+            while self.markers.contains(&centre) {
+                centre.0 += 2.0 * radius;
+            }
+            self.markers.push(centre);
+            self.taken.push(Rect { centre, half: (radius, radius) });
+        }
+        let middle = self.size.1 / 2.0;
+        for (marker, (x, y)) in markers.iter().zip(self.markers.clone()).rev().filter(|(it, _)| !it.caption.is_empty())
+        {
+            // Most arrows run through the middle.
+            let aside = (radius + 0.8 * self.font_size)
+                * if y < middle - 2.0 * radius && y > 3.0 * radius { -1.0 } else { 1.0 };
+            let places = [(x, y + aside), (x, y - aside)];
+            let note = self.place(marker.caption.clone(), &places[..if y > 3.0 * radius { 2 } else { 1 }]);
+            self.notes.extend(note);
+        }
+    }
+
+    fn route(&self, message: &Message) -> Route {
+        let (from, to, _) = message.id;
+        // A message to the sender itself starts above the lifeline, which would otherwise hide it.
+        let lift = if from == to { 0.4 * self.row_height } else { 0.0 };
+        let start = (message.sent.map_or(self.left, |step| self.x(step)), self.y(from) - lift);
+        let end = match message.end {
+            End::Delivered(step) => self.before_marker(start, (self.x(step), self.y(to))),
+            End::Lost(step) => {
+                let short = 0.3 * self.row_height * (self.y(to) - start.1).signum();
+                (self.x(step).max(start.0 + 2.0 * self.font_size), self.y(to) - short)
+            }
+            End::InFlight => {
+                let queue = || self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to);
+                let rank = queue().take_while(|&it| !std::ptr::eq(it, message)).count() + 1;
+                (self.x(u64::MAX) + float(rank as u64) * self.gap_ahead(to), self.y(to))
+            }
+        };
+        Route::straight(start, end)
+    }
+
+    /// Puts a text at the first free one of some places.
+    pub(crate) fn place(&mut self, text: String, places: &[Point]) -> Option<Text> {
+        let half = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
+        let inside = |&(x, y): &Point| Rect { centre: (x.min(self.size.0 - half.0).max(self.left + half.0), y), half };
+        let rect = places.iter().map(inside).find(|rect| !self.taken.iter().any(|other| other.overlaps(rect)))?;
+        self.taken.push(rect);
+        Some(Text { text, rect })
+    }
+
+    fn place_texts(&mut self, spacing: Spacing) {
+        let (sequence, aside) = (self.sequence, 0.85 * self.font_size);
+        for event in sequence.events.iter().rev() {
+            let x = self.x(event.step);
+            let tick = if spacing == Spacing::ByTime { language().time(event.at_us) } else { event.step.to_string() };
+            let tick = self.place(tick, &[(x, self.size.1 - 0.6 * self.font_size)]);
+            self.ticks.extend(tick);
+            if let Some((id, note)) = &event.note {
+                let note = self.place(note.clone(), &[(x, self.y(*id) - aside), (x, self.y(*id) + aside)]);
+                self.notes.extend(note);
+            }
+        }
+        let mut order: Vec<(usize, &Message)> = sequence.messages.iter().enumerate().collect();
+        order
+            .sort_by_key(|(_, it)| (it.end != End::Delivered(sequence.here), it.end == End::InFlight, it.is_heartbeat));
+        let mut labelled_losses = Vec::new();
+        for (index, message) in order {
+            // A broadcast that is lost on several links needs one label.
+            if let End::Lost(step) = message.end {
+                if labelled_losses.contains(&(step, &message.rpc.name)) {
+                    continue;
+                }
+                labelled_losses.push((step, &message.rpc.name));
+            }
+            let route = self.arrows[index].0;
+            // Beyond the arrowhead, a label covers no part of its own arrow.
+            let beyond = aside * (route.to.1 - route.from.1).signum();
+            let mut places = [
+                (route.to.0, route.to.1 + beyond),
+                (route.to.0, route.to.1 - 1.5 * beyond),
+                route.at(0.6),
+                route.at(0.35),
+            ];
+            // Markers and their captions stand at the arrowheads.
+            places.rotate_left(if self.markers.is_empty() { 0 } else { 2 });
+            let text = message.rpc.outcome.as_ref().unwrap_or(&message.rpc.title);
+            let choices = if message.end == End::InFlight { 1 } else { places.len() };
+            // A label of a message in flight must not seem to belong to its neighbour.
+            if message.end != End::InFlight || self.gap_ahead(message.id.1) > 8.0 * self.font_size {
+                self.arrows[index].1 = self.place(text.clone(), &places[..choices]);
+            }
+        }
+    }
+}

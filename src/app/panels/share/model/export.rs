@@ -1,0 +1,83 @@
+//! The range of events that an export covers, and its file name.
+
+use super::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
+use crate::app::common::model::fields::{read, shown};
+use crate::app::panels::share::view::mermaid;
+use crate::label;
+use crate::session::Session;
+use crate::text::Failure;
+
+/// The most events in one export, and the most that are simulated to reach its start.
+const EVENTS_MAX: u64 = 100_000;
+
+/// A file name without extension, made of the letters and digits of a title in any script.
+#[must_use]
+pub fn file_name(title: &str) -> String {
+    let words: Vec<_> = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    if words.is_empty() { "raftwerk".into() } else { words.join("-").to_lowercase().chars().take(60).collect() }
+}
+
+/// The first and last event between two times typed in seconds, and a copy of the session that is simulated that far.
+///
+/// # Errors
+/// [`Failure`] if a time is not a number, or the range is empty or too long. A range is never shortened.
+pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u64), Failure> {
+    let [from_label, to_label] = &[label!("share-start-time"), label!("share-end-time")];
+    let time_us = |label: &str, text| {
+        read(label, text, 1_000).map(|ms| u64::from(ms) * 1_000).map_err(|_| Failure::ExportTime(label.to_owned()))
+    };
+    let (from_us, to_us) = (time_us(from_label, from)?, time_us(to_label, to)?);
+    let mut run = session.clone();
+    match from_us.checked_sub(1) {
+        Some(before_us) => {
+            run.seek_time(before_us);
+            if !advance(&mut run, before_us) {
+                return Err(Failure::ExportTooFar);
+            }
+        }
+        None => run.seek(0),
+    }
+    let first = run.position() + 1;
+    if !advance(&mut run, to_us) {
+        let fitting_ms = u32::try_from(run.next_due_us().saturating_sub(1) / 1_000).unwrap_or(u32::MAX);
+        return Err(Failure::ExportTooLong(shown(fitting_ms, 1_000)));
+    }
+    let last = run.position();
+    if last < first { Err(Failure::ExportEmpty) } else { Ok((run, first, last)) }
+}
+
+/// Checks that Mermaid renders the diagram of a range.
+///
+/// # Errors
+/// [`Failure::DiagramTooLong`], with the last end time that fits.
+pub(crate) fn check_diagram(diagram: &str, run: &Session, from: &str, to: &str) -> Result<(), Failure> {
+    if mermaid_length(diagram) <= MERMAID_MAX {
+        return Ok(());
+    }
+    let seconds = |ms| shown(u32::try_from(ms).unwrap_or(u32::MAX), 1_000);
+    let until = |ms| range(run, from, &seconds(ms)).map(|(run, first, last)| mermaid(&run, first, last)).ok();
+    let [from_ms, to_ms] = [from, to].map(|text| read("", text, 1_000).map_or(0, u64::from));
+    let end = last_fitting_end(from_ms, to_ms, |ms| until(ms).unwrap_or_default());
+    Err(Failure::DiagramTooLong(end.filter(|&ms| until(ms).is_some()).map(seconds)))
+}
+
+/// Runs the events up to a time. Returns false if there are too many.
+fn advance(run: &mut Session, until_us: u64) -> bool {
+    let limit = run.position() + EVENTS_MAX;
+    while run.next_due_us() <= until_us {
+        if run.position() >= limit {
+            return false;
+        }
+        if !run.step_unseen() {
+            break;
+        }
+    }
+    true
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Recording {
+    pub(super) is_active: bool,
+    /// The position to return to afterwards.
+    pub(super) origin: u64,
+}

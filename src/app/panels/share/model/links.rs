@@ -1,0 +1,140 @@
+//! Builds the links and the embed code for a run.
+
+use crate::app::common::view::wording::{self, PRODUCT, language};
+use crate::app::stage::run::model::look::Asks;
+use crate::label;
+use crate::lesson::Course;
+use crate::scenario::{Chapter, plain};
+use crate::session::Session;
+
+/// The most answers that can be chosen from.
+const CHOICES_MAX: usize = 4;
+
+/// The question for whoever opens a link, as a chapter at that moment. Its answers are sorted, so that their order does not tell
+/// which is right.
+fn chapter(position: u64, asks: &Asks) -> Option<Chapter> {
+    let right = asks.right.trim();
+    let answers = [right].into_iter().chain(asks.others.lines()).map(str::trim).filter(|answer| !answer.is_empty());
+    let mut choices: Vec<String> = Vec::new();
+    for answer in answers.take(CHOICES_MAX) {
+        if let Err(place) = choices.binary_search_by(|choice| choice.as_str().cmp(answer)) {
+            choices.insert(place, answer.to_owned());
+        }
+    }
+    if choices.len() == 1 {
+        choices.clear();
+    }
+    let text = match asks.text.trim() {
+        "" if choices.is_empty() => return None,
+        "" => label!("share-what-happens-next"),
+        text => text.to_owned(),
+    };
+    let right = choices.iter().position(|choice| choice == right).and_then(|place| u8::try_from(place).ok());
+    Some(Chapter { position, text, choices, right })
+}
+
+/// The links to this moment of a run and to its start, with a question for whoever opens them. `address` is that of the page.
+#[must_use]
+pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
+    let record = session.run();
+    [record.clone(), record.rewound()].map(|mut record| {
+        // The question that this run came with belongs to its moment.
+        if record.chapters.len() == 1 && record.chapters[0].position != record.position {
+            record.chapters.clear();
+        }
+        if let Some(asked) = chapter(record.position, asks) {
+            record.chapters = vec![asked];
+        }
+        format!("{address}#{}", record.to_link())
+    })
+}
+
+/// What can be copied of a lesson: the link to its chapter, the same for a class that votes before it sees an answer, and what the
+/// learner answered, with a link to the run.
+#[must_use]
+pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] {
+    let (link, variant) = (chapter_link(course, address), course.variant() + 1);
+    let given: Vec<(usize, String)> = course
+        .questions()
+        .filter_map(|(place, words, given)| {
+            let said = language().guess(given?, &words.choices);
+            Some((place + 1, wording::plain(session, &said)))
+        })
+        .collect();
+    let [run, _] = links(session, address, &Asks::default());
+    let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
+    for (chapter, words, _) in course.questions().filter(|&(chapter, ..)| course.is_missed(chapter)) {
+        let link = with_query(address, &format!("lesson={}&chapter={}", course.name(), chapter + 1));
+        result = format!("{result}\n{} {link}", crate::label!("lessons-to-review", question = words.asks.clone()));
+    }
+    [link.clone(), format!("{link}&answers=off"), result]
+}
+
+fn with_query(address: &str, query: &str) -> String {
+    format!("{address}{}{query}", if address.contains('?') { '&' } else { '?' })
+}
+
+/// Text as an attribute of HTML.
+fn attribute(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
+}
+
+/// The code that puts this moment into another page.
+#[must_use]
+pub fn figure(session: &Session, address: &str) -> String {
+    embed_code(&session.base().title, &session.run().to_link(), address, (640, 460))
+}
+
+/// The `iframe` for a URL fragment.
+#[doc(hidden)]
+#[must_use]
+pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (u32, u32)) -> String {
+    iframe(title, &format!("{}#{fragment}", with_query(address, "embed")), (width, height))
+}
+
+/// The code that puts the current chapter of a lesson into another page.
+pub(crate) fn lesson_figure(course: &Course, address: &str) -> String {
+    iframe(course.title(), &with_query(&chapter_link(course, address), "embed"), (900, 560))
+}
+
+fn chapter_link(course: &Course, address: &str) -> String {
+    let (chapter, variant) = (course.place().0 + 1, course.variant() + 1);
+    with_query(address, &format!("lesson={}&chapter={chapter}&variant={variant}", course.name()))
+}
+
+fn iframe(title: &str, url: &str, (width, height): (u32, u32)) -> String {
+    let title = plain(title, 80);
+    let (title, url) = (attribute(if title.is_empty() { PRODUCT } else { &title }), attribute(url));
+    format!("<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\"></iframe>")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn answers_are_sorted_and_the_right_one_is_known() {
+        let ask = |text: &str, right: &str, others: &str| {
+            let asks = Asks { text: text.into(), right: right.into(), others: others.into() };
+            chapter(7, &asks).map(|it| (it.text, it.choices.join("|"), it.right))
+        };
+        let text = || "What happens to x = 1?".to_owned();
+        let (lost, rest) = ("lost, as it must be", " it stays \n\nit is copied\n");
+        let sorted = "it is copied|it stays|lost, as it must be".to_owned();
+        assert_eq!(ask(&text(), lost, rest), Some((text(), sorted.clone(), Some(2))));
+        assert_eq!(ask(&text(), "", &format!("{lost}\n{rest}")), Some((text(), sorted, None)));
+        // One answer is no choice, and neither is the same one twice.
+        assert_eq!(ask(&text(), lost, lost), Some((text(), String::new(), None)));
+        assert_eq!(ask("", "yes", "no"), Some((label!("share-what-happens-next"), "no|yes".to_owned(), Some(1))));
+        assert_eq!(ask(" ", "yes", ""), None);
+    }
+
+    #[test]
+    fn a_title_cannot_leave_its_attribute() {
+        let mut session = Session::newcomer();
+        session.set_title("\"><script>'&".to_owned());
+        let code = figure(&session, "https://example.org/a?b&c");
+        assert!(code.contains("title=\"&quot;&gt;&lt;script&gt;&#39;&amp;\""), "{code}");
+        assert!(code.contains("src=\"https://example.org/a?b&amp;c&amp;embed#"), "{code}");
+    }
+}

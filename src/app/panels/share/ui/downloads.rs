@@ -1,0 +1,89 @@
+//! Prepares files, images and videos for download. `www/bridge` saves them.
+
+use crate::app::Page;
+use crate::app::common::ui::bridge::{Bridge, download};
+use crate::app::panels::share;
+use crate::app::panels::share::model::export::{check_diagram, file_name, range};
+use crate::app::panels::share::model::links;
+use crate::app::stage::narration::view::summary::narration;
+use crate::app::stage::saved_runs::model::store;
+use crate::scenario::plain;
+use crate::session::Session;
+use crate::text::Failure;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    Scenario,
+    Text,
+    JsonLines,
+    Mermaid,
+    Svg,
+    Png,
+    Video,
+}
+
+/// Offers the runs that could not be saved for download.
+pub fn unsaved_runs(page: &Page) {
+    for session in page.runs.unsaved() {
+        let name = format!("{}.json", file_name(&session.base().title));
+        store::backup(session).iter().for_each(|text| download(&name, "application/json", text));
+    }
+}
+
+pub fn walkthrough(walkthrough: &crate::lesson::walkthrough::Walkthrough) {
+    download(
+        &format!("{}.json", file_name(&plain(&walkthrough.title, 80))),
+        "application/json",
+        &walkthrough.to_file(),
+    );
+}
+
+/// Offers the answers of the current lesson for download.
+pub fn answers(page: &Page) {
+    if let (Some(course), Some(session)) = (page.school.latest(), page.session()) {
+        let [.., result] = links::lesson(course, session, &crate::app::common::ui::browser::address());
+        download(&format!("{}.txt", course.name()), "text/plain", &result);
+    }
+}
+
+/// Gives the visitor a file or a picture. For a video it gives the events from which and to which the page has to play.
+///
+/// # Errors
+/// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.
+pub fn take(session: &Session, take: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
+    let title = plain(&session.base().title, 80);
+    let name = file_name(&title);
+    let save = |ending: &str, kind: &str, text: String| {
+        download(&format!("{name}.{ending}"), kind, &text);
+    };
+    match take {
+        Format::Svg | Format::Png => {
+            let kind = if matches!(take, Format::Svg) { "svg" } else { "png" };
+            let says = narration(session, true).headline.plain(session.names());
+            Bridge::Picture.send(
+                &serde_json::json!({ "name": name, "format": kind, "title": title, "caption": says }).to_string(),
+            );
+        }
+        Format::Video => {
+            let (_, first, last) = range(session, from, to)?;
+            Bridge::Film.send(&serde_json::json!({ "name": name, "title": title }).to_string());
+            return Ok(Some((first, last)));
+        }
+        Format::Scenario => save("json", "application/json", session.run().to_json() + "\n"),
+        Format::Mermaid => {
+            let (run, first, last) = range(session, from, to)?;
+            let diagram = share::view::mermaid(&run, first, last);
+            save("mmd", "text/plain", diagram.clone());
+            check_diagram(&diagram, &run, from, to)?;
+        }
+        Format::JsonLines => {
+            let (run, from, to) = range(session, from, to)?;
+            save("jsonl", "application/jsonl", share::view::as_json_lines(&share::view::lines(&run, from, to)));
+        }
+        Format::Text => {
+            let (run, from, to) = range(session, from, to)?;
+            save("txt", "text/plain", share::view::as_text(&share::view::lines(&run, from, to)));
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,352 @@
+//! The *Share* panel: links, embed code, images and files.
+
+use super::downloads;
+use super::downloads::Format;
+use super::link::link_controls;
+use crate::app::common::model::fields::shown;
+use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::browser;
+use crate::app::common::ui::clipboard::CopyButton;
+use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::select::Select;
+use crate::app::common::ui::text_field::Text;
+use crate::app::common::view::wording::language;
+use crate::app::panels::share::model::links;
+use crate::app::panels::state_editor::view::summary;
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::run::model::goal::{goals, with_goal};
+use crate::app::stage::run::model::look::{Asks, LookMsg};
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::label;
+use crate::lesson::walkthrough::Walkthrough;
+use std::rc::Rc;
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+/// A walkthrough with its link and embed code, or with the reason why it has none.
+#[derive(Clone, PartialEq)]
+pub struct SharedWalkthrough {
+    content: Walkthrough,
+    link_and_code: Result<(String, String), String>,
+}
+
+impl SharedWalkthrough {
+    pub fn new(content: &Walkthrough) -> Self {
+        let address = browser::address();
+        let has_panels = content.steps.iter().any(|step| !["", "simple"].contains(&step.view.as_str()));
+        let size = if has_panels { (1100, 680) } else { (640, 560) };
+        let both = |fragment: String| {
+            (format!("{address}#{fragment}"), links::embed_code(&content.title, &fragment, &address, size))
+        };
+        Self {
+            content: content.clone(),
+            link_and_code: content.link().map(both).map_err(|error| language().bad_link(&error).1),
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ShareProps {
+    pub walkthrough: Option<SharedWalkthrough>,
+    /// Whether that walkthrough is on screen, and therefore selected at first.
+    pub starts_with_walkthrough: bool,
+    /// Opens the walkthrough editor.
+    pub on_author: Callback<()>,
+    /// The links to this moment and to the start.
+    pub links: [String; 2],
+    /// The code of a figure at this moment.
+    pub code: String,
+    pub title: String,
+    /// What the link asks.
+    pub asks: Asks,
+    /// The name and the text of each goal that the link can carry.
+    pub goals: Vec<(String, String)>,
+    /// What can be copied of a lesson, if one is taken.
+    pub class: Option<[String; 3]>,
+    /// The time at which one stands, in global microseconds.
+    pub here_us: u64,
+    pub on_title: Callback<String>,
+    /// The question has changed, or its answers.
+    pub on_ask: Callback<Asks>,
+    /// Something is taken away, with the first and the last event that are meant.
+    pub on_take: Callback<(Format, String, String)>,
+    pub on_open: Callback<()>,
+    pub on: Callback<RootMsg>,
+}
+
+#[component]
+pub fn Share(props: &ShareProps) -> Html {
+    let ShareProps {
+        walkthrough,
+        starts_with_walkthrough,
+        on_author,
+        links,
+        code,
+        title,
+        asks,
+        goals,
+        class,
+        here_us,
+        on_title,
+        on_ask,
+        on_take,
+        on_open,
+        on,
+    } = props;
+    let place = use_state_eq(|| if *starts_with_walkthrough { links.len() } else { 0 });
+    // The text that was copied last: another one is not, even if it stands in the same place.
+    let copied = use_state_eq(String::new);
+    let goal = use_state_eq(|| 0_usize);
+    let goal_texts: Rc<[String]> =
+        [label!("goal-none")].into_iter().chain(goals.iter().map(|it| it.1.clone())).collect();
+    let link = links.get(*place).unwrap_or(&links[0]);
+    let link = goal
+        .checked_sub(1)
+        .and_then(|index| goals.get(index))
+        .map_or_else(|| link.clone(), |it| with_goal(link, &it.0));
+    // Each field changes its own part of the question.
+    let ask = |put: fn(&mut Asks, String)| {
+        let asks = asks.clone();
+        on_ask.reform(move |event: InputEvent| {
+            let mut next = asks.clone();
+            put(&mut next, typed(&event));
+            next
+        })
+    };
+
+    let moment = |(which, says): (usize, String)| {
+        let place = place.clone();
+        html! {
+            <button type="button" aria-pressed={(*place == which).to_string()} onclick={Callback::from(move |_| place.set(which))}>{ says }</button>
+        }
+    };
+    let targets = [label!("share-this-moment"), label!("share-the-start")]
+        .into_iter()
+        .chain(walkthrough.as_ref().map(|_| label!("walkthrough")));
+    let picker = html! {
+        <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="switch">{ for targets.enumerate().map(moment) }</div></fieldset>
+    };
+    if let Some(walkthrough) = walkthrough.as_ref().filter(|_| *place == links.len()) {
+        return html! {
+            <section aria-label={label!("page-share")}>
+                { back(on) }
+                <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
+                { picker }
+                { share_walkthrough(walkthrough, on_author, &copied) }
+            </section>
+        };
+    }
+    html! {
+        <section aria-label={label!("page-share")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("page-share-this-moment") }</h1>
+            <p class="field">
+                <label for="question">{ label!("share-note-or-question") }</label>
+                <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={asks.text.clone()} oninput={ask(|asks, text| asks.text = text)} />
+            </p>
+            { picker }
+            { link_controls(&link, &label!("page-link-to-this-moment"), &copied) }
+            <p class="buttons">
+                <button type="button" onclick={on_author.reform(|_| ())}>
+                    { walkthrough.as_ref().map_or_else(|| label!("author-create"), |it| label!("author-edit", count = it.content.steps.len())) }
+                </button>
+            </p>
+            <div class="takes">
+                { row(label!("share-answer-choices"), label!("share-quiz"), html! {
+                    <>
+                        <p class="field">
+                            <label for="right">{ label!("share-correct-answer") }</label>
+                            <input id="right" type="text" maxlength="80" autocomplete="off" value={asks.right.clone()} oninput={ask(|asks, text| asks.right = text)} />
+                        </p>
+                        <p class="field">
+                            <label for="others">{ label!("share-other-answers") }</label>
+                            <textarea id="others" rows="3" maxlength="240" value={asks.others.clone()} oninput={ask(|asks, text| asks.others = text)} />
+                        </p>
+                    </>
+                }) }
+                { row(label!("goal"), label!("goal-about"), html! {
+                    <p class="field">
+                        <Select label={label!("goal")} options={goal_texts} selected={*goal} on_change={move |index| goal.set(index)} />
+                    </p>
+                }) }
+            </div>
+            if let Some(class) = class {
+                { for_class(class, &copied) }
+            }
+            <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} code={code.clone()} copied={copied.clone()} />
+        </section>
+    }
+}
+
+fn share_walkthrough(shared: &SharedWalkthrough, on_author: &Callback<()>, copied: &UseStateHandle<String>) -> Html {
+    let file = shared.content.clone();
+    html! {
+        <>
+            { match &shared.link_and_code {
+                Ok((link, _)) => link_controls(link, &label!("walkthrough-link"), copied),
+                Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
+            } }
+            <p class="buttons">
+                if let Ok((_, code)) = &shared.link_and_code {
+                    <CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} />
+                }
+                <button type="button" onclick={move |_| downloads::walkthrough(&file)}>{ label!("author-download") }</button>
+                <button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.content.steps.len()) }</button>
+            </p>
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ShareTableProps {
+    name: String,
+    /// The URL fragment, or why there is none.
+    link: Result<String, String>,
+    on: Callback<RootMsg>,
+}
+
+#[component]
+fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
+    let copied = use_state_eq(String::new);
+    html! {
+        <section aria-label={label!("page-share")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
+            <p class="note drafts">{ name.clone() }</p>
+            { match link {
+                Ok(fragment) => link_controls(&format!("{}#{fragment}", browser::address()), &label!("editor-link"), &copied),
+                Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
+            } }
+            <p class="buttons">
+                <button type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("state_editor")))}>{ label!("editor-return") }</button>
+            </p>
+        </section>
+    }
+}
+
+/// A line that opens what stands below it, and scrolls there: it may lie below what is seen.
+fn row(says: String, what: String, inside: Html) -> Html {
+    let show = Callback::from(|event: Event| {
+        let opened = event.target_dyn_into::<Element>().filter(|row| row.has_attribute("open"));
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        if let Some(row) = opened {
+            row.scroll_into_view_with_scroll_into_view_options(&options);
+        }
+    });
+    html! { <details ontoggle={show}><summary>{ says }<span>{ what }</span></summary>{ inside }</details> }
+}
+
+/// What a teacher needs of a lesson, and a learner at its end.
+fn for_class([chapter, hidden, result]: &[String; 3], copied: &UseStateHandle<String>) -> Html {
+    let copy =
+        |label: String, text: &String| html! { <CopyButton {label} text={text.clone()} copied={copied.clone()} /> };
+    let print = Callback::from(|_: MouseEvent| {
+        let _ = gloo_utils::window().print();
+    });
+    html! {
+        <div class="takes">
+            { row(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
+                <p class="buttons">
+                    { copy(label!("lessons-copy-chapter-link"), chapter) }
+                    { copy(label!("lessons-copy-link-answers-hidden"), hidden) }
+                    { copy(label!("lessons-copy-my-result"), result) }
+                    <button type="button" onclick={print}>{ label!("lessons-print-questions-and-answers") }</button>
+                </p>
+            }) }
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct TakesProps {
+    here_us: u64,
+    title: String,
+    on_title: Callback<String>,
+    on_take: Callback<(Format, String, String)>,
+    on_open: Callback<()>,
+    code: String,
+    copied: UseStateHandle<String>,
+}
+
+/// Three lines, each of which opens what can be taken away.
+#[component]
+fn Takes(props: &TakesProps) -> Html {
+    let TakesProps { here_us, title, on_title, on_take, on_open, code, copied } = props;
+    // In seconds, as the clock shows them: the last five.
+    let now_ms = u32::try_from(here_us.div_ceil(1_000)).unwrap_or(u32::MAX);
+    let from = use_state_eq(|| shown(now_ms.saturating_sub(5_000), 1_000));
+    let to = use_state_eq(|| shown(now_ms, 1_000));
+    let button = |says: String, take: Format| {
+        let (from, to) = ((*from).clone(), (*to).clone());
+        let press = on_take.reform(move |_: MouseEvent| (take, from.clone(), to.clone()));
+        html! { <button type="button" onclick={press}>{ says }</button> }
+    };
+    let event = |says: String, text: &UseStateHandle<String>| {
+        let state = text.clone();
+        html! {
+            <label class="number">
+                <span>{ says }</span>
+                <input type="text" inputmode="decimal" autocomplete="off" value={(**text).clone()}
+                    oninput={Callback::from(move |event: InputEvent| state.set(typed(&event)))} />
+            </label>
+        }
+    };
+
+    html! {
+        <div class="takes">
+            { row(label!("share-image-or-video"), label!("share-for-slides"), html! {
+                <>
+                    <p class="buttons">{ button(label!("share-image-svg"), Format::Svg) }{ button(label!("share-image-png"), Format::Png) }</p>
+                    { event(label!("share-start-time"), &from) }
+                    { event(label!("share-end-time"), &to) }
+                    <p class="buttons">{ button(label!("share-video"), Format::Video) }</p>
+                </>
+            }) }
+            { row(label!("share-embed"), label!("share-for-web-pages"), html! {
+                <p class="buttons"><CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} /></p>
+            }) }
+            { row(label!("share-download"), label!("share-file"), html! {
+                <>
+                    <p class="field">
+                        <label for="title">{ label!("share-title") }</label>
+                        <Text id="title" most=200 text={title.clone()} on_change={on_title.clone()} />
+                    </p>
+                    <p class="buttons">{ button(label!("share-scenario"), Format::Scenario) }</p>
+                    { event(label!("share-start-time"), &from) }
+                    { event(label!("share-end-time"), &to) }
+                    <p class="buttons">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
+                    <p class="buttons"><button type="button" onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</button></p>
+                </>
+            }) }
+        </div>
+    }
+}
+
+pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+    if let Some(table) = page.shared_table() {
+        let link = if page.state_editor.pasted.is_pending() {
+            Err(label!("paste-not-shared"))
+        } else {
+            table.link().map_err(|error| language().bad_link(&error).1)
+        };
+        return html! { <ShareTable name={summary(table)} {link} on={on.clone()} /> };
+    }
+    let address = page.address_of_view(&browser::address());
+    let lesson = page.school.latest().filter(|course| course.is_lesson());
+    html! {
+        <Share links={links::links(session, &address, &page.look.asks)} asks={page.look.asks.clone()}
+            walkthrough={page.offered_walkthrough().map(SharedWalkthrough::new)}
+            starts_with_walkthrough={page.shared_walkthrough().is_some()}
+            goals={goals(session).into_iter().map(|goal| (goal.name, goal.text)).collect::<Vec<_>>()}
+            class={lesson.map(|course| links::lesson(course, session, &address))}
+            code={page.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
+            title={session.base().title.clone()} here_us={session.playhead_us()}
+            on_author={send.reform(|()| PageMsg::Author(AuthorMsg::Open))} on_title={send.reform(PageMsg::Title)}
+            on_ask={send.reform(|question| PageMsg::Look(LookMsg::Ask(question)))}
+            on_take={on.reform(|(format, from, to)| RootMsg::Export(format, from, to))}
+            on_open={Callback::from(|()| Bridge::Choose.send(""))} on={on.clone()} />
+    }
+}

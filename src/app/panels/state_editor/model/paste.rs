@@ -1,0 +1,87 @@
+//! Applies the text in *Paste logs* to the table, with the user's corrections to its reading.
+
+use super::sheet::Sheet;
+use crate::app::Page;
+use crate::app::common::model::environment::Outside;
+use crate::app::common::model::log_import::embedded_scenario;
+use crate::app::panels::documents::model::typing::difference;
+use crate::app::panels::state_editor::view::paste::error_text;
+use crate::app::stage::saved_runs::model::{current, input};
+use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
+
+/// Whether a text is, or was before it got damaged, a link or a file of this page.
+fn is_link_or_file(text: &str) -> bool {
+    let is_payload =
+        |word: &str| word.len() >= 24 && word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
+    text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it)).any(is_payload)
+        || text.contains("\"format\"")
+        || embedded_scenario(text).is_some()
+        || current::is_run(text)
+        || matches!(input::document(text), Ok(Some(_)))
+}
+
+impl Page {
+    /// Whether a text that was pasted or dropped outside the fields is meant for the state editor.
+    pub(crate) fn is_for_state_editor(&self, text: &str) -> bool {
+        self.editor.is_some() && self.session().is_some() && !is_link_or_file(text)
+    }
+
+    pub(super) fn paste_logs(&mut self, text: String, outside: &mut dyn Outside) {
+        if text.len() > BYTES_MAX {
+            return self.reject_edit(error_text(PasteError::TooLong));
+        }
+        self.notice = None;
+        let Some(sheet) = self.state_editor.sheet.as_ref().map(|draft| draft.content()) else { return };
+        let answers = kept_answers(sheet, &text);
+        self.read_paste(text, answers, outside);
+    }
+
+    pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn Outside) {
+        let Some(sheet) = self.state_editor.sheet.as_ref().map(|draft| draft.content()) else { return };
+        let mut answers = sheet.answers.clone();
+        // Another answer about the same part revises the last one, whose scope may have been wider.
+        answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
+        answers.retain(|it| *it != answer);
+        answers.push(answer);
+        self.read_paste(sheet.pasted.clone(), answers, outside);
+    }
+
+    pub(super) fn read_paste(&mut self, text: String, answers: Vec<Answer>, outside: &mut dyn Outside) {
+        let reading = self.state_editor.last_read.of(&text, &answers);
+        // A draft of version 1.2 does not record that its rows were inferred.
+        let pasted = &self.state_editor.pasted;
+        let was_inferred = pasted.is_pending() && pasted.reading.as_ref().is_some_and(|it| it.rows.is_ok());
+        let change = |sheet: &mut Sheet| {
+            sheet.is_inferred |= was_inferred;
+            sheet.set_pasted(text, answers, &reading)
+        };
+        self.change_sheet(change, outside);
+    }
+
+    pub(super) fn confirm_paste(&mut self, is_confirmed: bool, outside: &mut dyn Outside) {
+        let change = |sheet: &mut Sheet| {
+            sheet.is_confirmed = is_confirmed;
+            None
+        };
+        self.change_sheet(change, outside);
+    }
+}
+
+/// The answers hold while the user types or appends text. Any other change makes it a new paste.
+fn kept_answers(sheet: &Sheet, text: &str) -> Vec<Answer> {
+    let (start, removed, inserted) = difference(&sheet.pasted, text);
+    let is_typed = removed.chars().count() + inserted.chars().count() <= 2;
+    if text.trim().is_empty() || !is_typed && start < sheet.pasted.len() {
+        return Vec::new();
+    }
+    let breaks = |text: &str| text.matches('\n').count();
+    let (mut answers, lines_above) = (sheet.answers.clone(), text[..start].lines().count());
+    for answer in &mut answers {
+        if let Answer::Mark((line, _), ..) = answer
+            && *line > lines_above
+        {
+            *line = line.saturating_add(breaks(inserted)).saturating_sub(breaks(removed));
+        }
+    }
+    answers
+}

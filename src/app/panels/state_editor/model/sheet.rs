@@ -1,0 +1,136 @@
+//! Everything that is typed into the state editor. This is what its history and its drafts hold.
+
+use super::merge::{COLUMNS, Origins};
+use crate::app::common::model::environment::Outside;
+use crate::app::panels::documents::model::draft::{Document, Draft};
+use crate::app::panels::documents::model::typing::Keystroke;
+use crate::app::panels::new_cluster::model::Draft as Settings;
+use crate::raft::REPLICAS_MAX;
+use crate::session::Session;
+use crate::setup::paste::{Answer, Reading};
+use crate::setup::{Row, Table};
+use serde::{Deserialize, Serialize};
+
+/// The per-tab item in which version 1.1 stored the digest of a moment, a space, and the link of the table.
+const RELEASED_TAB_TABLE: &str = "table";
+/// The rows that identify the fields outside the table.
+const PASTE_FIELD: usize = usize::MAX;
+const SETTINGS_FIELDS: usize = usize::MAX - 1;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Sheet {
+    /// The text in *Paste logs*.
+    pub pasted: String,
+    /// The reading that the user chose in version 1.2. It is kept only so that those drafts open unchanged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    reading: Option<usize>,
+    /// The user's corrections to the reading of the text.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub answers: Vec<Answer>,
+    /// Whether the rows come from a text that needs confirmation. Deleting the text does not make them right.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_inferred: bool,
+    /// Whether the user has confirmed the table since the text or the answers changed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_confirmed: bool,
+    origins: Origins,
+    pub table: Table,
+    /// The fields of *Settings* as typed; empty if they show the table's settings.
+    settings: Vec<String>,
+    /// Whether the table is an unedited copy of a run's state. It then follows the run whenever the editor opens.
+    pub follows_run: bool,
+}
+
+impl Document for Sheet {
+    const NAME: &'static str = "table";
+
+    fn is_blank(&self) -> bool {
+        let has_cells = self.table.rows.iter().any(|row| *row != Row::default());
+        self.follows_run || !has_cells && self.pasted.is_empty() && self.settings.is_empty()
+    }
+
+    fn is_editable(&self) -> bool {
+        (1..=REPLICAS_MAX.into()).contains(&self.table.rows.len())
+    }
+}
+
+impl Sheet {
+    pub fn new(table: Table) -> Self {
+        Self {
+            pasted: String::new(),
+            reading: None,
+            answers: Vec::new(),
+            is_inferred: false,
+            is_confirmed: false,
+            origins: Origins::default(),
+            table,
+            settings: Vec::new(),
+            follows_run: false,
+        }
+    }
+
+    pub fn at_moment(session: &Session) -> Self {
+        Self { follows_run: true, ..Self::new(Table::at_moment(session)) }
+    }
+
+    /// The table that this tab had before a reload, in this version or in version 1.1.
+    pub fn restore(outside: &dyn Outside) -> Option<Draft<Self>> {
+        Draft::restore(outside).or_else(|| {
+            let stored = outside.tab_item(RELEASED_TAB_TABLE)?;
+            Some(Draft::new(Self::new(Table::from_link(stored.split_once(' ')?.1).ok()??)))
+        })
+    }
+
+    /// The form of the settings, with its error if it has one.
+    pub fn settings(&self) -> Settings {
+        let record = self.table.settings();
+        let mut form = Settings::of_run(&record);
+        if self.settings.len() == form.texts.len() {
+            form.texts.clone_from(&self.settings);
+            form.error = form.apply(&record).err();
+        }
+        form
+    }
+
+    pub fn set_settings(&mut self, form: Settings) -> Option<Keystroke> {
+        let before = self.settings().texts;
+        let fields = before.iter().zip(&form.texts).enumerate();
+        let keystroke = Keystroke::among(fields.map(|(at, (old, new))| ((SETTINGS_FIELDS, at), &**old, &**new)));
+        if let Ok(record) = form.apply(&self.table.settings()) {
+            self.table.set_settings(&record);
+        }
+        self.settings = form.texts;
+        keystroke
+    }
+
+    pub fn set_table(&mut self, table: Table) -> Option<Keystroke> {
+        self.origins.truncate(table.rows.len());
+        let before = std::mem::replace(&mut self.table, table);
+        let count = self.table.rows.len();
+        let fields = before.rows.iter().zip(&self.table.rows).enumerate().flat_map(|(at, (old, new))| {
+            let cells = COLUMNS.into_iter().map(|column| (old.get(column), new.get(column)));
+            let delays =
+                (0..count).map(move |to| [old, new].map(|row| row.delays.get(&to).map_or("", String::as_str)).into());
+            cells.chain(delays).enumerate().map(move |(column, (old, new))| ((at, column), old, new))
+        });
+        Keystroke::among(fields).filter(|_| before.rows.len() == count)
+    }
+
+    pub fn comes_from(&self, read: &[Row]) -> bool {
+        self.origins.are(read)
+    }
+
+    /// Sets the text in *Paste logs*. The table changes only if the reading has rows.
+    pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, reading: &Reading) -> Option<Keystroke> {
+        self.is_inferred &= !self.is_confirmed;
+        if let Ok(read) = &reading.rows {
+            let rows = self.origins.merge(&self.table.rows, read.clone());
+            self.table.use_rows(rows);
+            self.is_inferred = !reading.is_plain;
+        }
+        (self.reading, self.answers, self.is_confirmed) = (None, answers, false);
+        let before = std::mem::replace(&mut self.pasted, text);
+        Keystroke::of((PASTE_FIELD, 0), &before, &self.pasted)
+    }
+}

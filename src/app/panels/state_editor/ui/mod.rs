@@ -1,0 +1,331 @@
+//! The state editor: one row for each node, a matrix of link delays, and the settings.
+
+mod marks;
+mod paste;
+
+use crate::app::common::ui::browser;
+use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
+use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::select::Select;
+use crate::app::common::view::wording::language;
+use crate::app::panels::documents::model::state::DocumentMsg;
+use crate::app::panels::documents::ui::{drafts, history};
+use crate::app::panels::new_cluster::ui::form::heading;
+use crate::app::panels::new_cluster::ui::settings::settings;
+use crate::app::panels::state_editor::model::cells::is_cells;
+use crate::app::panels::state_editor::model::draft::{Editor, EditorMsg};
+use crate::app::panels::state_editor::model::pasted::Pasted;
+use crate::app::panels::state_editor::model::state::HistorySearch;
+use crate::app::panels::state_editor::view::{finding, summary};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::label;
+use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};
+use crate::scenario::plain_names;
+use crate::setup::history::ATTEMPTS_MAX;
+use crate::setup::{Cell, Column, Role, Row, Table};
+use paste::PasteField;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+struct StateEditorProps {
+    pub editor: Rc<Editor>,
+    pub pasted: Pasted,
+    pub on_edit: Callback<EditorMsg>,
+    pub on: Callback<RootMsg>,
+    /// What to know about the draft, its undo and redo buttons, and the list of drafts.
+    pub status: Html,
+    pub history: Html,
+    pub drafts: Html,
+    pub search: HistorySearch,
+}
+
+struct Grid<'a> {
+    editor: &'a Rc<Editor>,
+    on_edit: &'a Callback<EditorMsg>,
+    on: &'a Callback<RootMsg>,
+    family: Family,
+    names: Vec<String>,
+}
+
+impl Grid<'_> {
+    fn edit<E: 'static>(&self, change: impl Fn(&mut Table, E) + 'static) -> Callback<E> {
+        let editor = self.editor.clone();
+        self.on_edit.reform(move |event| {
+            let mut table = editor.table.clone();
+            change(&mut table, event);
+            EditorMsg::Set(table)
+        })
+    }
+
+    fn node(&self, row: usize) -> String {
+        language().who(ReplicaId(u8::try_from(row).unwrap_or(0))).capital().plain(&self.names)
+    }
+
+    /// The columns after the role, with their headings.
+    fn columns(&self) -> Vec<(Column, String)> {
+        let names: &[&str] = if self.family == Family::PAPER {
+            &["currentTerm", "votedFor", "commitIndex", "nextIndex", "matchIndex"]
+        } else {
+            &["leaderEpoch", "votedId", "highWatermark"]
+        };
+        let variables = [Column::Term, Column::Vote, Column::Commit, Column::Next, Column::Match];
+        let rest = [(Column::Timeout, label!("editor-timeout")), (Column::Side, label!("editor-side"))];
+        variables.into_iter().zip(names.iter().map(|&name| name.to_owned())).chain(rest).collect()
+    }
+
+    /// The id of the element that describes a cell's finding.
+    fn finding_id(&self, cell: Cell) -> Option<String> {
+        self.editor.outcome.findings.iter().position(|it| it.cell == cell).map(|index| format!("finding-{index}"))
+    }
+
+    fn findings(&self, is_here: impl Fn(Cell) -> bool) -> Vec<Html> {
+        let all = self.editor.outcome.findings.iter().enumerate().filter(|(_, it)| is_here(it.cell));
+        all.map(|(index, it)| {
+            let text = finding(&it.problem, self.family).plain(&self.names);
+            html! { <p id={format!("finding-{index}")} class="wrong" role="alert">{ text }</p> }
+        })
+        .collect()
+    }
+
+    /// Takes the paste of a spreadsheet's cells. Any other paste is left to the field or to the table.
+    fn paste_cells(&self, index: usize, column: Column, heading: &str) -> Callback<Event> {
+        let (on, mut columns) = (self.on.clone(), vec![(column, heading.to_owned())]);
+        columns.extend(self.columns().into_iter().skip_while(|(other, _)| *other != column).skip(1));
+        Callback::from(move |event: Event| {
+            if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, &columns[0].1)) {
+                event.prevent_default();
+                event.stop_propagation();
+                on.emit(RootMsg::Page(PageMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text))));
+            }
+        })
+    }
+
+    fn input(&self, index: usize, column: Column, heading: &str) -> Html {
+        let (row, finding) = (&self.editor.table.rows[index], self.finding_id(Cell::Text(index, column)));
+        let default = self.editor.outcome.defaults.get(index).map(|row| row.get(column));
+        let is_unused = match column {
+            Column::Next | Column::Match => default == Some(""),
+            Column::Timeout => !matches!(row.role, Role::Follower | Role::Candidate),
+            _ => false,
+        };
+        let placeholder =
+            if column == Column::Name { (index + 1).to_string() } else { default.unwrap_or("").to_owned() };
+        let inputmode = if matches!(column, Column::Name | Column::Log | Column::Vote) { "text" } else { "decimal" };
+        html! {
+            <td class={(column == Column::Log).then_some("log")} data-label={heading.to_owned()}>
+                <input type="text" {inputmode} autocomplete="off" spellcheck="false" {placeholder} disabled={is_unused}
+                    value={row.get(column).to_owned()} aria-label={format!("{}: {heading}", self.node(index))}
+                    aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
+                    onpaste={self.paste_cells(index, column, heading)}
+                    oninput={self.edit(move |table, event| table.rows[index].set(column, typed(&event)))} />
+            </td>
+        }
+    }
+
+    fn role(&self, index: usize) -> Html {
+        let words = language().words(self.family);
+        let mut roles = vec![
+            (Role::Follower, words.role(RoleKind::Follower).to_owned()),
+            (Role::Candidate, words.role(RoleKind::Candidate).to_owned()),
+            (Role::Leader, words.role(RoleKind::Leader).to_owned()),
+            (Role::Crashed, label!("editor-crashed")),
+            (Role::Spare, label!("editor-spare")),
+        ];
+        roles.retain(|(role, _)| *role != Role::Candidate || self.family == Family::PAPER);
+        let (current, finding) = (self.editor.table.rows[index].role, self.finding_id(Cell::Role(index)));
+        let options: Rc<[String]> = roles.iter().map(|(_, text)| text.clone()).collect();
+        let selected = roles.iter().position(|(role, _)| *role == current).unwrap_or(0);
+        html! {
+            <td data-label={label!("state-role")}>
+                <Select label={format!("{}: {}", self.node(index), label!("state-role"))} {options} {selected} error_id={finding}
+                    on_change={self.edit(move |table, choice: usize| table.rows[index].role = roles[choice].0)} />
+            </td>
+        }
+    }
+
+    fn nodes(&self) -> Html {
+        let (columns, name, log) = (self.columns(), label!("editor-node"), label!("editor-log"));
+        let row = |index: usize| {
+            let findings = self.findings(|cell| matches!(cell, Cell::Text(row, _) | Cell::Role(row) if row == index));
+            html! {
+                <tbody key={index}>
+                    <tr>
+                        { self.input(index, Column::Name, &name) }
+                        { self.input(index, Column::Log, &log) }
+                        { self.role(index) }
+                        { for columns.iter().map(|(column, heading)| self.input(index, *column, heading)) }
+                    </tr>
+                    if !findings.is_empty() {
+                        <tr><td colspan={(columns.len() + 3).to_string()}>{ for findings }</td></tr>
+                    }
+                </tbody>
+            }
+        };
+        let headings =
+            [name.clone(), log.clone(), label!("state-role")].into_iter().chain(columns.iter().map(|it| it.1.clone()));
+        // A single-line field would join the lines of several logs.
+        let on_edit = self.on_edit.clone();
+        let onpaste = move |event: Event| {
+            let data = event.dyn_ref::<web_sys::ClipboardEvent>().and_then(web_sys::ClipboardEvent::clipboard_data);
+            if let Some(text) =
+                data.and_then(|data| data.get_data("text/plain").ok()).filter(|it| it.trim().contains('\n'))
+            {
+                event.prevent_default();
+                on_edit.emit(EditorMsg::Paste(text));
+            }
+        };
+        html! {
+            <table class="node-grid" aria-label={label!("state")} {onpaste}>
+                <thead><tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr></thead>
+                { for (0..self.names.len()).map(row) }
+            </table>
+        }
+    }
+
+    fn delays(&self) -> Html {
+        let (table, rows) = (&self.editor.table, || 0..self.names.len());
+        let typed_at = |from: usize, to: usize| table.rows[from].delays.get(&to).cloned().unwrap_or_default();
+        let cell = |from: usize, to: usize| {
+            let value = typed_at(from, to);
+            let finding = self.finding_id(Cell::Delay(from, to)).filter(|_| !value.is_empty());
+            html! {
+                <td>
+                    if from != to {
+                        <input type="text" autocomplete="off" {value} placeholder={table.delay(from, to).map(str::to_owned)}
+                            aria-label={format!("{} → {}", self.node(from), self.node(to))}
+                            aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
+                            oninput={self.edit(move |table, event| drop(table.rows[from].delays.insert(to, typed(&event))))} />
+                    }
+                </td>
+            }
+        };
+        let row =
+            |from| html! { <tr><th scope="row">{ self.node(from) }</th>{ for rows().map(|to| cell(from, to)) }</tr> };
+        html! {
+            <>
+                <details>
+                    <summary>{ label!("editor-delays") }</summary>
+                    <p class="note">{ label!("editor-delays-help") }</p>
+                    <div class="delay-grid">
+                        <table>
+                            <tr><td />{ for rows().map(|to| html! { <th scope="col">{ "→ " }{ self.node(to) }</th> }) }</tr>
+                            { for rows().map(row) }
+                        </table>
+                    </div>
+                </details>
+                { for self.findings(|cell| matches!(cell, Cell::Delay(from, to) if !typed_at(from, to).is_empty())) }
+            </>
+        }
+    }
+}
+
+#[component]
+fn StateEditor(
+    StateEditorProps { editor, pasted, on_edit, on, status, history, drafts, search }: &StateEditorProps,
+) -> Html {
+    let copied = use_state_eq(String::new);
+    let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
+    let grid = Grid { editor, on_edit, on, family: editor.settings.family, names: plain_names(&names) };
+    let outcome = &editor.outcome;
+    let action = |text: String, msg: EditorMsg| html! { <button type="button" onclick={on_edit.reform(move |_| msg.clone())}>{ text }</button> };
+    let onsubmit = on_edit.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        EditorMsg::Start
+    });
+    let (is_pending, on_msg) = (pasted.is_pending(), on.reform(|msg| RootMsg::Page(PageMsg::Document(msg))));
+    let can_start = outcome.run.is_some() && editor.settings.error.is_none();
+    let start = if can_start && !outcome.findings.is_empty() {
+        label!("editor-start-anyway")
+    } else {
+        label!("panel-start-from-here")
+    };
+    let verdict = if is_pending {
+        label!("paste-pending")
+    } else if let HistorySearch::Running(attempts) = *search {
+        label!("history-progress", attempts = attempts, limit = ATTEMPTS_MAX)
+    } else if let HistorySearch::Failed(reason) = search {
+        reason.clone()
+    } else {
+        label!("editor-status", count = outcome.findings.len() + usize::from(editor.settings.error.is_some()))
+    };
+    html! {
+        <form class="state-editor" aria-label={label!("panel-custom-initial-state")} {onsubmit}>
+            { back(on) }
+            { heading(true, on) }
+            <p class="note">{ label!("panel-initial-state-help") }</p>
+            { status.clone() }
+            <PasteField editor={editor.clone()} pasted={pasted.clone()} columns={grid.columns()}
+                on_text={on_edit.reform(EditorMsg::Paste)} on_msg={on_msg.clone()} />
+            { grid.nodes() }
+            <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
+            if grid.family != Family::PAPER {
+                <p class="note">{ label!("editor-kraft") }</p>
+            }
+            <p class="buttons small">
+                <button type="button" disabled={names.len() >= REPLICAS_MAX.into()}
+                    onclick={grid.edit(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</button>
+                <button type="button" disabled={names.len() == 1}
+                    onclick={grid.edit(|table, _| drop(table.rows.pop()))}>{ label!("editor-remove") }</button>
+                { action(label!("editor-load-moment"), EditorMsg::LoadMoment) }
+                { action(label!("editor-load-start"), EditorMsg::LoadStart) }
+                { action(label!("editor-clear"), EditorMsg::Clear) }
+                { history.clone() }
+            </p>
+            { grid.delays() }
+            <details class="editor-settings">
+                <summary>{ label!("editor-settings") }</summary>
+                { settings(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
+            </details>
+            <details>
+                <summary>{ label!("draft-list") }</summary>
+                { drafts.clone() }
+            </details>
+            <p class="do">
+                if pasted.needs_confirmation {
+                    <label class="button paste-confirm">
+                        <input type="checkbox" checked={!is_pending}
+                            onchange={on_msg.reform(move |_| DocumentMsg::Confirm(is_pending))} />
+                        { label!("paste-confirm") }
+                    </label>
+                }
+                <button class="button primary" type="submit" disabled={!can_start}>{ start }</button>
+                if grid.family == Family::PAPER {
+                    <button class="button" type="button" disabled={is_pending}
+                        onclick={on.reform(|_| RootMsg::Page(PageMsg::FindHistory))}>
+                        { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
+                    </button>
+                }
+                if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
+                    <CopyButton class="button" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
+                }
+                <span class="note" role="status">{ verdict }</span>
+                if !editor.table.has_fixed_voters() {
+                    <span class="note">{ label!("editor-status-changed-voters") }</span>
+                }
+            </p>
+        </form>
+    }
+}
+
+pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
+    let (Some(editor), Some(draft)) = (&page.editor, &page.state_editor.sheet) else { return html! {} };
+    let status = html! {
+        <>
+            if page.state_editor.is_table_resumed && !draft.content().follows_run {
+                <p class="note">{ label!("editor-resumed") }</p>
+            }
+            if draft.is_unsaved() {
+                <p class="wrong" role="alert">{ label!("editor-unsaved") }</p>
+            }
+        </>
+    };
+    html! {
+        <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(PageMsg::Editor)} on={on.clone()} {status}
+            pasted={page.state_editor.pasted.clone()} search={page.state_editor.history.clone()}
+            history={history(draft, on)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on)} />
+    }
+}

@@ -1,0 +1,112 @@
+//! Writing a walkthrough. The draft accepts any text; limits are checked when it is played or shared.
+
+use crate::app::common::model::environment::Outside;
+use crate::app::panels::documents::model::draft::{Document, Draft};
+use crate::app::panels::documents::model::history::Direction;
+use crate::app::panels::documents::model::typing::Keystroke;
+use crate::lesson::walkthrough::{Step, Walkthrough};
+
+/// The per-tab item in which version 1.1 stored the id of the open draft.
+const RELEASED_TAB_DRAFT: &str = "draft";
+
+#[derive(Clone, Debug)]
+pub enum AuthorMsg {
+    /// Shows the editor. A walkthrough that is being played becomes a new draft.
+    Open,
+    /// Hides the authoring controls and keeps the draft.
+    Close,
+    /// Switches to a stored draft, or to a new one.
+    Switch(Option<u64>),
+    Title(String),
+    /// Appends a step at the current moment.
+    Add,
+    /// Expands a step and shows its moment.
+    Select(usize),
+    Edit(usize, Step),
+    /// Moves a step to the current moment.
+    Recapture(usize),
+    Swap(usize, usize),
+    Delete(usize),
+    DeleteDraft,
+    /// Reverts the last edit.
+    Undo,
+    Preview,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Author {
+    /// A copy of the open draft's content.
+    pub draft: Walkthrough,
+    pub selected: usize,
+    /// Whether the authoring controls are shown beside the run.
+    pub is_active: bool,
+    /// Whether the storage rejected the last change.
+    pub is_unsaved: bool,
+    pub(crate) stored: Draft<Walkthrough>,
+}
+
+impl Document for Walkthrough {
+    const NAME: &'static str = "walkthrough";
+
+    fn is_blank(&self) -> bool {
+        self.title.is_empty() && self.steps.is_empty()
+    }
+}
+
+/// The keystroke that turned one version of a step into the other, if one did.
+pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Keystroke> {
+    let count = before.choices.len().max(after.choices.len());
+    let choices = (0..count).map(|at| [before, after].map(|step| step.choices.get(at).map_or("", String::as_str)));
+    let texts = [[&*before.note, &after.note], [&before.explanation, &after.explanation]].into_iter().chain(choices);
+    Keystroke::among(texts.enumerate().map(|(at, [old, new])| ((index, at), old, new)))
+        .filter(|_| before.right == after.right)
+}
+
+impl Author {
+    /// The draft that this tab had open before a reload, in this version or in version 1.1.
+    pub(crate) fn restore(outside: &dyn Outside) -> Self {
+        let released = || Draft::load(outside.tab_item(RELEASED_TAB_DRAFT)?.parse().ok()?, outside);
+        let Some(stored) = Draft::restore(outside).or_else(released) else { return Self::default() };
+        let mut author = Self { stored, selected: usize::MAX, is_active: true, ..Self::default() };
+        author.refresh();
+        author
+    }
+
+    #[must_use]
+    pub const fn can_undo(&self) -> bool {
+        self.stored.can(Direction::Undo)
+    }
+
+    /// The other stored drafts, by id.
+    #[must_use]
+    pub fn others(&self, outside: &dyn Outside) -> Vec<(u64, Walkthrough)> {
+        self.stored.others(outside)
+    }
+
+    /// Selects a step, or the last one.
+    pub(crate) fn select(&mut self, index: usize) {
+        self.selected = index.min(self.draft.steps.len().saturating_sub(1));
+    }
+
+    /// Undoes or redoes an edit, and selects the first step that this changes.
+    pub(super) fn travel(&mut self, direction: Direction, outside: &mut dyn Outside) {
+        self.stored.travel(direction, outside);
+        let (before, after) = (&self.draft.steps, &self.stored.content().steps);
+        if before != after {
+            self.selected = before.iter().zip(after).take_while(|(old, new)| old == new).count();
+        }
+        self.refresh();
+    }
+
+    pub(crate) fn save(&mut self, outside: &mut dyn Outside) {
+        self.stored.save(outside);
+        self.refresh();
+    }
+
+    /// Brings the public fields up to date.
+    pub(super) fn refresh(&mut self) {
+        self.draft.clone_from(self.stored.content());
+        self.is_unsaved = self.stored.is_unsaved();
+        self.select(self.selected);
+    }
+}

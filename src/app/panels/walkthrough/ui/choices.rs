@@ -1,0 +1,73 @@
+//! The choices of a question: one row each, with a radio button for the correct one.
+
+use crate::app::common::ui::browser;
+use crate::app::common::ui::clipboard::pasted_text;
+use crate::app::common::ui::number_field::typed;
+use crate::app::panels::walkthrough::model::choices::{ChoiceEdit, field_count};
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::label;
+use crate::lesson::walkthrough::{CHOICES_MAX, Step};
+use crate::text::{Failure, Notice};
+use yew::prelude::*;
+
+fn focus_choice(at: usize) {
+    browser::focus_first(&format!("#choice-{at}"));
+}
+
+pub fn choices(index: usize, step: &Step, on: &Callback<PageMsg>) -> Html {
+    let edited = step.clone();
+    let on_edit = on.reform(move |edit: ChoiceEdit| match edit.apply(&edited) {
+        Some(step) => PageMsg::Author(AuthorMsg::Edit(index, step)),
+        None => PageMsg::Tell(Notice::Failed(Failure::Walkthrough(label!("author-choice-count", limit = CHOICES_MAX)))),
+    });
+    let radio = |right: Option<usize>, label: Option<String>| {
+        html! {
+            <input type="radio" name="correct-choice" aria-label={label} checked={step.right == right}
+                onchange={on_edit.reform(move |_| ChoiceEdit::Mark(right))} />
+        }
+    };
+    let row = |at: usize| {
+        let (number, exists) = (at + 1, at < step.choices.len());
+        let button = |sign: &str, label: String, edit: Option<ChoiceEdit>, next_focus: usize| {
+            let is_disabled = edit.is_none().then_some("true");
+            let onclick = edit.map(|edit| {
+                on_edit.reform(move |_: MouseEvent| {
+                    focus_choice(next_focus);
+                    edit.clone()
+                })
+            });
+            html! { <button type="button" title={label.clone()} aria-label={label} aria-disabled={is_disabled} {onclick}>{ sign }</button> }
+        };
+        let onpaste = on_edit.filter_reform(move |event: Event| {
+            let text = pasted_text(&event).filter(|text| text.trim().contains(['\n', '\r']))?;
+            event.prevent_default();
+            Some(ChoiceEdit::Paste(at, text))
+        });
+        let onkeydown = move |event: KeyboardEvent| {
+            if event.key() == "Enter" && !event.is_composing() {
+                focus_choice(at + 1);
+            }
+        };
+        let above = at.checked_sub(1).filter(|_| exists);
+        html! {
+            <div key={at} class="choice-row">
+                { radio(Some(at), Some(label!("author-choice-correct", number = number))) }
+                <input id={format!("choice-{at}")} type="text" dir="auto" autocomplete="off"
+                    aria-label={label!("author-choice", number = number)} placeholder={label!("author-choice", number = number)}
+                    value={step.choices.get(at).cloned().unwrap_or_default()} {onkeydown}
+                    onpaste={move |event| { onpaste.emit(event); }}
+                    oninput={on_edit.reform(move |event| ChoiceEdit::Write(at, typed(&event)))} />
+                { button("↑", label!("author-choice-up", number = number), above.map(|to| ChoiceEdit::Swap(at, to)), above.unwrap_or(0)) }
+                { button("×", label!("author-choice-remove", number = number), exists.then_some(ChoiceEdit::Remove(at)), at.min(step.choices.len().saturating_sub(1))) }
+            </div>
+        }
+    };
+    html! {
+        <fieldset class="field">
+            <legend>{ label!("author-choices") }</legend>
+            <div>{ for (0..field_count(step)).map(row) }</div>
+            <label class="choice-row">{ radio(None, None) }{ label!("author-poll") }</label>
+        </fieldset>
+    }
+}

@@ -1,0 +1,4 @@
+//! The state of *Why?*.
+
+pub mod state;
+mod update;

@@ -1,0 +1,94 @@
+//! The sequence diagram of a chain: only its events and their messages.
+
+use super::text::{action, name};
+use crate::app::common::view::rpc::{Namer, describe};
+use crate::app::common::view::wording;
+use crate::app::panels::sequence::view::content::{self, End, Message, Sequence, lifelines};
+use crate::app::panels::sequence::view::geometry::Marker;
+use crate::cause::{Chain, Event, Hop, Link};
+use crate::session::Session;
+use crate::sim::{Action, Command};
+use crate::text::Sentence;
+use crate::tr;
+
+fn caption(session: &Session, link: &Link) -> Sentence {
+    let (say, name) = (wording::phrases(session), |entry| name(session, entry));
+    match link.event {
+        Event::StartedElection { term, .. } => tr!("caption-candidate", term = say.term(term)),
+        Event::Voted { is_second: true, .. } => tr!("caption-voted-again"),
+        Event::Voted { .. } => tr!("caption-voted"),
+        Event::Elected { lacks: Some(entry), .. } => tr!("caption-leader-without", entry = name(entry)),
+        Event::Elected { term, .. } => tr!("caption-leader", term = say.term(term)),
+        Event::SteppedDown { .. } => tr!("caption-stepped-down"),
+        Event::Appended { entry } | Event::Stored { entry, .. } => tr!("caption-appended", entry = name(entry)),
+        Event::Committed { entry, .. } | Event::LearnedCommit { entry, .. } => {
+            tr!("caption-committed", entry = name(entry))
+        }
+        Event::Lost { entry, .. } => tr!("caption-lost", entry = name(entry)),
+        Event::Sent { .. } => Sentence::default(),
+        Event::Read { .. } => tr!("caption-read"),
+        Event::Violated => tr!("caption-violated"),
+        Event::Stalled => tr!("caption-stalled"),
+        Event::Fault { .. } | Event::Other => match action(session, link.step) {
+            Some(Action::Command(Command::Crash { .. })) => tr!("sequence-crash"),
+            Some(Action::Command(Command::Restart { .. })) => tr!("sequence-restart"),
+            Some(Action::Command(Command::Pause { .. })) => tr!("sequence-pause"),
+            Some(Action::Command(Command::Partition { .. })) => tr!("caption-partition"),
+            _ if link.is_cause => tr!("caption-fault"),
+            _ => Sentence::default(),
+        },
+    }
+}
+
+/// The diagram, and a numbered marker for each link. `here` is the position of the cursor.
+#[must_use]
+pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Marker>) {
+    let mut hops: Vec<Hop> = Vec::new();
+    for &hop in chain.links.iter().flat_map(|link| &link.hops) {
+        if !hops.contains(&hop) {
+            hops.push(hop);
+        }
+    }
+    let ends = hops.iter().flat_map(|hop| [hop.sent, hop.delivered]);
+    let mut steps: Vec<u64> = chain.links.iter().map(|link| link.step).chain(ends).collect();
+    steps.sort();
+    steps.dedup();
+
+    let mut lifelines = lifelines(session, steps[0], steps[steps.len() - 1]);
+    let is_involved = |id| {
+        chain.links.iter().any(|link| link.node == Some(id)) || hops.iter().any(|hop| hop.from == id || hop.to == id)
+    };
+    if lifelines.len() > 3 && lifelines.iter().filter(|line| is_involved(line.id)).count() > 1 {
+        lifelines.retain(|line| is_involved(line.id));
+    }
+    for line in &mut lifelines {
+        line.name = wording::node(session, line.id);
+        // A role that began between two events of the diagram is drawn from the later one.
+        for (step, _) in line.phases.iter_mut().filter(|(step, _)| *step >= steps[0]) {
+            *step = steps[steps.partition_point(|it| it < step)];
+        }
+    }
+
+    let namer = Namer::since(session, 0);
+    let message = |hop: &Hop| {
+        let id = (hop.from, hop.to, hop.number);
+        let rpc = namer.summary(id, &hop.summary);
+        let description = describe(session, &rpc, hop.from, hop.to);
+        let (sent, end) = (Some(hop.sent), End::Delivered(hop.delivered));
+        Message { id, rpc, description, term: hop.summary.epoch, is_heartbeat: false, sent, end }
+    };
+    let sequence = Sequence {
+        lifelines,
+        events: steps.iter().map(|&step| content::Event { step, at_us: 0, note: None }).collect(),
+        messages: hops.iter().map(message).collect(),
+        omitted: 0,
+        here,
+    };
+    let marker = |link: &Link| Marker {
+        step: link.step,
+        node: link.node,
+        caption: wording::plain(session, &caption(session, link)),
+        is_cause: link.is_cause || link.remark.is_some(),
+    };
+    (sequence, chain.links.iter().map(marker).collect())
+}

@@ -1,0 +1,154 @@
+//! An assignment, its code, and the problems that it gives each student. The code and the choice of seeds are frozen.
+
+use super::checksum::{checksum, verified};
+use super::student_id::{StudentId, narrow};
+use crate::app::places::practice::model::name;
+use crate::label;
+use crate::practice::{Draws, Kind, Problem};
+use crate::scenario::plain;
+
+pub const PROBLEMS_MAX: usize = 50;
+pub const CHALLENGES_MAX: usize = 10;
+const SERIALS: u64 = 1_000_000;
+/// The random stream of the seeds. The generator uses one for each kind, and `Progress` uses 255.
+const STREAM: u8 = 254;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Assignment {
+    /// The number of problems of each kind, in the order of [`Kind::ALL`].
+    pub counts: [usize; 5],
+    /// Distinguishes assignments with the same counts.
+    serial: u64,
+    /// The [key](challenge_key) of each challenge, and then zeros.
+    challenges: [u32; CHALLENGES_MAX],
+}
+
+/// Identifies a lesson's challenge by five digits, whatever its position in the course.
+pub fn challenge_key(lesson: &str) -> u32 {
+    u32::from_str_radix(&checksum(lesson), 16).unwrap_or(0) % 99_999 + 1
+}
+
+/// Version 2 of the link and of the result adds challenges. An assignment without any still uses version 1.
+pub const VERSIONS: [char; 2] = ['1', '2'];
+
+impl Assignment {
+    /// Reads the counts of the form, where an empty field means 0. The error is a message for the lecturer.
+    pub fn new(typed: &[String; 5], keys: &[u32], entropy: u64) -> Result<Self, String> {
+        let mut counts = [0; 5];
+        for (count, text) in counts.iter_mut().zip(typed).filter(|(_, text)| !text.trim().is_empty()) {
+            let number = text.trim().chars().map(narrow).collect::<String>().parse().ok();
+            *count = number
+                .filter(|&it| it <= PROBLEMS_MAX)
+                .ok_or_else(|| label!("assignment-bad-count", value = plain(text, 20), max = PROBLEMS_MAX))?;
+        }
+        let mut assignment = Self { counts, serial: entropy % SERIALS, challenges: [0; CHALLENGES_MAX] };
+        let challenges = assignment.challenges.get_mut(..keys.len());
+        challenges.ok_or_else(|| label!("assignment-too-many-challenges", max = CHALLENGES_MAX))?.copy_from_slice(keys);
+        assignment
+            .checked()
+            .ok_or_else(|| label!("assignment-bad-total", total = assignment.total(), max = PROBLEMS_MAX))
+    }
+
+    fn checked(self) -> Option<Self> {
+        (self.total() <= PROBLEMS_MAX && self.tasks() > 0).then_some(self)
+    }
+
+    pub fn challenges(&self) -> &[u32] {
+        &self.challenges[..self.challenges.iter().take_while(|&&key| key > 0).count()]
+    }
+
+    pub fn version(&self) -> char {
+        VERSIONS[usize::from(!self.challenges().is_empty())]
+    }
+
+    /// The number of problems and challenges.
+    pub fn tasks(&self) -> usize {
+        self.total() + self.challenges().len()
+    }
+
+    /// The number of problems.
+    pub fn total(&self) -> usize {
+        self.counts.iter().sum()
+    }
+
+    /// The kind of each problem.
+    pub fn kinds(&self) -> Vec<Kind> {
+        Kind::ALL.into_iter().zip(self.counts).flat_map(|(kind, count)| std::iter::repeat_n(kind, count)).collect()
+    }
+
+    pub fn serial(&self) -> String {
+        format!("{:06}", self.serial)
+    }
+
+    /// Two digits for each count, six for the serial number and five for each challenge. They identify the assignment
+    /// in results and storage.
+    pub fn digits(&self) -> String {
+        let digits = self.counts.map(|count| format!("{count:02}")).concat() + &self.serial();
+        self.challenges().iter().fold(digits, |digits, key| format!("{digits}{key:05}"))
+    }
+
+    pub fn from_digits(digits: &str) -> Option<Self> {
+        let mut counts = [0; 5];
+        for (index, count) in counts.iter_mut().enumerate() {
+            *count = digits.get(2 * index..2 * index + 2)?.parse().ok()?;
+        }
+        let mut challenges = [0; CHALLENGES_MAX];
+        for (index, key) in challenges.iter_mut().enumerate() {
+            *key = digits.get(16 + 5 * index..21 + 5 * index).map_or(Some(0), |key| key.parse().ok())?;
+        }
+        Self { counts, serial: digits.get(10..16)?.parse().ok()?, challenges }
+            .checked()
+            .filter(|it| it.digits() == digits)
+    }
+
+    /// The value of the URL parameter.
+    pub fn code(&self) -> String {
+        let (digits, version) = (self.digits(), self.version());
+        format!("{version}-{}-{}-{}", &digits[..10], &digits[10..], checksum(&format!("{version}{digits}")))
+    }
+
+    /// The error is a message for the user.
+    pub fn from_code(code: &str) -> Result<Self, String> {
+        let symbols = code.trim().replace('-', "").to_ascii_uppercase();
+        let body = verified(&symbols).ok_or_else(|| label!("assignment-damaged-link"))?;
+        let digits = body.strip_prefix(VERSIONS).ok_or_else(|| label!("assignment-newer-link"))?;
+        Self::from_digits(digits)
+            .filter(|it| body.starts_with(it.version()))
+            .ok_or_else(|| label!("assignment-invalid-link", max = PROBLEMS_MAX))
+    }
+
+    /// The kind and the seed of each of a student's problems. No case repeats until its kind has used every case.
+    pub fn seeds(&self, id: &StudentId) -> Vec<(Kind, u64)> {
+        const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
+        let mut draws = Draws::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
+        let mut seeds = Vec::new();
+        for (kind, count) in Kind::ALL.into_iter().zip(self.counts) {
+            let (mut unused, end) = (Vec::new(), seeds.len() + count);
+            while seeds.len() < end {
+                if unused.is_empty() {
+                    unused = kind.cases().to_vec();
+                }
+                let seed = draws.below(u32::MAX).into();
+                if let Some(index) = unused.iter().position(|&case| case == kind.case(seed)) {
+                    unused.remove(index);
+                    seeds.push((kind, seed));
+                }
+            }
+        }
+        seeds
+    }
+
+    /// The counts in words.
+    pub fn summary(&self) -> String {
+        let used = Kind::ALL.into_iter().zip(self.counts).filter(|&(_, count)| count > 0);
+        let mut parts: Vec<_> = used.map(|(kind, count)| format!("{count}\u{a0}×\u{a0}{}", name(kind))).collect();
+        let count = self.challenges().len();
+        parts.extend((count > 0).then(|| format!("{count}\u{a0}×\u{a0}{}", label!("assignment-challenges"))));
+        parts.join(" · ")
+    }
+}
+
+/// The problem of a seed, or of the next seed if the generator gives up.
+pub fn problem((kind, seed): (Kind, u64)) -> Problem {
+    (seed..).find_map(|seed| Problem::generate(kind, seed)).expect("the seeds do not end")
+}

@@ -1,0 +1,177 @@
+//! The tables of a graded collection.
+
+use super::collection::{Collection, Entry, Status};
+use super::route::untitled;
+use super::student_id::StudentId;
+use super::submission::Submission;
+use super::table::{Cell, Table};
+use crate::app::places::practice::model::{name, rule_wording};
+use crate::label;
+use crate::practice::{Kind, Mark};
+use crate::raft::checks::ProtocolRule;
+
+pub struct Report {
+    pub students: Table,
+    /// The index of the entry in each row of `students`.
+    pub counted: Vec<usize>,
+    pub rules: Table,
+    /// Every entry that is not simply one student's complete result.
+    pub notices: Table,
+    /// The index of the entry in each row of `notices`.
+    pub noticed: Vec<usize>,
+}
+
+/// The short name of a rule.
+pub fn rule_name(rule: &ProtocolRule) -> String {
+    label!(&format!("assignment-rule-{}", rule.id))
+}
+
+fn is_correct(marks: &[Mark]) -> bool {
+    !marks.is_empty() && marks.iter().all(|mark| mark.is_correct)
+}
+
+impl Entry {
+    fn correct(&self) -> usize {
+        self.marks.iter().filter(|marks| is_correct(marks)).count() + self.challenges_solved()
+    }
+
+    fn challenges_solved(&self) -> usize {
+        self.solved.iter().filter(|&&is_solved| is_solved).count()
+    }
+
+    fn answered(&self) -> usize {
+        self.submission.as_ref().map_or(0, Submission::answered)
+    }
+
+    /// The number of problems in which the student applied a rule correctly, or incorrectly.
+    fn count(&self, rule: &'static ProtocolRule, is_correct: bool) -> usize {
+        self.marks.iter().flatten().filter(|&&mark| mark == Mark { rule, is_correct }).count()
+    }
+
+    fn key(&self) -> &str {
+        self.id.as_ref().map_or("", StudentId::key)
+    }
+
+    fn id_cell(&self) -> Cell {
+        self.id.as_ref().map_or(Cell::Text(String::new()), |id| Cell::Id(id.text().to_owned()))
+    }
+
+    fn source(&self) -> String {
+        let (name, line, _) = &self.received;
+        let (name, origin) = name.split_once('\n').unwrap_or((name, ""));
+        let source = match (name, *line) {
+            ("", line) => label!("assignment-source-pasted", line = line.max(1)),
+            (name, 0) => label!("assignment-source-file", name = name),
+            (name, line) => label!("assignment-source-line", name = name, line = line),
+        };
+        if origin.is_empty() { source } else { format!("{source} › {origin}") }
+    }
+
+    /// What the lecturer should know about this entry; empty if nothing.
+    fn notice(&self, total: usize) -> String {
+        let (correct, answered) = (self.correct(), self.answered());
+        let notice = match self.status {
+            Status::Counted => None,
+            Status::CountedDespiteConflict => Some(label!("assignment-conflict-counted", correct = correct)),
+            Status::Conflicting => Some(label!("assignment-conflict", correct = correct)),
+            Status::Identical => Some(label!("assignment-identical")),
+            Status::Superseded => Some(label!("assignment-superseded")),
+            Status::Foreign => {
+                self.submission.as_ref().map(|it| label!("assignment-foreign", name = untitled(&it.assignment)))
+            }
+            Status::Damaged => Some(label!("assignment-damaged")),
+            Status::NewerVersion => Some(label!("assignment-newer")),
+            Status::NoResult => Some(label!("assignment-no-result")),
+            Status::UndecodedMail => Some(label!("assignment-undecoded")),
+            Status::UnreadableFile => Some(label!("assignment-unreadable")),
+        };
+        let incomplete = (self.is_counted() && answered < total)
+            .then(|| label!("assignment-incomplete", answered = answered, total = total));
+        let sentences = notice.into_iter().chain(incomplete);
+        sentences.reduce(|first, second| label!("name-sentences", first = first, second = second)).unwrap_or_default()
+    }
+}
+
+fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
+    let assignment = &collection.assignment;
+    let (total, kinds) = (assignment.tasks(), assignment.kinds());
+    let challenges = Some(assignment.challenges().len()).filter(|&count| count > 0);
+    let used: Vec<_> = Kind::ALL.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
+    let of = |name: String, total: usize| label!("assignment-column-of", name = name, total = total);
+    let mut columns =
+        vec![label!("assignment-id"), of(label!("assignment-correct"), total), label!("assignment-answered")];
+    columns.extend(used.iter().map(|&(kind, count)| of(name(kind), count)));
+    columns.extend(challenges.map(|count| of(label!("assignment-challenges"), count)));
+    columns.extend([label!("assignment-missed-rules"), label!("assignment-notice")]);
+    let row = |entry: &&Entry| {
+        let correct =
+            |kind| kinds.iter().zip(&entry.marks).filter(|&(&it, marks)| it == kind && is_correct(marks)).count();
+        let missed = rules.iter().filter(|rule| entry.count(rule, false) > 0).map(|rule| rule_name(rule));
+        let missed = missed.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default();
+        let mut row = vec![entry.id_cell(), Cell::Number(entry.correct()), Cell::Number(entry.answered())];
+        row.extend(used.iter().map(|&(kind, _)| Cell::Number(correct(kind))));
+        row.extend(challenges.map(|_| Cell::Number(entry.challenges_solved())));
+        row.extend([Cell::Text(missed), Cell::Text(entry.notice(total))]);
+        row
+    };
+    Table { columns, rows: students.iter().map(row).collect() }
+}
+
+fn by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
+    let columns = vec![
+        label!("assignment-column-rule"),
+        label!("assignment-correct"),
+        label!("assignment-wrong"),
+        label!("assignment-students-wrong"),
+        label!("assignment-wording"),
+    ];
+    let row = |&rule: &&'static ProtocolRule| {
+        let counts = |is_correct| students.iter().map(move |entry| entry.count(rule, is_correct));
+        let numbers = [counts(true).sum(), counts(false).sum(), counts(false).filter(|&count| count > 0).count()];
+        let mut row = vec![Cell::Text(rule_name(rule))];
+        row.extend(numbers.map(Cell::Number));
+        row.push(Cell::Text(format!("{} ({})", rule_wording(rule), rule.source)));
+        row
+    };
+    Table { columns, rows: rules.iter().map(row).collect() }
+}
+
+impl Report {
+    pub fn new(collection: &Collection) -> Self {
+        let mut rules = Vec::new();
+        for rule in collection.assignment.kinds().into_iter().flat_map(Kind::marked_rules) {
+            if !rules.contains(&rule) {
+                rules.push(rule);
+            }
+        }
+        let columns = vec![label!("assignment-id"), label!("assignment-notice"), label!("assignment-source")];
+        let (mut students, mut notices, mut noticed) =
+            (Vec::<&Entry>::new(), Table { columns, rows: Vec::new() }, Vec::<usize>::new());
+        let mut counted = Vec::new();
+        for (index, entry) in collection.entries.iter().enumerate() {
+            if entry.is_counted() {
+                let row = students.partition_point(|other| other.key() < entry.key());
+                students.insert(row, entry);
+                counted.insert(row, index);
+            }
+            let notice = entry.notice(collection.assignment.tasks());
+            if !notice.is_empty() {
+                // Harmless duplicates come last, and a student's other entries are adjacent.
+                let is_harmless = |it: &Entry| matches!(it.status, Status::Identical | Status::Superseded);
+                let at = noticed.partition_point(|&other| {
+                    let other = &collection.entries[other];
+                    (is_harmless(other), other.key()) <= (is_harmless(entry), entry.key())
+                });
+                notices.rows.insert(at, vec![entry.id_cell(), Cell::Text(notice), Cell::Text(entry.source())]);
+                noticed.insert(at, index);
+            }
+        }
+        Self {
+            students: by_student(collection, &students, &rules),
+            counted,
+            rules: by_rule(&students, &rules),
+            notices,
+            noticed,
+        }
+    }
+}

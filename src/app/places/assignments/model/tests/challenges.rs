@@ -1,0 +1,108 @@
+//! Challenges in an assignment, from the lesson to the lecturer's table.
+
+use super::super::assignment::{Assignment, challenge_key};
+use super::super::challenges::{claim, is_solved};
+use super::super::collection::{Collection, Content};
+use super::super::report::Report;
+use super::super::review;
+use super::super::table::{Cell, Table};
+use super::super::work::Work;
+use super::{Storage, id};
+use crate::app::Page;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::tests::lessons::{UNITS, unit};
+use crate::app::stage::cluster::model::actions::Act;
+use crate::lesson::LessonStart;
+use crate::practice::Kind;
+use crate::raft::ReplicaId;
+use crate::scenario::Run;
+use crate::sim::{Command, Plan};
+use crate::text::{Failure, Notice};
+use std::collections::BTreeSet;
+
+fn solve_first_challenge(storage: &mut Storage) -> Option<Notice> {
+    let mut page = Page::new("", storage);
+    let start = LessonStart { chapter: 5, variant: 3, has_class: false };
+    page.handle(PageMsg::BeginLesson(Box::new(unit("who-leads").clone()), start), 0, storage);
+    let restart = |node| Act::Start { node: ReplicaId(node), is_wiped: false };
+    for act in [restart(3), restart(4), Act::TimeOut(ReplicaId(3))] {
+        page.handle(PageMsg::Act(act), 0, storage);
+    }
+    while page.time.is_going() {
+        page.handle(PageMsg::Tick(250.0), 0, storage);
+    }
+    page.notice
+}
+
+#[test]
+fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_student_has_left() {
+    let assignment = Assignment::new(&Default::default(), &[challenge_key("who-leads")], 7).unwrap();
+    let outcome = |change: fn(Work, &mut Storage)| {
+        let storage = &mut Storage::default();
+        claim(&assignment, &id("ada"), "", storage);
+        change(Work::open(assignment, id("ada"), storage), storage);
+        let is_warned = matches!(solve_first_challenge(storage), Some(Notice::Failed(Failure::SolutionNotSaved)));
+        let work = Work::open(assignment, id("ada"), storage);
+        (work.answered(), work.is_saved, is_warned)
+    };
+    assert_eq!(outcome(|_, storage| storage.tab.clear()), (1, true, false));
+    assert_eq!(outcome(|_, storage| storage.is_full = true), (1, false, true));
+    assert_eq!(outcome(|work, storage| work.close(storage)), (0, true, false));
+}
+
+#[test]
+fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
+    let keys = ["who-leads", "timing"].map(challenge_key);
+    let assignment = Assignment::new(&Default::default(), &keys, 7).unwrap();
+    assert_eq!(assignment.code(), "2-0000000000-0000078769108916-A0440665");
+    assert_eq!(Assignment::from_code(&assignment.code()), Ok(assignment));
+    let storage = &mut Storage::default();
+    let before = Work::open(assignment, id("ada"), storage).result();
+    claim(&assignment, &id("ada"), "", storage);
+    solve_first_challenge(storage);
+    let after = Work::resume(assignment, storage).unwrap().result();
+    let other = Work::open(assignment, id("bo"), storage).result();
+
+    let mut collection = Collection::open(assignment, storage);
+    assert_eq!(collection.add(&[(String::new(), Content::Text([before, after, other].join("\n")))], storage), Ok(3));
+    while collection.step(&UNITS) {}
+    let rows = Report::new(&collection).students.rows;
+    let scores: Vec<Vec<_>> = rows.iter().map(|row| row[..4].iter().map(Cell::text).collect()).collect();
+    assert_eq!(scores, [["ada", "1", "1", "1"], ["bo", "0", "0", "0"]]);
+}
+
+#[test]
+fn grading_replays_the_actions_and_trusts_nothing_else() {
+    for unit in UNITS.iter().filter(|unit| unit.challenge.is_some()) {
+        let (challenge, key) = (unit.challenge.as_ref().unwrap(), challenge_key(&unit.lesson.name));
+        let run = challenge.solve(challenge.seeds[1]).unwrap().0.run();
+        assert!(is_solved(key, &run.to_link(), &UNITS), "{}", unit.lesson.name);
+        let untouched = challenge.start(0, run.seed).unwrap().run();
+        assert!(!is_solved(key, &untouched.to_link(), &UNITS), "{}", unit.lesson.name);
+    }
+    // Scheduled actions are ignored, so this run has a leader only in the student's own link.
+    let mut forged: Run = unit("who-leads").challenge.as_ref().unwrap().start(0, 1).unwrap().run().rewound();
+    forged.commands.clear();
+    forged.plans =
+        vec![Plan { at_us: 20_000, command: Command::SetTimeout { replica: ReplicaId(3), after_us: 0 }.into() }];
+    for link in [&forged.to_link(), "", "1.damaged"] {
+        assert!(!is_solved(challenge_key("who-leads"), link, &UNITS));
+    }
+}
+
+#[test]
+fn keys_are_distinct_and_every_marked_rule_has_a_lesson() {
+    assert_eq!(UNITS.iter().map(|unit| challenge_key(&unit.lesson.name)).collect::<BTreeSet<_>>().len(), UNITS.len());
+    for rule in Kind::ALL.into_iter().flat_map(Kind::marked_rules) {
+        assert!(unit(review::lesson(rule).unwrap()).challenge.is_some());
+    }
+    assert!(Assignment::new(&Default::default(), &[1; 11], 7).unwrap_err().contains("at most 10"));
+}
+
+#[test]
+fn plain_ids_match_a_roster_but_formulas_stay_text() {
+    let rows = ["007", "张伟", "=1+1", "-2", "a;=1"].map(|id| vec![Cell::Id(id.into())]).into();
+    let csv = Table { columns: vec!["Id".into()], rows }.to_csv(true);
+    let expected = [r#""007""#, r#""张伟""#, r#""=""=1+1""""#, r#""=""-2""""#, r#""=""a;=1""""#];
+    assert_eq!(csv.lines().skip(1).collect::<Vec<_>>(), expected);
+}

@@ -1,0 +1,97 @@
+//! A student's work on an assignment.
+//!
+//! Each first answer has a storage key of its own that is written only once, so neither a reload nor another tab can
+//! replace it.
+
+use super::assignment::{Assignment, problem};
+use super::challenges;
+use super::student_id::StudentId;
+use super::submission::{Submission, decode_answer, encode_answer, hex};
+use crate::app::common::model::environment::Outside;
+use crate::app::places::practice::model::Attempt;
+use crate::label;
+
+pub struct Work {
+    pub assignment: Assignment,
+    pub id: StudentId,
+    pub attempts: Vec<Attempt>,
+    /// The link to the solution of each challenge; empty until there is one.
+    pub runs: Vec<String>,
+    /// Whether storage has every answer.
+    pub is_saved: bool,
+}
+
+fn tab_key(assignment: &Assignment) -> String {
+    format!("assignment-student.{}", assignment.digits())
+}
+
+impl Work {
+    /// Starts or continues a student's work, and makes it the work of this tab.
+    pub fn open(assignment: Assignment, id: StudentId, outside: &mut dyn Outside) -> Self {
+        outside.set_tab_item(&tab_key(&assignment), id.text());
+        let attempts = assignment.seeds(&id).into_iter().map(|seed| Attempt::new(problem(seed))).collect();
+        let mut work = Self { assignment, id, attempts, runs: Vec::new(), is_saved: true };
+        work.synchronise(outside);
+        work
+    }
+
+    /// The work that this tab had open before a reload.
+    pub fn resume(assignment: Assignment, outside: &mut dyn Outside) -> Option<Self> {
+        let id = StudentId::new(&outside.tab_item(&tab_key(&assignment))?).ok()?;
+        Some(Self::open(assignment, id, outside))
+    }
+
+    /// Leaves the tab to another student.
+    pub fn close(self, outside: &mut dyn Outside) {
+        outside.set_tab_item(&tab_key(&self.assignment), "");
+        challenges::release(&self.assignment, &self.id, outside);
+    }
+
+    /// Adopts the stored answers, and stores the others. An entry that cannot be read is left unchanged.
+    pub fn synchronise(&mut self, outside: &mut dyn Outside) {
+        let prefix = format!("assignment-answer.1.{}.{}", self.assignment.digits(), hex(self.id.key()));
+        (self.runs, self.is_saved) = challenges::solutions(&self.assignment, &self.id, outside);
+        for (number, attempt) in (1..).zip(&mut self.attempts) {
+            let key = format!("{prefix}.{number}");
+            if let (None, Some(values)) = (outside.item(&key), attempt.submitted()) {
+                outside.set_item(&key, Some(&encode_answer(values)));
+            }
+            match outside.item(&key).and_then(|text| decode_answer(attempt.problem.kind, &text)) {
+                Some(values) => attempt.settle(values),
+                None => self.is_saved &= attempt.submitted().is_none(),
+            }
+        }
+    }
+
+    /// Submits a problem's form, unless it is incomplete. An earlier answer from another tab takes precedence.
+    pub fn submit(&mut self, index: usize, outside: &mut dyn Outside) {
+        if let Some(values) = self.attempts[index].check() {
+            self.attempts[index].settle(values);
+        }
+        self.synchronise(outside);
+    }
+
+    /// The first problem from an index onward that has no answer.
+    pub fn unanswered(&self, from: usize) -> Option<usize> {
+        (from..self.attempts.len()).find(|&index| self.attempts[index].submitted().is_none())
+    }
+
+    pub fn answered(&self) -> usize {
+        self.attempts.iter().filter(|attempt| attempt.submitted().is_some()).count()
+            + self.runs.iter().filter(|link| !link.is_empty()).count()
+    }
+
+    /// The text to hand in. Its introduction is for people and is not read back.
+    pub fn result(&self) -> String {
+        let answers = self.attempts.iter().map(|attempt| attempt.submitted().map(<[_]>::to_vec)).collect();
+        let code =
+            Submission { assignment: self.assignment, id: self.id.clone(), answers, runs: self.runs.clone() }.encode();
+        label!(
+            "assignment-result-text",
+            id = self.id.shown(),
+            answered = self.answered(),
+            total = self.assignment.tasks(),
+            code = code
+        )
+    }
+}

@@ -1,0 +1,92 @@
+//! One student's answers: the challenges, and the mistakes in the problems.
+
+use crate::app::common::ui::address;
+use crate::app::places::assignments::model::assignment::{challenge_key, problem};
+use crate::app::places::assignments::model::challenges::{is_solved, unit};
+use crate::app::places::assignments::model::report::rule_name;
+use crate::app::places::assignments::model::review;
+use crate::app::places::assignments::model::submission::Submission;
+use crate::app::places::assignments::model::work::Work;
+use crate::app::places::practice::model::progress::missed_rules;
+use crate::app::places::practice::model::question;
+use crate::app::places::practice::ui::exhibit::statement;
+use crate::app::places::practice::ui::feedback::solution;
+use crate::label;
+use crate::lesson::LessonStart;
+use crate::lesson::unit::Unit;
+use yew::prelude::*;
+
+/// A row for each challenge. `href` gives its link from its lesson and its stored run.
+fn challenges(keys: &[u32], runs: &[String], units: &[Unit], href: &dyn Fn(&Unit, &str) -> Option<String>) -> Html {
+    let row = |(&key, run): (&u32, &String)| {
+        let unit = unit(key, units)?;
+        let status = if is_solved(key, run, units) { "lessons-solved" } else { "assignment-unsolved" };
+        let detail = format!("{} · {}", unit.words.title, label!(status));
+        Some(
+            html! { <li><a href={href(unit, run)}>{ unit.notes.challenge.asks.clone() }</a><small>{ detail }</small></li> },
+        )
+    };
+    html! {
+        if !keys.is_empty() {
+            <h2>{ label!("assignment-challenges") }</h2>
+            <ul>{ for keys.iter().zip(runs).filter_map(row) }</ul>
+        }
+    }
+}
+
+/// The student's challenges, each in a variant of their own, and their mistakes with the lessons that cover them.
+pub fn for_student(work: &Work, units: &[Unit]) -> Html {
+    let href = |unit: &Unit, _: &str| {
+        let variant = (challenge_key(work.id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
+        Some(address::with_lesson((
+            &unit.lesson.name,
+            LessonStart { variant, chapter: unit.lesson.chapters.len(), has_class: false },
+        )))
+    };
+    let mut mistakes = Vec::new();
+    for (number, attempt) in (1_usize..).zip(&work.attempts) {
+        for rule in missed_rules(&attempt.problem, attempt.submitted().unwrap_or_default()) {
+            let href = review::lesson(rule).map(|name| address::with_lesson((name, LessonStart::default())));
+            let place = label!("assignment-position", number = number, total = work.attempts.len());
+            mistakes.push(html! { <li><a {href}>{ rule_name(rule) }</a><small>{ place }</small></li> });
+        }
+    }
+    html! {
+        <>
+            { challenges(work.assignment.challenges(), &work.runs, units, &href) }
+            if !mistakes.is_empty() {
+                <h2>{ label!("assignment-review-lessons") }</h2>
+                <ul>{ mistakes }</ul>
+            }
+        </>
+    }
+}
+
+/// Every answer beside the solution, and a link to each run.
+pub fn for_lecturer(Submission { assignment, id, answers, runs }: &Submission, units: &[Unit]) -> Html {
+    let answer = |(index, (seed, given)): (usize, (_, &Option<Vec<Vec<u64>>>))| {
+        let (problem, number) = (problem(seed), index + 1);
+        let status = match given {
+            None => label!("assignment-step-open", number = number),
+            Some(given) if missed_rules(&problem, given).is_empty() => {
+                label!("assignment-step-correct", number = number)
+            }
+            Some(_) => label!("assignment-step-wrong", number = number),
+        };
+        html! {
+            <details>
+                <summary>{ status }{ " · " }{ question(problem.kind) }</summary>
+                { statement(&problem) }
+                { solution(&problem, given.as_deref().unwrap_or_default()) }
+            </details>
+        }
+    };
+    let href = |_: &Unit, run: &str| (!run.is_empty()).then(|| address::of_practice_run(run));
+    html! {
+        <section class="assignment-answers">
+            <h2 tabindex="-1">{ label!("assignment-student", id = id.shown()) }</h2>
+            { for assignment.seeds(id).into_iter().zip(answers).enumerate().map(answer) }
+            { challenges(assignment.challenges(), runs, units, &href) }
+        </section>
+    }
+}

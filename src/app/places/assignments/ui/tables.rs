@@ -1,0 +1,81 @@
+//! The tables of a report, each with its CSV download.
+
+use crate::app::common::ui::bridge::download;
+use crate::app::places::assignments::model::report::Report;
+use crate::app::places::assignments::model::table::{Cell, Table};
+use crate::label;
+use yew::prelude::*;
+
+fn cell((column, cell): (usize, &Cell)) -> Html {
+    let class = match cell {
+        Cell::Number(_) => "count",
+        _ if cell.text().is_empty() => "",
+        _ => "text",
+    };
+    if column == 0 && !cell.text().is_empty() {
+        html! { <th scope="row"><bdi>{ cell.text() }</bdi></th> }
+    } else {
+        html! { <td {class}>{ cell.text() }</td> }
+    }
+}
+
+/// `action` gives a last cell for a row.
+fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
+    let Some(first) = table.rows.first() else { return Html::default() };
+    let button = |text: String, has_plain_ids| {
+        let (file, csv) = (file.to_owned(), table.to_csv(has_plain_ids));
+        html! {
+            <button type="button" class="button" aria-label={format!("{text}: {title}")}
+                onclick={move |_| download(&file, "text/csv", &csv)}>{ text.clone() }</button>
+        }
+    };
+    let column = |(name, cell): (&String, &Cell)| {
+        html! { <th scope="col" class={matches!(cell, Cell::Number(_)).then_some("count")}>{ name.clone() }</th> }
+    };
+    let row = |(index, cells): (usize, &Vec<Cell>)| {
+        html! { <tr>{ for cells.iter().enumerate().map(cell) }{ for action.map(|action| action(index)) }</tr> }
+    };
+    html! {
+        <div class="assignment-table">
+            <div class="do">
+                <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
+                { button(label!("experiment-csv"), false) }
+                if matches!(first[0], Cell::Id(_)) { { button(label!("assignment-plain-csv"), true) } }
+            </div>
+            <div role="region" aria-label={title.to_owned()} tabindex="0">
+                <table class="others">
+                    <thead><tr>{ for table.columns.iter().zip(first).map(column) }{ for action.map(|_| html! { <td /> }) }</tr></thead>
+                    <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
+                </table>
+            </div>
+        </div>
+    }
+}
+
+/// `remove` and `open` receive the index of an entry.
+pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
+    let file = |name| format!("raftwerk-{serial}-{name}.csv");
+    let button = |text: &str, on: &Callback<usize>, index: usize| {
+        let onclick = on.reform(move |_| index);
+        html! { <button type="button" class="text-button" {onclick}>{ label!(text) }</button> }
+    };
+    let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.noticed[row]) }</td> };
+    let answers = |row: usize| {
+        html! {
+            <td class="row-actions">
+                { button("assignment-answers", open, report.counted[row]) }{ " " }
+                { button("assignment-remove", remove, report.counted[row]) }
+            </td>
+        }
+    };
+    html! {
+        <>
+            { section(&label!("assignment-notices"), &file("notices"), &report.notices, Some(&removal)) }
+            if !report.students.rows.is_empty() {
+                { section(&label!("assignment-by-student"), &file("students"), &report.students, Some(&answers)) }
+                { section(&label!("assignment-by-rule"), &file("rules"), &report.rules, None) }
+                <p class="note">{ label!("assignment-rules-note") }</p>
+            }
+        </>
+    }
+}

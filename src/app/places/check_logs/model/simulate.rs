@@ -1,0 +1,91 @@
+//! Starts a simulation from a moment of an imported log. Entries that the log does not show are filled in consistently.
+
+use crate::app::panels::state_editor::view::finding;
+use crate::app::places::check_logs::view::replay::voters;
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::{Code, InputError, Run};
+use crate::session::Session;
+use crate::setup::{Column, Role, Row, Table, evaluate};
+use crate::trace::{Mind, Replay};
+use std::collections::BTreeMap;
+
+/// Only this many entries at the end of the longest log are simulated; they are renumbered from 1.
+const ENTRIES: u64 = 100;
+/// Higher terms are lowered to this one, which leaves room below the limit for scenarios.
+const TERM_MAX: u32 = 999_000_000;
+
+/// The terms of a node's entries after `first`. The result satisfies Log Matching with all logs in `others`.
+fn fill(mind: &Mind, first: u64, others: &[Vec<u32>]) -> Vec<u32> {
+    let mut log: Vec<u32> = Vec::new();
+    for index in first + 1..=mind.last.unwrap_or(0) {
+        let next_known = mind.log.range(index..).next().map(|(_, &term)| term);
+        let elsewhere = others.first().and_then(|other| other.get(log.len()).copied());
+        let term = mind.log.get(&index).copied().or(next_known.into_iter().chain(elsewhere).min());
+        log.push(term.unwrap_or(1).clamp(log.last().copied().unwrap_or(1), TERM_MAX));
+    }
+    let last_match = |other: &Vec<u32>| log.iter().zip(other).rposition(|(own, theirs)| own == theirs);
+    if let Some((end, other)) = others.iter().filter_map(|other| Some((last_match(other)?, other))).max() {
+        log[..end].copy_from_slice(&other[..end]);
+    }
+    log
+}
+
+/// The log of each node. A node whose log is unknown gets the most up-to-date one.
+fn logs(replay: &Replay, ids: &[ReplicaId]) -> BTreeMap<ReplicaId, Vec<u32>> {
+    let mind = |id: &ReplicaId| &replay.minds()[id.index()];
+    let first = ids.iter().filter_map(|id| mind(id).last).max().unwrap_or(0).saturating_sub(ENTRIES);
+    let mut ids = ids.to_vec();
+    ids.sort_by_key(|id| std::cmp::Reverse((mind(id).log.values().next_back(), mind(id).last)));
+    let mut logs: Vec<Vec<u32>> = Vec::new();
+    for id in &ids {
+        let assumed = logs.first().filter(|_| !replay.knows_log(*id)).cloned();
+        logs.push(assumed.unwrap_or_else(|| fill(mind(id), first, &logs)));
+    }
+    ids.into_iter().zip(logs).collect()
+}
+
+/// A run with the voters of the current moment, in their current state. Silent nodes are down.
+pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
+    let ids: Vec<ReplicaId> = voters(replay).iter().collect();
+    let leadership = replay.leadership();
+    let row = |(id, log): (ReplicaId, Vec<u32>)| {
+        let mind = &replay.minds()[id.index()];
+        let leads = leadership.filter(|it| it.leader == Some(id));
+        let term = mind.term.max(leads.and_then(|it| it.term)).unwrap_or(0);
+        let vote = mind.voted.filter(|&(in_term, _)| in_term == term && term > 0);
+        let vote = vote.and_then(|(_, candidate)| ids.iter().position(|&id| id == candidate));
+        let mut row = Row::default();
+        // Without a known term, a leader gets the lowest one in which it can have been elected.
+        let term = term.min(TERM_MAX).max(log.last().copied().unwrap_or(0));
+        row.set(Column::Term, if term == 0 && leads.is_some() { String::new() } else { term.to_string() });
+        row.set(Column::Log, log.iter().map(u32::to_string).collect::<Vec<_>>().join(" "));
+        row.set(Column::Vote, vote.map(|index| (index + 1).to_string()).unwrap_or_default());
+        row.role = match leads {
+            _ if mind.is_down || replay.is_silent(id) => Role::Crashed,
+            Some(_) => Role::Leader,
+            None => Role::Follower,
+        };
+        row
+    };
+    let mut table = Table::empty(&Run::newcomer());
+    table.rows = logs(replay, &ids).into_iter().map(row).collect();
+    // The simulator counts from 1, and a name cannot be a number.
+    let name = |(id, number): (&ReplicaId, u8)| match replay.trace.names[id.index()].as_str() {
+        name if name == number.to_string() => String::new(),
+        name if name.bytes().all(|byte| byte.is_ascii_digit()) => format!("#{name}"),
+        name => name.trim().to_owned(),
+    };
+    let mut outcome = evaluate(&table);
+    if !outcome.findings.is_empty() {
+        // The known state does not support this leader, so it starts as a follower.
+        table.rows.iter_mut().filter(|row| row.role == Role::Leader).for_each(|row| row.role = Role::Follower);
+        outcome = evaluate(&table);
+    }
+    let run = outcome.run.ok_or_else(|| {
+        let reason = outcome.findings.first().map(|it| finding(&it.problem, Family::PAPER).plain(&[]));
+        InputError::new(Code::Contradiction, "starts", reason.unwrap_or_default())
+    })?;
+    // The names in a log need not be valid node names.
+    Session::from_run(Run { names: ids.iter().zip(1..).map(name).collect(), ..run.clone() })
+        .or_else(|_| Session::from_run(run))
+}

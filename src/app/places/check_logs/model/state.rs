@@ -1,0 +1,402 @@
+//! Imported logs on the page: the report, and the replay of the selected test run or Raft group.
+
+use super::simulate::simulate;
+use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
+use crate::app::places::check_logs::view::citation::place;
+use crate::app::places::check_logs::view::findings::Finding;
+use crate::app::places::check_logs::view::hints::HintRow;
+use crate::app::places::check_logs::view::panels::{Axis, axis, state_table};
+use crate::app::places::check_logs::view::replay::reigns;
+use crate::app::places::check_logs::view::report::{self, ElectionRow};
+use crate::app::places::check_logs::view::verdict::{
+    Proof, headline, misprints, recorder_notes, test_advice, test_message,
+};
+use crate::app::stage::node_table::view::variables::StateTable;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::timeline::view::Reigns;
+use crate::label;
+use crate::scenario::InputError;
+use crate::session::Session;
+use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};
+use std::rc::Rc;
+
+/// How long an event is looked at, in milliseconds: one that changes something, and any other.
+const LOOK_MS: [f64; 2] = [450.0, 30.0];
+/// The most search results that are listed.
+pub const FOUND_MAX: usize = 30;
+/// The most violations that are listed.
+pub const FINDINGS_MAX: usize = 50;
+/// Rows per page of the election table.
+pub const ROWS: usize = 50;
+const SECTIONS_MAX: usize = 2_000;
+
+/// The log of a cluster in which a node votes for another whose log is behind, for people without one at hand.
+pub const EXAMPLE: &str = include_str!("example.log");
+
+/// A message for the import or the replay of logs.
+#[derive(Clone, Debug)]
+pub enum TraceMsg {
+    /// Seeks to this position.
+    Go(usize),
+    /// Reads the logs again with these patterns.
+    Patterns(String),
+    /// Searches the lines for this text.
+    Find(String),
+    /// Starts a simulation from the current state.
+    TakeOver,
+    /// Back to the run.
+    Close,
+    /// From the replay back to the report.
+    Report,
+    /// Selects a test run or Raft group.
+    Section(usize),
+    /// Shows the election table from this row on.
+    FirstRow(usize),
+    /// The worker has read this percentage of the files.
+    Progress(u8),
+    /// The worker has read new files.
+    Imported(Box<Imported>),
+    /// The worker has read the same files with new patterns.
+    Reread(Box<Imported>),
+    /// The worker did not start, or crashed.
+    Failed,
+    /// Stops the worker.
+    Cancel,
+}
+
+/// The imported logs.
+#[derive(Clone, Debug)]
+pub struct Traced {
+    /// The input, unless the browser holds it.
+    text: Option<String>,
+    /// The events of the selected section are moved to `read`.
+    import: Import,
+    excerpts: Excerpts,
+    verdicts: Vec<Verdict>,
+    is_test_output: bool,
+    section: usize,
+    /// What explains its lines, if they are prints.
+    pub patterns: String,
+    /// Whether no line was understood without patterns.
+    pub needs_patterns: bool,
+    /// What is searched for.
+    pub wanted: String,
+    /// The selected section.
+    pub read: Result<Box<Replay>, ReadError>,
+    pub findings: Vec<Finding>,
+    /// The proof of the first finding.
+    proof: Option<Proof>,
+    /// The timeline, and its labels.
+    pub reigns: Rc<Reigns>,
+    pub axis: Rc<Axis>,
+    pub state: Rc<StateTable>,
+    pub first_row: usize,
+    /// Whether the report is shown instead of the replay.
+    pub shows_report: bool,
+    is_going: bool,
+    looked_ms: f64,
+}
+
+impl Traced {
+    /// A text that is a trace, or may become one by patterns; `None` if it is something else.
+    #[must_use]
+    pub fn new(text: &str) -> Option<Self> {
+        may_be_log(text).then(|| Self::from_import(Imported::from_text(text, ""), Some(text.to_owned())))
+    }
+
+    pub(crate) fn from_import(imported: Imported, text: Option<String>) -> Self {
+        let mut traced = Self {
+            text,
+            import: Import::default(),
+            excerpts: Excerpts::default(),
+            verdicts: Vec::new(),
+            is_test_output: false,
+            section: 0,
+            patterns: String::new(),
+            needs_patterns: imported.import.is_err(),
+            wanted: String::new(),
+            read: Err(ReadError::Nothing),
+            findings: Vec::new(),
+            proof: None,
+            reigns: Rc::default(),
+            axis: Rc::default(),
+            state: Rc::default(),
+            first_row: 0,
+            shows_report: true,
+            is_going: false,
+            looked_ms: 0.0,
+        };
+        traced.load(imported);
+        traced
+    }
+
+    pub(crate) fn load(&mut self, Imported { import, excerpts, verdicts, is_test_output }: Imported) {
+        self.is_test_output = is_test_output;
+        self.show_report();
+        // An invalid pattern ends an import before any line is read.
+        if excerpts.iter().next().is_some() {
+            self.excerpts = excerpts;
+        }
+        self.read = Err(import.as_ref().err().cloned().unwrap_or(ReadError::Nothing));
+        (self.import, self.verdicts) = (import.unwrap_or_default(), verdicts);
+        self.select(main_section(&self.import.sections, &self.verdicts));
+    }
+
+    pub(crate) fn select(&mut self, section: usize) {
+        if section >= self.import.sections.len() {
+            return;
+        }
+        if let Ok(replay) = std::mem::replace(&mut self.read, Err(ReadError::Nothing)) {
+            self.import.sections[self.section].trace = replay.trace;
+        }
+        let (selected, violations) = (&mut self.import.sections[section], &self.verdicts[section].violations);
+        let trace = Trace { events: std::mem::take(&mut selected.trace.events), ..selected.trace.clone() };
+        let mut replay = Replay::checked(trace, selected.calls.clone(), violations.iter().map(|it| it.fault).collect());
+        (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(reigns(&replay)));
+        self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
+        let finding = |violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation);
+        self.findings = violations.iter().take(FINDINGS_MAX).map(finding).collect();
+        let first = violations.first().zip(self.findings.first());
+        self.proof = first.map(|(violation, finding)| Proof::new(&mut replay, violation, finding));
+        self.read = Ok(Box::new(replay));
+        self.go_to(0);
+    }
+
+    pub(crate) const fn show_report(&mut self) {
+        (self.shows_report, self.is_going) = (true, false);
+    }
+
+    pub(crate) fn reread_request(&self) -> LogRequest<'_> {
+        let patterns = &self.patterns;
+        self.text.as_ref().map_or(LogRequest::Reread { patterns }, |text| LogRequest::Read { text, patterns })
+    }
+
+    /// Reads the text given to [`Traced::new`] with other patterns.
+    pub fn explain(&mut self, patterns: String) {
+        if let Some(text) = &self.text {
+            self.load(Imported::from_text(text, &patterns));
+        }
+        self.patterns = patterns;
+    }
+
+    /// Whether it plays.
+    #[must_use]
+    pub const fn is_going(&self) -> bool {
+        self.is_going
+    }
+
+    /// The index of the selected section.
+    #[must_use]
+    pub const fn section(&self) -> usize {
+        self.section
+    }
+
+    /// The sections on offer with their labels, and whether these are all.
+    #[must_use]
+    pub fn sections(&self) -> (Vec<(usize, String)>, bool) {
+        let all = 0..self.verdicts.len();
+        let is_complete = all.len() <= SECTIONS_MAX;
+        let has_failed = |section: usize| self.import.sections[section].test.has_passed == Some(false);
+        let (first, rest): (Vec<_>, Vec<_>) =
+            all.partition(|&it| is_complete || it == self.section || self.verdicts[it].total > 0 || has_failed(it));
+        let label = |section: usize| match (report::title(&self.import, section), self.verdicts[section].total) {
+            (title, 0) if has_failed(section) => (section, format!("{title} · {}", label!("trace-test-failed"))),
+            (title, 0) => (section, title),
+            (title, count) => (section, format!("{title} · {}", label!("trace-violation-count", count = count))),
+        };
+        (first.into_iter().chain(rest).take(SECTIONS_MAX).map(label).collect(), is_complete)
+    }
+
+    /// The verdict on the selected section, in a few words.
+    pub(crate) fn headline(&self) -> Option<String> {
+        if self.is_test_output && self.read.is_err() {
+            return Some(label!("trace-verdict-no-calls"));
+        }
+        Some(headline(self.import.sections.get(self.section)?, self.verdicts.get(self.section)?))
+    }
+
+    pub(crate) fn violation_count(&self) -> usize {
+        self.verdicts.get(self.section).map_or(0, |verdict| verdict.total)
+    }
+
+    pub(crate) const fn proof(&self) -> Option<&Proof> {
+        self.proof.as_ref()
+    }
+
+    /// The mistakes in print statements that may have caused a violation.
+    pub(crate) fn suspicions(&self) -> Vec<String> {
+        self.verdicts.get(self.section).map(|verdict| misprints(&verdict.suspicions)).unwrap_or_default()
+    }
+
+    /// The violations in the last event of the replay.
+    pub(crate) fn current_violations(&self) -> Vec<String> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let current =
+            self.verdicts[self.section].violations.iter().filter(|it| it.fault.event + 1 == replay.position());
+        current.map(|violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation).text).collect()
+    }
+
+    pub(crate) fn hints(&self) -> Vec<HintRow> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        HintRow::all(&self.import, &self.import.sections[self.section], &replay.trace, &self.verdicts[self.section])
+    }
+
+    /// The tester's message about a failure, and what the recording can say about it.
+    pub(crate) fn test_failure(&self) -> Vec<String> {
+        let Some((section, verdict)) = self.import.sections.get(self.section).zip(self.verdicts.get(self.section))
+        else {
+            return Vec::new();
+        };
+        let message = test_message(section).map(|message| label!("trace-test-message", message = message));
+        message.into_iter().chain(test_advice(section, verdict)).collect()
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        self.import.sections.get(self.section)?.clock
+    }
+
+    /// The current time of day, or the position if the log has no times.
+    #[must_use]
+    pub fn now(&self) -> String {
+        let Ok(replay) = &self.read else { return String::new() };
+        self.clock().map_or_else(|| label!("trace-position", number = replay.position()), |it| it.time(replay.now_us()))
+    }
+
+    /// The current page of the election table.
+    #[must_use]
+    pub fn rows(&self) -> Vec<ElectionRow> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let elections = replay.elections.iter().skip(self.first_row).take(ROWS);
+        elections.map(|election| ElectionRow::new(&self.import, &replay.trace, self.clock(), election)).collect()
+    }
+
+    /// The line counts and the caveats about the selected section.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        let notes = |section| [report::notes(section), recorder_notes(&self.import, section)].concat();
+        let notes = self.import.sections.get(self.section).map(notes).unwrap_or_default();
+        [vec![report::summary(&self.import)], notes].concat().join(" ")
+    }
+
+    #[must_use]
+    pub fn unchecked(&self) -> Vec<String> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let unchecked = report::unchecked(&replay.trace, &self.verdicts[self.section].coverage, &replay.elections);
+        unchecked.into_iter().map(|check| check.text).collect()
+    }
+
+    #[must_use]
+    pub fn rejections(&self) -> Vec<String> {
+        self.import.rejections().map(|unread| format!("{}: {}", self.place(unread.line), unread.why)).collect()
+    }
+
+    /// The first lines that were not understood.
+    #[must_use]
+    pub fn sample(&self) -> String {
+        let lines: Vec<_> = match self.read {
+            Ok(_) => self.import.unread.iter().filter_map(|unread| self.excerpts.get(unread.line)).take(6).collect(),
+            Err(_) => self.excerpts.iter().map(|(_, text)| text).take(6).collect(),
+        };
+        lines.join("\n")
+    }
+
+    /// The text of a line, counted from 1 across all files.
+    #[must_use]
+    pub fn line(&self, number: u32) -> String {
+        self.excerpts.get(number).unwrap_or_default().to_owned()
+    }
+
+    /// The file and number of a line.
+    #[must_use]
+    pub fn place(&self, number: u32) -> String {
+        let location = self.import.locate(number);
+        place(location.file, location.line)
+    }
+
+    /// From this line on, only lines that were understood can be searched.
+    #[must_use]
+    pub const fn first_omitted_line(&self) -> Option<u32> {
+        self.excerpts.first_omitted
+    }
+
+    /// The first lines that contain the search text in any case, each with its event in the selected section.
+    #[must_use]
+    pub fn matches(&self) -> Vec<(Option<usize>, u32)> {
+        let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
+        let wanted = self.wanted.to_lowercase();
+        let lines = self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&wanted)).take(FOUND_MAX);
+        lines.map(|(line, _)| (replay.trace.events.iter().position(|event| event.line == line), line)).collect()
+    }
+
+    /// The [matches](Self::matches) that are events.
+    #[must_use]
+    pub fn found(&self) -> Vec<(usize, u32)> {
+        self.matches().into_iter().filter_map(|(event, line)| Some((event?, line))).collect()
+    }
+
+    /// Whether the lines up to the current one show the log of any node.
+    pub(crate) fn has_logs(&self) -> bool {
+        self.read.as_deref().is_ok_and(crate::app::places::check_logs::view::table::has_logs)
+    }
+
+    fn go_to(&mut self, position: usize) {
+        let Ok(replay) = &mut self.read else { return };
+        replay.go_to(position.min(replay.trace.events.len()).saturating_sub(1));
+        let before = state_table(replay, &StateTable::default());
+        replay.go_to(position);
+        self.state = Rc::new(state_table(replay, &before));
+    }
+
+    /// Moves time.
+    pub fn move_time(&mut self, msg: TimeMsg) {
+        let Ok(replay) = &mut self.read else { return };
+        self.shows_report = false;
+        let (here, end) = (replay.position(), replay.trace.events.len());
+        let there = match msg {
+            TimeMsg::PlayPause => {
+                (self.is_going, self.looked_ms) = (!self.is_going && here < end, 0.0);
+                return;
+            }
+            TimeMsg::Step { is_event: true } => here + 1,
+            TimeMsg::Step { is_event: false } => replay.moment(true),
+            TimeMsg::Back { is_event: true } => here.saturating_sub(1),
+            TimeMsg::Back { is_event: false } => replay.moment(false),
+            TimeMsg::GoTo(at_us) => replay.at(at_us),
+            TimeMsg::GoToStep(step) => usize::try_from(step).unwrap_or(end),
+            TimeMsg::PlayTo(_)
+            | TimeMsg::Task
+            | TimeMsg::Until(_)
+            | TimeMsg::UntilRule(_)
+            | TimeMsg::Last(_)
+            | TimeMsg::WaitOn
+            | TimeMsg::Pace(_) => return,
+        };
+        self.is_going = false;
+        self.go_to(there);
+    }
+
+    /// Lets some real time pass. True if something has happened.
+    pub fn tick(&mut self, elapsed_ms: f64) -> bool {
+        let Ok(replay) = &mut self.read else { return false };
+        if !self.is_going {
+            return false;
+        }
+        self.looked_ms += elapsed_ms;
+        let here = replay.position();
+        if self.looked_ms < LOOK_MS[usize::from(!replay.is_moment())] {
+            return false;
+        }
+        self.looked_ms = 0.0;
+        self.is_going = here + 1 < replay.trace.events.len();
+        self.go_to(here + 1);
+        true
+    }
+
+    /// A run of ours in which the cluster is as it is at this moment, as far as that is known.
+    ///
+    /// # Errors
+    /// [`InputError`] if there can be no such cluster.
+    pub fn take_over(&self) -> Result<Option<Session>, InputError> {
+        self.read.as_deref().ok().map(simulate).transpose()
+    }
+}

@@ -1,0 +1,152 @@
+//! The report on imported logs: the verdict, elections, checks that could not be made, search and patterns.
+
+use super::controls::{On, button, quote};
+use super::verdict::verdict;
+use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::controls::search_field;
+use crate::app::places::check_logs::model::state::{FOUND_MAX, ROWS, TraceMsg, Traced};
+use crate::app::places::check_logs::view::report::{ElectionRow, columns};
+use crate::label;
+use crate::trace::{ReadError, Replay};
+use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// Shown above the page while the worker reads.
+pub fn progress(percent: u8, on: &On) -> Html {
+    html! {
+        <section class="log-progress" aria-label={label!("trace-reading")}>
+            <span role="status">{ label!("trace-reading") }</span>
+            <progress max="100" value={percent.to_string()} aria-label={label!("trace-reading")} />
+            { button("button", label!("trace-cancel"), TraceMsg::Cancel, on) }
+        </section>
+    }
+}
+
+fn sections(traced: &Traced, on: &On) -> Html {
+    let (sections, is_complete) = traced.sections();
+    let select = on.reform(|event: Event| {
+        TraceMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
+    });
+    let option = |(place, title): &(usize, String)| {
+        html! { <option key={format!("{place} {title}")} value={place.to_string()} selected={*place == traced.section()}>{ title.clone() }</option> }
+    };
+    html! {
+        if sections.len() > 1 {
+            <label class="field">
+                { label!("trace-select-section") }
+                <select onchange={select}>{ for sections.iter().map(option) }</select>
+            </label>
+            if !is_complete {
+                <p class="note">{ label!("trace-more-sections", count = sections.len()) }</p>
+            }
+        }
+    }
+}
+
+fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
+    let (first, count) = (traced.first_row, replay.elections.len());
+    if count == 0 {
+        return html! { <p class="says">{ label!("trace-no-elections") }</p> };
+    }
+    let row = |row: ElectionRow| {
+        let name = label!("trace-show-election", row = format!("{}, {}", row.cells[..3].join(", "), row.at));
+        // The button's click bubbles to the row.
+        html! {
+            <tr onclick={on.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
+                { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
+                <td><button class="text-button" type="button" aria-label={name}>{ row.at.to_string() }</button></td>
+            </tr>
+        }
+    };
+    let headings = columns(&replay.trace).into_iter().chain([label!("trace-column-line")]);
+    html! {
+        <>
+            <table class="elections" aria-label={label!("trace-elections")}>
+                <thead><tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr></thead>
+                <tbody>{ for traced.rows().into_iter().map(row) }</tbody>
+            </table>
+            if count > ROWS {
+                <p class="do">
+                    { button("button", label!("trace-earlier"), TraceMsg::FirstRow(first.saturating_sub(ROWS)), on) }
+                    <span role="status">{ label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }</span>
+                    { button("button", label!("trace-later"), TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), on) }
+                </p>
+            }
+        </>
+    }
+}
+
+fn list(heading: String, items: Vec<String>) -> Html {
+    html! {
+        if !items.is_empty() {
+            <h2>{ heading }</h2>
+            <ul class="note">{ for items.into_iter().map(|text| html! { <li>{ text }</li> }) }</ul>
+        }
+    }
+}
+
+fn search(traced: &Traced, on: &On) -> Html {
+    let find = on.reform(|event: InputEvent| TraceMsg::Find(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let matches = traced.matches();
+    let status = match matches.len() {
+        0 if !traced.wanted.is_empty() => label!("trace-no-match"),
+        FOUND_MAX => label!("trace-more-matches", count = FOUND_MAX),
+        _ => String::new(),
+    };
+    html! {
+        <>
+            { search_field(label!("trace-search"), traced.wanted.clone(), find) }
+            if let Some(line) = traced.first_omitted_line() {
+                <p class="note">{ label!("trace-partial-search", line = traced.place(line)) }</p>
+            }
+            <ul class="log-lines">{ for matches.into_iter().map(|(event, line)| quote(traced, line, event, on)) }</ul>
+            <p class="note" role="status">{ status }</p>
+        </>
+    }
+}
+
+fn patterns(traced: &Traced, on: &On) -> Html {
+    let edit =
+        on.reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    let error = traced.read.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
+    html! {
+        <div class="field">
+            <pre>{ traced.sample() }</pre>
+            <label>{ label!("trace-patterns") }<textarea rows="4" spellcheck="false" value={traced.patterns.clone()} oninput={edit} /></label>
+            <p role="status">{ error.unwrap_or_default() }</p>
+            <p class="note">{ label!("trace-patterns-help") }</p>
+        </div>
+    }
+}
+
+pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
+    let replay = traced.read.as_deref().ok();
+    let headline = traced.headline().unwrap_or_else(|| label!("trace-unknown-format"));
+    html! {
+        <section aria-label={label!("trace-title")}>
+            <div class="log-heading">
+                <h1 class={classes!("headline", traced.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
+                <button class="button" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose-other") }</button>
+            </div>
+            <div>if traced.needs_patterns { { patterns(traced, on) } }</div>
+            <div>
+                if let Some(replay) = replay {
+                    <div class="log-source">{ sections(traced, on) }<p class="note">{ traced.summary() }</p></div>
+                    { verdict(traced, replay, on) }
+                    <h2>{ label!("trace-elections") }</h2>
+                    { elections(traced, replay, on) }
+                    <p class="do">{ button(if traced.proof().is_some() { "button" } else { "button primary" }, label!("trace-replay"), TraceMsg::Go(0), on) }</p>
+                    { list(label!("trace-rejected-lines"), traced.rejections()) }
+                    { list(label!("trace-unchecked"), traced.unchecked()) }
+                    { search(traced, on) }
+                }
+            </div>
+            <div>
+                if !traced.needs_patterns {
+                    <details><summary>{ label!("trace-patterns") }</summary>{ patterns(traced, on) }</details>
+                }
+            </div>
+            { notice }
+        </section>
+    }
+}

@@ -1,0 +1,31 @@
+//! The text beside the replay of a log.
+
+use super::controls::button;
+use crate::app::places::check_logs::model::state::{TraceMsg, Traced};
+use crate::app::places::check_logs::view::replay::plain;
+use crate::app::stage::narration::view::summary::Narration;
+use crate::label;
+use crate::trace::Replay;
+use yew::prelude::*;
+
+pub fn traced(traced: &Traced, replay: &Replay, narration: &Narration, notice: Html, on: &Callback<TraceMsg>) -> Html {
+    let faults = traced.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
+    let [headline, brief] = [&narration.headline, &narration.brief].map(|it| plain(&replay.trace, it));
+    let brief = if brief == headline { String::new() } else { brief };
+    html! {
+        <section class="words narration" aria-label={label!("trace-title")}>
+            <p class="title">{ label!("trace-title") }</p>
+            <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
+            <p class="says">{ brief }</p>
+            <div>{ for faults }</div>
+            <p class="do">
+                { button("button primary", label!("trace-simulate"), TraceMsg::TakeOver, on) }
+                { button("button", label!("trace-report"), TraceMsg::Report, on) }
+            </p>
+            if let Some(event) = replay.last() {
+                <p class="raw"><span>{ traced.place(event.line) }</span><code>{ traced.line(event.line) }</code></p>
+            }
+            { notice }
+        </section>
+    }
+}

@@ -1,0 +1,31 @@
+//! *Check logs* before any are imported.
+
+use super::recorder;
+use crate::app::common::ui::bridge::Bridge;
+use crate::app::places::check_logs::model::state::EXAMPLE;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::label;
+use yew::prelude::*;
+
+pub fn screen(send: &Callback<PageMsg>) -> Html {
+    let example = send.reform(|_| PageMsg::Runs(RunsMsg::Given(EXAMPLE.into())));
+    let kinds = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
+    html! {
+        <div class="halves">
+            <section>
+                <h1 class="headline" tabindex="-1">{ label!("trace-open") }</h1>
+                <p class="says">{ label!("trace-about") }</p>
+                <p class="do">
+                    <button class="button primary" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</button>
+                    <button class="button" type="button" onclick={example}>{ label!("trace-example") }</button>
+                </p>
+            </section>
+            <section class="card">
+                <h2>{ label!("trace-supported") }</h2>
+                <ul class="needs">{ for kinds.map(|kind| html! { <li>{ kind }</li> }) }</ul>
+                { recorder::offer() }
+            </section>
+        </div>
+    }
+}

@@ -1,0 +1,163 @@
+//! The state table, sequence diagram and time axis for an imported log.
+
+use super::duration::duration;
+use super::names::heading;
+use super::replay::{describe, ids, role_and_term, rpc, silent, stopped, words};
+use crate::app::common::view::wording::language;
+use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
+use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
+use crate::app::stage::timeline::view::Reigns;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::trace::{Clock, Flying, Format, Kind, Mind, Note, Replay, What};
+use crate::{label, trace};
+
+const UNKNOWN: &str = "?";
+
+fn name(replay: &Replay, id: ReplicaId) -> String {
+    heading(&replay.trace.names, &replay.trace.names[id.index()])
+}
+
+/// The variables that the log shows at the current moment. Cells that differ from `before` are marked.
+#[must_use]
+pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
+    let nodes: Vec<_> = ids(replay).map(|(id, _)| (id, name(replay, id))).collect();
+    let mut variables = Vec::new();
+    let mut add = |name: &str, read: &dyn Fn(ReplicaId, &Mind) -> Option<String>| {
+        let old: Option<&Variable> = before.variables.get(variables.len()).filter(|_| before.nodes == nodes);
+        let cell = |(column, (id, mind)): (usize, _)| {
+            let value = read(id, mind).unwrap_or_else(|| UNKNOWN.to_owned());
+            StateCell { old: old.map(|old| old.cells[column].value.clone()).filter(|old| *old != value), value }
+        };
+        variables.push(Variable { name: name.to_owned(), cells: ids(replay).enumerate().map(cell).collect() });
+    };
+    let [term, vote, leader, last, commit] = match replay.trace.format {
+        Format::Kafka => ["leaderEpoch", "votedId", "leaderId", "logEndOffset", "highWatermark"],
+        _ => ["currentTerm", "votedFor", "leaderId", "lastLogIndex", "commitIndex"],
+    };
+    let current = |id, value: Option<(u32, ReplicaId)>| {
+        value.filter(|&(term, _)| Some(term) == role_and_term(replay, id).1).map(|(_, node)| name(replay, node))
+    };
+    add(&label!("state-role"), &|id, mind| match role_and_term(replay, id).0 {
+        None if replay.is_silent(id) => Some(silent().to_owned()),
+        None if mind.is_down => Some(stopped().to_owned()),
+        role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
+    });
+    add(term, &|id, _| Some(role_and_term(replay, id).1?.to_string()));
+    add(vote, &|id, mind| current(id, mind.voted));
+    add(leader, &|id, mind| current(id, mind.leader.filter(|_| role_and_term(replay, id).0.is_some())));
+    add(last, &|id, mind| {
+        let last = mind.last.filter(|_| replay.knows_log(id))?;
+        Some(if mind.may_have_more { format!("≥{last}") } else { last.to_string() })
+    });
+    add(commit, &|_, mind| Some(mind.commit.filter(|_| replay.shows_replication())?.to_string()));
+    StateTable { nodes, variables }
+}
+
+fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
+    Some(match event.what {
+        What::Start | What::Note(Note::NewServer) => label!("trace-note-start"),
+        What::Stop => label!("trace-note-stop"),
+        What::Note(Note::ShuttingDown) => label!("trace-note-shutdown"),
+        What::Note(Note::Timeout { .. }) => label!("trace-note-timeout"),
+        What::Note(Note::Transfer) => label!("trace-note-transfer"),
+        What::Note(Note::TimeoutNow(_)) => "TimeoutNow".to_owned(),
+        What::Note(Note::Unreachable(peer)) => label!("trace-note-unreachable", peer = name(replay, peer)),
+        _ => return None,
+    })
+}
+
+/// The diagram of up to `count` events around the current one.
+#[must_use]
+pub fn sequence(replay: &Replay, count: usize) -> Sequence {
+    let events = &replay.trace.events;
+    let end = (replay.position() + count / 6).max(count).min(events.len());
+    let (start, step) = (end.saturating_sub(count), |event: usize| event as u64 + 1);
+    let turns = &replay.turns[..replay.turns.partition_point(|turn| turn.event < end)];
+    let lifeline = |(id, _): (ReplicaId, &Mind)| {
+        let mut phases = Vec::new();
+        for turn in turns.iter().rev().filter(|turn| turn.node == id) {
+            // A crashed leader logs no change of role, so its phase ends at the cause of the next election.
+            let next = replay.elections.get(replay.elections.partition_point(|it| it.event <= turn.event));
+            let deposed = next.filter(|_| turn.role == Some(RoleKind::Leader)).and_then(|it| it.cause_event).map(step);
+            let until = phases.last().map_or(step(end), |&(next, _)| next);
+            phases.extend(deposed.filter(|&at| at < until).map(|at| (at, (None, turn.term))));
+            phases.push((step(turn.event), (turn.role, turn.term)));
+            if turn.event < start {
+                break;
+            }
+        }
+        phases.push((0, (None, 0)));
+        phases.truncate(phases.iter().position(|&(at, _)| at < step(start)).map_or(0, |first| first + 1));
+        phases.reverse();
+        Lifeline { id, name: name(replay, id), phases }
+    };
+    let message = |flying: &Flying| {
+        let message = &flying.message;
+        let arrival = flying.arrives.filter(|&event| event < end && replay.shows_arrival(flying));
+        Message {
+            id: (message.from, message.to, u32::try_from(flying.sent).unwrap_or(u32::MAX)),
+            rpc: rpc(&replay.trace, message),
+            description: describe(&replay.trace, message),
+            term: message.term.unwrap_or(0),
+            is_heartbeat: message.kind == Kind::Heartbeat,
+            sent: Some(step(flying.sent)),
+            end: match flying.arrives {
+                None => End::Lost(step(flying.sent)),
+                Some(_) => arrival.map_or(End::InFlight, |event| End::Delivered(step(event))),
+            },
+        }
+    };
+    let sent =
+        replay.flying[replay.flying.partition_point(|it| it.sent < start)..].iter().take_while(|it| it.sent < end);
+    let is_drawn = |it: &&Flying| {
+        it.message.from != it.message.to && replay.has_joined(it.message.from) && replay.has_joined(it.message.to)
+    };
+    let event = |place: usize| {
+        let event = &events[place];
+        let note = note(replay, event).filter(|_| replay.has_joined(event.node));
+        Event { step: step(place), at_us: event.at_us, note: note.map(|note| (event.node, note)) }
+    };
+    Sequence {
+        lifelines: ids(replay).map(lifeline).collect(),
+        events: (start..end).map(event).collect(),
+        messages: sent.filter(is_drawn).map(message).collect(),
+        omitted: 0,
+        here: replay.position() as u64,
+    }
+}
+
+/// The labels of a log's timeline.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Axis {
+    /// One for each mark of the scale; none if the log has no times.
+    pub ticks: Vec<String>,
+    /// The long periods without a leader, each with a long and a short label.
+    pub outages: Vec<((u64, u64), [String; 2])>,
+}
+
+#[must_use]
+pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &Reigns) -> Axis {
+    const DAY_US: u64 = 86_400_000_000;
+    let tick = |at_us: u64| {
+        let time = clock?.time(at_us);
+        let time = if time.contains(':') { time[..8].to_owned() } else { time };
+        Some(match clock?.date(at_us).filter(|_| reigns.until_us > DAY_US) {
+            Some(date) => format!("{} {}", &date[date.len() - 5..], &time[..5]),
+            None => time,
+        })
+    };
+    let outages = replay.elections.iter().filter_map(|election| {
+        // After a restart of the whole cluster, the first sign is near the end of the outage.
+        let longest = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
+        let longest = longest.filter(|it| replay.trace.events[it.from].what.is_pause());
+        let length_us =
+            longest.map(|it| it.length_us(&replay.trace.events)).or(election.leaderless_us(&replay.trace.events));
+        let length_us =
+            length_us.filter(|&us| us > reigns.until_us / 40 && election.shortest.or(election.longest).is_some())?;
+        let (end_us, text) = (replay.trace.events[election.event].at_us, duration(&replay.trace, clock, election)?);
+        Some(((end_us - length_us, end_us), [label!("trace-outage", duration = text.as_str()), text]))
+    });
+    let marks = (0..).map(|mark| mark * reigns.every_us).take_while(|&us| us <= reigns.until_us);
+    Axis { ticks: marks.filter_map(tick).collect(), outages: outages.collect() }
+}

@@ -1,0 +1,262 @@
+//! The scene, narration and timeline of an imported log.
+
+use crate::app::common::view::rpc::Rpc;
+use crate::app::common::view::wording::language;
+use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::scene::{Node, Scene, Strip};
+use crate::app::stage::narration::view::summary::Narration;
+use crate::app::stage::timeline::view::{Campaign, Reign, Reigns};
+use crate::explain::Headline;
+use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
+use crate::text::{Sentence, Words, capital, fluent, log_event};
+use crate::trace::{Flying, Format, Kind, Message, Mind, Replay, Trace};
+use crate::{label, tr};
+use std::rc::Rc;
+
+/// The timeline has at most this many marks of each kind, however long the log is.
+const MARKS: u64 = 400;
+/// The scale divides the timeline into this many parts, each of whole seconds.
+const SCALE_PARTS: u64 = 6;
+
+/// The words of the protocol that wrote a trace.
+#[must_use]
+pub fn words(replay: &Replay) -> &'static Words {
+    trace_words(&replay.trace)
+}
+
+pub(crate) fn trace_words(trace: &Trace) -> &'static Words {
+    language().words(if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER })
+}
+
+/// A node's name in a sentence: `node 4` if the log only has a number.
+pub(crate) fn node_name(trace: &Trace, id: ReplicaId) -> String {
+    let name = &trace.names[id.index()];
+    if name.parse::<u64>().is_ok() { format!("{} {name}", label!("details-node")) } else { name.clone() }
+}
+
+fn names(trace: &Trace) -> Vec<String> {
+    (0..).map(ReplicaId).take(trace.names.len()).map(|id| node_name(trace, id)).collect()
+}
+
+pub(crate) fn silent() -> &'static str {
+    fluent::constant(language().code(), "trace-silent")
+}
+
+/// The word for a node that is down. A log does not always show whether it crashed or shut down.
+pub(crate) fn stopped() -> &'static str {
+    fluent::constant(language().code(), "trace-stopped")
+}
+
+/// A sentence about a trace as plain text.
+#[must_use]
+pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
+    let says = sentence.plain(&names(trace));
+    // Somebody's own name stays as it is.
+    if says.starts_with(&label!("details-node")) { capital(&says) } else { says }
+}
+
+pub(crate) fn ids(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &Mind)> {
+    (0..).map(ReplicaId).zip(replay.minds()).filter(|&(id, _)| replay.has_joined(id))
+}
+
+/// A node's role and term, from its own lines or, for a leader, from those of its followers.
+pub(crate) fn role_and_term(replay: &Replay, id: ReplicaId) -> (Option<RoleKind>, Option<u32>) {
+    let mind = &replay.minds()[id.index()];
+    match replay.leadership() {
+        Some(election) if election.leader == Some(id) => (Some(RoleKind::Leader), election.term),
+        // A former leader that restarts or resumes logs a few lines before it logs its new role.
+        current
+            if replay.trace.format.is_known_system()
+                && mind.role == Some(RoleKind::Leader)
+                && current.is_none_or(|it| it.term != mind.term) =>
+        {
+            (None, mind.term)
+        }
+        // A hashicorp/raft follower does not log the terms that it adopts.
+        _ if replay.trace.format == Format::Hashicorp && mind.role == Some(RoleKind::Follower) => {
+            (mind.role.filter(|_| !mind.is_down && !replay.is_silent(id)), None)
+        }
+        _ => (mind.role.filter(|_| !mind.is_down && !replay.is_silent(id)), mind.term),
+    }
+}
+
+/// Who votes: as the leader says, else as whoever knows most says; if nobody says it, all.
+pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
+    let says = replay.minds().iter().filter(|mind| mind.voters.is_some_and(|voters| !voters.is_empty()));
+    let said = says
+        .max_by_key(|mind| (mind.term, mind.role == Some(RoleKind::Leader), mind.voters.map(ReplicaSet::len)))
+        .and_then(|mind| mind.voters);
+    // hashicorp/raft logs its configuration only at startup.
+    said.filter(|_| replay.trace.format != Format::Hashicorp).unwrap_or_else(|| ids(replay).map(|(id, _)| id).collect())
+}
+
+/// What is on the stage.
+#[must_use]
+pub fn scene(replay: &Replay) -> Scene {
+    let (words, voters) = (words(replay), voters(replay));
+    let broken = |id: ReplicaId| replay.faults.iter().any(|it| it.node == id && it.event < replay.position());
+    let node = |(id, mind): (ReplicaId, &Mind)| {
+        let (role, known_term) = role_and_term(replay, id);
+        let is_unknown = role.is_none() && !mind.is_down;
+        let is_observer = !voters.contains(id);
+        let word = if replay.is_silent(id) {
+            silent()
+        } else if mind.is_down {
+            stopped()
+        } else if is_unknown {
+            ""
+        } else {
+            language().condition(words, role, None)
+        };
+        let seeks = role == Some(RoleKind::Candidate) && !mind.granted.is_empty();
+        let term = known_term.unwrap_or(0);
+        let name = &replay.trace.names[id.index()];
+        Rc::new(Node {
+            id,
+            label: super::names::label(&replay.trace.names, name),
+            name: plain(&replay.trace, &language().replica_name(words, id, word, known_term, false, None)),
+            hint: String::new(),
+            // Somebody of whom nothing is known is drawn as waiting.
+            role: role.or(is_unknown.then_some(RoleKind::Unattached)),
+            word,
+            is_observer,
+            is_paused: false,
+            is_broken: broken(id),
+            term,
+            term_word: words.epoch,
+            fuse: None,
+            votes: seeks.then(|| (mind.granted.len() + u32::from(!mind.granted.contains(id)), voters.len() / 2 + 1)),
+            log: Strip::default(),
+        })
+    };
+    let mut nodes: Vec<Rc<Node>> = ids(replay).map(node).collect();
+    nodes.sort_by_key(|node| node.is_observer);
+    Scene {
+        observers: nodes.iter().filter(|node| node.is_observer).count(),
+        nodes,
+        flights: replay
+            .in_flight()
+            .filter(|it| it.message.from != it.message.to)
+            .map(|it| Rc::new(flight(replay, it)))
+            .collect(),
+        groups: Vec::new(),
+        links: Vec::new(),
+        lists: Vec::new(),
+        client: None,
+        altered: String::new(),
+    }
+}
+
+pub(crate) fn rpc(trace: &Trace, message: &Message) -> Rpc {
+    let is_kafka = trace.format == Format::Kafka;
+    let name = if is_kafka && message.kind == Kind::Vote { "Vote" } else { log_event::rpc_name(message.kind) };
+    let prefix = if is_kafka { 'e' } else { 't' };
+    // Systems log the node's own term with a pre-vote, not the term in the message.
+    let term = message.term.filter(|_| message.kind != Kind::PreVote || !trace.format.is_known_system());
+    let outcome = message.is_answer.then(|| match (message.ok, message.kind) {
+        (None, _) => label!("rpc-unknown"),
+        (Some(false), _) => label!("rpc-rejected"),
+        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
+        (Some(true), _) => label!("rpc-success"),
+    });
+    Rpc { name: name.into(), title: term.map_or_else(|| name.into(), |term| format!("{name} {prefix}{term}")), outcome }
+}
+
+/// The accessible name of a message.
+pub(crate) fn describe(trace: &Trace, message: &Message) -> String {
+    let (from, to) = (node_name(trace, message.from), node_name(trace, message.to));
+    label!("rpc-from-to", rpc = rpc(trace, message).line(), from = from, to = to)
+}
+
+fn flight(replay: &Replay, flying: &Flying) -> Flight {
+    let message = &flying.message;
+    let Rpc { title, outcome, .. } = rpc(&replay.trace, message);
+    let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
+    let manner = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
+        (false, true) => Manner::Beat,
+        (false, false) => Manner::Ask,
+        (true, true) => Manner::Heard,
+        (true, false) => Manner::Answer,
+    };
+    let at = |event: usize| replay.trace.events.get(event).map_or(0, |event| event.at_us);
+    let sent_us = at(flying.sent);
+    let arrives_us = at(flying.ends()).max(sent_us + 1);
+    let term = message.term.unwrap_or(0);
+    let entries = if message.terms.is_empty() {
+        vec![term; message.entries.unwrap_or(0).min(3) as usize]
+    } else {
+        message.terms.clone()
+    };
+    Flight {
+        name: None,
+        from: message.from,
+        to: message.to,
+        number: u32::try_from(flying.sent).unwrap_or(u32::MAX),
+        manner,
+        says: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
+        label: describe(&replay.trace, message),
+        is_touched: false,
+        entries,
+        term,
+        flight_us: (sent_us, arrives_us),
+        is_no: message.ok == Some(false),
+        lost: flying.arrives.is_none().then_some(None),
+        held: None,
+        is_quiet: message.kind == Kind::Heartbeat,
+        kind: 0,
+    }
+}
+
+/// The words beside the stage.
+#[must_use]
+pub fn narration(replay: &Replay) -> Narration {
+    let leads = |(id, _): (ReplicaId, &Mind)| match role_and_term(replay, id) {
+        (Some(RoleKind::Leader), term) => Some((id, term?)),
+        _ => None,
+    };
+    let mut leaders: Vec<_> = ids(replay).filter_map(leads).collect();
+    leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
+    let says = |headline| language().headline(words(replay), &headline);
+    let headline = match replay.leadership().and_then(|it| Some((it.leader?, it.term))) {
+        _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => says(Headline::Leaders(leaders)),
+        Some((leader, Some(epoch))) => says(Headline::Leads { leader, epoch, is_alone: false }),
+        Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
+        None if replay.outage().is_some() => tr!("trace-no-leader"),
+        None => tr!("trace-leader-unknown"),
+    };
+    let brief = replay.last().map(|event| match replay.new_voters() {
+        Some(voters) if !voters.is_empty() => language().new_voters(event.node, voters),
+        _ => log_event::describe(language(), words(replay).epoch, event),
+    });
+    Narration { headline, brief: brief.unwrap_or_default(), ..Narration::default() }
+}
+
+/// The timeline. Marks that would be drawn on top of each other are merged.
+#[must_use]
+pub fn reigns(replay: &Replay) -> Reigns {
+    let at = |event: usize| replay.trace.events[event].at_us;
+    let ends_us = replay.trace.events.last().map_or(0, |event| event.at_us);
+    let every_us = ends_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
+    let mut line = Reigns { known_us: ends_us, every_us, until_us: every_us * SCALE_PARTS, ..Reigns::default() };
+    let grain_us = ends_us / MARKS + 1;
+    for (place, election) in replay.elections.iter().enumerate() {
+        let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
+        let next = replay.elections.get(place + 1).map(|next| next.cause_event.unwrap_or(next.event));
+        let end_us = election.unknown_from.or(next).map_or(ends_us, at);
+        match line.reigns.last_mut() {
+            Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * grain_us => last.span_us.1 = end_us,
+            _ => {
+                let says = match election.term {
+                    Some(term) => language().reign(words(replay), node, term).map(|says| plain(&replay.trace, &says)),
+                    None => std::array::from_fn(|_| node_name(&replay.trace, node)),
+                };
+                line.reigns.push(Reign { node, says, term, span_us: (at(election.event), end_us), row: 0 });
+            }
+        }
+    }
+    let campaigns = replay.turns.iter().filter(|turn| turn.role == Some(RoleKind::Candidate));
+    line.campaigns = campaigns.map(|turn| Campaign { at_us: at(turn.event), term: turn.term, row: 0 }).collect();
+    line.campaigns.dedup_by_key(|campaign| campaign.at_us / grain_us);
+    line.broken_us = replay.faults.first().map(|fault| at(fault.event));
+    line
+}

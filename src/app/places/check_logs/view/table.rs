@@ -1,0 +1,104 @@
+//! The node table of an imported log. It shows only what the lines establish.
+
+use super::replay::{ids, role_and_term, words};
+use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::node_table::view::columns::{Logs, Slot, State};
+use crate::app::stage::node_table::view::table::{NodeTable, Outline};
+use crate::app::stage::node_table::view::variables::StateTable;
+use crate::label;
+use crate::raft::RoleKind;
+use crate::trace::{Mind, Replay};
+
+/// The width of the table in the report. On a narrower screen it scrolls.
+const PROOF_WIDTH_REM: f64 = 36.0;
+
+struct PrintedLogs<'a> {
+    /// `None` for a node whose log is unknown.
+    nodes: Vec<Option<&'a Mind>>,
+    leader: Option<&'a Mind>,
+}
+
+impl Logs for PrintedLogs<'_> {
+    fn rows(&self) -> usize {
+        self.nodes.len()
+    }
+
+    fn end(&self) -> u64 {
+        self.nodes.iter().flatten().filter_map(|mind| mind.last).max().unwrap_or(0)
+    }
+
+    fn slot(&self, row: usize, offset: u64) -> Slot {
+        let Some(mind) = self.nodes[row] else { return Slot { state: State::Empty, term: None } };
+        let index = offset + 1;
+        let has = |mind: &Mind| mind.last.is_some_and(|last| index <= last);
+        let term = mind.log.get(&index).copied().filter(|_| has(mind));
+        let leader = self.leader.filter(|leader| has(leader));
+        let state = match term.zip(leader.and_then(|leader| leader.log.get(&index))) {
+            _ if !has(mind) && leader.is_some() && !mind.may_have_more => State::Missing,
+            _ if !has(mind) => State::Empty,
+            _ if mind.commit.is_some_and(|commit| index <= commit) => State::Committed,
+            Some((own, &leaders)) if own != leaders => State::Conflicting,
+            _ => State::Stored,
+        };
+        Slot { state, term }
+    }
+}
+
+/// Whether the lines so far show the log of any node.
+pub fn has_logs(replay: &Replay) -> bool {
+    ids(replay).any(|(id, mind)| replay.knows_log(id) && mind.last.is_some_and(|last| last > 0))
+}
+
+/// `state` has the roles first, then the other variables.
+pub fn log_table(
+    replay: &Replay,
+    state: &StateTable,
+    has_variables: bool,
+    browsed: Option<u64>,
+    room: Room,
+) -> NodeTable {
+    let others = state.variables.iter().skip(1).filter(|_| has_variables);
+    let outline = Outline {
+        trailing: others.map(|variable| ("", variable.clone())).collect(),
+        focus: browsed.into_iter().collect(),
+        is_browsing: browsed.is_some(),
+        is_large: room.is_large,
+        ..Outline::default()
+    };
+    table(replay, state, outline, room.width_rem)
+}
+
+/// The terms and the logs around the index that a violation concerns.
+pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> NodeTable {
+    let variables = |range: std::ops::Range<usize>| state.variables[range].iter().map(|it| ("", it.clone())).collect();
+    let focus: Vec<u64> = index.and_then(|index| index.checked_sub(1)).into_iter().collect();
+    let trailing = if focus.is_empty() { variables(2..3) } else { variables(4..5) };
+    let outline =
+        Outline { leading: variables(1..2), trailing, is_browsing: !focus.is_empty(), focus, ..Outline::default() };
+    NodeTable { active: None, ..table(replay, state, outline, PROOF_WIDTH_REM) }
+}
+
+fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) -> NodeTable {
+    let known = |id| {
+        Some(&replay.minds()[crate::raft::ReplicaId::index(id)])
+            .filter(|mind| replay.knows_log(id) && mind.last.is_some())
+    };
+    let leaders = ids(replay)
+        .map(|(id, _)| (role_and_term(replay, id), id))
+        .filter(|((role, _), _)| *role == Some(RoleKind::Leader));
+    let leader = leaders.max_by_key(|&((_, term), _)| term).and_then(|(_, id)| known(id));
+    let logs = PrintedLogs { nodes: state.nodes.iter().map(|&(id, _)| known(id)).collect(), leader };
+    let outline =
+        Outline { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
+    NodeTable {
+        active: replay.last().map(|event| event.node),
+        // Empty places would claim that the logs end here.
+        spare: 0,
+        notes: vec![label!(if replay.calls().is_recording() {
+            "trace-recorded-legend"
+        } else {
+            "trace-unknown-legend"
+        })],
+        ..NodeTable::new(words(replay), outline, &logs, width_rem)
+    }
+}

@@ -1,0 +1,144 @@
+//! The top of the report: the verdict, and the first violation with its proof.
+
+use super::citation::place;
+use super::findings::Finding;
+use super::names::heading;
+use super::panels::state_table;
+use super::proof::{Step, steps};
+use super::table::proof_table;
+use crate::app::common::view::counterexample;
+use crate::app::stage::node_table::view::table::NodeTable;
+use crate::app::stage::node_table::view::variables::StateTable;
+use crate::label;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::trace::{Ending, Import, Misprint, Replay, Section, Suspect, Verdict, Violation, Wrong};
+use std::rc::Rc;
+
+/// The result in a few words, such as "2 violations".
+pub fn headline(section: &Section, verdict: &Verdict) -> String {
+    match (verdict.total, section.test.has_passed) {
+        (0, Some(false)) => label!("trace-verdict-failed"),
+        (0, _) => label!("trace-verdict-none"),
+        (count, Some(true)) => label!("trace-verdict-passed", count = count),
+        (count, Some(false)) => label!("trace-verdict-failed-with", count = count),
+        (count, None) => label!("trace-violation-count", count = count),
+    }
+}
+
+/// What was, or may be, wrong with the print statements.
+pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<String> {
+    let text = |misprint: &Misprint| match misprint {
+        Misprint::Placeholder => label!("trace-misprint-placeholder"),
+        Misprint::RoleBeforeTerm => label!("trace-misprint-role"),
+        Misprint::MaybeRoleBeforeTerm => label!("trace-misprint-maybe-role"),
+        Misprint::KilledInstance => label!("trace-misprint-killed"),
+    };
+    misprints.into_iter().map(text).collect()
+}
+
+/// What the tester printed about a failure.
+pub fn test_message(section: &Section) -> Option<String> {
+    section.test.failure.as_ref().map(|failure| failure.message.clone())
+}
+
+/// What the recording can say about a failure, beyond its violations and hints.
+pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
+    let is_unexplained = section.test.has_passed == Some(false) && verdict.total == 0 && verdict.hints.is_empty();
+    match section.test.failure.as_ref().map(|failure| failure.ending) {
+        Some(Ending::ApplyError) if section.calls.is_recording() => Some(label!("trace-test-apply-error")),
+        Some(Ending::Panic) if is_unexplained => Some(label!("trace-test-panic")),
+        _ if is_unexplained && section.calls.missing_from().is_some() => Some(label!("trace-test-incomplete")),
+        _ => is_unexplained.then(|| label!("trace-test-unexplained")),
+    }
+}
+
+/// What the recording of a section lacks.
+pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
+    let halt = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
+    let missing = section.calls.missing_from().filter(|_| halt.is_none()).map(|line| match import.locate(line) {
+        _ if line == 0 => label!("trace-missing-lines"),
+        at => label!("trace-missing-lines-from", place = place(at.file, at.line)),
+    });
+    let notes = import.recorder_notes.iter().map(|note| label!("trace-recorder-note", note = note.as_str()));
+    halt.into_iter().chain(missing).chain(notes).collect()
+}
+
+/// The changed rule whose stored counterexample shows why the violated rule is needed for safety.
+fn changed_rule(code: &str, after_restart: bool) -> Option<&'static str> {
+    Some(match (code, after_restart) {
+        ("two_votes", true) | ("lost_vote", _) => "volatile_vote",
+        ("stale_term_accepted", true) | ("lost_term", _) => "volatile_term",
+        ("lost_entries", true) => "entries_on_disk",
+        ("two_votes" | "two_leaders", _) => "one_vote",
+        ("no_majority", _) => "count_stale_votes",
+        ("stale_term_accepted", _) => "refuse_old_term",
+        ("vote_for_older_log" | "committed_entry_replaced", _) => "compare_logs",
+        ("accepted_without_match", _) => "check_prev",
+        ("lost_entries", _) => "cut_at_conflict",
+        ("commit_beyond_match", _) => "commit_to_log_end",
+        ("commit_old_term", _) => "count_own_term",
+        ("commit_without_majority", _) => "match_from_log_end",
+        _ => return None,
+    })
+}
+
+/// The drawing of a violation's proof.
+#[derive(Clone, Debug)]
+pub struct Proof {
+    /// The nodes that take part, with their short names.
+    pub lifelines: Vec<(ReplicaId, String)>,
+    pub steps: Vec<Step>,
+    /// The nodes at the violation, or just before it if it destroys the state that it contradicts.
+    pub table: Rc<NodeTable>,
+    pub is_before: bool,
+    pub index: Option<u64>,
+    /// The changed rule and the link of a simulated run in which it breaks safety.
+    pub counterexample: Option<(&'static str, String)>,
+}
+
+impl Proof {
+    /// Moves the replay to the violation.
+    pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
+        let is_before = !matches!(
+            violation.fault.wrong,
+            Wrong::VotedForOlderLog { .. }
+                | Wrong::KeptVote { .. }
+                | Wrong::SecondLeader { .. }
+                | Wrong::CommittedOldTerm { .. }
+                | Wrong::CommittedWithoutMajority { .. }
+                | Wrong::CommittedOther { .. }
+        );
+        replay.go_to(violation.fault.event + usize::from(!is_before));
+        let (trace, index) = (&replay.trace, violation.index());
+        let steps = steps(trace, replay.calls(), violation);
+        let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
+        let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
+        let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
+        let has_other_cause =
+            violation.suspect.is_some_and(|it| !matches!(it, Suspect::EarlierGrants | Suspect::Truncation));
+        let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
+        let counterexample = counterexample
+            .and_then(|name| Some((name, counterexample::stored(crate::raft::Family::PAPER, name)?.run.to_link())));
+        Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Session;
+
+    #[test]
+    fn every_counterexample_opens_at_a_violation_under_its_changed_rule() {
+        let manual = include_str!("../../../../../docs/traces.md");
+        let codes =
+            manual.split('`').flat_map(|code| [false, true].map(|after_restart| changed_rule(code, after_restart)));
+        let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
+        assert_eq!(changes.len(), 12);
+        for change in changes {
+            let link = counterexample::stored(crate::raft::Family::PAPER, change).expect(change).run.to_link();
+            let run = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
+            assert!(run.base().protocol.changes().contains(&change) && !run.sim().violations().is_empty(), "{change}");
+        }
+    }
+}

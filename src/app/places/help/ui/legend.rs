@@ -1,0 +1,127 @@
+//! The help page: a legend of all symbols, the keyboard shortcuts and the glossary.
+
+use crate::app::common::view::wording::language;
+use crate::app::stage::cluster::ui::svg::{hue, look};
+use crate::app::stage::cluster::view::arrows::Route;
+use crate::app::stage::cluster::view::shapes::{bars, cross, fuse, shape, spark};
+use crate::app::stage::node_table::ui::legend::appearance;
+use crate::app::stage::node_table::view::columns::State;
+use crate::label;
+use crate::raft::RoleKind;
+use crate::text::Sign;
+use yew::prelude::*;
+
+/// The radius of the nodes on this page.
+const RADIUS: f64 = 30.0;
+
+fn node(role: Option<RoleKind>, inside: Html) -> Html {
+    html! {
+        <g class={classes!("node", look(role), hue(1))}>
+            <path class="body" d={shape(role, RADIUS)} />
+            <text class="id" font-size="22" y="8">{ "2" }</text>
+            { inside }
+        </g>
+    }
+}
+
+/// Log entries as the node table draws them, each with its state and term.
+fn entries(all: &[(State, u32)]) -> Html {
+    let entry = |&(state, term): &(State, u32)| {
+        html! { <span class={classes!("entry", appearance(state).0, hue(term))}>if state != State::Missing { { format!("t{term}") } }</span> }
+    };
+    html! { <p class="entries" aria-hidden="true">{ for all.iter().map(entry) }</p> }
+}
+
+/// An arrow with its label, and perhaps an entry.
+fn message(manner: &'static str, text: &str, has_entry: bool) -> Html {
+    let route = Route::straight((-55.0, 8.0), (55.0, 8.0));
+    html! {
+        <g class={classes!("message-label", manner, hue(1))} font-size="12">
+            <path class="route" d={route.path(1.0)} />
+            <path class="trail" d={route.path(0.7)} />
+            <path class="arrowhead" d={route.head(0.7, 11.0)} />
+            if has_entry {
+                <g class="cargo"><rect x="-26" y="0" width="32" height="17" rx="3" /><text x="-10" y="12.5">{ "x=1" }</text></g>
+            }
+            <text y="-5">{ text.to_owned() }</text>
+        </g>
+    }
+}
+
+/// The drawing of a sign, around the middle of a picture of 120 by 80.
+fn draw(sign: Sign) -> Html {
+    use State::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
+    let drawing = match sign {
+        Sign::Follower => node(Some(RoleKind::Follower), html! {}),
+        Sign::Candidate => node(Some(RoleKind::Candidate), html! {}),
+        Sign::Leader => node(Some(RoleKind::Leader), html! {}),
+        Sign::Down => node(None, html! {}),
+        Sign::Paused => {
+            node(Some(RoleKind::Follower), html! { <path class="bars" transform="translate(0 12)" d={bars(9.0)} /> })
+        }
+        Sign::Patience => node(
+            Some(RoleKind::Follower),
+            html! {
+                <><path class="fuse" data-soon="" d={fuse(38.0, RADIUS, 0.3)} /><path class="spark" data-soon="" transform="translate(-36 11)" d={spark(RADIUS)} /></>
+            },
+        ),
+        Sign::Unattached => node(Some(RoleKind::Unattached), html! {}),
+        Sign::Prospective => node(Some(RoleKind::Prospective), html! {}),
+        Sign::Resigned => node(Some(RoleKind::Resigned), html! {}),
+        Sign::Question => message("ask", "RequestVote t1", false),
+        Sign::Answer => message("answer", &label!("rpc-granted"), false),
+        Sign::Entries => message("ask", "AppendEntries", true),
+        Sign::Heartbeat => message("beat", &label!("arrow-heartbeat"), false),
+        Sign::Lost => {
+            html! { <><path class={classes!("trail", hue(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
+        }
+        Sign::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
+        Sign::Done => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
+        Sign::NotDone => return entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
+        Sign::Missing => return entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
+        Sign::WillBeCut => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
+        Sign::Island => {
+            let line = "M-50 -30Q-20 20 50 30";
+            html! { <><path class="band" d={line} /><path class="seam" d={line} /></> }
+        }
+        Sign::Slow => {
+            html! { <><path class="slow" d="M-50 0H-16M16 0H50" /><text class="wait" y="4.5">{ "3 s" }</text></> }
+        }
+        Sign::CutOneWay => html! { <><path class="slow" d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> },
+        Sign::Client => {
+            html! { <g class="person" transform="translate(0 20)"><circle cy="-31" r="8.5" /><path d="M-16 -3A16 16 0 0 1 16 -3Z" /></g> }
+        }
+        Sign::Reign => {
+            html! { <><rect class={classes!("reign", hue(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
+        }
+        Sign::Asked => html! { <path class={classes!("asked", hue(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> },
+        Sign::Act => html! { <path class="act" d="M0 8v-16h10l-3 4l3 4h-10" /> },
+        Sign::Ahead => {
+            html! { <rect class={classes!("reign", "ahead", hue(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
+        }
+        Sign::Broken => html! { <path class="alarm" d="M0 -14V14" /> },
+        Sign::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
+    };
+    html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }
+}
+
+/// The help page. `found` is the number of the term that a search has led to.
+pub fn marks(found: Option<usize>) -> Html {
+    let sign = |(sign, name, says): &(Sign, &'static str, &'static str)| {
+        html! { <li>{ draw(*sign) }<b>{ *name }</b><span>{ *says }</span></li> }
+    };
+    let group = |(heading, signs): &(&'static str, &'static [(Sign, &'static str, &'static str)])| {
+        html! { <section><h2>{ *heading }</h2><ul class="signs">{ for signs.iter().map(sign) }</ul></section> }
+    };
+    let key =
+        |(key, says): &(&'static str, &'static str)| html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *says }</dd></> };
+    let (keys_heading, keys) = language().keys();
+    html! {
+        <>
+            <h1 class="headline" tabindex="-1">{ label!("navigation-help") }</h1>
+            { for language().signs().iter().map(group) }
+            <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
+            { crate::app::places::help::ui::glossary::glossary(found) }
+        </>
+    }
+}

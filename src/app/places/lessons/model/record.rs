@@ -1,0 +1,113 @@
+//! The student's record across lessons: which were seen, which challenges were solved, and which questions were missed.
+
+use crate::app::Page;
+use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::places::assignments::model::challenges;
+use crate::app::stage::run::model::course::finished;
+use crate::lesson::challenge::Outcome;
+use crate::lesson::unit::Unit;
+use crate::lesson::{Guess, LessonStart, Stage};
+use crate::text::Notice;
+
+const SOLVED: &str = "solved.1";
+const MISSED: &str = "missed.1";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Record {
+    seen: Vec<String>,
+    solved: Vec<String>,
+    /// Each as `lesson:chapter:variant`, counted from 0.
+    missed: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    New,
+    Seen,
+    Solved,
+}
+
+fn words(key: &str, outside: &dyn Outside) -> Vec<String> {
+    outside.item(key).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+}
+
+impl Record {
+    pub fn load(outside: &dyn Outside) -> Self {
+        Self { seen: finished(outside), solved: words(SOLVED, outside), missed: words(MISSED, outside) }
+    }
+
+    pub fn status(&self, unit: &Unit) -> Status {
+        if self.solved.contains(&unit.lesson.name) {
+            Status::Solved
+        } else if self.seen.contains(&unit.lesson.name) {
+            Status::Seen
+        } else {
+            Status::New
+        }
+    }
+
+    /// The first new lesson of the course, or else the first unsolved challenge.
+    pub fn next_step<'a>(&self, all: &'a [Unit]) -> Option<(&'a Unit, LessonStart)> {
+        let first = |status| all.iter().find(|unit| unit.challenge.is_some() && self.status(unit) == status);
+        let challenge =
+            |unit: &'a Unit| (unit, LessonStart { chapter: unit.lesson.chapters.len(), ..LessonStart::default() });
+        first(Status::New).map(|unit| (unit, LessonStart::default())).or_else(|| first(Status::Seen).map(challenge))
+    }
+
+    /// The missed questions, each in the variant after the one in which it was missed.
+    pub fn missed<'a>(&self, all: &'a [Unit]) -> Vec<(&'a Unit, LessonStart)> {
+        let read = |word: &String| {
+            let (name, rest) = word.split_once(':')?;
+            let (chapter, variant) = rest.split_once(':')?;
+            let unit = all.iter().find(|unit| unit.lesson.name == name)?;
+            let chapter = chapter.parse().ok().filter(|&chapter| chapter < unit.words.chapters.len())?;
+            let variant = variant.parse::<usize>().ok()?.wrapping_add(1).checked_rem(unit.lesson.variants.len())?;
+            Some((unit, LessonStart { variant, chapter, has_class: false }))
+        };
+        self.missed.iter().filter_map(read).collect()
+    }
+}
+
+impl Page {
+    /// Adds the current chapter's result to the record.
+    pub(crate) fn update_record(&mut self, outside: &mut dyn Outside) {
+        let Some(course) = self.school.lesson() else { return };
+        let name = course.name().to_owned();
+        if course.is_read() {
+            let mut seen = finished(outside);
+            if !seen.contains(&name) {
+                seen.push(name.clone());
+                outside.write(Slot::Lessons, &seen.join(" "));
+            }
+        }
+        if let Some((attempt, session)) = course.attempt().zip(self.runs.session()) {
+            // A run that was solved before the assignment may have been rewound since.
+            let solution = || {
+                let run = (course.stage() == Stage::Shown(Guess::Did)).then(|| session.detached().run());
+                run.filter(|run| attempt.challenge.replay(run) == Some(Outcome::Solved))
+            };
+            if let Err(failure) = challenges::record(&name, solution, outside) {
+                self.notice = Some(Notice::Failed(failure));
+            }
+        }
+        let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
+        let question = format!("{name}:{}:", course.place().0);
+        let word = format!("{question}{}", course.variant());
+        let (key, word, is_added) = match guess {
+            Guess::Did if course.attempt().is_some() => (SOLVED, name, true),
+            _ if guess == Guess::Did || answer.is_none() || course.start().has_class => return,
+            _ => (MISSED, word, !is_correct),
+        };
+        let mut all = words(key, outside);
+        // Correcting an answer that was just revealed does not settle the question; another variant does.
+        if all.contains(&word) {
+            return;
+        }
+        let count = all.len();
+        all.retain(|it| !it.starts_with(&question));
+        if is_added || all.len() != count {
+            all.extend(is_added.then_some(word));
+            outside.set_item(key, Some(&all.join(" ")));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! A list of search results or of missed questions.
+
+use crate::app::places::lessons::model::search::Target;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::label;
+use yew::prelude::*;
+
+fn content(title: String, detail: String) -> Html {
+    html! { <><b>{ title }</b>{ " " }<small>{ detail }</small></> }
+}
+
+pub fn link((href, onclick): (String, Option<Callback<MouseEvent>>), title: String, detail: String) -> Html {
+    html! { <li><a {href} {onclick}>{ content(title, detail) }</a></li> }
+}
+
+pub fn button(target: Target, title: String, detail: String, on: &Callback<RootMsg>) -> Html {
+    let onclick = on.reform(move |_| RootMsg::Page(PageMsg::ShowSearchTarget(target)));
+    html! { <li><button type="button" {onclick}>{ content(title, detail) }</button></li> }
+}
+
+pub fn text(title: String, detail: String) -> Html {
+    html! { <li><p>{ content(title, detail) }</p></li> }
+}
+
+/// The items after the first `visible` are folded.
+pub fn section(heading: String, mut items: Vec<Html>, visible: usize) -> Html {
+    let rest = items.split_off(items.len().min(visible));
+    html! {
+        if !items.is_empty() {
+            <section class="hits" aria-label={heading.clone()}>
+                <div><h2>{ heading }</h2></div>
+                <div>
+                    <ul>{ items }</ul>
+                    if !rest.is_empty() {
+                        <details>
+                            <summary>{ label!("lessons-more-results", count = rest.len()) }</summary>
+                            <ul>{ rest }</ul>
+                        </details>
+                    }
+                </div>
+            </section>
+        }
+    }
+}

@@ -1,0 +1,231 @@
+//! The searchable list of lessons. Each card is a link with a picture of the lesson.
+
+use super::hits;
+use crate::app::common::ui::controls::search_field;
+use crate::app::common::ui::{address, browser};
+use crate::app::common::view::wording::{language, tongue};
+use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::places::lessons::model::search::{Destination, Hit, Search};
+use crate::app::places::practice::model::Request;
+use crate::app::places::practice::ui::cards;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::places::NavigationMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::cluster::ui::animation::Motion;
+use crate::app::stage::cluster::ui::drawing::Stage;
+use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::placement::Ground;
+use crate::app::stage::cluster::view::scene::scene;
+use crate::app::stage::saved_runs::model::store::SavedRun;
+use crate::app::stage::saved_runs::ui::list::saved_runs;
+use crate::label;
+use crate::lesson::LessonStart;
+use crate::lesson::unit::{self, Unit};
+use crate::scenario::Run;
+use crate::session::Session;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The Fluent ids of the heading and the description of each section, indexed by `Lesson::path`.
+const SECTIONS: [(&str, &str); 7] = [
+    ("lessons-first-hour", "lessons-first-hour-about"),
+    ("lessons-handling-faults", "lessons-faults-about"),
+    ("lessons-why-each-rule-matters", "lessons-rules-about"),
+    ("lessons-kraft", "lessons-kraft-about"),
+    ("lessons-clients", "lessons-clients-about"),
+    ("lessons-outages", "lessons-outages-about"),
+    ("lessons-scenarios", "lessons-scenarios-about"),
+];
+
+/// The sections that introduce the terms of the practice problems.
+const BEFORE_PRACTICE: usize = 3;
+
+/// All lessons, once they have loaded.
+pub type All = Rc<[Unit]>;
+
+/// Loads all lessons. `None` if they cannot be had.
+pub async fn load() -> Option<All> {
+    let lessons = browser::load("lessons/all.json").await?;
+    loop {
+        let code = tongue().code;
+        let words = browser::load(&format!("lessons/{code}.json")).await?;
+        // The user may have changed the language during the download.
+        if code == tongue().code {
+            return unit::all(&lessons, &words).map(Rc::from);
+        }
+    }
+}
+
+/// The size of a picture before it is made as small as its card, in pixels.
+const SIZE: (f64, f64) = (640.0, 450.0);
+
+#[derive(Clone, PartialEq, Properties)]
+struct StillProps {
+    /// The moment, as the fragment of a link.
+    moment: String,
+}
+
+/// A moment that stands still, drawn as it is on the stage.
+#[component]
+fn Still(props: &StillProps) -> Html {
+    let drawn = use_memo(props.moment.clone(), |moment| {
+        let session = Session::from_run(Run::from_link(moment).ok()??).ok()?;
+        let ground = Ground { width: SIZE.0, height: SIZE.1, rem: 16.0, has_nav: false, has_client: true };
+        let scene = Rc::new(scene(&session));
+        let floor = Rc::new(Floor::new(&scene, &ground));
+        let motion = Motion::default();
+        motion.prepare(&scene, &floor, session.playhead_us(), &[]);
+        Some((scene, floor, motion, session.playhead_us()))
+    });
+    use_effect_with(drawn.clone(), |drawn| {
+        if let Some((scene, floor, motion, at_us)) = &**drawn {
+            motion.draw(scene, floor, *at_us, 0.0, true);
+        }
+    });
+    let Some((scene, floor, motion, _)) = &*drawn else { return html! {} };
+    html! {
+        <span class="sketch" aria-hidden="true" inert=true>
+            <Stage scene={scene.clone()} floor={floor.clone()} motion={motion.clone()} chosen={None} pointed={crate::raft::ReplicaSet::default()}
+                size={Some(SIZE)} on_press={Callback::noop()} />
+        </span>
+    }
+}
+
+/// The URL of a lesson or a scenario, and what a click on it does instead of following it.
+fn link(Unit { lesson, words, .. }: &Unit) -> (String, Option<Callback<MouseEvent>>) {
+    if !lesson.chapters.is_empty() {
+        return (address::of_lesson(&lesson.name), None);
+    }
+    // A run replaces the list's history entry.
+    let href = format!("#{}", lesson.fragment(words));
+    let target = href.clone();
+    let replace = Callback::from(move |event| {
+        if address::intercept(&event) {
+            let _ = gloo_utils::window().location().replace(&target);
+        }
+    });
+    (href, Some(replace))
+}
+
+fn next_step(record: &Record, all: &[Unit]) -> Html {
+    let Some((unit, start)) = record.next_step(all) else { return Html::default() };
+    let count = all.iter().filter(|unit| unit.challenge.is_some()).count();
+    let solved = all.iter().filter(|unit| record.status(unit) == Status::Solved).count();
+    let (href, action) = if start.chapter == 0 {
+        (address::of_lesson(&unit.lesson.name), "lessons-next-lesson")
+    } else {
+        (address::of_chapter(&unit.lesson.name, start), "challenge-start")
+    };
+    html! {
+        <div class="card open-lesson">
+            <p><b>{ unit.words.title.clone() }</b><small>{ label!("lessons-solved-count", solved = solved, count = count) }</small></p>
+            <a class="button primary" {href}>{ label!(action) }</a>
+        </div>
+    }
+}
+
+fn missed_questions(record: &Record, all: &[Unit]) -> Html {
+    let link = |(unit, start): (&Unit, LessonStart)| {
+        let href = address::of_chapter(&unit.lesson.name, start);
+        hits::link((href, None), unit.words.chapters[start.chapter].asks.clone(), unit.words.title.clone())
+    };
+    hits::section(label!("lessons-missed"), record.missed(all).into_iter().map(link).collect(), 3)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LessonsProps {
+    pub all: All,
+    pub record: Record,
+    /// The visitor's earlier runs.
+    pub earlier: Rc<[SavedRun]>,
+    /// The title of the unfinished lesson, its current chapter from 0, and its number of chapters.
+    pub open: Option<(String, (usize, usize))>,
+    pub on: Callback<RootMsg>,
+}
+
+#[component]
+pub fn Lessons(props: &LessonsProps) -> Html {
+    let LessonsProps { all, record, earlier, open, on } = props;
+    let on_earlier = on.reform(|msg| RootMsg::Page(PageMsg::Runs(msg)));
+    let search = use_state_eq(String::new);
+    let typed = {
+        let search = search.clone();
+        Callback::from(move |event: InputEvent| {
+            search.set(event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
+        })
+    };
+    let card = |unit @ Unit { lesson, words: said, .. }: &Unit| {
+        let is_lesson = !lesson.chapters.is_empty();
+        let minutes = if is_lesson { language().minutes(lesson.minutes) } else { String::new() };
+        let status = match record.status(unit) {
+            Status::New => None,
+            Status::Seen => Some(html! { <>{ " · " }{ label!("lessons-seen") }</> }),
+            Status::Solved => Some(html! { <>{ " · " }<span class="solved">{ label!("lessons-solved") }</span></> }),
+        };
+        let (href, onclick) = link(unit);
+        html! {
+            <li key={lesson.name.clone()}>
+                <a class="card" {href} {onclick}>
+                    <Still moment={lesson.still.clone()} />
+                    <b>{ said.title.clone() }</b>
+                    <small>{ minutes }{ status }</small>
+                </a>
+            </li>
+        }
+    };
+    let path = |(place, (heading, note)): (usize, (&'static str, &'static str))| {
+        html! {
+            <section>
+                <div><h2>{ label!(heading) }</h2><p class="note">{ label!(note) }</p></div>
+                <ul class="cards">{ for all.iter().filter(|unit| unit.lesson.path == place).map(card) }</ul>
+            </section>
+        }
+    };
+    let is_searching = !search.trim().is_empty();
+    // The index is built at the first key, and again when the lessons have loaded.
+    let index =
+        use_memo((is_searching, all.len()), |_| if is_searching { Search::new(all) } else { Search::default() });
+    let result = |Hit { destination, title, detail }: Hit| match destination {
+        Destination::Lesson(index) => hits::link(link(&all[index]), title, detail),
+        Destination::Practice(kind) => hits::link((address::of_practice(Some(Request::of(kind))), None), title, detail),
+        Destination::Page(target) => hits::button(target, title, detail, on),
+        Destination::None => hits::text(title, detail),
+    };
+    let results: Vec<Html> = index.find(&search).into_iter().cloned().map(result).collect();
+
+    html! {
+        <>
+            <div class="lessons-heading">
+                <h1 class="headline" tabindex="-1">{ label!("lessons-title") }</h1>
+                { search_field(label!("lessons-search"), (*search).clone(), typed) }
+            </div>
+            if is_searching {
+                <p class="note" role="status">if results.is_empty() { { label!("lessons-no-match") } }</p>
+                { hits::section(label!("lessons-results"), results, 8) }
+            } else {
+                if let Some((title, (index, count))) = open {
+                    <div class="card open-lesson">
+                        <p><b>{ title.clone() }</b><small>{ label!("lessons-position", number = index + 1, count = *count) }</small></p>
+                        <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Navigate(NavigationMsg::ResumeLesson)))}>
+                            { label!("lessons-continue") }
+                        </button>
+                    </div>
+                } else {
+                    { next_step(record, all) }
+                }
+                { missed_questions(record, all) }
+                if !earlier.is_empty() {
+                    <section>
+                        <div><h2>{ label!("panel-your-earlier-runs") }</h2></div>
+                        { saved_runs(earlier, &on_earlier) }
+                    </section>
+                }
+                if !all.is_empty() {
+                    { for SECTIONS.into_iter().enumerate().take(BEFORE_PRACTICE).map(path) }
+                    { cards::section() }
+                    { for SECTIONS.into_iter().enumerate().skip(BEFORE_PRACTICE).map(path) }
+                }
+            }
+        </>
+    }
+}

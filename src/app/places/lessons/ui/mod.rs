@@ -1,0 +1,5 @@
+//! Components.
+
+pub mod handout;
+pub mod hits;
+pub mod list;

@@ -1,0 +1,37 @@
+//! The states, messages and logs of a problem.
+
+use crate::app::common::view::wording::language;
+use crate::app::places::practice::model::{Exhibit, LogRow, exhibits};
+use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::node_table::view::table::NodeTable;
+use crate::practice::Problem;
+use crate::raft::Family;
+use std::rc::Rc;
+use yew::prelude::*;
+
+fn logs(rows: &[LogRow]) -> Html {
+    let logs: Vec<_> = rows.iter().map(|row| (row.label.clone(), row.offset, row.terms.as_slice())).collect();
+    html! { <Table table={Rc::new(NodeTable::of_terms(language().words(Family::PAPER), &logs))} /> }
+}
+
+fn exhibit(exhibit: Exhibit) -> Html {
+    let variable = |(name, value): (String, String)| html! { <dd>{ name }{ " = " }<b>{ value }</b></dd> };
+    let group = |(heading, variables): (String, Vec<_>)| {
+        html! { <div><dt>{ heading }</dt>{ for variables.into_iter().map(variable) }</div> }
+    };
+    html! {
+        <figure class="card exhibit">
+            if let Some(title) = exhibit.title {
+                <figcaption>{ title }</figcaption>
+            }
+            if !exhibit.groups.is_empty() {
+                <dl>{ for exhibit.groups.into_iter().map(group) }</dl>
+            }
+            { logs(&exhibit.logs) }
+        </figure>
+    }
+}
+
+pub fn statement(problem: &Problem) -> Html {
+    exhibits(problem).into_iter().map(exhibit).collect()
+}

@@ -1,0 +1,90 @@
+//! The correct answer with its explanation, and the student's progress.
+
+use super::action::AnswerMsg;
+use crate::app::common::ui::browser::{self, Browser};
+use crate::app::places::practice::model::progress::missed_rules;
+use crate::app::places::practice::model::{Attempt, Control, Progress, Score, explanation, inputs, rule_wording};
+use crate::label;
+use crate::practice::{Kind, Problem};
+use crate::raft::checks::ProtocolRule;
+use yew::prelude::*;
+
+/// The solution, with the parts of `given` that differ from it.
+pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
+    let (rule, missed) = (problem.case.rule(), missed_rules(problem, given));
+    let cite = |rule: &ProtocolRule| {
+        html! { <p><b>{ rule_wording(rule) }</b>{ " " }<span class="source">{ rule.source }</span></p> }
+    };
+    let parts = inputs(problem).into_iter().zip(problem.answer()).enumerate().map(|(index, (input, (_, correct)))| {
+        html! {
+            <div>
+                <dt>{ input.label.clone() }</dt>
+                <dd class={(input.control == Control::Log).then_some("terms")}><b>{ input.describe(&correct) }</b></dd>
+                if let Some(given) = given.get(index).filter(|&given| *given != correct) {
+                    <dd class="wrong">{ label!("practice-given", answer = input.describe(given)) }</dd>
+                }
+            </div>
+        }
+    });
+    html! {
+        <>
+            <dl class="solution">{ for parts }</dl>
+            if missed.iter().any(|&other| other != rule) {
+                <div class="reason missed">
+                    <h3>{ label!("practice-missed", count = missed.len()) }</h3>
+                    { for missed.into_iter().map(cite) }
+                </div>
+            }
+            <div class="reason">
+                <h3>{ label!("practice-rule") }</h3>
+                { cite(rule) }
+                { for explanation(problem).into_iter().map(|text| html! { <p>{ text }</p> }) }
+            </div>
+        </>
+    }
+}
+
+/// The student's scores for a kind.
+pub fn scores(kind: Kind, progress: &Progress) -> Html {
+    let (correct, total) = progress.totals(kind, &Browser);
+    let item = |(rule, score): (_, Score)| {
+        let total = score.correct.saturating_add(score.missed);
+        let tally = (total > 0).then(|| label!("practice-score", correct = score.correct, total = total));
+        let notes: Vec<_> = tally.into_iter().chain((score.reviews > 0).then(|| label!("practice-review"))).collect();
+        html! {
+            if !notes.is_empty() {
+                <li>{ rule_wording(rule) }<small>{ notes.join(" · ") }</small></li>
+            }
+        }
+    };
+    html! {
+        <>
+            if !progress.is_saved() {
+                <p class="note" role="alert">{ label!("practice-not-saved") }</p>
+            }
+            if !browser::is_embedded() {
+                <details>
+                    <summary>{ label!("practice-progress", correct = correct, total = total) }</summary>
+                    <ul>{ for progress.scores(kind, &Browser).into_iter().map(item) }</ul>
+                </details>
+            }
+        </>
+    }
+}
+
+pub fn feedback(attempt: &Attempt, next: String, on: &Callback<AnswerMsg>) -> Html {
+    let (given, on) = (attempt.submitted().unwrap_or_default(), on.clone());
+    // The second half of a double click on "Check answer" may land on this button.
+    let onclick = move |event: MouseEvent| {
+        if event.detail() < 2 {
+            on.emit(AnswerMsg::Next);
+        }
+    };
+    html! {
+        <div class="feedback">
+            <h2 tabindex="-1">{ if attempt.is_correct() { label!("practice-correct") } else { label!("practice-incorrect") } }</h2>
+            { solution(&attempt.problem, given) }
+            <p class="do"><button type="button" class="button primary" {onclick}>{ next }</button></p>
+        </div>
+    }
+}

@@ -1,0 +1,107 @@
+//! The change that the user asks about, and what is known about it.
+
+use crate::app::panels::new_cluster::model::keeps;
+use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
+use crate::hunt::{Hunt, Wanted};
+use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
+use crate::scenario::{InputError, Run};
+
+/// The number of events that are searched usually, and for unsafe quorum sizes, which have no stored counterexample.
+const CONFIRMING_EVENTS: u64 = 2_000_000;
+const SEARCHING_EVENTS: u64 = 20_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// A variant, a rule to disable, or [`QUORUM`].
+    pub name: &'static str,
+    /// The cluster size and the quorum sizes, which matter only for [`QUORUM`].
+    pub nodes: u8,
+    pub quorum: Quorum,
+}
+
+impl Default for Choice {
+    fn default() -> Self {
+        Self { name: QUORUM, nodes: 5, quorum: Quorum::new(4, 2) }
+    }
+}
+
+impl Choice {
+    pub fn variant(self) -> Option<Variant> {
+        Variant::named(self.name)
+    }
+
+    /// The protocol to which it applies, given that of the current run.
+    pub fn family(self, current: Family) -> Family {
+        if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
+    }
+
+    /// Its impact, which an argument or a stored counterexample establishes.
+    pub fn impact(self) -> Impact {
+        match self.variant() {
+            Some(variant) => variant.impact(),
+            None if self.name == QUORUM && self.quorum.intersects(self.nodes) => Impact::Safe,
+            None if self.name == QUORUM || keeps(self.name).is_some() => Impact::Unsafe,
+            None => Impact::Slower,
+        }
+    }
+
+    /// Whether an experiment can show its effect. No preset restarts a node, or reaches the rules that can be disabled safely.
+    pub fn has_comparison(self) -> bool {
+        let is_reached = self.name == QUORUM || self.variant().is_some_and(|it| it != Variant::PersistentCommit);
+        self.impact() != Impact::Unsafe && is_reached
+    }
+
+    /// A cluster with this change, in addition to those that it has.
+    pub fn apply(self, cluster: &Run) -> Result<Run, InputError> {
+        let mut record = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
+        if self.name == QUORUM {
+            if record.replicas != self.nodes {
+                record = Run { replicas: self.nodes, names: Vec::new(), starts: Vec::new(), ..record };
+            }
+            record.protocol.set_quorum(self.quorum);
+        } else {
+            record.protocol.apply_change(self.name);
+        }
+        record.validate().map(|()| record)
+    }
+
+    /// The search for a counterexample, and its limit in events.
+    pub fn search(self, current: Family) -> Result<(Hunt, u64), InputError> {
+        let family = self.family(current);
+        let hunt = if self.name == QUORUM {
+            Hunt::new(Wanted::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
+        } else {
+            Hunt::new(Wanted { family: Some(family), off: Some(self.name.to_owned()), ..Wanted::default() }, 0)
+        };
+        let needs_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
+        Ok((hunt, if needs_search { SEARCHING_EVENTS } else { CONFIRMING_EVENTS }))
+    }
+
+    /// An experiment that compares the change with the standard rules where it matters, and the quantity to look at.
+    pub fn comparison(self) -> (Design, Measure) {
+        let (mut design, mut standard) = (Design::default(), Setting::default());
+        let measure;
+        (design.preset, measure) = match self.variant() {
+            Some(Variant::ResetOnAnyVoteRequest | Variant::ResetOnHigherTerm) => {
+                (Preset::Figure16, Measure::Leaderless)
+            }
+            Some(Variant::StrictlyNewerLog) => (Preset::ColdStart, Measure::Leaderless),
+            Some(Variant::NoResetOnAppend | Variant::NoResetOnRejectedAppend) => {
+                (Preset::LogRepair, Measure::CommitLatency)
+            }
+            Some(Variant::NoResetOnVote) => (Preset::ColdStart, Measure::Terms),
+            Some(Variant::MatchCanDecrease | Variant::NextIndexFromStart) => (Preset::LossyNetwork, Measure::Messages),
+            _ if self.name == QUORUM => (Preset::SteadyWrites, Measure::CommitLatency),
+            _ => (Preset::LeaderCrash, Measure::Leaderless),
+        };
+        standard.nodes = (self.name == QUORUM).then_some(self.nodes);
+        let mut changed = standard.clone();
+        if self.name == QUORUM {
+            changed.quorum = Some(QuorumSizes::new(self.quorum.election, self.quorum.commit));
+        } else {
+            changed.change = Some(self.name.to_owned());
+        }
+        design.settings = vec![standard, changed];
+        (design, measure)
+    }
+}

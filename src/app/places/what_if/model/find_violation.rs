@@ -1,0 +1,129 @@
+//! The state of *Find a violation*, which searches for a run that meets a condition and shrinks it.
+
+use crate::app::common::model::worker::{Catch, Job, Report, Task};
+use crate::scenario::Run;
+use crate::session::Condition;
+
+/// What can be looked for; without a condition, any safety property that is broken.
+pub const AIMS: [Option<Condition>; 5] = [
+    None,
+    Some(Condition::Leaders(2)),
+    Some(Condition::Gap { from_ms: 10_000 }),
+    Some(Condition::Vanished),
+    Some(Condition::NoMajority),
+];
+
+/// The search options.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Wish {
+    /// An index into [`AIMS`].
+    pub aim: usize,
+    /// The disabled rule.
+    pub off: Option<&'static str>,
+    /// Whether to search the current cluster instead of random ones.
+    pub is_here: bool,
+}
+
+/// A message for the search. Each `f64` is the real time in milliseconds.
+#[derive(Clone, Debug)]
+pub enum HuntMsg {
+    /// Changes the options.
+    Wish(Wish),
+    /// Starts searching with this seed.
+    Go(u64, f64),
+    /// Shrinks the current run.
+    Small,
+    Stop,
+    /// A report of the worker as JSON; empty if the worker crashed.
+    News(String, f64),
+}
+
+/// The state of the worker.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub enum Progress {
+    /// Idle.
+    #[default]
+    Rests,
+    /// Searching, at `a_second` events per second.
+    Looks {
+        events: u64,
+        runs: u64,
+        a_second: f64,
+    },
+    Shrinks,
+    /// The worker crashed.
+    Broke,
+}
+
+/// The state of *Find a violation*.
+#[derive(Clone, Debug, Default)]
+pub struct Hunting {
+    pub wish: Wish,
+    pub progress: Progress,
+    /// The smallest run found so far.
+    pub catch: Option<Catch>,
+    since_ms: f64,
+}
+
+impl Hunting {
+    /// Whether the worker works.
+    #[must_use]
+    pub const fn is_going(&self) -> bool {
+        matches!(self.progress, Progress::Looks { .. } | Progress::Shrinks)
+    }
+
+    /// Handles a message. Returns the worker's new task, if it has one; an empty text cancels its work.
+    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    pub fn update(&mut self, msg: HuntMsg, run: &crate::scenario::Record) -> Option<String> {
+        self.handle(msg, &run.clone().into())
+    }
+
+    pub(crate) fn handle(&mut self, msg: HuntMsg, run: &Run) -> Option<String> {
+        let job = match msg {
+            HuntMsg::Wish(wish) => {
+                self.wish = wish;
+                return None;
+            }
+            HuntMsg::Go(seed, now_ms) => {
+                self.since_ms = now_ms;
+                self.progress = Progress::Looks { events: 0, runs: 0, a_second: 0.0 };
+                let Wish { aim, off, is_here } = self.wish;
+                let condition = AIMS.get(aim).copied().flatten();
+                Job::Search { condition, off: off.map(str::to_owned), is_here, seed }
+            }
+            HuntMsg::Small => {
+                self.progress = Progress::Shrinks;
+                Job::Shrink
+            }
+            HuntMsg::Stop => return self.stop().then(String::new),
+            HuntMsg::News(report, now_ms) => {
+                self.receive(Report::parse(&report), now_ms);
+                return None;
+            }
+        };
+        self.catch = None;
+        Some(Task::new(run, job).to_json())
+    }
+
+    /// Ends all work; what was found stays. False if there was none.
+    pub fn stop(&mut self) -> bool {
+        let was_going = self.is_going();
+        self.progress = Progress::Rests;
+        was_going
+    }
+
+    /// Takes a report of the worker; `None` if the worker crashed.
+    pub(crate) fn receive(&mut self, report: Option<Report>, now_ms: f64) {
+        match report {
+            Some(Report::Searching { events, runs }) => {
+                let a_second = events as f64 * 1_000.0 / (now_ms - self.since_ms).max(1.0);
+                self.progress = Progress::Looks { events, runs, a_second };
+            }
+            Some(Report::Shrinking(catch)) => (self.progress, self.catch) = (Progress::Shrinks, Some(catch)),
+            Some(Report::Shrunk(catch)) => (self.progress, self.catch) = (Progress::Rests, Some(catch)),
+            Some(Report::NothingToShrink) => self.progress = Progress::Rests,
+            None if self.is_going() => self.progress = Progress::Broke,
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! State and update logic.
+
+pub mod catalogue;
+pub mod choice;
+pub mod find_violation;
+pub mod form;
+pub mod search_requests;
+pub mod state;
+mod storage;
+#[cfg(test)]
+mod tests;
+pub mod update;

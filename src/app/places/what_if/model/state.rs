@@ -1,0 +1,98 @@
+//! The state of the *What if?* screen.
+
+use super::choice::Choice;
+use super::form::Form;
+use crate::app::common::model::worker::Catch;
+use crate::experiment::{Design, Measure, Report, Study};
+use crate::raft::Impact;
+use crate::scenario::Run;
+use std::rc::Rc;
+
+/// The URL parameter that holds the design of an experiment. The fragment holds its base run.
+pub const PARAMETER: &str = "experiment";
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    #[default]
+    Rule,
+    Experiment,
+    Search,
+}
+
+#[derive(Clone, Debug)]
+pub enum WhatIfMsg {
+    Show(Tab),
+    /// Selects a change, and opens the screen if necessary.
+    Choose(Choice),
+    Guess(Impact),
+    FindOut,
+    /// Starts the current cluster with the change. The flag keeps the changes that it already has.
+    Start {
+        keeps_changes: bool,
+    },
+    StartUnchanged,
+    Edit(Form),
+    Run,
+    Cancel,
+    Measure(Measure),
+    OpenTrial {
+        setting: usize,
+        number: u32,
+    },
+    /// Opens and runs the design in a link, given as JSON.
+    Link(String),
+}
+
+/// What the search for a counterexample has found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Finding {
+    Nothing { events: u64, runs: u64 },
+    Counterexample(Catch),
+}
+
+/// An experiment, with its base run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Source {
+    pub study: Study,
+    pub base: Run,
+    /// The tab that started it, and shows its results.
+    pub tab: Tab,
+}
+
+/// What the worker is doing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Activity {
+    #[default]
+    Idle,
+    Searching,
+    Playing {
+        source: Box<Source>,
+        trials: usize,
+    },
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct WhatIf {
+    pub tab: Tab,
+    pub choice: Choice,
+    pub guess: Option<Impact>,
+    pub finding: Option<Finding>,
+    /// Whether the search has ended by itself, rather than being cancelled.
+    pub is_search_complete: bool,
+    pub form: Form,
+    pub activity: Activity,
+    pub results: Option<Rc<(Source, Report)>>,
+    pub measure: Measure,
+    pub error: Option<String>,
+    /// The design of the last experiment that the user ran, and the link to its base run.
+    pub last_run: Option<(Design, String)>,
+    /// Whether that was before a reload, so that its results must be computed again.
+    pub awaits_rerun: bool,
+}
+
+impl WhatIf {
+    /// Forgets the worker's task. Returns whether it had one.
+    pub fn stop(&mut self) -> bool {
+        std::mem::take(&mut self.activity) != Activity::Idle
+    }
+}

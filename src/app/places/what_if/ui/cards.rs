@@ -1,0 +1,58 @@
+//! The changes as cards, grouped by topic.
+
+use crate::app::common::view::wording;
+use crate::app::places::what_if::model::catalogue::changes_by_topic;
+use crate::label;
+use crate::raft::{Family, QUORUM};
+use yew::prelude::*;
+
+/// The number of cards that a group shows until it is unfolded.
+const SHOWN: usize = 3;
+
+pub fn title(name: &str) -> String {
+    if name == QUORUM { label!("what-if-quorum") } else { wording::change(name) }
+}
+
+pub fn cards(family: Family, chosen: &str, on_choose: &Callback<&'static str>) -> Html {
+    let card = |&name: &&'static str| {
+        html! {
+            <button class="card" type="button" aria-pressed={(name == chosen).to_string()} onclick={on_choose.reform(move |_| name)}>
+                { title(name) }
+            </button>
+        }
+    };
+    let group = |(topic, names): (&str, Vec<&'static str>)| {
+        let (first, more) = names.split_at(names.len().min(SHOWN));
+        html! {
+            <section>
+                <h2>{ label!(&format!("topic-{topic}")) }</h2>
+                { for first.iter().map(card) }
+                if !more.is_empty() {
+                    <Folded count={more.len()} has_chosen={more.contains(&chosen)}>{ for more.iter().map(card) }</Folded>
+                }
+            </section>
+        }
+    };
+    html! { <div class="changes">{ for changes_by_topic(family).into_iter().map(group) }</div> }
+}
+
+#[derive(PartialEq, Properties)]
+struct FoldedProps {
+    count: usize,
+    has_chosen: bool,
+    children: Html,
+}
+
+/// Further cards. They unfold if one of them is chosen elsewhere, and only the user folds them.
+#[component]
+fn Folded(FoldedProps { count, has_chosen, children }: &FoldedProps) -> Html {
+    let details = use_node_ref();
+    use_effect_with((details.clone(), *has_chosen), |(details, has_chosen)| {
+        if let Some(details) = details.cast::<web_sys::Element>().filter(|_| *has_chosen) {
+            let _ = details.set_attribute("open", "");
+        }
+    });
+    html! {
+        <details ref={details}><summary>{ label!("lessons-more-results", count = *count) }</summary>{ children.clone() }</details>
+    }
+}

@@ -1,0 +1,166 @@
+//! *Experiment*: the preset and the settings to compare.
+
+use super::results::outcome;
+use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::select::Select;
+use crate::app::common::view::wording::{change, language};
+use crate::app::places::what_if::model::form::{FIELDS, Form, Row};
+use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
+use crate::app::places::what_if::view::wording;
+use crate::app::stage::run::ui::PanelContext;
+use crate::experiment::{Preset, SETTINGS_MAX, Swept, TRIALS_MAX};
+use crate::label;
+use crate::raft::{Family, ProtocolSettings};
+use crate::scenario::v1::ProtocolName;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A list whose first option leaves the value unchanged.
+fn optional<T: Clone + PartialEq + 'static>(
+    name: String,
+    all: Vec<(T, String)>,
+    value: Option<&T>,
+    on: &Callback<Option<T>>,
+) -> Html {
+    let options: Rc<[String]> =
+        [label!("experiment-same")].into_iter().chain(all.iter().map(|it| it.1.clone())).collect();
+    let selected = all.iter().position(|it| Some(&it.0) == value).map_or(0, |index| index + 1);
+    let on_change = on.reform(move |index: usize| index.checked_sub(1).map(|index| all[index].0.clone()));
+    html! { <label>{ name }<Select {options} {selected} {on_change} /></label> }
+}
+
+/// The fields of one setting. `hints` shows the values of those that stay empty.
+fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
+    fn editing<T: 'static>(row: &Row, on: &Callback<Row>, edit: impl Fn(&mut Row, T) + 'static) -> Callback<T> {
+        let row = row.clone();
+        on.reform(move |value| {
+            let mut row = row.clone();
+            edit(&mut row, value);
+            row
+        })
+    }
+    let text = |(index, name): (usize, &str)| {
+        let oninput = editing(row, on, move |row, event: InputEvent| row.texts[index] = typed(&event));
+        html! {
+            <label>{ wording::field(name) }
+                <input type="text" autocomplete="off" value={row.texts[index].clone()} placeholder={hints.texts[index].clone()} {oninput} />
+            </label>
+        }
+    };
+    let protocols = ProtocolName::ALL.map(|name| (name, language().words(name.into()).protocol.to_owned())).into();
+    let family = row.protocol.or(hints.protocol).map_or(current, Family::from);
+    let changes =
+        ProtocolSettings::possible_changes(family).into_iter().map(|name| (name.to_owned(), change(name))).collect();
+    let switches = vec![(true, label!("page-on")), (false, label!("page-off"))];
+    html! {
+        <>
+            { optional(label!("panel-protocol"), protocols, row.protocol.as_ref(), &editing(row, on, |row, it| (row.protocol, row.change) = (it, None))) }
+            { for FIELDS.into_iter().enumerate().map(text) }
+            { optional("PreVote".to_owned(), switches, row.pre_vote.as_ref(), &editing(row, on, |row, it| row.pre_vote = it)) }
+            { optional(label!("what-if-change"), changes, row.change.as_ref(), &editing(row, on, |row, it| row.change = it)) }
+        </>
+    }
+}
+
+/// What *The current moment* keeps, and the value to sweep.
+fn options(form: &Form, send: &Callback<WhatIfMsg>) -> Html {
+    fn editing<T: 'static>(
+        form: &Form,
+        send: &Callback<WhatIfMsg>,
+        edit: impl Fn(&mut Form, T) + 'static,
+    ) -> Callback<T> {
+        let form = form.clone();
+        send.reform(move |value| {
+            let mut form = form.clone();
+            edit(&mut form, value);
+            WhatIfMsg::Edit(form)
+        })
+    }
+    let check = |name: String, checked: bool, toggle: fn(&mut Form, Event)| {
+        html! { <label class="keep"><input type="checkbox" {checked} onchange={editing(form, send, toggle)} />{ name }</label> }
+    };
+    let text = |index: usize, name: String, placeholder: &'static str| {
+        let oninput = editing(form, send, move |form, event: InputEvent| form.sweep_texts[index] = typed(&event));
+        html! {
+            <label class="field">{ name }<input type="text" autocomplete="off" value={form.sweep_texts[index].clone()} {placeholder} {oninput} /></label>
+        }
+    };
+    let options: Rc<[String]> =
+        [label!("search-none")].into_iter().chain(Swept::ALL.iter().map(|&it| wording::swept(it))).collect();
+    let selected = form.swept.map_or(0, |it| it as usize + 1);
+    let on_change =
+        editing(form, send, |form, index: usize| form.swept = index.checked_sub(1).map(|it| Swept::ALL[it]));
+    html! {
+        <>
+            if form.preset == Preset::CurrentMoment {
+                { check(label!("experiment-keep-messages"), form.keep_messages, |form, _| form.keep_messages ^= true) }
+                { check(label!("experiment-keep-timers"), form.keep_timers, |form, _| form.keep_timers ^= true) }
+            }
+            <div class="fields">
+                <label class="field">{ label!("experiment-sweep") }<Select {options} {selected} {on_change} /></label>
+                if form.swept.is_some() { { text(0, label!("experiment-sweep-range"), "10–300") } }
+                if form.swept == Some(Swept::NodeTimeoutMs) { { text(1, label!("editor-node"), "1") } }
+            </div>
+        </>
+    }
+}
+
+pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
+    let (state, cluster) = (&context.page.what_if, context.session.base());
+    let (form, hints) = (&state.form, Row::of(&state.form.preset.defaults_for(cluster)));
+    let edit = |change: Box<dyn Fn(&mut Form)>| {
+        let form = form.clone();
+        send.reform(move |_: MouseEvent| {
+            let mut form = form.clone();
+            change(&mut form);
+            WhatIfMsg::Edit(form)
+        })
+    };
+    let setting = |(index, row): (usize, &Row)| {
+        let (shown, name) = (form.clone(), label!("experiment-setting", number = index + 1));
+        let on_row = send.reform(move |row| {
+            let mut form = shown.clone();
+            form.rows[index] = row;
+            WhatIfMsg::Edit(form)
+        });
+        html! {
+            <fieldset class="field setting">
+                <legend>{ name.clone() }</legend>
+                { fields(row, &hints, cluster.protocol.family(), &on_row) }
+                <button class="button" type="button" disabled={form.used_rows().len() == 1} aria-label={format!("{}: {name}", label!("experiment-remove"))}
+                    onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}>{ label!("experiment-remove") }</button>
+            </fieldset>
+        }
+    };
+    let presets: Rc<[String]> = Preset::ALL.iter().map(|&it| wording::preset(it)).collect();
+    let selected = Preset::ALL.iter().position(|&it| it == form.preset).unwrap_or(0);
+    let (for_preset, for_trials) = (form.clone(), form.clone());
+    let on_change = send.reform(move |index: usize| WhatIfMsg::Edit(for_preset.with_preset(Preset::ALL[index])));
+    let oninput = send.reform(move |event| WhatIfMsg::Edit(Form { trials: typed(&event), ..for_trials.clone() }));
+    let add = edit(Box::new(|form| form.rows.push(form.rows.last().cloned().unwrap_or_default())));
+    let is_busy = state.activity != Activity::Idle;
+    let onsubmit = send.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        if is_busy { WhatIfMsg::Cancel } else { WhatIfMsg::Run }
+    });
+    html! {
+        <>
+            <form {onsubmit}>
+                <div class="fields">
+                    <label class="field">{ label!("experiment-preset") }<Select options={presets} {selected} {on_change} /></label>
+                    <label class="field">{ label!("experiment-trials", limit = TRIALS_MAX) }
+                        <input type="text" inputmode="numeric" autocomplete="off" value={form.trials.clone()} {oninput} />
+                    </label>
+                </div>
+                <p class="note">{ wording::method(form.preset) }</p>
+                { options(form, send) }
+                { for form.used_rows().iter().enumerate().map(setting) }
+                <p class="do">
+                    <button class="button primary" type="submit">{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</button>
+                    <button class="button" type="button" disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add}>{ label!("experiment-add") }</button>
+                </p>
+            </form>
+            { outcome(state, Tab::Experiment, send) }
+        </>
+    }
+}

@@ -1,0 +1,242 @@
+//! The progress and the results of an experiment.
+
+use crate::app::common::ui::bridge::download;
+use crate::app::common::ui::browser;
+use crate::app::common::ui::clipboard::CopyButton;
+use crate::app::common::ui::select::Select;
+use crate::app::places::what_if::model::state::{Activity, PARAMETER, Source, Tab, WhatIf, WhatIfMsg};
+use crate::app::places::what_if::view::{chart, finding, wording};
+use crate::experiment::{Distribution, Ending, Measure, Preset, Report, Setting, Summary, Trial, published, ranked};
+use crate::label;
+use crate::scenario::plain_names;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The widths at which the chart is drawn, in pixels.
+const NARROW: f64 = 340.0;
+const BESIDE_FORM: f64 = 430.0;
+const WIDE: f64 = 640.0;
+
+#[derive(Properties)]
+struct ResultsProps {
+    results: Rc<(Source, Report)>,
+    measure: Measure,
+    send: Callback<WhatIfMsg>,
+}
+
+/// Typing in the form must not sort the trials again.
+impl PartialEq for ResultsProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.results, &other.results) && self.measure == other.measure
+    }
+}
+
+/// A setting with a sample of its curve, or the value of a sweep.
+fn heading(report: &Report, index: usize, setting: &Setting) -> Html {
+    match report.study().design().sweep {
+        Some(sweep) => html! { <th scope="row">{ sweep.values()[index].to_string() }</th> },
+        None => {
+            html! { <th scope="row">{ Html::from_html_unchecked(chart::swatch(index).into()) }{ " " }{ wording::setting(setting) }</th> }
+        }
+    }
+}
+
+fn table(caption: String, heads: Vec<String>, rows: Html) -> Html {
+    html! {
+        <div class="scrolls" tabindex="0" role="group" aria-label={caption.clone()}>
+            <table>
+                <caption>{ caption }</caption>
+                <thead><tr><td></td>{ for heads.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <tbody>{ rows }</tbody>
+            </table>
+        </div>
+    }
+}
+
+/// The percentiles of each setting. Each one opens its trial.
+fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) -> Html {
+    let paper = |setting: &Setting| {
+        published(report.study().design().preset, setting).filter(|_| measure == Measure::Leaderless)
+    };
+    let has_paper = report.settings().any(|(setting, _)| paper(setting).is_some());
+    let row = |(index, (setting, trials)): (usize, (&Setting, &[Trial]))| {
+        let all = ranked(trials, measure);
+        let cell = |percent| {
+            let Some((number, value)) = Distribution::at(&all, percent) else { return html! { <td>{ "–" }</td> } };
+            let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
+            let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
+            html! { <td><button class="text-button" type="button" title={label!("experiment-open")} {onclick}>{ text }</button></td> }
+        };
+        let mean = Distribution::of(trials, measure).and_then(|it| it.mean);
+        html! {
+            <tr>
+                { heading(report, index, setting) }
+                <td>{ mean.map_or_else(|| "–".to_owned(), wording::number) }</td>
+                { for [50, 90, 99, 100].map(cell) }
+                if has_paper { <td>{ paper(setting).map(|it| format!("▲ {}", wording::published(it))) }</td> }
+            </tr>
+        }
+    };
+    let heads = [
+        label!("experiment-mean"),
+        label!("experiment-median"),
+        "p90".into(),
+        "p99".into(),
+        label!("experiment-worst"),
+    ];
+    let heads = heads.into_iter().chain(has_paper.then(|| label!("experiment-paper"))).collect();
+    table(wording::measure(measure), heads, report.settings().enumerate().map(row).collect())
+}
+
+fn shares(report: &Report, names: &[String]) -> Html {
+    let all: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
+    let mut winners: Vec<u8> = all.iter().flat_map(|(_, it)| it.winners.iter().map(|winner| winner.node)).collect();
+    winners.sort();
+    winners.dedup();
+    let has_elections = !winners.is_empty() || all.iter().any(|(_, it)| it.split_vote.count > 0);
+    let has_violations = all.iter().any(|(_, it)| it.violated.count > 0);
+    let row = |(index, (setting, summary)): (usize, &(&Setting, Summary))| {
+        let wins = |&node: &u8| {
+            summary
+                .winners
+                .iter()
+                .find(|it| it.node == node)
+                .map_or_else(|| "0".to_owned(), |it| wording::share(it.share))
+        };
+        let limit = label!(
+            "experiment-limited",
+            count = summary.limited.count,
+            seconds = report.study().time_limit_us(index) / 1_000_000
+        );
+        let cells = [limit].into_iter().chain(has_violations.then(|| wording::share(summary.violated)));
+        let cells = cells
+            .chain(
+                [summary.split_vote, summary.one_candidate].into_iter().filter(|_| has_elections).map(wording::share),
+            )
+            .chain(winners.iter().map(wins));
+        html! { <tr>{ heading(report, index, setting) }{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+    };
+    let heads =
+        [label!("experiment-reached-limit")].into_iter().chain(has_violations.then(|| label!("experiment-violated")));
+    let heads = heads
+        .chain([label!("outcome-split"), label!("experiment-one-candidate")].into_iter().filter(|_| has_elections));
+    let heads = heads.chain(winners.iter().map(|&node| finding::ending(Ending::Winner(node), names))).collect();
+    table(label!("experiment-shares"), heads, all.iter().enumerate().map(row).collect())
+}
+
+fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
+    let trial = event.target_dyn_into::<web_sys::Element>()?.get_attribute("data-trial")?;
+    let (setting, number) = trial.split_once(' ')?;
+    Some(WhatIfMsg::OpenTrial { setting: setting.parse().ok()?, number: number.parse().ok()? })
+}
+
+/// Only the trials of the current moment keep the names of the nodes.
+fn names(source: &Source) -> Vec<String> {
+    if source.study.design().preset == Preset::CurrentMoment { plain_names(&source.base.names) } else { Vec::new() }
+}
+
+fn picture((source, report): &(Source, Report), measure: Measure, width: f64, is_file: bool) -> String {
+    match source.study.design().sweep {
+        Some(sweep) => chart::sweep_chart(report, sweep, measure, &names(source), width, is_file),
+        None => chart::chart(report, measure, width, is_file),
+    }
+}
+
+#[component]
+fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
+    let (source, report) = &**results;
+    let measures = Measure::of_preset(source.study.design().preset);
+    let measure = Some(*measure).filter(|it| measures.contains(it)).unwrap_or_default();
+    let (design, copied, section) = (source.study.design(), use_state_eq(String::new), use_node_ref());
+    use_effect_with(source.tab, {
+        let section = section.clone();
+        move |&tab| {
+            if let Some(section) = section.cast::<web_sys::Element>().filter(|_| tab == Tab::Experiment) {
+                section.scroll_into_view();
+            }
+        }
+    });
+    let options: Rc<[String]> = measures.iter().map(|&it| wording::measure(it)).collect();
+    let selected = measures.iter().position(|&it| it == measure).unwrap_or(0);
+    let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
+    let open = send.clone();
+    let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| open.emit(msg));
+    let width = match source.tab {
+        _ if browser::matches("(max-width: 40rem)") => NARROW,
+        Tab::Rule => BESIDE_FORM,
+        Tab::Experiment | Tab::Search => WIDE,
+    };
+    let svg = picture(results, measure, width, false);
+    let json = js_sys::encode_uri_component(&serde_json::to_string(design).unwrap_or_default());
+    let link = format!("{}?{PARAMETER}={}#{}", browser::address(), String::from(json), source.base.to_link());
+    let (for_svg, for_csv) = (results.clone(), results.clone());
+    let save_svg = move |_| download("experiment.svg", "image/svg+xml", &picture(&for_svg, measure, WIDE, true));
+    let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
+    html! {
+        <section class="results" ref={section} aria-label={label!("experiment-results")}>
+            <h2 aria-live="polite">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
+            <p class="finding">{ finding::finding(report, measure, &names(source)) }</p>
+            <p class="note">
+                if source.tab == Tab::Rule { { wording::method(design.preset) }{ " " } }
+                { wording::defaults(design.preset, &source.base) }
+            </p>
+            <div class="figure">
+                <div>
+                    <label class="field">{ label!("experiment-measure") }<Select {options} {selected} {on_change} /></label>
+                    <div class="chart" {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
+                    if design.sweep.is_none() { <p class="note">{ label!("experiment-reading") }</p> }
+                </div>
+                { percentiles(report, measure, send) }
+            </div>
+            { shares(report, &names(source)) }
+            <p class="do">
+                <CopyButton class="button" label={label!("experiment-copy")} text={link} {copied} />
+                <button class="button" type="button" onclick={save_svg}>{ label!("experiment-svg") }</button>
+                <button class="button" type="button" onclick={save_csv}>{ label!("experiment-csv") }</button>
+            </p>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ProgressProps {
+    played: usize,
+    total: usize,
+}
+
+/// The progress bar. It scrolls into view when it appears, because a long form can hide it.
+#[component]
+fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
+    let field = use_node_ref();
+    use_effect_with(field.clone(), |field| {
+        if let Some(field) = field.cast::<web_sys::Element>() {
+            field.scroll_into_view_with_bool(false);
+        }
+    });
+    html! {
+        <label class="field" ref={field}>{ label!("experiment-progress", played = played, total = total) }
+            <progress value={played.to_string()} max={total.to_string()} />
+        </label>
+    }
+}
+
+/// The error, the progress or the results of the experiment that a tab has started.
+pub fn outcome(state: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
+    let progress = match &state.activity {
+        Activity::Playing { source, trials } if source.tab == tab => Some((*trials, source.study.total_trials())),
+        _ => None,
+    };
+    html! {
+        <>
+            if let Some(error) = &state.error {
+                <p class="wrong" role="alert">{ error.clone() }</p>
+            }
+            if let Some((played, total)) = progress {
+                <Progress {played} {total} />
+            }
+            if let Some(results) = state.results.as_ref().filter(|it| it.0.tab == tab) {
+                <Results results={results.clone()} measure={state.measure} send={send.clone()} />
+            }
+        </>
+    }
+}

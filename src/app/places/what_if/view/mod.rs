@@ -1,0 +1,6 @@
+//! Projections of the results.
+
+pub mod chart;
+pub mod finding;
+pub mod needs;
+pub mod wording;

@@ -1,5 +1,0 @@
-//! State and update logic.
-
-pub mod player;
-pub mod speed;
-pub mod update;

@@ -1,5 +1,0 @@
-//! Components.
-
-pub mod footer;
-mod speed;
-pub mod transport;

@@ -1,0 +1,345 @@
+//! Challenges, wrong answers and the record, through the page's messages.
+
+use super::Visit;
+use crate::app::common::view::wording;
+use crate::app::panels::disks::model::DiskAct;
+use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::chapter::model::card::{Card, Verdict, card};
+use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::control::challenge::ChallengeMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::lesson::challenge::Outcome;
+use crate::lesson::unit::{self, Unit};
+use crate::lesson::{Guess, LessonStart, Stage};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::scenario::Run;
+use crate::sim::{Action, Command, Durations};
+use std::sync::LazyLock;
+
+pub(crate) static UNITS: LazyLock<Vec<Unit>> = LazyLock::new(|| {
+    let read = |path| std::fs::read_to_string(path).unwrap();
+    unit::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap()
+});
+
+pub(crate) fn unit(name: &str) -> &'static Unit {
+    UNITS.iter().find(|unit| unit.lesson.name == name).unwrap()
+}
+
+const fn node(number: u8) -> ReplicaId {
+    ReplicaId(number - 1)
+}
+
+const fn restart(number: u8) -> PageMsg {
+    PageMsg::Act(Act::Start { node: node(number), is_wiped: false })
+}
+
+const fn time_out(number: u8) -> PageMsg {
+    PageMsg::Act(Act::TimeOut(node(number)))
+}
+
+impl Visit {
+    fn begin(&mut self, name: &str, chapter: usize, variant: usize) {
+        self.send(PageMsg::BeginLesson(
+            Box::new(unit(name).clone()),
+            LessonStart { chapter, variant, has_class: false },
+        ));
+    }
+
+    fn at_challenge(name: &str) -> Self {
+        let mut visit = Self::new("");
+        visit.begin(name, unit(name).lesson.chapters.len(), 0);
+        visit
+    }
+
+    /// Sends a message, and waits until playback stops.
+    fn play(&mut self, msg: PageMsg) {
+        self.send(msg);
+        for _ in 0..20_000 {
+            if !self.page.time.is_going() {
+                return;
+            }
+            self.send(PageMsg::Tick(250.0));
+        }
+        panic!("playback does not stop");
+    }
+
+    fn stage(&self) -> Stage {
+        self.page.school.course().unwrap().stage()
+    }
+
+    fn is_solved(&self) -> bool {
+        self.stage() == Stage::Shown(Guess::Did)
+    }
+
+    fn failure(&self) -> Option<Outcome> {
+        self.page.attempt()?.failure()
+    }
+
+    fn card(&self) -> Card {
+        card(&self.page, &self.page.narration().unwrap()).unwrap()
+    }
+
+    fn record(&self) -> Record {
+        Record::load(&self.browser)
+    }
+}
+
+/// The student takes the solution's actions one turn after another, as the page offers them.
+#[test]
+fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
+    let mut errors = Vec::new();
+    for (name, challenge) in UNITS.iter().filter_map(|unit| Some((&unit.lesson.name, unit.challenge.as_ref()?))) {
+        let mut visit = Visit::at_challenge(name);
+        visit.send(PageMsg::Time(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
+        visit.play(PageMsg::Time(TimeMsg::PlayPause));
+        assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
+
+        visit.play(PageMsg::Challenge(ChallengeMsg::Retry));
+        if challenge.setting > 0 {
+            visit.play(PageMsg::Challenge(ChallengeMsg::Choose(challenge.setting)));
+        }
+        let plans = Run::from_link(&challenge.runs[challenge.setting]).unwrap().unwrap().plans;
+        let mut last_us = challenge.start_us();
+        for plan in challenge.solution.iter().map(|&index| plans[index]) {
+            // The student waits only where the solution waits for more than a turn.
+            while plan.at_us > last_us + challenge.turn_ms * 1_000 && visit.page.playhead_us() < Some(plan.at_us) {
+                visit.send(PageMsg::Time(TimeMsg::Step { is_event: true }));
+            }
+            last_us = plan.at_us;
+            if !visit.is_solved() {
+                visit.play(match plan.command {
+                    Action::Command(Command::SetTimeout { replica, .. }) => PageMsg::Act(Act::TimeOut(replica)),
+                    action => PageMsg::Do(vec![action]),
+                });
+            }
+        }
+        if !visit.is_solved() || visit.record().status(unit(name)) != Status::Solved {
+            errors.push(format!("{name}: {:?}", visit.failure()));
+        }
+    }
+    assert!(errors.is_empty(), "{errors:#?}");
+}
+
+#[test]
+fn the_other_solutions_that_the_hints_name_count_too() {
+    let fast_disks = PageMsg::Disk(None, DiskAct::SetDurations(Durations::default()));
+    for (name, messages) in [
+        ("slow-disk", vec![fast_disks]),
+        ("slow-leader", vec![PageMsg::Act(Act::Crash(node(1)))]),
+        ("power-failure", vec![PageMsg::Disk(None, DiskAct::SetSyncInterval(0))]),
+        ("restored-backup", vec![PageMsg::Disk(Some(node(2)), DiskAct::BackUp)]),
+        ("stale-controller", vec![PageMsg::Act(Act::Crash(node(1)))]),
+        ("log-repair", vec![PageMsg::Challenge(ChallengeMsg::Choose(1)), time_out(1)]),
+        ("who-leads", vec![restart(5), restart(4), time_out(4)]),
+        ("write-done", vec![isolate(2), isolate(3), PageMsg::Act(Act::Write)]),
+        (
+            "how-many-may-fail",
+            vec![PageMsg::Act(Act::Crash(node(2))), PageMsg::Act(Act::Crash(node(3))), PageMsg::Act(Act::Write)],
+        ),
+        ("leader-reads", vec![time_out(3), PageMsg::Act(Act::WriteHere(node(3))), PageMsg::Act(Act::Read)]),
+    ] {
+        let mut visit = Visit::at_challenge(name);
+        messages.into_iter().for_each(|msg| visit.play(msg));
+        assert!(visit.is_solved(), "{name}: {:?}", visit.failure());
+    }
+}
+
+fn isolate(number: u8) -> PageMsg {
+    PageMsg::Act(Act::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false })
+}
+
+#[test]
+fn a_failure_says_why_and_lasts_until_it_is_undone() {
+    let mut visit = Visit::at_challenge("write-done");
+    visit.play(PageMsg::Act(Act::WriteHere(node(1))));
+    assert_eq!(visit.card().text.plain(&[]), "A fourth node has stored the entry.");
+    // The condition of that failure no longer holds once all five nodes have the entry.
+    (0..10).for_each(|_| visit.play(PageMsg::Time(TimeMsg::Step { is_event: true })));
+    visit.play(isolate(2));
+    assert_eq!((visit.failure(), visit.page.session().unwrap().sim().is_whole()), (Some(Outcome::Failed(0)), true));
+    visit.play(PageMsg::Futures(crate::app::stage::run::model::branch_message::FuturesMsg::Undo));
+    assert_eq!(visit.failure(), None);
+
+    let mut visit = Visit::at_challenge("who-leads");
+    [restart(4), time_out(4), time_out(4)].into_iter().for_each(|msg| visit.play(msg));
+    assert_eq!((visit.failure(), visit.card().verdict), (Some(Outcome::OutOfActions), Some(Verdict::Incorrect)));
+}
+
+#[test]
+fn every_wrong_setting_plays_until_it_fails() {
+    for unit in UNITS.iter().filter(|unit| unit.lesson.name != "log-repair") {
+        let Some(challenge) = &unit.challenge else { continue };
+        for setting in (1..challenge.runs.len()).filter(|&setting| setting != challenge.setting) {
+            let mut visit = Visit::at_challenge(&unit.lesson.name);
+            visit.play(PageMsg::Challenge(ChallengeMsg::Choose(setting)));
+            assert!(visit.failure().is_some(), "{}, setting {setting}", unit.lesson.name);
+        }
+    }
+}
+
+#[test]
+fn only_the_allowed_actions_are_offered_and_accepted() {
+    let mut visit = Visit::at_challenge("who-leads");
+    let rows = visit.page.menu(Chosen::Node(node(1))).unwrap().rows;
+    assert_eq!(rows.iter().map(|row| &row.text).collect::<Vec<_>>(), ["Force timeout", "All details"]);
+    let before = visit.page.session().unwrap().digests();
+    visit.play(PageMsg::Act(Act::Crash(node(1))));
+    assert_eq!(visit.page.toolbar_hint().unwrap(), "This challenge does not allow that action.");
+    visit.play(PageMsg::Later(Some(5_000_000)));
+    visit.play(restart(4));
+    assert!(visit.page.session().unwrap().scheduled().is_empty());
+    visit.play(PageMsg::Time(TimeMsg::GoToStep(1)));
+    visit.play(restart(2));
+    visit.play(PageMsg::Time(TimeMsg::GoToStep(4)));
+    assert_eq!(visit.page.session().unwrap().digests(), before);
+    visit.play(restart(4));
+    assert_eq!(visit.card().limits.unwrap(), "Allowed: Restart, Force timeout · 2 actions and 50 s left");
+}
+
+#[test]
+fn a_node_menu_offers_what_a_challenge_needs_from_all_details() {
+    for (name, expected) in [
+        ("snapshots", &["Take a snapshot"][..]),
+        ("redirects-and-leases", &["Set clock rate to 25%", "Set clock rate to 400%"]),
+        ("who-leads", &[]),
+    ] {
+        let rows = Visit::at_challenge(name).page.extra_rows(Chosen::Node(node(1)));
+        assert_eq!(rows.iter().map(|row| row.0.as_str()).collect::<Vec<_>>(), expected);
+    }
+    let mut visit = Visit::at_challenge("restart");
+    let (.., shut_down) = visit.page.extra_rows(Chosen::Node(node(1))).remove(0);
+    visit.play(shut_down);
+    assert!(visit.is_solved());
+}
+
+#[test]
+fn a_panel_hides_neither_a_refusal_nor_the_turn() {
+    let mut visit = Visit::at_challenge("restored-backup");
+    for act in [DiskAct::FailPower, DiskAct::BackUp] {
+        visit.send(PageMsg::ShowDisk(Some(node(2))));
+        assert!(visit.page.holds_time());
+        visit.play(PageMsg::Disk(Some(node(2)), act));
+        assert!(!visit.page.holds_time());
+    }
+    assert!(visit.is_solved());
+}
+
+#[test]
+fn a_stall_in_a_challenge_is_reported_without_advice() {
+    let mut visit = Visit::at_challenge("vote-on-disk");
+    visit.play(PageMsg::Act(Act::Crash(node(2))));
+    let text = visit.card().text.plain(&[]);
+    assert!(text.contains("No new write can commit") && !text.contains("Heal"), "{text}");
+}
+
+#[test]
+fn an_increment_is_not_described_as_an_assignment() {
+    let visit = Visit::at_challenge("no-answer");
+    let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
+    let reason = |chosen| visit.page.menu(chosen).unwrap().reason.plain(&[]);
+    assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
+    assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
+    let request = Command::ClientRequest { client: 0, key: 0, value: 1 };
+    let text = wording::command(visit.page.session().unwrap(), &request);
+    assert_eq!(text, "Client 1 sends a request to increment the counter.");
+}
+
+#[test]
+fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
+    let mut visit = Visit::at_challenge("who-leads");
+    let seed = |visit: &Visit| visit.page.session().unwrap().base().seed;
+    let first = seed(&visit);
+    for hint in &unit("who-leads").notes.challenge.hints {
+        visit.play(PageMsg::Challenge(ChallengeMsg::Hint));
+        assert_eq!(&visit.card().text.plain(&[]), hint);
+    }
+    visit.play(PageMsg::School(SchoolMsg::Guess(Guess::ShowMe)));
+    assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
+    assert_eq!((visit.stage(), visit.record().status(unit("who-leads"))), (Stage::Shown(Guess::ShowMe), Status::Seen));
+    assert_eq!(visit.record().next_step(&UNITS).unwrap().0.lesson.name, "two-ask-at-once");
+    visit.play(PageMsg::Challenge(ChallengeMsg::Retry));
+    assert!(
+        visit.page.attempt().is_some() && visit.page.session().unwrap().leader().is_none() && seed(&visit) != first
+    );
+}
+
+#[test]
+fn an_attempt_continues_after_a_reload() {
+    let mut visit = Visit::at_challenge("who-leads");
+    [PageMsg::Challenge(ChallengeMsg::Retry), restart(4), restart(2)].into_iter().for_each(|msg| visit.play(msg));
+    visit.page = crate::app::Page::new("", &mut visit.browser);
+    visit.begin("who-leads", 0, 0);
+    visit.play(time_out(4));
+    assert!(visit.is_solved());
+}
+
+#[test]
+fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
+    let mut visit = Visit::new("");
+    let answer = |visit: &mut Visit, choice| visit.play(PageMsg::School(SchoolMsg::Guess(Guess::Choice(choice))));
+    let missed = |visit: &Visit| visit.record().missed(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
+    visit.begin("write-done", 1, 0);
+    answer(&mut visit, 0);
+    let (question, reason) = visit.card().mistake.unwrap();
+    assert!(question.starts_with("How many nodes") && reason.starts_with("One node is not enough"));
+    let [.., result] = crate::app::panels::share::model::links::lesson(
+        visit.page.school.course().unwrap(),
+        visit.page.session().unwrap(),
+        "/",
+    );
+    assert!(result.ends_with("gets a response? /?lesson=write-done&chapter=2"), "{result}");
+
+    visit.play(PageMsg::School(SchoolMsg::Back));
+    answer(&mut visit, 2);
+    assert_eq!(visit.card().mistake, None);
+    assert_eq!(missed(&visit), [LessonStart { chapter: 1, variant: 1, has_class: false }]);
+    visit.begin("write-done", 1, 1);
+    answer(&mut visit, 2);
+    assert_eq!(missed(&visit), []);
+}
+
+#[test]
+fn a_choice_between_nodes_or_entries_can_be_selected_in_the_picture() {
+    for (name, chapter, chosen, guess) in [
+        ("empty-disk", 0, Chosen::Node(node(3)), Guess::Choice(1)),
+        ("two-leaders", 1, Chosen::EntryOn(node(1), 0), Guess::Choice(0)),
+        ("write-done", 2, Chosen::Node(node(2)), Guess::Node(node(2))),
+    ] {
+        let mut visit = Visit::new("");
+        visit.begin(name, chapter, 0);
+        visit.play(PageMsg::Look(LookMsg::Choose(Some(chosen))));
+        assert_eq!(visit.stage(), Stage::Shown(guess), "{name}");
+    }
+}
+
+#[test]
+fn a_write_can_be_selected_by_a_message_that_carries_it() {
+    for variant in 0..12 {
+        for (to, choice) in [(2, 0), (4, 1), (5, 1)] {
+            let mut visit = Visit::new("");
+            visit.begin("two-leaders", 1, variant);
+            let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.to == node(to)).unwrap();
+            let message = Chosen::Message((key.from, key.to, key.number, false));
+            visit.play(PageMsg::Look(LookMsg::Choose(Some(message))));
+            assert_eq!(visit.stage(), Stage::Shown(Guess::Choice(choice)));
+        }
+    }
+}
+
+#[test]
+fn a_shared_run_can_carry_a_goal() {
+    let link = format!("/?view=protocol#{}", Run::newcomer().to_link());
+    assert!(super::goal::with_goal(&link, "elect-3").starts_with("/?view=protocol&goal=elect-3#1."));
+    let mut visit = Visit::new(&Run::newcomer().to_link());
+    visit.send(PageMsg::Goal("elect-9".into()));
+    assert!(visit.page.school.course().is_none() && visit.page.notice.is_some());
+    visit.send(PageMsg::Goal("elect-3".into()));
+    assert_eq!(visit.card().question.unwrap(), "Make node 3 the leader.");
+    visit.send(time_out(3));
+    assert!(!visit.is_solved());
+    visit.play(PageMsg::Time(TimeMsg::PlayPause));
+    assert!(visit.is_solved() && visit.record() == Record::default());
+}

@@ -1,0 +1,123 @@
+pub mod lessons;
+pub mod toolbar;
+pub mod why;
+use super::message::PageMsg;
+use super::worker::work::work;
+use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::panels::documents::model::history::Direction;
+use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
+use crate::app::places::what_if::model::form::Form;
+use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
+use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::{Draws, Page};
+use crate::raft::ReplicaId;
+use crate::sim::Command;
+
+#[derive(Default)]
+pub(crate) struct Browser {
+    slots: [Option<String>; 4],
+    task: String,
+    answers: Vec<String>,
+}
+
+impl Outside for Browser {
+    fn read(&self, slot: Slot) -> Option<String> {
+        self.slots[slot as usize].clone()
+    }
+
+    fn write(&mut self, slot: Slot, text: &str) -> bool {
+        self.slots[slot as usize] = Some(text.to_owned());
+        true
+    }
+
+    fn clear_address(&mut self) {}
+
+    fn hunt(&mut self, task: &str) {
+        task.clone_into(&mut self.task);
+    }
+
+    fn hand_over(&mut self, _: &str) {}
+
+    fn answer_host(&mut self, answer: &str) {
+        self.answers.push(answer.to_owned());
+    }
+}
+
+pub(crate) struct Visit {
+    pub page: Page,
+    pub browser: Browser,
+}
+
+impl Visit {
+    pub fn new(fragment: &str) -> Self {
+        let mut browser = Browser::default();
+        Self { page: Page::new(fragment, &mut browser), browser }
+    }
+
+    pub fn send(&mut self, msg: PageMsg) -> Draws {
+        self.page.handle(msg, 0, &mut self.browser)
+    }
+
+    /// Does the worker's task, and delivers its reports.
+    fn run_worker(&mut self) {
+        let task = serde_json::from_str(&self.browser.task).unwrap();
+        work(&task, &mut |report| {
+            self.send(PageMsg::Worker(serde_json::to_string(&report).unwrap(), 0.0));
+        })
+        .unwrap();
+    }
+
+    fn start_experiment(&mut self) {
+        self.send(PageMsg::WhatIf(WhatIfMsg::Show(Tab::Experiment)));
+        self.send(PageMsg::WhatIf(WhatIfMsg::Edit(Form { trials: "3".to_owned(), ..Form::default() })));
+        self.send(PageMsg::WhatIf(WhatIfMsg::Run));
+    }
+}
+
+#[test]
+fn r15_no_message_changes_the_run_behind_an_imported_log() {
+    let mut visit = Visit::new("");
+    visit.send(PageMsg::perform([Command::Pause { replica: ReplicaId(0) }]));
+    let before = visit.page.session().unwrap().digests();
+    visit.send(PageMsg::Runs(RunsMsg::Given(EXAMPLE.to_owned())));
+    assert!(visit.page.traced.is_some());
+    for msg in [
+        PageMsg::WhatIf(WhatIfMsg::StartUnchanged),
+        PageMsg::ShowPanel("state_editor"),
+        PageMsg::HistoryKey(Direction::Undo, false),
+        PageMsg::Expand(None),
+    ] {
+        assert_eq!(visit.send(msg.clone()), Draws::Nothing, "{msg:?}");
+    }
+    visit.send(PageMsg::Trace(TraceMsg::Close));
+    assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.panel), (before, Panel::Narration));
+}
+
+#[test]
+fn an_experiment_goes_to_the_worker_and_comes_back() {
+    let mut visit = Visit::new("");
+    visit.start_experiment();
+    visit.run_worker();
+    let state = &visit.page.what_if;
+    assert_eq!(state.activity, Activity::Idle);
+    assert_eq!(state.results.as_ref().unwrap().1.trials().len(), 3 * Form::default().rows.len());
+}
+
+#[test]
+fn a_crash_of_the_worker_is_shown_by_the_feature_that_started_it() {
+    let mut visit = Visit::new("");
+    visit.start_experiment();
+    visit.send(PageMsg::Worker(String::new(), 0.0));
+    assert!(visit.page.what_if.error.is_some());
+    assert_eq!(visit.page.hunting.progress, Default::default());
+}
+
+#[test]
+fn a_host_gets_its_answer_through_the_environment() {
+    let mut visit = Visit::new("");
+    visit.send(PageMsg::Host(r#"[7, "\"step\""]"#.to_owned()));
+    let [answer] = &visit.browser.answers[..] else { panic!("{:?}", visit.browser.answers) };
+    let answer: serde_json::Value = serde_json::from_str(answer).unwrap();
+    assert_eq!((&answer[0], &answer[1]["position"]), (&7.into(), &"1".into()));
+}

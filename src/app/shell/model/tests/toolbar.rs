@@ -1,0 +1,201 @@
+use super::Visit;
+use crate::app::panels::new_cluster::model::{Network, cluster};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::Run;
+use crate::session::{Condition, Session};
+
+impl Visit {
+    fn run(&self) -> &Session {
+        self.page.session().unwrap()
+    }
+
+    fn press(&mut self, all: &[ToolbarMsg]) {
+        for &msg in all {
+            self.send(PageMsg::Toolbar(msg));
+        }
+    }
+
+    /// Plays until playback stops, and returns each headline that was shown while a node was being added.
+    fn watch(&mut self) -> Vec<String> {
+        let mut headlines = Vec::new();
+        while self.page.is_moving() {
+            headlines.extend(self.page.addition().map(|_| self.headline()));
+            self.send(PageMsg::Tick(50.0));
+        }
+        headlines.dedup();
+        headlines
+    }
+
+    fn until(&mut self, condition: Condition) {
+        self.send(PageMsg::Time(TimeMsg::Until(condition)));
+        self.watch();
+    }
+
+    fn steps(&mut self, count: usize) {
+        for _ in 0..count {
+            self.send(PageMsg::Time(TimeMsg::Step { is_event: true }));
+        }
+    }
+
+    fn headline(&self) -> String {
+        self.page.narration().unwrap().headline.plain(&[])
+    }
+}
+
+fn elected(family: Family) -> (Visit, ReplicaId) {
+    let mut visit = Visit::new("");
+    visit.send(PageMsg::SwitchProtocol(family));
+    visit.until(Condition::Leaders(1));
+    visit.steps(90);
+    let leader = visit.run().leader().unwrap().0;
+    (visit, leader)
+}
+
+#[test]
+fn crash_waits_for_its_target_and_suspends_playback() {
+    let (mut visit, leader) = elected(Family::PAPER);
+    visit.send(PageMsg::Time(TimeMsg::PlayPause));
+    visit.press(&[ToolbarMsg::Use(Tool::Crash)]);
+    assert_eq!(
+        (visit.page.is_moving(), visit.page.toolbar_hint().unwrap()),
+        (false, "Select the node to crash.".into())
+    );
+    visit.press(&[ToolbarMsg::Pick(leader)]);
+    assert!(visit.run().sim().replica(leader).is_none() && visit.page.is_moving());
+    assert_eq!(visit.page.toolbar_hint(), None);
+    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Dismiss, ToolbarMsg::Pick(leader)]);
+    assert!(visit.run().sim().replica(leader).is_none());
+    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(leader)]);
+    assert!(visit.run().sim().replica(leader).is_some());
+}
+
+#[test]
+fn a_write_to_the_minority_is_announced_as_lost() {
+    let (mut visit, old) = elected(Family::PAPER);
+    let (peer, far) = (ReplicaId((old.0 + 1) % 5), ReplicaId((old.0 + 2) % 5));
+    visit.press(&[ToolbarMsg::Use(Tool::Write)]);
+    visit.steps(60);
+    assert_eq!(visit.headline(), "x = 1 is committed.");
+    visit.press(&[ToolbarMsg::Use(Tool::Partition), ToolbarMsg::Split]);
+    assert_eq!(visit.run().sim().groups().last(), 0, "no node is selected yet");
+    visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
+    visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
+    assert!(visit.page.toolbar_hint().unwrap().contains("cannot reach a leader"));
+    visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(peer)]);
+    visit.until(Condition::Leaders(2));
+    visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
+    visit.steps(60);
+    // After a single step the page describes that event instead.
+    let narration = crate::app::stage::narration::view::summary::narration(visit.run(), false);
+    assert_eq!(narration.headline.plain(&[]), "x = 2 will be lost when the partition heals.");
+    assert!(narration.brief.plain(&[]).ends_with("committed x = 3 at the same index."), "{narration:?}");
+    visit.press(&[ToolbarMsg::Heal]);
+    visit.steps(100);
+    assert_eq!(visit.headline(), "x = 2 was lost.");
+    visit.press(&[ToolbarMsg::Use(Tool::Write)]);
+    visit.steps(100);
+    assert_eq!(visit.headline(), "x = 4 is committed.");
+}
+
+#[test]
+fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
+    for family in Family::ALL {
+        let (mut visit, _) = elected(family);
+        let (position, before) = (visit.run().position(), visit.run().digests().protocol);
+        let past = (visit.page.narration(), visit.page.scene.clone());
+        visit.press(&[ToolbarMsg::AddNode]);
+        assert_eq!(
+            visit.page.narration().unwrap().brief.plain(&[]),
+            "Node 6 starts with an empty log. It is not a voter yet."
+        );
+        let steps = visit.watch();
+        assert_eq!(steps.len(), if family == Family::PAPER { 3 } else { 2 }, "{steps:?}");
+        assert!(steps.iter().all(|step| step.starts_with("Node 6 ")), "{steps:?}");
+        assert_eq!((visit.run().sim().voters().all().len(), visit.page.toolbar_hint()), (6, None));
+
+        let reopened = Session::from_run(Run::from_link(&visit.run().run().to_link()).unwrap().unwrap()).unwrap();
+        assert_eq!((reopened.difference(), reopened.digests()), (None, visit.run().digests()));
+        assert_eq!(Run::from_json(&reopened.run().to_json()), Ok(reopened.run()));
+
+        visit.send(PageMsg::Time(TimeMsg::GoToStep(position)));
+        assert_eq!((visit.run().sim().replicas(), visit.run().digests().protocol), (5, before));
+        assert_eq!(visit.page.scene, past.1);
+        assert_eq!(visit.page.narration().map(|it| it.headline), past.0.map(|it| it.headline));
+        visit.send(PageMsg::Futures(FuturesMsg::Undo));
+        assert_eq!((visit.run().sim().replicas(), visit.run().has_future()), (5, false));
+    }
+}
+
+#[test]
+fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
+    for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..12).map(move |seed| (family, seed))) {
+        let (nodes, network) = ([1, 2, 5, 19][seed % 4], Network::ALL[seed % 2]);
+        let mut visit = Visit::new("");
+        visit.send(PageMsg::Begin(Box::new(cluster(family, nodes, network, seed as u64).into())));
+        for count in nodes + 1..=nodes + 6 {
+            visit.press(&[ToolbarMsg::AddNode]);
+            assert_eq!(visit.run().sim().replicas(), count, "{family:?} {seed}: {:?}", visit.page.toolbar_hint());
+        }
+        visit.send(PageMsg::Time(TimeMsg::GoToStep(u64::MAX)));
+        assert_eq!(visit.run().sim().voters().all().len(), u32::from(nodes) + 6);
+        assert_eq!((visit.run().branches().len(), visit.run().sim().violations()), (1, &[][..]));
+        if nodes == 19 {
+            visit.press(&[ToolbarMsg::AddNode]);
+            assert_eq!(visit.page.toolbar_hint().unwrap(), "A cluster can have at most 25 nodes.");
+        }
+    }
+}
+
+#[test]
+fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
+    let (mut visit, _) = elected(Family::PAPER);
+    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(0))]);
+    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(Tool::Write)]);
+    visit.steps(200);
+    let original = visit.run().digests().protocol;
+    visit.send(PageMsg::Time(TimeMsg::GoToStep(20)));
+    visit.press(&[ToolbarMsg::AddNode]);
+    visit.watch();
+    assert_eq!((visit.run().branches().len(), visit.run().sim().replicas()), (2, 6));
+    visit.send(PageMsg::Futures(FuturesMsg::Switch(0)));
+    visit.send(PageMsg::Time(TimeMsg::GoToStep(u64::MAX)));
+    assert_eq!((visit.run().digests().protocol, visit.run().sim().replicas()), (original, 5));
+}
+
+#[test]
+fn a_refused_addition_gives_its_reason_and_changes_nothing() {
+    let crash = |node| [ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(node))];
+    let partition = [ToolbarMsg::Use(Tool::Partition), ToolbarMsg::Pick(ReplicaId(0)), ToolbarMsg::Split];
+    let mut blocked = Run::newcomer();
+    blocked.links.loss_ppm = 1_000_000;
+    let cases = [
+        (Run::newcomer(), [0, 1, 2].map(crash).concat(), "needs a majority"),
+        (Run::newcomer(), partition.to_vec(), "Heal the partition"),
+        (Run::of(Family::PAPER.other()), Vec::new(), "voters are fixed"),
+        (blocked, Vec::new(), "no leader would be elected"),
+    ];
+    for (run, faults, reason) in cases {
+        let mut visit = Visit::new(&run.to_link());
+        visit.press(&faults);
+        let before = visit.run().run();
+        visit.press(&[ToolbarMsg::AddNode]);
+        assert!(visit.page.toolbar_hint().unwrap().contains(reason), "{reason}: {:?}", visit.page.toolbar_hint());
+        assert_eq!(visit.run().run(), before);
+    }
+}
+
+#[test]
+fn a_split_vote_can_be_provoked_before_and_after_an_election() {
+    for mut visit in [Visit::new(""), elected(Family::PAPER).0] {
+        visit.press(&[ToolbarMsg::SplitVote]);
+        let is_split = |_| {
+            visit.steps(1);
+            visit.headline().starts_with("Split vote")
+        };
+        assert!((0..40).any(is_split));
+    }
+}

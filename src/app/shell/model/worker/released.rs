@@ -1,0 +1,38 @@
+//! The released view of the worker's protocol, which covers only *Find a violation*.
+
+use crate::app::common::model::worker::{Catch, Report, Task};
+use crate::app::places::what_if::view::needs::needs;
+use crate::scenario::Run;
+use crate::scenario::link::LinkError;
+use crate::session::Session;
+use serde::{Deserialize, Serialize};
+
+/// A report from the worker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum News {
+    /// Nothing has been found yet.
+    Looks { events: u64, runs: u64 },
+    /// A run was found or shrunk.
+    Has(Catch),
+    /// The run cannot be shrunk further.
+    Done(Catch),
+    /// The current run has nothing to shrink.
+    Nothing,
+}
+
+/// Does a task, and reports its progress.
+///
+/// # Errors
+/// [`LinkError`] if the run of the task cannot be opened.
+pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
+    super::work::work(task, &mut |report| match report {
+        Report::Searching { events, runs } => tell(News::Looks { events, runs }),
+        Report::Shrinking(catch) => tell(News::Has(catch)),
+        Report::Shrunk(catch) => {
+            let session = Run::from_link(&catch.run).ok().flatten().and_then(|run| Session::from_run(run).ok());
+            tell(News::Done(Catch { needs: session.as_ref().map(needs).unwrap_or_default(), ..catch }));
+        }
+        Report::NothingToShrink => tell(News::Nothing),
+        _ => {}
+    })
+}

@@ -1,0 +1,125 @@
+//! The header of every screen, with the panels that it opens itself.
+
+use crate::app::common::model::preferences::{Choices, Preference};
+use crate::app::common::ui::browser;
+use crate::app::common::ui::controls::close_button;
+use crate::app::common::view::wording::PRODUCT;
+use crate::app::panels::share::ui::link::PageLink;
+use crate::app::shell::model::places::Place;
+use crate::app::shell::ui::settings::settings;
+use crate::label;
+use yew::prelude::*;
+
+/// The places in the order of the header, each with the Fluent id of its name. *Help* stands apart.
+const PLACES: [(Place, &str); 6] = [
+    (Place::Lessons, "lessons-title"),
+    (Place::Sandbox, "lessons-sandbox"),
+    (Place::Practice, "practice-title"),
+    (Place::WhatIf, "what-if"),
+    (Place::Logs, "trace-open"),
+    (Place::Help, "navigation-help"),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Popup {
+    /// The list of places on a narrow screen.
+    Places,
+    Settings,
+    /// *Share* on a screen that shows no run.
+    Link,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub enum HeaderMsg {
+    Go(Place),
+    Open(Option<Popup>),
+    /// Opens or closes the *Share* panel of the run.
+    ShareRun,
+    Prefer(Preference),
+    Language(&'static str),
+}
+
+/// What *Share* offers.
+pub enum Shared {
+    Run { is_open: bool },
+    Link(String),
+}
+
+pub struct Header {
+    pub place: Place,
+    pub popup: Option<Popup>,
+    pub choices: Choices,
+    pub shared: Shared,
+}
+
+/// The selector of the element to focus when one pop-up replaces another.
+pub const fn focus_target(before: Option<Popup>, after: Option<Popup>) -> Option<&'static str> {
+    match (before, after) {
+        (_, Some(Popup::Settings | Popup::Link)) => Some(".header .drawer h2"),
+        (Some(Popup::Settings), None) => Some(".header .settings, .header .places-toggle"),
+        (Some(Popup::Link), None) => Some(".header .share"),
+        (Some(Popup::Places), None) => Some(".header .places-toggle"),
+        _ => None,
+    }
+}
+
+fn panel(title: String, content: Html, on: &Callback<HeaderMsg>) -> Html {
+    html! {
+        <section class="drawer" aria-label={title.clone()}>
+            { close_button(on.reform(|_| HeaderMsg::Open(None))) }
+            <h2 class="headline" tabindex="-1">{ title }</h2>
+            { content }
+        </section>
+    }
+}
+
+impl Header {
+    pub fn view(&self, on: &Callback<HeaderMsg>) -> Html {
+        let send = |msg: HeaderMsg| on.reform(move |_: MouseEvent| msg);
+        let is_open = |popup| self.popup == Some(popup);
+        let toggle = |popup| send(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
+        let tab = |&(place, name): &(Place, &str)| {
+            html! {
+                <button type="button" class={(place == Place::Help).then_some("help")} aria-current={(place == self.place).then_some("page")}
+                    onclick={send(HeaderMsg::Go(place))}>{ label!(name) }</button>
+            }
+        };
+        let (is_sharing, share) = match self.shared {
+            Shared::Run { is_open } => (is_open, send(HeaderMsg::ShareRun)),
+            Shared::Link(_) => (is_open(Popup::Link), toggle(Popup::Link)),
+        };
+        let onkeydown = self.popup.map(|_| {
+            let on = on.clone();
+            Callback::from(move |event: KeyboardEvent| {
+                // The QR code is a dialog, which closes itself.
+                if event.key() == "Escape" && !browser::has("dialog[open]") {
+                    event.prevent_default();
+                    on.emit(HeaderMsg::Open(None));
+                }
+            })
+        });
+        let current = label!(PLACES[self.place as usize].1);
+        html! {
+            <header class="header" {onkeydown}>
+                <p class="name">{ PRODUCT }</p>
+                <button class="places-toggle" type="button" aria-label={label!("navigation-places-at", place = current.as_str())}
+                    aria-expanded={is_open(Popup::Places).to_string()} onclick={toggle(Popup::Places)}>{ current.clone() }</button>
+                <nav class={classes!("tabs", "places", is_open(Popup::Places).then_some("open"))} aria-label={label!("navigation-places")}>
+                    { for PLACES.iter().map(tab) }
+                    <button class="settings" type="button" aria-expanded={is_open(Popup::Settings).to_string()}
+                        onclick={toggle(Popup::Settings)}>{ label!("settings-title") }</button>
+                </nav>
+                <button class="button share" type="button" aria-expanded={is_sharing.to_string()} onclick={share}>{ label!("page-share") }</button>
+                if self.popup.is_some() {
+                    <div class="backdrop" onclick={send(HeaderMsg::Open(None))} />
+                }
+                if is_open(Popup::Settings) {
+                    { panel(label!("settings-title"), settings(self.choices, &on.reform(HeaderMsg::Prefer), &on.reform(HeaderMsg::Language)), on) }
+                }
+                if let (Shared::Link(link), true) = (&self.shared, is_sharing) {
+                    { panel(label!("share-this-page"), html! { <PageLink link={link.clone()} has_logs={self.place == Place::Logs} /> }, on) }
+                }
+            </header>
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The switches of *Settings*.
+
+use crate::app::common::model::preferences::{Choices, Preference, Wish};
+use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::languages::load_language;
+use crate::app::common::ui::{address, browser};
+use crate::app::common::view::wording::{speak, tongue};
+use crate::label;
+use crate::text::{TONGUES, Tongue};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// Passes the theme and the presentation mode to the styles.
+pub fn apply(choices: Choices) {
+    let view = if browser::is_embedded() {
+        "embedded"
+    } else if choices.is_projector {
+        "projector"
+    } else {
+        ""
+    };
+    browser::set_root(["", "dark", "light"][choices.is_dark as usize], view);
+}
+
+/// Whether presentation mode, which is not stored, is on.
+pub fn is_presenting() -> bool {
+    browser::has("[data-view=projector]")
+}
+
+/// Selects the language of the text, the document and the URL.
+pub fn set_language(code: &str) {
+    speak(code);
+    browser::set_language(code);
+    address::set_language(code);
+}
+
+#[derive(PartialEq, Properties)]
+struct LanguagesProps {
+    current: &'static str,
+    /// Called once the wording has been downloaded.
+    on_select: Callback<&'static str>,
+}
+
+#[component]
+fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
+    let has_failed = use_state_eq(|| false);
+    let button = |&Tongue { code, name, .. }: &Tongue| {
+        let (on_select, has_failed, is_on) = (on_select.clone(), has_failed.setter(), code == *current);
+        let onclick = (!is_on).then_some(move |_: MouseEvent| {
+            let (on_select, has_failed) = (on_select.clone(), has_failed.clone());
+            spawn_local(async move {
+                let loaded = load_language(code).await;
+                has_failed.set(loaded.is_err());
+                if loaded.is_ok() {
+                    on_select.emit(code);
+                }
+            });
+        });
+        html! { <button type="button" lang={code} aria-pressed={is_on.to_string()} onclick={onclick.map(Callback::from)}>{ name }</button> }
+    };
+    html! {
+        <div class="field">
+            <p>{ label!("settings-language") }</p>
+            <div class="switch languages" role="group" aria-label={label!("settings-language")}>{ for TONGUES.iter().map(button) }</div>
+            if *has_failed {
+                <p class="wrong" role="alert">{ label!("settings-language-missing") }</p>
+            }
+        </div>
+    }
+}
+
+pub fn settings(choices: Choices, on_prefer: &Callback<Preference>, on_language: &Callback<&'static str>) -> Html {
+    let field = |name: &str, options: &[(&str, bool, Preference)]| {
+        let options = options.iter().map(|&(text, is_on, preference)| (label!(text), is_on, preference));
+        html! { <div class="field"><p>{ label!(name) }</p>{ switch(label!(name), options, on_prefer) }</div> }
+    };
+    let theme = [("page-system", Wish::System), ("page-light", Wish::No), ("page-dark", Wish::Yes)];
+    let motion = [("page-system", Wish::System), ("page-on", Wish::No), ("page-off", Wish::Yes)];
+    let presentation = [("page-off", false), ("page-on", true)];
+    html! {
+        <>
+            { field("page-theme", &theme.map(|(text, it)| (text, it == choices.is_dark, Preference::Dark(it)))) }
+            { field("page-motion", &motion.map(|(text, it)| (text, it == choices.is_still, Preference::Still(it)))) }
+            { field("navigation-presentation", &presentation.map(|(text, it)| (text, it == choices.is_projector, Preference::Presentation(it)))) }
+            <Languages current={tongue().code} on_select={on_language.clone()} />
+        </>
+    }
+}

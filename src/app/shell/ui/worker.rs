@@ -1,0 +1,21 @@
+//! The entry point of the worker, which `www/hunter.js` calls.
+
+use crate::app::common::model::worker::Task;
+use crate::app::common::view::wording::speak;
+use crate::app::shell::model::worker::work::work;
+use js_sys::Function;
+use wasm_bindgen::prelude::*;
+
+/// Does a task, and calls `report` with each report. Both are JSON.
+///
+/// # Errors
+/// If the task is invalid.
+pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
+    let invalid = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
+    let task: Task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
+    speak(&task.language);
+    work(&task, &mut |it| {
+        let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&it).unwrap_or_default().into());
+    })
+    .map_err(|error| invalid(&error))
+}

@@ -1,0 +1,347 @@
+//! Decides what a chapter shows: its text, question, feedback and buttons. Lessons, walkthroughs, the chapters of a
+//! scenario and the question in a link all become a [`Card`].
+
+use crate::app::Page;
+use crate::app::common::view::changes::last_moment;
+use crate::app::common::view::wording::{self, language};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::narration::view::summary::{Narration, without_advice};
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::control::challenge::{self, ChallengeMsg};
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::label;
+use crate::lesson::challenge::{Attempt, Outcome};
+use crate::lesson::{Course, Guess, Stage};
+use crate::scenario::{Chapter, plain};
+use crate::session::{Condition, Session};
+use crate::text::Sentence;
+
+const LINE_MAX: usize = 80;
+const TEXT_MAX: usize = 2_000;
+
+#[derive(Debug, Default)]
+pub struct Card {
+    pub title: String,
+    /// The current chapter, from 0, and the number of chapters.
+    pub progress: Option<(usize, usize)>,
+    pub is_walkthrough: bool,
+    pub headline: String,
+    pub text: Sentence,
+    /// Set if the headline and the text respond to an answer.
+    pub verdict: Option<Verdict>,
+    /// The question and the explanation of the mistake, after a wrong answer.
+    pub mistake: Option<(String, String)>,
+    /// The rule with which the text ends, without its label.
+    pub rule: Option<Sentence>,
+    /// The question, while it can be answered.
+    pub question: Option<String>,
+    /// What to select in the picture, if that answers the question.
+    pub instruction: Option<String>,
+    pub choices: Vec<Choice>,
+    /// The settings of a challenge, and whether each is selected.
+    pub settings: Vec<(String, bool, PageMsg)>,
+    /// The limits of an open challenge.
+    pub limits: Option<String>,
+    /// The name and the URL of the report that the lesson retells.
+    pub source: Option<(String, String)>,
+    /// The id of the lesson that follows a finished one.
+    pub next_lesson: Option<String>,
+    /// The id of the lesson whose challenge has just ended.
+    pub ended_challenge: Option<String>,
+    pub buttons: Vec<Button>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Correct,
+    Incorrect,
+    /// The question was skipped or has no correct answer, or the task is still open.
+    Neutral,
+}
+
+#[derive(Debug)]
+pub struct Choice {
+    pub text: String,
+    pub is_selected: bool,
+    /// False until the answer is revealed.
+    pub is_correct: bool,
+    pub msg: PageMsg,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Style {
+    Primary,
+    Secondary,
+    Back,
+}
+
+#[derive(Debug)]
+pub struct Button {
+    pub style: Style,
+    pub text: String,
+    pub msg: PageMsg,
+}
+
+const fn button(style: Style, text: String, msg: SchoolMsg) -> Button {
+    Button { style, text, msg: PageMsg::School(msg) }
+}
+
+/// The card that replaces the narration, if any.
+pub fn card(page: &Page, narration: &Narration) -> Option<Card> {
+    let session = page.session()?;
+    if let Some(course) = page.school.course() {
+        let is_playing = page.time.is_going() && !course.has_task();
+        let has_tried =
+            course.has_task() && (page.to_undo().is_some() || page.attempt().is_some_and(|it| it.setting > 0));
+        return Some(LessonChapter { session, course, narration, is_playing, has_tried }.card());
+    }
+    page.question().map(link_question).or_else(|| scenario_chapter(page, session, narration))
+}
+
+/// The line above the narration: the run's title, or the feedback on the question in its link.
+pub fn title(page: &Page, session: &Session) -> String {
+    let [asked] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_MAX) };
+    let choice = |index: usize| asked.choices.get(index).map(|text| plain(text, LINE_MAX));
+    let given = page.school.answer().and_then(choice);
+    let is_over = given.is_some() || session.begun() > asked.position;
+    match (given, asked.right.filter(|_| is_over).and_then(|index| choice(index.into()))) {
+        (given, Some(correct)) => language().right_is(given.as_deref(), &correct),
+        (Some(given), None) => language().you_said(&given),
+        (None, None) => plain(&asked.text, TEXT_MAX),
+    }
+}
+
+fn link_question(asked: &Chapter) -> Card {
+    let choice = |(index, text): (usize, &String)| Choice {
+        text: plain(text, LINE_MAX),
+        is_selected: false,
+        is_correct: false,
+        msg: PageMsg::School(SchoolMsg::Answer(Some(index))),
+    };
+    let skip = if asked.choices.is_empty() {
+        button(Style::Primary, label!("lessons-see-what-happens"), SchoolMsg::Answer(None))
+    } else {
+        button(Style::Secondary, label!("lessons-just-show-me"), SchoolMsg::Answer(None))
+    };
+    Card {
+        title: label!("lessons-shared"),
+        text: label!("lessons-shared").into(),
+        question: Some(plain(&asked.text, TEXT_MAX)),
+        choices: asked.choices.iter().enumerate().map(choice).collect(),
+        buttons: vec![skip],
+        ..Card::default()
+    }
+}
+
+fn scenario_chapter(page: &Page, session: &Session, narration: &Narration) -> Option<Card> {
+    let (index, chapters) = (page.chapter()?, &session.base().chapters);
+    let turn = |is_next, style, text| Some(Button { style, text, msg: PageMsg::Time(page.turn_chapter(is_next)?) });
+    let buttons = [
+        turn(true, Style::Primary, label!("navigation-next-chapter")),
+        turn(false, Style::Back, label!("navigation-previous")),
+    ];
+    Some(Card {
+        title: title(page, session),
+        progress: Some((index, chapters.len())),
+        headline: narration.headline.plain(session.names()),
+        text: plain(&chapters[index].text, TEXT_MAX).into(),
+        buttons: buttons.into_iter().flatten().collect(),
+        ..Card::default()
+    })
+}
+
+/// The current chapter of a lesson or a walkthrough.
+struct LessonChapter<'a> {
+    session: &'a Session,
+    course: &'a Course,
+    narration: &'a Narration,
+    /// Whether the run is still playing towards the moment that the text describes.
+    is_playing: bool,
+    /// Whether the user has acted on a task without solving it.
+    has_tried: bool,
+}
+
+impl LessonChapter<'_> {
+    fn card(&self) -> Card {
+        let course = self.course;
+        let is_open = (course.is_open() || course.waits_for_class()) && !self.is_playing;
+        let has_next = course.is_over() && !course.next().is_empty() && !self.is_playing;
+        let (verdict, headline) = self.verdict().unzip();
+        let (text, rule) = self.text_and_rule();
+        let mut card = Card {
+            title: course.title().to_owned(),
+            progress: Some(course.place()),
+            is_walkthrough: course.walkthrough().is_some(),
+            headline: if self.is_playing {
+                self.narration.headline.plain(self.session.names())
+            } else {
+                headline.unwrap_or_default()
+            },
+            text,
+            verdict,
+            rule,
+            question: is_open.then(|| course.words().asks.clone()),
+            instruction: match course.selectable_choices() {
+                Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
+                Some(_) => Some(label!("lessons-select-node-or-choice")),
+                None => course.is_about_nodes().then(|| label!("lessons-select-that-node")),
+            },
+            choices: if is_open || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
+            next_lesson: has_next.then(|| course.next().to_owned()),
+            buttons: self.buttons(has_next),
+            mistake: course.correction().filter(|_| !self.is_playing).map(|text| {
+                let node = course.flag().map(|id| language().who(id)).unwrap_or_default();
+                (course.words().asks.clone(), text.replace("{node}", &wording::plain(self.session, &node)))
+            }),
+            source: match course.notes().source.as_slice() {
+                [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
+                _ => None,
+            },
+            ..Card::default()
+        };
+        if let Some(attempt) = course.attempt().filter(|_| !self.is_playing) {
+            self.add_challenge(&mut card, attempt);
+        }
+        card
+    }
+
+    /// The headline without a stall's advice, which may lead away from the goal of a task.
+    fn situation(&self) -> Sentence {
+        without_advice(self.session).unwrap_or_else(|| self.narration.headline.clone())
+    }
+
+    fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
+        let words = &self.course.notes().challenge;
+        let button = |style, text, msg| Button { style, text, msg: PageMsg::Challenge(msg) };
+        let retry = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
+        if !self.course.is_open() {
+            card.ended_challenge = Some(self.course.name().to_owned());
+            return card.buttons.push(retry(Style::Secondary));
+        }
+        let setting = |(index, text): (usize, &String)| {
+            (text.clone(), index == attempt.setting, PageMsg::Challenge(ChallengeMsg::Choose(index)))
+        };
+        card.settings = words.settings.iter().enumerate().map(setting).collect();
+        if let Some(outcome) = attempt.failure() {
+            let mut reason = challenge::failure(outcome, words, self.session);
+            if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
+                reason = language().both(&reason, &self.situation().plain(self.session.names()));
+            }
+            (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
+            return card.buttons.insert(0, retry(Style::Primary));
+        }
+        card.limits = Some(challenge::limits(attempt, self.session));
+        if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| words.hints.get(index)) {
+            (card.verdict, card.text) = (Some(Verdict::Neutral), hint.clone().into());
+        }
+        let label = match attempt.hint {
+            0 => "challenge-hint",
+            shown if shown < words.hints.len() => "challenge-next-hint",
+            _ => "challenge-hide-hint",
+        };
+        card.buttons.insert(0, button(Style::Secondary, label!(label), ChallengeMsg::Hint));
+    }
+
+    /// The response to the user's answer or attempt, and its headline.
+    fn verdict(&self) -> Option<(Verdict, String)> {
+        let course = self.course;
+        let guess = match course.stage() {
+            _ if self.is_playing => return None,
+            // The task remains the headline.
+            _ if self.has_tried => return Some((Verdict::Neutral, String::new())),
+            Stage::Shown(guess) => guess,
+            Stage::Told | Stage::Guessed(_) => return None,
+        };
+        let (correct, is_correct) = course.outcome();
+        let graded = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
+        Some(match (guess, correct) {
+            (Guess::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
+            _ if course.is_about_nodes() => {
+                let node = |guess| if let Guess::Node(id) = guess { Some(id) } else { None };
+                let given = (guess != Guess::ShowMe).then(|| node(guess));
+                let sentence = language().guessed(given, correct.and_then(node), is_correct);
+                (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
+            }
+            (Guess::ShowMe, Some(Guess::Choice(index))) => {
+                (Verdict::Neutral, language().right_is(None, course.words().choices.get(index)?))
+            }
+            (Guess::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
+            (Guess::Choice(_), Some(Guess::Choice(index))) => {
+                (graded, language().right_is(None, course.words().choices.get(index)?))
+            }
+            _ if course.walkthrough().is_some() => (Verdict::Neutral, course.words().asks.clone()),
+            _ => (Verdict::Neutral, label!("lessons-one-solution")),
+        })
+    }
+
+    fn text_and_rule(&self) -> (Sentence, Option<Sentence>) {
+        let Self { session, course, narration, .. } = *self;
+        if self.is_playing {
+            let has_changed = last_moment(session).is_some_and(|(step, ..)| step > course.begins());
+            return (if has_changed { narration.brief.clone() } else { Sentence::default() }, None);
+        }
+        let whole = match course.stage() {
+            _ if self.has_tried => {
+                // "There is no leader" would read as success if the task is to prevent elections.
+                let result = if session.leader().is_none() { narration.brief.clone() } else { self.situation() };
+                language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
+            }
+            Stage::Shown(_) => course.words().then.clone(),
+            Stage::Told | Stage::Guessed(_) => course.words().says.clone(),
+        };
+        if course.walkthrough().is_some() {
+            return (whole.into(), None);
+        }
+        let (text, rule) = whole.split_once(&label!("lessons-rule")).map_or((&*whole, None), |it| (it.0, Some(it.1)));
+        let mut before = course.said_before();
+        let linked = language().with_arts(wording::words(session), &before, text.trim_end());
+        before.push(text);
+        (linked, rule.map(|rule| language().with_arts(wording::words(session), &before, rule)))
+    }
+
+    fn choices(&self) -> Vec<Choice> {
+        let (given, correct) = match self.course.stage() {
+            Stage::Told => (None, None),
+            Stage::Guessed(guess) => (Some(guess), None),
+            Stage::Shown(guess) => (Some(guess), self.course.outcome().0),
+        };
+        let choice = |(guess, text): (Guess, &String)| Choice {
+            text: text.clone(),
+            is_selected: given == Some(guess),
+            is_correct: correct == Some(guess),
+            msg: PageMsg::School(SchoolMsg::Guess(guess)),
+        };
+        (0..).map(Guess::Choice).zip(&self.course.words().choices).map(choice).collect()
+    }
+
+    fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {
+        let (course, (index, count)) = (self.course, self.course.place());
+        let next = |style, text| Some(button(style, text, SchoolMsg::Next));
+        let forward = if self.is_playing {
+            course.walkthrough().and(next(Style::Secondary, label!("walkthrough-skip")))
+        } else if course.is_goal() {
+            next(Style::Secondary, label!("lessons-explore"))
+        } else if course.waits_for_class() {
+            next(Style::Primary, label!("lessons-show-the-answer"))
+        } else if course.is_open() {
+            Some(button(Style::Secondary, label!("lessons-just-show-me"), SchoolMsg::Guess(Guess::ShowMe)))
+        } else if has_next_lesson {
+            next(Style::Secondary, label!("lessons-explore"))
+        } else if course.precedes_challenge() {
+            next(Style::Primary, label!("challenge-start"))
+        } else if !course.words().button.is_empty() {
+            next(Style::Primary, course.words().button.clone())
+        } else if index + 1 == count {
+            next(Style::Primary, label!("lessons-explore"))
+        } else {
+            next(Style::Primary, label!("navigation-next-chapter"))
+        };
+        let undo =
+            Button { style: Style::Secondary, text: label!("page-undo"), msg: PageMsg::Futures(FuturesMsg::Undo) };
+        let back = button(Style::Back, label!("navigation-previous"), SchoolMsg::Back);
+        [forward, (self.has_tried && self.session.to_undo().is_some()).then_some(undo), (index > 0).then_some(back)]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+}

@@ -1,0 +1,95 @@
+//! Draws a chapter with its question, for lessons, walkthroughs, scenarios and shared links.
+
+use crate::app::common::ui::address;
+use crate::app::common::ui::controls::{send, switch};
+use crate::app::common::ui::sentence::says;
+use crate::app::places::assignments::ui::links::way_back;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::chapter::model::card::{Button, Card, Choice, Style, Verdict};
+use crate::app::stage::run::ui::PanelContext;
+use crate::label;
+use yew::prelude::*;
+
+fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
+    let class = classes!("button", choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
+    html! {
+        <button type="button" {class} disabled={!is_open} aria-pressed={choice.is_selected.to_string()}
+            onclick={send(choice.msg.clone(), on)}>
+            { choice.text.clone() }
+            if choice.is_selected { <small class="mine">{ label!("lessons-you") }</small> }
+            if choice.is_correct { <small class="truth" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
+        </button>
+    }
+}
+
+fn button(Button { style, text, msg }: &Button, on: &Callback<PageMsg>) -> Html {
+    let class = match style {
+        Style::Primary => "button primary",
+        Style::Secondary => "text-button",
+        Style::Back => "text-button back",
+    };
+    html! { <button {class} type="button" onclick={send(msg.clone(), on)}>{ text.clone() }</button> }
+}
+
+/// `definition` explains the glossary term that the user selected.
+pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext<'_>) -> Html {
+    let (title, is_open) = (&card.title, card.question.is_some());
+    let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
+    // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
+    let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
+    let sentence = |text| says(text, context.session.names(), context.on);
+    let feedback = card.verdict.map(|verdict| match verdict {
+        Verdict::Correct => "card feedback correct",
+        Verdict::Incorrect => "card feedback incorrect",
+        Verdict::Neutral => "card feedback",
+    });
+    html! {
+        <section class={classes!("lesson", card.is_walkthrough.then_some("walkthrough"))} aria-label={name}>
+            if let Some((index, count)) = card.progress {
+                <@{if card.is_walkthrough { "h1" } else { "p" }} class="title">
+                    { title.clone() }{ " · " }<span class="thing">{ label!("lessons-position", number = index + 1, count = count) }</span>
+                </@>
+                <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />
+            }
+            <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
+                <div aria-live="polite">
+                    <div class={feedback}>
+                        if let Some((question, _)) = &card.mistake { <p class="asked">{ question.clone() }</p> }
+                        if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
+                        if let Some((_, reason)) = &card.mistake { <p class="says mistake">{ reason.clone() }</p> }
+                        if !card.text.is_empty() { <p class="says">{ sentence(&card.text) }</p> }
+                    </div>
+                    if let Some(rule) = &card.rule {
+                        <div class="card rule"><p class="says"><b>{ label!("lessons-rule") }</b>{ sentence(rule) }</p></div>
+                    }
+                    if let Some(definition) = definition { <p class="note">{ definition }</p> }
+                </div>
+            </div>
+            <div class="question" aria-live="polite">
+                if let Some(question) = &card.question {
+                    <h1 class="headline">{ question.clone() }</h1>
+                    if let Some(instruction) = &card.instruction { <p class="request">{ instruction.clone() }</p> }
+                }
+            </div>
+            if !card.settings.is_empty() {
+                { switch(label!("challenge-setting"), card.settings.clone(), context.send) }
+            }
+            if let Some(limits) = &card.limits { <p class="limits">{ limits.clone() }</p> }
+            if !card.choices.is_empty() {
+                <p class="choices">{ for card.choices.iter().map(|it| choice(it, is_open, context.send)) }</p>
+            }
+            <p class="do">
+                if let Some(href) = card.ended_challenge.as_deref().and_then(way_back) {
+                    <a class="button primary" {href}>{ label!("assignment-return") }</a>
+                } else if let Some(next) = &card.next_lesson {
+                    <a class="button primary" href={address::of_lesson(next)}>{ label!("lessons-next-lesson") }</a>
+                }
+                if !others.is_empty() { { for others.iter().map(|it| button(it, context.send)) } }
+                if let Some((name, url)) = card.source.clone() {
+                    <a class="text-button" href={url} target="_blank" rel="noopener noreferrer">{ name }</a>
+                }
+                if let Some(previous) = previous.first() { { button(previous, context.send) } }
+            </p>
+        </section>
+    }
+}

@@ -1,0 +1,310 @@
+//! Animates arrows, election timers and the clock between renders.
+//!
+//! The frame loop sets attributes directly through node references, so Yew renders only when the model changes.
+
+use super::bundles::Bundles;
+use super::cargo::Shipments;
+use super::frames::{STEP_MS, ease, mark, set};
+use crate::app::common::ui::browser;
+use crate::app::common::view::disk_work::percent;
+use crate::app::panels::details::view::causes::MessageId;
+use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, CROWDED, Key};
+use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::shapes::{fuse, moved, on};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use yew::{Html, NodeRef};
+
+/// How long a new fuse takes to unroll from its node, in milliseconds.
+const UNROLL_MS: f64 = 450.0;
+/// How long a new arrow grows, in milliseconds.
+const GROW_MS: f64 = 220.0;
+/// How long the nodes may take to make room for another one, in milliseconds.
+const REARRANGE_MS: f64 = 700.0;
+/// Below this part a fuse is nearly burnt, which its colour says.
+const SOON: f64 = 0.34;
+
+/// The elements of a node that move.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FuseRefs {
+    /// The node itself, to be focused.
+    pub node: NodeRef,
+    /// Its fuse.
+    pub line: NodeRef,
+    /// The spark at its end.
+    pub spark: NodeRef,
+    /// The bar that shows the progress of its work.
+    pub work: NodeRef,
+}
+
+/// The elements of a message that move.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FlightRefs {
+    /// Its head.
+    pub head: NodeRef,
+    /// Its trail.
+    pub trail: NodeRef,
+}
+
+/// How a fuse is drawn now: when it is burnt, and since when it unrolls.
+#[derive(Clone, Copy, Debug, Default)]
+struct Burning {
+    due_us: u64,
+    since_ms: f64,
+}
+
+/// An arrow's elements, when it appeared, and how much of its route it covers on screen.
+#[derive(Clone, Debug, Default)]
+struct Moving {
+    refs: FlightRefs,
+    since_ms: Option<f64>,
+    progress: f64,
+}
+
+#[derive(Debug, Default)]
+struct Parts {
+    nodes: Vec<FuseRefs>,
+    burning: Vec<Burning>,
+    /// The start and the end of each node's work, by id.
+    work_us: Vec<Option<(u64, u64)>>,
+    flights: BTreeMap<Key, Moving>,
+    /// What `arrows` was laid out for.
+    prepared: Option<(Scene, Rc<Floor>)>,
+    arrows: Rc<Arrows>,
+    /// Messages that a step has delivered. Their arrows still travel to the receiver.
+    arriving: Vec<(Rc<Arrow>, Moving)>,
+    /// When the number of nodes last changed.
+    rearranged_ms: Option<f64>,
+    shipments: Shipments,
+    /// The entries of the messages in the scene that is prepared next.
+    cargoes: Cargoes,
+    bundles: Bundles,
+    /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
+    glide: Option<(u64, u64, f64)>,
+}
+
+/// All that moves. Clones share the same node references.
+#[derive(Clone, Debug, Default)]
+pub struct Motion {
+    stage: NodeRef,
+    clock: NodeRef,
+    now: NodeRef,
+    past: NodeRef,
+    parts: Rc<RefCell<Parts>>,
+}
+
+impl PartialEq for Motion {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.parts, &other.parts)
+    }
+}
+
+impl Motion {
+    /// The stage.
+    pub fn stage(&self) -> NodeRef {
+        self.stage.clone()
+    }
+
+    /// The clock.
+    pub fn clock(&self) -> NodeRef {
+        self.clock.clone()
+    }
+
+    /// The mark of the present on the line of time.
+    pub fn now(&self) -> NodeRef {
+        self.now.clone()
+    }
+
+    /// What covers the past on the line of time: what lies under it is solid, the rest pale.
+    pub fn past(&self) -> NodeRef {
+        self.past.clone()
+    }
+
+    /// The elements of the node at a place of the scene.
+    pub fn node(&self, place: usize) -> FuseRefs {
+        self.parts.borrow().nodes.get(place).cloned().unwrap_or_default()
+    }
+
+    pub fn arrows(&self) -> Rc<Arrows> {
+        self.parts.borrow().arrows.clone()
+    }
+
+    pub fn arriving(&self) -> Vec<(Rc<Arrow>, FlightRefs)> {
+        self.parts.borrow().arriving.iter().map(|(arrow, moving)| (arrow.clone(), moving.refs.clone())).collect()
+    }
+
+    /// The elements of an arrow.
+    pub fn flight(&self, arrow: &Arrow) -> FlightRefs {
+        self.parts.borrow().flights.get(&arrow.key()).map(|moving| moving.refs.clone()).unwrap_or_default()
+    }
+
+    /// Whether the nodes are on their way to new places, because their number has changed.
+    pub fn is_rearranging(&self) -> bool {
+        self.parts.borrow().rearranged_ms.is_some_and(|since_ms| browser::now_ms() - since_ms < REARRANGE_MS)
+    }
+
+    pub fn shipments(&self) -> Html {
+        self.parts.borrow().shipments.view()
+    }
+
+    /// The shared paths of the arrows that have no elements of their own.
+    pub fn bundles(&self) -> Html {
+        self.parts.borrow().bundles.view()
+    }
+
+    /// Says which entries the messages of the next scene carry.
+    pub fn load(&self, cargoes: Cargoes) {
+        self.parts.borrow_mut().cargoes = cargoes;
+    }
+
+    /// Says when the work of each node began and will end.
+    pub fn load_work(&self, work_us: Vec<Option<(u64, u64)>>) {
+        self.parts.borrow_mut().work_us = work_us;
+    }
+
+    /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be animated.
+    pub fn prepare(&self, scene: &Scene, floor: &Rc<Floor>, at_us: u64, delivered: &[MessageId]) {
+        let parts = &mut *self.parts.borrow_mut();
+        let same_floor = parts.prepared.as_ref().filter(|(_, known)| known.spots == floor.spots);
+        if same_floor.is_some_and(|(known, _)| known == scene) {
+            return;
+        }
+        let previous = same_floor.map(|_| parts.arrows.clone()).unwrap_or_default();
+        // The arrows of the first picture are simply there.
+        let since_ms = same_floor.is_none().then_some(f64::MIN);
+        if parts.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == floor.spots.len()) {
+            parts.rearranged_ms = Some(browser::now_ms());
+        }
+        parts.prepared = Some((scene.clone(), floor.clone()));
+        parts.arrows = Rc::new(Arrows::new(scene, floor, at_us, &previous));
+        parts.nodes.resize_with(scene.nodes.len(), FuseRefs::default);
+        parts.burning.resize(scene.nodes.len(), Burning::default());
+        let mut gone = std::mem::take(&mut parts.flights);
+        let keys = parts.arrows.arrows.iter().map(|arrow| arrow.key());
+        parts.flights = keys
+            .map(|key| (key, gone.remove(&key).unwrap_or_else(|| Moving { since_ms, ..Moving::default() })))
+            .collect();
+        let arrived =
+            previous.arrows.iter().filter(|it| delivered.contains(&(it.flight.from, it.flight.to, it.flight.number)));
+        parts.arriving = arrived
+            .filter_map(|it| {
+                Some((it.clone(), Moving { progress: gone.get(&it.key())?.progress, ..Moving::default() }))
+            })
+            .collect();
+        let is_crowded = scene.nodes.len() > CROWDED;
+        parts.bundles.prepare(if is_crowded { &parts.arrows.arrows } else { &[] });
+        let is_forward = since_ms.is_none() && at_us >= previous.at_us;
+        parts.shipments.prepare(
+            if is_crowded { &[] } else { &parts.arrows.arrows },
+            &parts.cargoes,
+            delivered,
+            is_forward,
+        );
+    }
+
+    /// Shows a time: on the clock, and at `x` on the timeline.
+    pub fn draw_time(&self, time: &str, x: f64) {
+        if let Some(clock) = self.clock.cast::<web_sys::Element>() {
+            clock.set_text_content(Some(time));
+        }
+        set(&self.now, "transform", &moved((x, 0.0)));
+        set(&self.past, "width", &x.max(0.0).to_string());
+    }
+
+    /// The time to draw: a jump forward is spread over a moment if `is_smooth`.
+    #[expect(
+        clippy::cast_precision_loss,
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "a part of a short gap"
+    )]
+    pub fn glide(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
+        let glide = &mut self.parts.borrow_mut().glide;
+        let (from_us, _, since_ms) = *glide.insert(match *glide {
+            Some(known) if is_smooth && known.1 == at_us => known,
+            Some((_, before_us, _)) if is_smooth && before_us < at_us => (before_us, at_us, now_ms),
+            _ => (at_us, at_us, now_ms),
+        });
+        at_us - ((at_us - from_us) as f64 * (1.0 - ease((now_ms - since_ms) / STEP_MS))) as u64
+    }
+
+    /// Puts everything where it belongs at a time of the run. `now_ms` is real time. True if something still moves by itself, so
+    /// that another frame is needed though the run stands still.
+    pub fn draw(&self, scene: &Scene, floor: &Floor, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+        let mut parts = self.parts.borrow_mut();
+        let mut goes_on = false;
+        for (node, refs) in scene.nodes.iter().zip(&parts.nodes) {
+            if let Some(&Some((start_us, end_us))) = parts.work_us.get(node.id.index()) {
+                set(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
+            }
+        }
+        for (place, node) in scene.nodes.iter().enumerate() {
+            let (Some(it), Some(refs), Some(spot)) =
+                (node.fuse, parts.nodes.get(place).cloned(), floor.spots.get(place))
+            else {
+                continue;
+            };
+            let burning = &mut parts.burning[place];
+            if it.due_us != burning.due_us {
+                // The first fuse of all is there already.
+                let since_ms = if burning.due_us == 0 { f64::MIN } else { now_ms };
+                *burning = Burning { due_us: it.due_us, since_ms };
+            }
+            let unrolled = if is_still { 1.0 } else { ease((now_ms - burning.since_ms) / UNROLL_MS) };
+            goes_on |= unrolled < 1.0;
+            let left =
+                if is_still { (it.left(at_us) * 4.0).ceil() / 4.0 } else { it.left(at_us) * unrolled }.max(0.004);
+            let (ring, radius) = (spot.measures.ring, spot.radius);
+            set(&refs.line, "d", &fuse(ring, radius, left));
+            set(&refs.spark, "transform", &moved(on(ring, 1.0 - left)));
+            for element in [&refs.line, &refs.spark] {
+                mark(element, "data-soon", it.left(at_us) < SOON);
+            }
+        }
+        let head_size = (floor.radius * 0.33).clamp(9.0, 1.1 * floor.ground().rem.max(9.0));
+        goes_on |= parts.draw_arrows(head_size, at_us, now_ms, is_still);
+        let Parts { flights, shipments, .. } = &mut *parts;
+        let progress = |key: &Key| flights.get(key).map(|moving| (moving.progress, moving.since_ms.unwrap_or(now_ms)));
+        shipments.draw(&self.stage, &progress, head_size, now_ms, is_still) || goes_on
+    }
+}
+
+impl Parts {
+    /// Returns true while an arrow is still growing or arriving.
+    fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+        let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
+            set(&refs.trail, "d", &arrow.route.path(progress));
+            set(&refs.head, "d", &arrow.route.head(progress, head_size));
+        };
+        let mut goes_on = false;
+        // A reply leaves after its request has arrived.
+        let delay_ms = if self.arriving.is_empty() { 0.0 } else { STEP_MS };
+        for arrow in &self.arrows.arrows {
+            let Some(moving) = self.flights.get_mut(&arrow.key()) else { continue };
+            let since_ms = *moving.since_ms.get_or_insert(now_ms + delay_ms);
+            let grown = if is_still || arrow.flight.lost.flatten().is_some() {
+                1.0
+            } else {
+                ease((now_ms - since_ms) / GROW_MS)
+            };
+            goes_on |= grown < 1.0;
+            moving.progress = arrow.progress(if is_still { self.arrows.at_us } else { at_us }) * (0.25 + 0.75 * grown);
+            if moving.refs.trail.get().is_some() {
+                draw(arrow, &moving.refs, moving.progress);
+            } else {
+                self.bundles.add(arrow, moving.progress, head_size);
+            }
+        }
+        self.bundles.flush();
+        self.arriving.retain_mut(|(arrow, moving)| {
+            let part = ((now_ms - *moving.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
+            draw(arrow, &moving.refs, moving.progress + (1.0 - moving.progress) * part);
+            mark(&moving.refs.head, "data-arrived", part >= 1.0);
+            part < 1.0
+        });
+        goes_on || !self.arriving.is_empty()
+    }
+}

@@ -1,0 +1,82 @@
+//! Draws the arrows of a large cluster as a few shared paths. The browser styles and paints each element separately,
+//! which is too slow for a hundred moving arrows.
+
+use super::frames::set;
+use crate::app::stage::cluster::ui::svg::hue;
+use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH};
+use crate::app::stage::cluster::view::messages::Manner;
+use crate::app::stage::cluster::view::shapes::{closed, cross_at};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The arrows of one colour and one kind: their two elements, and the paths collected for the next frame.
+#[derive(Debug, Default)]
+struct Bundle {
+    trails: (NodeRef, String),
+    heads: (NodeRef, String),
+}
+
+/// The bundles by term, and by whether they are responses.
+#[derive(Debug, Default)]
+pub struct Bundles {
+    all: BTreeMap<(u32, bool), Bundle>,
+    /// The crosses of the lost messages.
+    lost: String,
+}
+
+fn style(arrow: &Arrow) -> (u32, bool) {
+    (arrow.flight.term, matches!(arrow.flight.manner, Manner::Answer | Manner::Heard))
+}
+
+impl Bundles {
+    pub fn prepare(&mut self, arrows: &[Rc<Arrow>]) {
+        self.all.retain(|&known, _| arrows.iter().any(|arrow| style(arrow) == known));
+        for arrow in arrows {
+            self.all.entry(style(arrow)).or_default();
+        }
+        let lost = arrows.iter().filter(|arrow| arrow.flight.lost.is_some());
+        self.lost = lost.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
+    }
+
+    pub fn add(&mut self, arrow: &Arrow, progress: f64, head_size: f64) {
+        let Some(Bundle { trails: (_, trails), heads: (_, heads) }) = self.all.get_mut(&style(arrow)) else { return };
+        trails.push_str(&arrow.route.path(progress));
+        heads.push_str(&arrow.route.head(progress, head_size));
+        if !arrow.flight.entries.is_empty() {
+            let (x, y) = arrow.route.at((progress - 1.6 * ENTRY_WIDTH * head_size / arrow.route.length()).max(0.0));
+            let half = 0.3 * head_size;
+            heads.push_str(&closed(&[
+                (x - half, y - half),
+                (x + half, y - half),
+                (x + half, y + half),
+                (x - half, y + half),
+            ]));
+        }
+    }
+
+    /// Draws the arrows that were added since the last call.
+    pub fn flush(&mut self) {
+        for (element, path) in self.all.values_mut().flat_map(|bundle| [&mut bundle.trails, &mut bundle.heads]) {
+            set(element, "d", path);
+            path.clear();
+        }
+    }
+
+    pub fn view(&self) -> Html {
+        let bundle = |(&(term, is_response), bundle): (&(u32, bool), &Bundle)| {
+            html! {
+                <g key={2 * u64::from(term) + u64::from(is_response)} class={classes!("bundle", hue(term), is_response.then_some("answer"))}>
+                    <path class="trail" ref={bundle.trails.0.clone()} />
+                    <path class="arrowhead" ref={bundle.heads.0.clone()} />
+                </g>
+            }
+        };
+        html! {
+            <g aria-hidden="true">
+                <g>{ for self.all.iter().map(bundle) }</g>
+                if !self.lost.is_empty() { <path class="lost" d={self.lost.clone()} /> }
+            </g>
+        }
+    }
+}

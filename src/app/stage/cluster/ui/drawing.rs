@@ -1,0 +1,201 @@
+//! The SVG of the cluster view: partitions, links, messages, the client and the nodes.
+
+use super::animation::Motion;
+use super::client::Client;
+use super::lasso::Lasso;
+use super::message::{MessageArrow, MessageHead, MessageLabel};
+use super::node::Node;
+use crate::app::common::ui::browser;
+use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::ui::svg::{Press, px};
+use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED};
+use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::layout::{Floor, Spot};
+use crate::app::stage::cluster::view::scene::{Link, Scene};
+use crate::app::stage::cluster::view::shapes::{cross, moved, point};
+use crate::label;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::FlightName;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// How near to an arrow a click selects its message, in pixels.
+const REACH: f64 = 6.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct StageProps {
+    pub scene: Rc<Scene>,
+    /// The names of the nodes, by id.
+    #[prop_or_default]
+    pub names: Rc<[String]>,
+    pub floor: Rc<Floor>,
+    /// Through which the frame loop moves what flies and burns.
+    pub motion: Motion,
+    pub chosen: Option<Chosen>,
+    /// The nodes that a sentence speaks of, while the pointer is on their names.
+    pub pointed: ReplicaSet,
+    /// Of a picture that nobody touches: the size for which it is laid out, whatever room it gets.
+    #[prop_or_default]
+    pub size: Option<(f64, f64)>,
+    /// The node that was guessed in a lesson.
+    #[prop_or_default]
+    pub flag: Option<ReplicaId>,
+    /// Whether a node is asked for, so that pressing one is an answer.
+    #[prop_or_default]
+    pub is_asking: bool,
+    /// How many messages the user has filtered out of the scene.
+    #[prop_or_default]
+    pub filtered: usize,
+    /// The badges of the nodes, by id.
+    #[prop_or_default]
+    pub badges: Rc<[Badges]>,
+    /// The nodes that the text of a lesson is about.
+    #[prop_or_default]
+    pub referenced: ReplicaSet,
+    pub on_press: Callback<Press>,
+}
+
+#[component]
+pub fn Stage(props: &StageProps) -> Html {
+    let StageProps {
+        names,
+        scene,
+        floor,
+        motion,
+        chosen,
+        pointed,
+        size,
+        flag,
+        is_asking,
+        filtered,
+        badges,
+        referenced,
+        on_press,
+    } = props;
+    let is_chosen = |thing: Chosen| *chosen == Some(thing);
+    let is_upper = |place: usize| {
+        let (Spot { at: (_, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
+        y < 0.45 * ground.height && y - measures.ring >= ground.rem
+    };
+    let node = |(place, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
+        let (refs, badges) = (motion.node(place), badges.get(node.id.index()).cloned().unwrap_or_default());
+        let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
+        let voters: Vec<String> = badges.voters.iter().filter_map(label).collect();
+        html! {
+            <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
+                is_upper={is_upper(place)} side={floor.letter(place)}
+                {badges} {voters} is_referenced={referenced.contains(node.id)}
+                is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
+        }
+    };
+    let layout = motion.arrows();
+    let key = |arrow: &Arrow| {
+        let (from, to, number, is_copy, is_lost) = arrow.key();
+        u64::from(number) << 32 | u64::from(u32::from_be_bytes([from.0, to.0, is_copy.into(), is_lost.into()]))
+    };
+    let is_selected = |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_chosen(Chosen::Message(name)));
+    let arrow = |it: &Rc<Arrow>| {
+        html! { <MessageArrow key={key(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
+    };
+    let head = |it: &Rc<Arrow>| {
+        html! { <MessageHead key={key(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
+    };
+    let label = |it: &Rc<Arrow>| {
+        html! { <MessageLabel key={key(it)} arrow={it.clone()} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
+    };
+    let arriving = motion.arriving().into_iter().map(|(it, refs)| {
+        html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
+    });
+    let hidden = layout.unplaced + filtered;
+    let is_crowded = scene.nodes.len() > CROWDED;
+    let has_elements = |it: &&Rc<Arrow>| {
+        !is_crowded || it.label.is_some() || is_selected(it) || it.flight.is_touched || it.flight.held.is_some()
+    };
+    let paper = on_press.reform({
+        let (layout, stage) = (layout.clone(), motion.stage());
+        move |event: MouseEvent| {
+            let nearest = is_crowded.then(|| nearest_message(&layout.arrows, &stage, &event)).flatten();
+            nearest.map_or(Press::Background, |name| Press::Choose(Chosen::Message(name)))
+        }
+    });
+    html! {
+        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onclick={paper} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
+            { cuts(floor, size.is_none().then_some(on_press)) }
+            { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
+            { motion.bundles() }
+            <g class="arrows">{ for layout.arrows.iter().filter(has_elements).map(arrow) }</g>
+            <g>{ for arriving }</g>
+            if let (Some(client), Some(at)) = (&scene.client, floor.client) {
+                <Client client={client.clone()} at={at} rem={floor.ground().rem} radius={floor.client_radius()}
+                    is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
+            }
+            <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
+            <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
+            <g aria-hidden="true">{ for layout.arrows.iter().filter(|it| it.label.is_some()).map(label) }</g>
+            { for layout.overflow.iter().map(|&(at, count)| html! {
+                <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>
+            }) }
+            if hidden > 0 {
+                <text class="overflow total" x="12" y={px(floor.ground().height - 6.0)}>{ label!("arrow-hidden", count = hidden) }</text>
+            }
+            { motion.shipments() }
+            if !scene.altered.is_empty() {
+                <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
+            }
+            if size.is_none() {
+                <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(Act::CutOff { nodes, with_client }))} />
+            }
+        </svg>
+    }
+}
+
+/// The message whose arrow is under the pointer. Arrows that share their paths cannot be told apart by the browser.
+fn nearest_message(arrows: &[Rc<Arrow>], stage: &NodeRef, event: &MouseEvent) -> Option<FlightName> {
+    let origin = stage.cast::<web_sys::Element>()?.get_bounding_client_rect();
+    let at = (f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top());
+    let distances = arrows.iter().filter_map(|arrow| Some((arrow.route.distance(at), arrow.flight.name?)));
+    distances.filter(|&(distance, _)| distance <= REACH).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
+}
+
+/// The cuts of a partition. Selecting one explains it and offers to heal it.
+fn cuts(floor: &Floor, on_press: Option<&Callback<Press>>) -> Html {
+    let onclick = on_press.map(|on_press| {
+        on_press.reform(|event: MouseEvent| {
+            event.stop_propagation();
+            Press::Choose(Chosen::Water)
+        })
+    });
+    html! {
+        if !floor.cuts.is_empty() {
+            <g class="partition" role="button" tabindex="0" aria-label={label!("legend-partition")} {onclick}>
+                <path class="band" d={floor.cuts.path()} />
+                <path class="seam" d={floor.cuts.path()} />
+                if let Some(at) = floor.cuts.caption {
+                    <text class="caption" transform={moved(at)} y="4">{ label!("legend-partition") }</text>
+                }
+            </g>
+        }
+    }
+}
+
+/// A link that is not as usual: slow, with the time it takes, or cut, with a cross.
+fn link_line(scene: &Scene, floor: &Floor, link: &Link) -> Option<Html> {
+    let (from, to) = floor.link(scene, link.from, link.to)?;
+    let at = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
+    Some(match &link.takes {
+        Some(takes) => html! {
+            <g class="link" aria-hidden="true">
+                <path class="slow" d={format!("M{}L{}", point(from), point(to))} />
+                <g transform={moved(floor.delay_place(scene, link)?)}>
+                    <text class="wait" y="4.5">{ takes.clone() }</text>
+                </g>
+            </g>
+        },
+        None => html! {
+            <g class="link" aria-hidden="true">
+                <path class="slow" d={format!("M{}L{}", point(from), point(at(0.5)))} />
+                <path class="lost" transform={moved(at(0.5))} d={cross(6.0)} />
+            </g>
+        },
+    })
+}

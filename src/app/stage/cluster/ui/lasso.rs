@@ -1,0 +1,126 @@
+//! Partitions the network when the user draws a line around some nodes.
+//!
+//! The line starts on the background and ends wherever the pointer is released. `Escape` or a second finger cancels it.
+
+use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::shapes::point;
+use crate::raft::ReplicaSet;
+use gloo_events::{EventListener, EventListenerOptions};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A press that moves less than this is no line, in pixels.
+const SHORTEST: f64 = 30.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LassoProps {
+    pub floor: Rc<Floor>,
+    pub scene: Rc<Scene>,
+    /// The nodes that are cut off, and whether the client is cut off with them.
+    pub on_cut: Callback<(ReplicaSet, bool)>,
+}
+
+pub enum LassoMsg {
+    Down(PointerEvent),
+    Move(PointerEvent),
+    Up,
+    Drop,
+}
+
+/// The line while it is drawn.
+pub struct Lasso {
+    line: Vec<Point>,
+    element: NodeRef,
+    _listeners: [EventListener; 5],
+}
+
+impl Component for Lasso {
+    type Message = LassoMsg;
+    type Properties = LassoProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let listen = |name: &'static str, message: fn(&Event) -> Option<LassoMsg>| {
+            let link = ctx.link().clone();
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&gloo_utils::document(), name, options, move |event| {
+                message(event).into_iter().for_each(|it| link.send_message(it));
+            })
+        };
+        let _listeners = [
+            listen("pointerdown", |event| {
+                let Some(event) = event.dyn_ref::<PointerEvent>().filter(|event| is_on_paper(event)) else {
+                    return Some(LassoMsg::Drop);
+                };
+                // Otherwise the browser would select the words that the line passes.
+                event.prevent_default();
+                Some(LassoMsg::Down(event.clone()))
+            }),
+            listen("pointermove", |event| event.dyn_ref::<PointerEvent>().cloned().map(LassoMsg::Move)),
+            listen("pointerup", |_| Some(LassoMsg::Up)),
+            listen("pointercancel", |_| Some(LassoMsg::Drop)),
+            listen("keydown", |event| {
+                event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape").then_some(LassoMsg::Drop)
+            }),
+        ];
+        Self { line: Vec::new(), element: NodeRef::default(), _listeners }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: LassoMsg) -> bool {
+        match message {
+            LassoMsg::Down(event) if self.stage() != stage_of(&event) => return false,
+            LassoMsg::Down(event) => self.line = self.at(&event).into_iter().collect(),
+            LassoMsg::Move(_) if self.line.is_empty() => return false,
+            LassoMsg::Move(event) => self.line.extend(self.at(&event)),
+            LassoMsg::Up => {
+                let line = std::mem::take(&mut self.line);
+                let far = |&(x, y): &Point| line.first().map_or(0.0, |first| (first.0 - x).hypot(first.1 - y));
+                if line.iter().any(|point| far(point) > SHORTEST) {
+                    let LassoProps { floor, scene, on_cut } = ctx.props();
+                    caught(scene, floor, &line).into_iter().for_each(|caught| on_cut.emit(caught));
+                }
+            }
+            LassoMsg::Drop => self.line.clear(),
+        }
+        true
+    }
+
+    fn view(&self, _: &Context<Self>) -> Html {
+        let points: Vec<String> = self.line.iter().map(|&at| point(at)).collect();
+        let d = if points.is_empty() { String::new() } else { format!("M{}", points.join("L")) };
+        html! { <path class="lasso" ref={self.element.clone()} {d} /> }
+    }
+}
+
+impl Lasso {
+    /// The stage that this line belongs to: another run beside it has a stage of its own.
+    fn stage(&self) -> Option<Element> {
+        self.element.cast::<Element>()?.closest(".stage").ok()?
+    }
+
+    fn at(&self, event: &PointerEvent) -> Option<Point> {
+        let place = self.stage()?.get_bounding_client_rect();
+        Some((f64::from(event.client_x()) - place.left(), f64::from(event.client_y()) - place.top()))
+    }
+}
+
+fn stage_of(event: &Event) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(".stage").ok()?
+}
+
+/// Whether a line can begin here: on a stage, and on nothing that can be pressed.
+fn is_on_paper(event: &PointerEvent) -> bool {
+    let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+    let is_thing = target.is_some_and(|it| it.closest("[role=button]").is_ok_and(|thing| thing.is_some()));
+    event.is_primary() && event.button() == 0 && !is_thing && stage_of(event).is_some()
+}
+
+/// The nodes that a line catches, and whether it catches the client too, unless that is nobody or everybody.
+fn caught(scene: &Scene, floor: &Floor, line: &[Point]) -> Option<(ReplicaSet, bool)> {
+    let (places, with_client) = floor.caught(line);
+    let nodes: ReplicaSet = places.into_iter().map(|place| scene.nodes[place].id).collect();
+    (!nodes.is_empty() && floor.spots.len() > nodes.len() as usize).then_some((nodes, with_client))
+}

@@ -1,0 +1,14 @@
+//! Components.
+
+pub mod animation;
+pub mod bundles;
+pub mod cargo;
+pub mod client;
+pub mod context_menu;
+pub mod drawing;
+pub mod frames;
+pub mod lasso;
+pub mod message;
+pub mod node;
+pub mod svg;
+pub mod viewport;

@@ -1,0 +1,225 @@
+//! A node, with its role, election timer, term and votes.
+
+use super::animation::FuseRefs;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::ui::svg::{Press, hue, look, px};
+use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::layout::Spot;
+use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
+use crate::app::stage::cluster::view::scene::Node as Data;
+use crate::app::stage::cluster::view::shapes::{bars, long, moved, shape, spark, text_width};
+use crate::label;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A candidate that needs more votes than this shows a count instead of their senders.
+const TALLY_MAX: u32 = 5;
+/// The smallest text, in rem.
+const TEXT_REM: f64 = 0.75;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct NodeProps {
+    pub node: Rc<Data>,
+    /// Empty if the node has only a number.
+    pub name: String,
+    pub badges: Badges,
+    /// The labels of the nodes in `badges.voters`.
+    pub voters: Vec<String>,
+    pub spot: Spot,
+    pub rem: f64,
+    /// Whether it is in the upper half of the ring, and has room for a caption above it.
+    pub is_upper: bool,
+    /// The letter of its side of a partition.
+    pub side: Option<char>,
+    pub refs: FuseRefs,
+    pub is_chosen: bool,
+    /// Whether the text of a lesson is about it.
+    pub is_referenced: bool,
+    /// Whether it was guessed in a lesson, and if so, whether its flag points to the left.
+    pub flag: Option<bool>,
+    pub on_press: Callback<Press>,
+}
+
+#[component]
+pub fn Node(props: &NodeProps) -> Html {
+    let NodeProps {
+        node,
+        name,
+        badges,
+        voters,
+        spot,
+        rem,
+        is_upper,
+        side,
+        refs,
+        is_chosen,
+        is_referenced,
+        flag,
+        on_press,
+    } = props;
+    let (radius, rem, it) = (spot.radius, *rem, &spot.measures);
+    let has_word = radius >= WORDS_FROM_REM * rem;
+    let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
+    let tag_y = if has_word { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
+    let tag = if has_word { format!("{} {}", node.term_word, node.term) } else { node.term.to_string() };
+    let chosen = Chosen::Node(node.id);
+    let press = on_press.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        Press::Choose(chosen)
+    });
+    let outline = shape(node.role, if node.fuse.is_some() { it.ring + radius * 0.14 } else { radius * 1.13 });
+    let class = classes!(
+        "node",
+        look(node.role),
+        hue(node.term),
+        node.is_observer.then_some("observes"),
+        is_chosen.then_some("chosen"),
+        is_referenced.then_some("referenced"),
+        node.is_broken.then_some("broken"),
+    );
+    let hints = [
+        Some(&node.hint),
+        Some(&badges.tally),
+        badges.membership.as_ref(),
+        badges.clock.as_ref(),
+        badges.work.as_ref(),
+    ];
+    let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
+    // The badges are stacked upwards from the node's upper edge.
+    let plates = [Some(name).filter(|name| !name.is_empty() && **name != node.label), badges.clock.as_ref()];
+    let plates: Vec<&String> = plates.into_iter().flatten().collect();
+    let level =
+        |level: usize| moved((0.0, -radius - 0.25 * rem - 1.1 * rem * f64::from(u8::try_from(level).unwrap_or(0))));
+    let has_tally = node.votes.is_some() || !voters.is_empty();
+    let word_width = text_width(node.word) * TEXT_REM * rem;
+    let word_fits = has_word && word_width <= 2.3 * radius;
+    // A word that is slightly too wide is condensed.
+    let word_length = (word_width > 1.85 * radius).then(|| px(1.85 * radius));
+    // The caption says what has no room inside the node.
+    let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
+    let is_implied = |it: &str| word_fits && (it == node.word || node.is_observer && it == label!("table-non-member"));
+    let membership = badges.membership.as_deref().filter(|it| has_word && !is_implied(it));
+    let caption = membership.or(role);
+    let caption_y = if *is_upper && plates.is_empty() && !has_tally && badges.work.is_none() {
+        -it.ring - 0.3 * rem
+    } else {
+        tag_y + 1.35 * rem
+    };
+    let id_size = (radius * (0.76 - 0.13 * (long(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
+    html! {
+        <g {class} ref={refs.node.clone()} transform={moved(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
+            aria-description={description} data-node={node.id.to_string()} onclick={press}>
+            <circle class="target" r={px(it.outer.max(22.0))} />
+            if node.fuse.is_some() {
+                <path class="fuse" ref={refs.line.clone()} />
+                <path class="spark" ref={refs.spark.clone()} d={spark(radius)} />
+            }
+            <path class="outline" d={outline} />
+            // A new shape is a new element, so that it comes in by its own animation.
+            <path key={node.word} class="body" d={shape(node.role, radius)} />
+            <text class="id" font-size={px(id_size)} y={px(if has_word { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
+            if node.is_paused {
+                <path class="bars" transform={moved(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={bars(radius * 0.3)} />
+            } else if word_fits {
+                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}
+                    textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
+            }
+            if node.term > 0 {
+                <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
+            }
+            { for plates.iter().enumerate().map(|(index, text)| html! {
+                <g class={if badges.clock.as_ref() == Some(*text) { "nameplate clock-rate" } else { "nameplate" }} transform={level(index)}>
+                    { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, false) }
+                </g>
+            }) }
+            if let Some(caption) = caption {
+                <text class="caption" y={px(caption_y)}>{ caption.to_owned() }</text>
+            }
+            if let Some(letter) = side {
+                <g class="side" transform={moved((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
+            }
+            if let Some(work) = &badges.work {
+                <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
+            }
+            if has_tally {
+                <g class="tally" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ tally(node, voters, rem) }</g>
+            }
+            if let Some(points_left) = *flag {
+                { flag_of(spot, rem, points_left) }
+            }
+        </g>
+    }
+}
+
+/// As much of a name as fits in a width. The start is cut off if the node's label would be otherwise, as in an address.
+fn shortened(name: &str, label: &str, width_rem: f64) -> String {
+    let name = name.trim_matches(['\u{2068}', '\u{2069}']);
+    let fits = |text: &str| text_width(text) * TEXT_REM <= width_rem;
+    if fits(name) {
+        return name.to_owned();
+    }
+    let end = name.char_indices().map(|(end, _)| end).take_while(|&end| fits(&name[..end])).last().unwrap_or(0);
+    let start = name.char_indices().map(|(start, _)| start).find(|&start| fits(&name[start..])).unwrap_or(name.len());
+    match name.rfind(label) {
+        Some(at) if at >= start && at + label.len() > end => format!("…{}", &name[start..]),
+        _ => format!("{}…", &name[..end]),
+    }
+}
+
+/// Text on a plate that is centred on the origin.
+fn plate(text: &str, rem: f64, is_round: bool) -> Html {
+    let size = TEXT_REM * rem;
+    let (width, height) = ((text_width(text) + 1.0) * size, 1.4 * size);
+    html! {
+        <>
+            <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(if is_round { height / 2.0 } else { 3.0 })} />
+            <text y={px(0.33 * size)}>{ text.to_owned() }</text>
+        </>
+    }
+}
+
+/// A plate whose lower edge is a progress bar. The frame loop fills the bar.
+fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
+    let size = TEXT_REM * rem;
+    let half = (text_width(text) + 1.0) * size / 2.0;
+    html! {
+        <>
+            { plate(text, rem, false) }
+            if has_progress {
+                <path ref={bar.clone()} pathLength="100" d={format!("M{} {}H{}", px(-half), px(0.7 * size), px(half))} />
+            }
+        </>
+    }
+}
+
+/// One place for each vote needed. A vote fills its place with the name of the voter.
+fn tally(node: &Data, voters: &[String], rem: f64) -> Html {
+    let named = u32::try_from(voters.len()).unwrap_or(u32::MAX);
+    let (has, needs) = node.votes.unwrap_or((named, named));
+    if needs > TALLY_MAX {
+        return html! { <g class="vote">{ plate(&format!("{has}/{needs}"), rem, true) }</g> };
+    }
+    let step = (voters.iter().map(|name| text_width(name)).fold(0.5, f64::max) + 1.0) * TEXT_REM * rem;
+    let place = |(index, name): (u32, Option<&String>)| {
+        let x = (f64::from(index) - f64::from(needs - 1) / 2.0) * step;
+        html! {
+            <g class={classes!("vote", (index < has).then_some("has"))} transform={moved((x, 0.0))}>
+                { plate(name.map_or("\u{a0}", String::as_str), rem, true) }
+            </g>
+        }
+    };
+    (0..needs).zip(voters.iter().map(Some).chain(std::iter::repeat(None))).map(place).collect()
+}
+
+/// The flag of a guess. At a node near the top edge it hangs lower, so that it is whole.
+fn flag_of(spot: &Spot, rem: f64, points_left: bool) -> Html {
+    let (side, d, x) = if points_left {
+        (-1.0, "M0 0V-54H-46L-39 -44L-46 -34H0", "-20")
+    } else {
+        (1.0, "M0 0V-54H46L39 -44L46 -34H0", "20")
+    };
+    let (radius, scale) = (spot.radius, rem / 16.0);
+    let foot = (-radius * 0.39).max(56.0 * scale - spot.at.1);
+    let transform = format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(foot), px(scale));
+    html! { <g class="flag" {transform}><path {d} /><text {x} y="-39.5">{ label!("lessons-you") }</text></g> }
+}

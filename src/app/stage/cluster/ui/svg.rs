@@ -1,0 +1,37 @@
+//! Classes and elements that the SVG drawings share.
+
+use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::raft::RoleKind;
+
+/// A click in the cluster view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Press {
+    /// Selects a subject and opens its menu.
+    Choose(Chosen),
+    Act(Act),
+    /// Closes the menu.
+    Background,
+}
+
+/// The colour of a term: five take turns.
+pub fn hue(term: u32) -> String {
+    format!("t{}", if term == 0 { 0 } else { (term - 1) % 5 + 1 })
+}
+
+/// The class that gives a node the look of its role.
+pub const fn look(role: Option<RoleKind>) -> &'static str {
+    match role {
+        None => "down",
+        Some(RoleKind::Unattached) => "unattached",
+        Some(RoleKind::Prospective) => "prospective",
+        Some(RoleKind::Candidate) => "candidate",
+        Some(RoleKind::Leader) => "leader",
+        Some(RoleKind::Follower) => "follower",
+        Some(RoleKind::Resigned) => "resigned",
+    }
+}
+
+/// A length as an attribute.
+pub fn px(value: f64) -> String {
+    crate::app::stage::cluster::view::shapes::px(value).to_string()
+}

@@ -1,0 +1,64 @@
+//! The measured size, layout and animation state of one cluster view.
+
+use super::animation::Motion;
+use crate::app::common::ui::browser;
+use crate::app::panels::details::view::causes::MessageId;
+use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::placement::Ground;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::raft::ReplicaSet;
+use std::rc::Rc;
+
+/// A stage and where everybody stands on it.
+#[derive(Clone, Debug, Default)]
+pub struct Viewport {
+    /// What moves.
+    pub motion: Motion,
+    /// Who stands where, once the size of the stage is known.
+    pub floor: Option<Rc<Floor>>,
+    /// The nodes that show their clock rate or their work.
+    pub badged: ReplicaSet,
+    ground: Option<Ground>,
+}
+
+impl Viewport {
+    /// Takes another scene in.
+    pub fn show(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
+        if let Some(ground) = &self.ground
+            && !self.floor.as_ref().is_some_and(|floor| floor.suits(scene, ground))
+        {
+            self.floor = Some(Rc::new(Floor::new(scene, ground)));
+        }
+        if let Some(floor) = &mut self.floor {
+            if floor.badged != self.badged {
+                Rc::make_mut(floor).badged = self.badged;
+            }
+            self.motion.prepare(scene, floor, at_us, delivered);
+        }
+    }
+
+    /// Reads the size of the stage and of the letters. True if it has changed.
+    pub fn measure(&mut self) -> bool {
+        let Some(stage) = self.motion.stage().cast::<web_sys::SvgElement>() else { return false };
+        let place = stage.get_bounding_client_rect();
+        let ground = Ground {
+            width: place.width(),
+            height: place.height(),
+            rem: browser::rem(),
+            has_nav: false,
+            has_client: true,
+        };
+        // The styles learn how large the nodes are. The policy allows no style in the markup, but a property may be set.
+        if let Some(floor) = &self.floor {
+            let style = stage.style();
+            let _ = style.set_property("--r", &format!("{}px", floor.radius));
+            // Exports need the size even while the stage is hidden.
+            let _ = style.set_property("--layout-width", &floor.ground().width.to_string());
+            let _ = style.set_property("--layout-height", &floor.ground().height.to_string());
+        }
+        let is_visible = ground.width > 0.0 && ground.height > 0.0;
+        let has_changed = self.ground != Some(ground) && is_visible;
+        self.ground = Some(ground).filter(|_| is_visible).or(self.ground);
+        has_changed
+    }
+}

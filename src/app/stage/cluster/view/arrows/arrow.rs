@@ -1,0 +1,93 @@
+//! One message as an arrow.
+
+use super::route::Route;
+use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::placement::Point;
+use crate::raft::ReplicaId;
+use std::rc::Rc;
+
+/// The part of its route that an arrow covers when its message is sent, so that it is visible before any time passes.
+pub(super) const START: f64 = 0.4;
+
+/// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
+pub const ENTRY_WIDTH: f64 = 1.1;
+
+/// Identifies an arrow across scenes: sender, receiver, number, whether it is a duplicate, and whether it is lost.
+pub type Key = (ReplicaId, ReplicaId, u32, bool, bool);
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Arrow {
+    pub flight: Rc<Flight>,
+    pub route: Route,
+    /// The part of the route at which the arrow stops: 1, unless the message is lost.
+    pub end: f64,
+    /// `None` if there is no room along the route.
+    pub label: Option<Label>,
+    pub(super) lane: u8,
+    /// The part of the route beside which the label stands.
+    pub(super) label_at: f64,
+}
+
+pub(super) fn key(flight: &Flight) -> Key {
+    (flight.from, flight.to, flight.number, flight.name.is_some_and(|name| name.3), flight.lost.is_some())
+}
+
+impl Arrow {
+    #[must_use]
+    pub fn key(&self) -> Key {
+        key(&self.flight)
+    }
+
+    /// The rotation of the label in degrees, which never turns it upside down.
+    #[must_use]
+    pub fn label_angle(&self) -> f64 {
+        let (x, y) = self.route.direction(self.label_at);
+        (y / x).atan().to_degrees()
+    }
+
+    /// The part of the route that the arrow covers at a time.
+    #[must_use]
+    pub fn progress(&self, at_us: u64) -> f64 {
+        let is_dropped = matches!(self.flight.lost, Some(Some(_)));
+        if is_dropped { self.end } else { (START + (1.0 - START) * self.flight.gone(at_us)).min(self.end) }
+    }
+}
+
+/// One line of text along an arrow.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    /// The RPC of a request, or the outcome of a response.
+    pub title: String,
+    /// The check mark or cross before the title, which stays upright.
+    pub detail: String,
+    /// The terms of the entries that the message carries.
+    pub entries: Vec<u32>,
+    pub font_size: f64,
+    /// Its place before it is rotated around its centre.
+    pub rect: Rect,
+    /// The nearest point of the route.
+    pub anchor: Point,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Rect {
+    pub centre: Point,
+    /// Half the width and half the height.
+    pub half: Point,
+}
+
+impl Rect {
+    #[must_use]
+    pub fn overlaps(&self, other: &Self) -> bool {
+        (self.centre.0 - other.centre.0).abs() < self.half.0 + other.half.0 + 2.0
+            && (self.centre.1 - other.centre.1).abs() < self.half.1 + other.half.1 + 2.0
+    }
+
+    /// The distance to a point; 0 inside.
+    #[must_use]
+    pub fn distance(&self, (x, y): Point) -> f64 {
+        let dx = ((x - self.centre.0).abs() - self.half.0).max(0.0);
+        let dy = ((y - self.centre.1).abs() - self.half.1).max(0.0);
+        (dx * dx + dy * dy).sqrt()
+    }
+}

@@ -1,0 +1,64 @@
+//! The wording of an arrow's label. Details are dropped for lack of room, but a name is never shortened.
+
+use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::label;
+use std::rc::Rc;
+
+const APPEND_ENTRIES: &str = "AppendEntries";
+
+pub struct Wording {
+    /// The possible texts, longest first.
+    pub texts: Vec<String>,
+    /// The check mark or cross of a response.
+    pub mark: String,
+}
+
+/// Whether two requests are copies of one broadcast, and have had the same fate.
+pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
+    let fate = |it: &Flight| (it.from, it.flight_us.0, it.lost.is_some(), it.held.is_some(), it.is_touched);
+    matches!(one.manner, Manner::Ask | Manner::Beat) && fate(one) == fate(other) && one.says == other.says
+}
+
+/// The name of a request, with and without its term.
+fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
+    let is_named = |it: &Rc<Flight>| it.manner == Manner::Ask && it.says.starts_with(APPEND_ENTRIES);
+    if flight.manner == Manner::Beat && !scene.flights.iter().any(is_named) {
+        return vec![label!("arrow-heartbeat")];
+    }
+    // The entries travel with the arrow, so the label does not repeat them.
+    let title = flight.says.split(" [").next().unwrap_or_default();
+    let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|it| it.parse::<u32>().is_ok());
+    let name = title.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(title, |(name, _)| name);
+    vec![title.to_owned(), name.to_owned()]
+}
+
+impl Wording {
+    /// `labelled` are the messages of the scene that have a label already.
+    pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
+        let (mut texts, mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
+            let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
+            let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+            let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
+            // A routine response is spelled out once.
+            let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
+            let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
+            let shorter = flight.is_no.then(|| label!("arrow-rejected"));
+            ((!is_repeated).then_some(text).into_iter().chain(shorter).chain([String::new()]).collect(), mark)
+        } else {
+            let mut names = request_names(flight, scene);
+            let count = scene.flights.iter().filter(|other| is_same_broadcast(flight, other)).count();
+            if count > 1 {
+                let bare = names.last().cloned();
+                names = names.iter().map(|name| format!("{name} ×{count}")).chain(bare).collect();
+            }
+            (names, "")
+        };
+        if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {
+            texts = texts.iter().filter(|it| !it.is_empty()).map(|text| format!("{text} · {status}")).collect();
+            texts.push(status);
+        }
+        texts.dedup();
+        Self { texts, mark: mark.to_owned() }
+    }
+}

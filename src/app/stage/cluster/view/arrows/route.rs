@@ -1,0 +1,119 @@
+//! The path of an arrow. Arrows keep to the right, so opposite directions never share a line.
+
+use crate::app::stage::cluster::view::layout::{Floor, rim};
+use crate::app::stage::cluster::view::placement::{CLEAR_LINKS_MAX, Point, along, clearance, distance_to_segment};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::shapes::{arrowhead, on, point};
+use crate::raft::ReplicaId;
+use crate::sim::client_number;
+
+/// The number of parallel arrows in each direction of a link. Further messages are counted.
+pub(super) const LANES: u8 = 3;
+/// A shorter route starts at the nodes' bodies instead of outside their timers.
+const LENGTH_MIN: f64 = 44.0;
+
+/// A quadratic curve from the sender's edge to the receiver's. The first arrow on a link is straight; further ones
+/// bend outwards, which leaves room for the labels between them.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Route {
+    pub from: Point,
+    control: Point,
+    pub to: Point,
+}
+
+impl Route {
+    #[must_use]
+    pub fn straight(from: Point, to: Point) -> Self {
+        Self { from, control: along(from, to, 0.5), to }
+    }
+
+    /// `None` if one end is a client that is not drawn.
+    pub(super) fn new(scene: &Scene, floor: &Floor, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
+        let ((a, _), (b, _), radius) = (floor.end(scene, from)?, floor.end(scene, to)?, floor.radius);
+        let spacing = (radius * 0.22).clamp(8.0, 12.0);
+        let offset = spacing * (f64::from(lane) + 0.55);
+        if from == to {
+            let turn = if a.0 > floor.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
+            let around = |far: f64, by: f64| (a.0 + on(far, turn + by).0, a.1 + on(far, turn + by).1);
+            let edge = radius * 1.38;
+            return Some(Self {
+                from: around(edge, 0.06),
+                control: around(edge + radius + 2.5 * offset, 0.0),
+                to: around(edge, -0.06),
+            });
+        }
+        let length = (b.0 - a.0).hypot(b.1 - a.1).max(1.0);
+        let (x, y) = ((b.0 - a.0) / length, (b.1 - a.1) / length);
+        // The least and the preferred distance from the centre of each end.
+        let margins = |id: ReplicaId, direction: Point| match client_number(id) {
+            Some(_) => (floor.client_radius(), floor.client_radius() + 5.0),
+            None => (radius, rim(direction, 1.22, radius)),
+        };
+        let (near, far) = (margins(from, (x, y)), margins(to, (-x, -y)));
+        let slack = near.1 - near.0 + far.1 - far.0;
+        let kept = ((length - LENGTH_MIN - near.0 - far.0) / slack).clamp(0.0, 1.0);
+        let start = (near.0 + (near.1 - near.0) * kept).min(0.45 * length);
+        let end = length - (far.0 + (far.1 - far.0) * kept).min(0.45 * length);
+        let at = |far: f64, offset: f64| (a.0 - y * offset + x * far, a.1 + x * offset + y * far);
+        let (from, to) = (at(start, offset), at(end, offset));
+        if lane == 0 {
+            return Some(Self::straight(from, to));
+        }
+        let (step, lane) = ((2.4 * floor.ground().rem).min(0.3 * (end - start)), f64::from(lane));
+        let bent = |bend: f64| Self { from, control: at(start.midpoint(end), offset + bend), to };
+        let is_clear = |route: &Self| {
+            let mut others = floor.spots.iter().filter(|spot| spot.at != a && spot.at != b);
+            floor.spots.len() > CLEAR_LINKS_MAX || others.all(|spot| route.distance(spot.at) >= clearance(radius))
+        };
+        // If a node is in the way, the arrow swerves to the far side of the opposite direction's lanes.
+        let swerve = -2.0 * (offset + spacing * (f64::from(LANES) + lane)) - step * f64::from(LANES - 1);
+        let central = Self::straight(at(start, 0.0), at(end, 0.0));
+        [bent(step * lane), Self::straight(from, to), bent(swerve)].into_iter().find(is_clear).or(Some(central))
+    }
+
+    /// The distance between its ends.
+    pub(crate) fn length(&self) -> f64 {
+        (self.to.0 - self.from.0).hypot(self.to.1 - self.from.1)
+    }
+
+    /// The distance from a point to the route.
+    pub(crate) fn distance(&self, point: Point) -> f64 {
+        let segments: u8 = if *self == Self::straight(self.from, self.to) { 1 } else { 12 };
+        let to_segment = |index: u8| {
+            let [a, b] = [index, index + 1].map(|end| self.at(f64::from(end) / f64::from(segments)));
+            distance_to_segment(point, a, b)
+        };
+        (0..segments).map(to_segment).fold(f64::INFINITY, f64::min)
+    }
+
+    /// The point after a part of the route, from 0 to 1.
+    #[must_use]
+    pub fn at(&self, part: f64) -> Point {
+        along(along(self.from, self.control, part), along(self.control, self.to, part), part)
+    }
+
+    /// The direction at that point, as a unit vector.
+    #[must_use]
+    pub fn direction(&self, part: f64) -> Point {
+        let (a, b) = (along(self.from, self.control, part), along(self.control, self.to, part));
+        let length = (b.0 - a.0).hypot(b.1 - a.1).max(f64::EPSILON);
+        ((b.0 - a.0) / length, (b.1 - a.1) / length)
+    }
+
+    /// The SVG path of the route up to a part of it.
+    #[must_use]
+    pub fn path(&self, part: f64) -> String {
+        let (from, to) = (point(self.from), point(self.at(part)));
+        if *self == Self::straight(self.from, self.to) {
+            format!("M{from}L{to}")
+        } else {
+            format!("M{from}Q{} {to}", point(along(self.from, self.control, part)))
+        }
+    }
+
+    /// The SVG path of an arrowhead there.
+    #[must_use]
+    pub fn head(&self, part: f64, size: f64) -> String {
+        arrowhead(self.at(part), self.direction(part), size)
+    }
+}

@@ -1,0 +1,97 @@
+//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, its clock rate,
+//! its membership and its work.
+
+use crate::app::common::view::disk_work::work_badge;
+use crate::app::common::view::wording::{self, language};
+use crate::label;
+use crate::raft::{LocalClock, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::session::Session;
+use crate::sim::{Sim, TraceEvent, What};
+use crate::text::Words;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Badges {
+    /// The nodes whose votes a candidate has counted, or a leader at the moment of its election.
+    pub voters: Vec<ReplicaId>,
+    /// The same in words.
+    pub tally: String,
+    /// The rate of its clock, unless that is normal.
+    pub clock: Option<String>,
+    /// Its part in the configuration, unless it is an ordinary voter.
+    pub membership: Option<String>,
+    /// Its work and its queue, or that its disk is stalled.
+    pub work: Option<String>,
+    /// When that work began and will end, in global microseconds.
+    pub work_us: Option<(u64, u64)>,
+}
+
+/// A node's part in the cluster's configuration; `None` for an ordinary voter.
+pub fn membership(sim: &Sim, words: &Words, id: ReplicaId) -> Option<String> {
+    let informed = sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
+    Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
+        Some([true, true]) => label!("table-voter-both"),
+        Some([true, false]) => label!("table-voter-old"),
+        Some([false, true]) => label!("table-voter-new"),
+        _ if sim.is_voter(id) => return None,
+        _ if words.pulls => label!("table-observer"),
+        _ if informed.is_some_and(|it| it.learners().contains(id)) => label!("table-learner"),
+        _ => label!("table-non-member"),
+    })
+}
+
+fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
+    trace.iter().any(|event| match event.what {
+        What::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
+        _ => false,
+    })
+}
+
+/// The votes that elected a leader, if that was recent. The replica itself discards its tally when it wins.
+fn winning_votes(session: &Session, leader: ReplicaId) -> ReplicaSet {
+    let sim = session.sim();
+    let term = sim.status(leader).map(|status| status.epoch);
+    let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
+    let past = past.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
+    let events = past.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
+    let granted = events.filter_map(|event| match event.what {
+        What::Delivered { from, summary, is_wasted: false, .. } if event.replica == leader => {
+            let is_vote = (summary.verdict, summary.traffic()) == (Verdict::Granted, Traffic::Votes);
+            (is_vote && Some(summary.epoch) == term).then_some(from)
+        }
+        _ => None,
+    });
+    // A late pre-vote looks like a vote, so the tally is shown only if the count is the one that wins.
+    let votes: ReplicaSet = granted.chain([leader]).collect();
+    let is_exact = sim.votes(leader).is_some_and(|it| {
+        it.voters.is_majority(votes)
+            && votes.iter().any(|id| !it.voters.is_majority(votes.without(ReplicaSet::only(id))))
+    });
+    if is_exact { votes } else { ReplicaSet::default() }
+}
+
+/// The badges of each node, by id. With `keeps_tally`, a leader shows its tally after the election too.
+pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
+    let sim = session.sim();
+    let is_leader = |id: ReplicaId| sim.status(id).is_some_and(|status| status.role == RoleKind::Leader);
+    let badges = |id: ReplicaId| {
+        let votes = match sim.votes(id) {
+            Some(_) if becomes(session.last_step(), id, RoleKind::Leader) || keeps_tally && is_leader(id) => {
+                winning_votes(session, id)
+            }
+            Some(votes) => votes.granted.intersection(votes.voters.all()),
+            None => ReplicaSet::default(),
+        };
+        let names = || votes.iter().map(|id| wording::short(session, id)).collect::<Vec<_>>().join(", ");
+        let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
+        let state = sim.node_work(id, session.playhead_us());
+        Badges {
+            work: work_badge(&state),
+            work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
+            voters: votes.iter().collect(),
+            tally: if votes.is_empty() { String::new() } else { label!("node-votes", nodes = names()) },
+            clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
+            membership: membership(sim, wording::words(session), id),
+        }
+    };
+    sim.ids().map(badges).collect()
+}

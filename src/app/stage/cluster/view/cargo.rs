@@ -1,0 +1,62 @@
+//! The log entries that travel with the messages.
+
+use super::arrows::CROWDED;
+use super::messages::Flight;
+use crate::app::common::view::rpc::carried;
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::details::view::causes::MessageId;
+use crate::explain::{entry_on, is_same};
+use crate::label;
+use crate::raft::Payload;
+use crate::session::Session;
+use std::collections::BTreeMap;
+
+/// The entries of one message, drawn as the first of them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cargo {
+    pub term: u32,
+    /// The command or the term, and the number of further entries.
+    pub text: String,
+    /// The offset at which it leaves the sender's log, if that is known.
+    pub offset: Option<u64>,
+    /// The offset and the term of the first entry that the receiver lacks.
+    pub first_new: Option<(u64, u32)>,
+}
+
+pub type Cargoes = BTreeMap<MessageId, Cargo>;
+
+impl Cargo {
+    /// The entries of a message as far as a scene knows them.
+    pub fn of(flight: &Flight) -> Option<Self> {
+        flight.entries.first().map(|&term| Self { term, text: String::new(), offset: None, first_new: None })
+    }
+}
+
+/// The entries of all messages in flight; none in a large cluster, which has no room for them.
+pub fn cargoes(session: &Session) -> Cargoes {
+    let (sim, prefix) = (session.sim(), wording::term_prefix(wording::words(session)));
+    if usize::from(sim.replicas()) > CROWDED {
+        return Cargoes::new();
+    }
+    let all = sim.flights().filter_map(|(key, flight)| {
+        let records = carried(&flight.message, key.from)?;
+        let (first, rest) = records.entries().split_first()?;
+        let mut text = match first.payload {
+            Payload::Set { .. } => language().short_payload(first.payload),
+            Payload::NoOp => "no-op".to_owned(),
+            Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
+            _ => format!("{prefix}{}", first.epoch),
+        };
+        text.extend((!rest.is_empty()).then(|| format!(" +{}", rest.len())));
+        let lacks = |&(offset, entry): &(u64, _)| !entry_on(sim, key.to, offset).is_some_and(|own| is_same(own, entry));
+        let first_new = (records.base()..)
+            .zip(records.entries().iter().copied())
+            .find(lacks)
+            .map(|(offset, it)| (offset, it.epoch));
+        Some((
+            (key.from, key.to, key.number),
+            Cargo { term: first.epoch, text, offset: Some(records.base()), first_new },
+        ))
+    });
+    all.collect()
+}

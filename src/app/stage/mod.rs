@@ -1,0 +1,11 @@
+//! The run on screen, and the regions that show and control it.
+
+pub mod chapter;
+pub mod cluster;
+pub mod narration;
+pub mod node_table;
+pub mod playback;
+pub mod run;
+pub mod saved_runs;
+pub mod timeline;
+pub mod toolbar;

@@ -1,0 +1,128 @@
+//! The headline and the description of the current moment.
+
+use crate::app::common::ui::browser;
+use crate::app::common::ui::sentence::says;
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::why::model::state::WhyMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::chapter::model::card::{card, title};
+use crate::app::stage::chapter::ui::show_card;
+use crate::app::stage::narration::view::stall::Safeguard;
+use crate::app::stage::narration::view::summary::Narration as Data;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::ui::PanelContext;
+use crate::label;
+use crate::session::Edit;
+use crate::text::Notice;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Bytes approximate the width in both languages.
+const LONG_HEADLINE_BYTES: usize = 75;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct NarrationProps {
+    pub title: String,
+    pub narration: Rc<Data>,
+    pub names: Rc<[String]>,
+    /// Whether time passes: then there is only time for a short line.
+    pub is_going: bool,
+    pub explained: Option<String>,
+    /// Whether the run is at its start: then the next thing is to let time begin.
+    pub is_start: bool,
+    /// Whether an event has happened, so that *Why?* has something to explain.
+    pub has_past: bool,
+    /// Whether there is a lesson to go back to.
+    pub has_lesson: bool,
+    /// What taking back the last act is called, if there is one.
+    pub undo: Option<String>,
+    /// The option with which the run can be replayed.
+    pub safeguard: Option<Safeguard>,
+    pub on: Callback<RootMsg>,
+}
+
+#[component]
+pub fn Narration(props: &NarrationProps) -> Html {
+    let NarrationProps {
+        title,
+        narration,
+        names,
+        is_going,
+        explained: art,
+        is_start,
+        has_past,
+        has_lesson,
+        undo,
+        safeguard,
+        on,
+    } = props;
+    let says = |sentence: &crate::text::Sentence| {
+        html! {
+            { says(sentence, names, on) }
+        }
+    };
+    let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
+    html! {
+        <>
+            <p class="title">{ title.clone() }</p>
+            <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
+            if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
+                <p class="do"><button class="button" type="button" onclick={on.reform(move |_| RootMsg::Page(PageMsg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
+            }
+            if narration.brief.is_empty() {
+                <p class="says" aria-live="polite">{ says(&narration.full) }</p>
+            } else {
+                // During playback, a screen reader announces only the headline.
+                <p class="says" aria-live={if *is_going { "off" } else { "polite" }}>{ says(&narration.brief) }</p>
+            }
+            if let Some(art) = art {
+                <p class="note" role="status">{ art.clone() }</p>
+            }
+            <p class="do">
+                if *is_start {
+                    <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
+                }
+                if let Some(safeguard) = safeguard {
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ReplayWithSafeguard))}>{ label!("page-replay-with", option = safeguard.name()) }</button>
+                }
+                if *has_past && !*is_going {
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Why(WhyMsg::Open)))}>{ label!("page-why") }</button>
+                }
+                if let Some(undo) = undo {
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
+                }
+                if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
+                    <a class="button quiet" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
+                }
+                if *has_lesson {
+                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
+                }
+            </p>
+        </>
+    }
+}
+
+/// The default content of the sidebar: the current chapter, or else the narration.
+pub fn panel(context: &PanelContext<'_>) -> Html {
+    let PanelContext { page, session, narration, on, .. } = *context;
+    let explained = page.look.explained.map(|term| language().art(wording::words(session), term).1);
+    if let Some(card) = card(page, narration) {
+        return show_card(&card, explained, context);
+    }
+    let undo = page.to_undo().map(|edit| match edit {
+        Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
+        Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
+    });
+    // Elsewhere, the header leads back to the lesson.
+    let has_lesson = (browser::is_embedded() || page.choices.is_projector)
+        && page.school.has_left()
+        && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
+    html! {
+        <Narration title={title(page, session)} narration={narration.clone()} names={Rc::from(session.names())}
+            is_going={page.time.is_going()} {explained} is_start={page.is_at_start()} has_past={session.position() > 0} {undo} {has_lesson}
+            safeguard={page.offered_safeguard()} on={on.clone()} />
+    }
+}

@@ -1,0 +1,112 @@
+//! A write that can never commit, because the cluster has committed conflicting entries.
+
+use crate::app::common::view::changes::{STEPS_BACK, change_at};
+use crate::app::common::view::wording::language;
+use crate::explain::durability::has_guarantees;
+use crate::explain::{Change, committed_entry, is_superseded, stored_log};
+use crate::raft::{Entry, Log, Payload, ReplicaId};
+use crate::session::Session;
+use crate::sim::{Outcome, Sim, What, client_number};
+use crate::text::{Part, Phrases, Sentence, Thing};
+use crate::tr;
+
+/// A write is no longer reported once a log has grown by this many entries since the conflict.
+const ENTRIES_MAX: u64 = 100;
+
+#[derive(Clone, Copy, Debug)]
+enum Status {
+    /// A node on the other side of a partition from the leader still holds it.
+    AwaitsHeal,
+    AwaitsRepair,
+    Deleted,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LostWrite {
+    offset: u64,
+    entry: Entry,
+    status: Status,
+}
+
+fn name(entry: Entry) -> Option<String> {
+    if let Payload::Set { key, value } = entry.payload { Some(language().write(key, value)) } else { None }
+}
+
+/// Whether the same write may still commit in another entry. `first` is the offset at which the logs diverge.
+fn may_commit_elsewhere(sim: &Sim, first: u64, payload: Payload) -> bool {
+    let has_copy = |log: &Log| {
+        let is_copy =
+            |offset| log.get(offset).is_none_or(|it| it.payload == payload && !is_superseded(sim, offset, it));
+        log.end_offset() > first + ENTRIES_MAX || (first..log.end_offset()).any(is_copy)
+    };
+    let is_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
+    let mut requests = sim.clients().iter().flat_map(|client| client.requests());
+    sim.ids().filter_map(|id| stored_log(sim, id)).any(has_copy)
+        || requests.any(|request| {
+            payload == Payload::Set { key: request.key, value: request.value }
+                && (request.outcome != Outcome::Unknown || is_in_flight())
+        })
+}
+
+/// The first write at the end of a log that can never commit.
+fn first_lost(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
+    let entries = (0..log.end_offset()).rev().map_while(|offset| Some((offset, log.get(offset)?)));
+    let (first, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
+    let offsets = first..log.end_offset().min(first + ENTRIES_MAX);
+    let mut entries = offsets.filter_map(|offset| Some((offset, log.get(offset)?)));
+    entries.find(|(_, it)| matches!(it.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, first, it.payload))
+}
+
+/// The last truncation and its step, unless an action, an election or a fault has followed it.
+fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
+    let here = session.begun();
+    for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > here) {
+        if step + STEPS_BACK <= here || trace.iter().any(|event| matches!(event.what, What::Command(_))) {
+            return None;
+        }
+        match change_at(session, step, trace) {
+            Some(Change::Cut(node)) => return Some((step, node)),
+            None | Some(Change::Log(_) | Change::Role(_) | Change::Deposed(_) | Change::Committed { .. }) => {}
+            Some(_) => return None,
+        }
+    }
+    None
+}
+
+impl LostWrite {
+    pub(super) fn find(session: &Session) -> Option<Self> {
+        let sim = session.sim();
+        if !has_guarantees(sim) || sim.clients().iter().any(|client| client.every_us() > 0) {
+            return None;
+        }
+        let held = sim.ids().filter(|&id| sim.is_voter(id)).find_map(|id| Some((id, first_lost(sim, sim.log(id)?)?)));
+        if let Some((holder, (offset, entry))) = held {
+            let is_apart = sim.leader().is_some_and(|(leader, _)| sim.groups().are_apart(leader, holder));
+            return Some(Self {
+                offset,
+                entry,
+                status: if is_apart { Status::AwaitsHeal } else { Status::AwaitsRepair },
+            });
+        }
+        let (step, node) = last_truncation(session)?;
+        let (offset, entry) = first_lost(sim, session.after_step(step.checked_sub(1)?)?.log(node)?)?;
+        Some(Self { offset, entry, status: Status::Deleted })
+    }
+
+    pub(super) fn headline(self) -> Sentence {
+        let write = Sentence::from(Part::Thing(Thing::Entry(self.offset), name(self.entry).unwrap_or_default().into()));
+        match self.status {
+            Status::AwaitsHeal => tr!("headline-lost-after-heal", write = write),
+            Status::AwaitsRepair => tr!("headline-will-be-lost", write = write),
+            Status::Deleted => tr!("headline-lost", write = write),
+        }
+    }
+
+    pub(super) fn explanation(self, sim: &Sim, phrases: Phrases<'_>) -> Sentence {
+        let term = phrases.term(self.entry.epoch);
+        match committed_entry(sim, self.offset).and_then(name) {
+            Some(other) => tr!("brief-lost-to-write", term = term, other = other, index_word = phrases.1.place),
+            None => tr!("brief-lost", term = term, entries_word = phrases.1.entries),
+        }
+    }
+}

@@ -1,0 +1,9 @@
+//! Projections of the run.
+
+pub(crate) mod brief;
+mod disks;
+pub(crate) mod headline;
+pub mod last_event;
+mod lost_write;
+pub(crate) mod stall;
+pub mod summary;

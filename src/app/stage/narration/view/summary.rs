@@ -1,0 +1,79 @@
+//! The headline, and a sentence about the last change. Both depend only on the run and the position.
+
+use super::brief::{around, brief};
+use super::headline::{Summary, summary};
+use super::stall::{Safeguard, finding};
+use crate::app::common::view::changes::last_moment;
+use crate::app::common::view::wording;
+use crate::explain::Change;
+use crate::explain::stall::Stall;
+use crate::session::Session;
+use crate::text::Sentence;
+
+/// What is said of a moment.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Narration {
+    pub headline: Sentence,
+    /// The name of the lesson that explains the headline, if there is one.
+    pub lesson: Option<&'static str>,
+    /// The position after the step that broke a safety property, if one was broken.
+    pub broken: Option<u64>,
+    /// Whether the run stands at that position.
+    pub is_at_break: bool,
+    /// The last change, in a few words.
+    pub brief: Sentence,
+    /// The last change in full, with its reason and where to read more.
+    pub full: Sentence,
+    /// The rule that the nodes followed, if there was one.
+    pub rule: Option<&'static str>,
+}
+
+fn stall(session: &Session) -> Option<Stall> {
+    summary(session, last_moment(session).map(|(_, change, _)| change)).stall
+}
+
+/// The headline without its advice, if it reports a stall.
+pub(crate) fn without_advice(session: &Session) -> Option<Sentence> {
+    stall(session).map(|stall| wording::under_rules(session, || finding(wording::phrases(session), stall)))
+}
+
+/// The disabled option that the headline recommends.
+pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
+    Safeguard::against(stall(session)?.cause)
+}
+
+/// The words for the present moment. `is_single` says that the visitor has just gone on by a single event. The words
+/// are then about this event, even if it is routine.
+#[must_use]
+pub fn narration(session: &Session, is_single: bool) -> Narration {
+    let (language, words) = (wording::language(), wording::words(session));
+    let last = last_moment(session);
+    let Summary { text: headline, lesson, loss, .. } =
+        wording::under_rules(session, || summary(session, last.map(|(_, change, _)| change)));
+    let broken = session.sim().violations().first().map(|violation| violation.step);
+    let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
+    let is_open = is_single && session.is_open();
+    let sentence = trace.map(|trace| wording::describe(session, trace, is_open));
+    // The usual sentence about replication or a commit would seem to describe the lost write.
+    let loss = loss.filter(|_| match last {
+        None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
+        Some((step, change @ Change::Log(_), _)) => !around(session, step, change).is_in_vain,
+        Some(_) => false,
+    });
+    let brief = match last {
+        _ if is_single => Sentence::default(),
+        _ if loss.is_some() => loss.unwrap_or_default(),
+        Some((step, change, trace)) => wording::under_rules(session, || brief(session, step, change, trace)),
+        None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
+        None => Sentence::default(),
+    };
+    Narration {
+        headline,
+        lesson,
+        broken,
+        is_at_break: broken == Some(session.position()),
+        brief,
+        full: sentence.unwrap_or_default(),
+        rule: trace.and_then(|trace| wording::rule(session, trace)),
+    }
+}

@@ -1,0 +1,124 @@
+//! One node's row of the table.
+
+use super::legend::{appearance, mark_class, mark_name};
+use crate::app::common::ui::controls::send;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::ui::svg::hue;
+use crate::app::stage::node_table::view::columns::State;
+use crate::app::stage::node_table::view::table::{Cell, Mark, Row};
+use crate::app::stage::node_table::view::variables::StateCell;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::label;
+use crate::raft::ReplicaId;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The longest old value that is shown before the new one. A longer one would widen its column for one event.
+const OLD_VALUE_MAX: usize = 4;
+
+/// How the entries of a table are worded.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Style {
+    /// Whether followers fetch entries, as in KRaft.
+    pub pulls: bool,
+    pub term_prefix: char,
+    /// The word for a term, if an entry has two lines.
+    pub term_word: Option<&'static str>,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct RowProps {
+    pub row: Rc<Row>,
+    pub is_active: bool,
+    pub is_referenced: bool,
+    pub style: Style,
+    /// The number of empty columns after the last entry.
+    pub spare: usize,
+    /// Without it, nothing can be selected.
+    pub on: Option<Callback<PageMsg>>,
+}
+
+fn details(chosen: Chosen, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
+    send(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), on)
+}
+
+fn variable(cell: &StateCell, class: &'static str) -> Html {
+    let is_short = |old: &&String| old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
+    match &cell.old {
+        None => html! { <td {class}>{ cell.value.clone() }</td> },
+        Some(old) => {
+            let prefix = Some(old).filter(is_short).map(|old| format!("{old} → ")).unwrap_or_default();
+            html! { <td {class}><mark title={format!("{old} → {}", cell.value)}>{ prefix }<b>{ cell.value.clone() }</b></mark></td> }
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CellProps {
+    id: ReplicaId,
+    cell: Cell,
+    /// Each row has one tab stop. The arrow keys reach its other entries.
+    is_tab_stop: bool,
+    style: Style,
+    on: Option<Callback<PageMsg>>,
+}
+
+#[component]
+fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
+    let (state, name) = appearance(cell.slot.state);
+    let marks = cell.marks.iter().filter_map(|&mark| mark_name(mark, style.pulls));
+    let spoken = name.map(|name| label!(name)).into_iter().chain(marks).collect::<Vec<_>>().join(", ");
+    let class = classes!("entry", state, cell.slot.term.map(hue));
+    let content = match (cell.slot.term, cell.slot.state) {
+        (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
+            Some(word) => html! { <><b>{ cell.command.clone() }</b><small>{ format!("{word} {term}") }</small></> },
+            None => format!("{}{term} {}", style.term_prefix, cell.command).trim_end().to_owned().into(),
+        },
+        (None, State::Missing | State::Compacted | State::Empty) => Html::default(),
+        (None, _) => Html::from(if cell.column.is_fold { "…" } else { "?" }),
+    };
+    let drawn = cell.marks.iter().filter(|&&mark| mark != Mark::Changed);
+    html! {
+        <td class={classes!("slot", cell.marks.contains(&Mark::Changed).then_some("changed"))}
+            data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())} data-term={cell.slot.term.map(|term| term.to_string())}>
+            if let Some(on) = on.as_ref().filter(|_| cell.slot.term.is_some()) {
+                <button {class} type="button" tabindex={if *is_tab_stop { "0" } else { "-1" }}
+                    onclick={details(Chosen::EntryOn(*id, cell.column.first), on)}>{ content }</button>
+            } else {
+                <span {class}>{ content }</span>
+            }
+            // The badge would cover the term of a small entry.
+            if state == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
+                <i class="conflict" aria-hidden="true">{ "≠" }</i>
+            }
+            <span class="spoken">{ spoken }</span>
+            { for drawn.map(|&mark| html! { <i class={mark_class(mark)} /> }) }
+        </td>
+    }
+}
+
+#[component]
+pub fn NodeRow(RowProps { row, is_active, is_referenced, style, spare, on }: &RowProps) -> Html {
+    let last_entry = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
+    let cell = |(index, cell): (usize, &Cell)| {
+        html! { <LogCell key={cell.column.first} id={row.id} cell={cell.clone()} is_tab_stop={last_entry == Some(index)} style={*style} on={on.clone()} /> }
+    };
+    html! {
+        <tr data-row={row.id.to_string()} class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}>
+            <th scope="row">
+                if let Some(on) = on {
+                    <button type="button" onclick={details(Chosen::Node(row.id), on)}>{ row.name.clone() }</button>
+                } else {
+                    { row.name.clone() }
+                }
+            </th>
+            { for row.role.iter().map(|cell| variable(cell, "value role")) }
+            { for row.leading.iter().map(|cell| variable(cell, "value")) }
+            <>{ for row.cells.iter().enumerate().map(cell) }</>
+            <>{ for (0..*spare).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
+            <td class="filler" aria-hidden="true" />
+            { for row.trailing.iter().map(|cell| variable(cell, "value")) }
+        </tr>
+    }
+}

@@ -1,0 +1,129 @@
+//! Draws a node table, and keeps the node of the last event in view.
+
+use super::row::{NodeRow, Style};
+use crate::app::common::ui::browser;
+use crate::app::common::ui::controls::{reveal, send};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::node_table::view::columns::Column;
+use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
+use crate::app::stage::run::model::panes::ProtocolMsg;
+use crate::label;
+use crate::raft::ReplicaSet;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const SHORT_TABLE_ROWS: usize = 5;
+
+/// The parts of a table that a lesson's text refers to.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Highlights {
+    pub nodes: ReplicaSet,
+    pub variables: Vec<&'static str>,
+    pub offsets: Vec<u64>,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct TableProps {
+    pub table: Rc<NodeTable>,
+    #[prop_or_default]
+    pub highlights: Highlights,
+    /// Whether nodes and entries open their details.
+    #[prop_or_default]
+    pub has_details: bool,
+    #[prop_or_default]
+    pub is_playing: bool,
+    /// Without it, nothing can be selected or unfolded.
+    #[prop_or_default]
+    pub on: Option<Callback<PageMsg>>,
+}
+
+/// Moves the focus to the neighbouring entry in a row.
+fn move_focus(event: &KeyboardEvent) {
+    let is_next = match event.key().as_str() {
+        "ArrowRight" => true,
+        "ArrowLeft" => false,
+        _ => return,
+    };
+    let entry = event.target_dyn_into::<web_sys::Element>().filter(|it| it.matches(".entry").unwrap_or(false));
+    let Some(cell) = entry.and_then(|it| it.parent_element()) else { return };
+    event.prevent_default();
+    let step = |it: &web_sys::Element| if is_next { it.next_element_sibling() } else { it.previous_element_sibling() };
+    if let Some(other) =
+        std::iter::successors(step(&cell), step).find_map(|it| it.query_selector("button.entry").ok()?)
+    {
+        browser::focus(&other);
+    }
+}
+
+fn position(column: Column, props: &TableProps) -> Html {
+    let (first, last) = (column.first + props.table.numbering.1, column.last + props.table.numbering.1);
+    let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
+    let is_referenced = props.highlights.offsets.iter().any(|&offset| column.contains(offset));
+    // The fold at the start of the log opens at its end, so that selecting it again pages backwards.
+    let target = if column.first == 0 { column.last } else { column.first };
+    html! {
+        <th key={column.first} scope="col" data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
+            if let Some(on) = props.on.as_ref().filter(|_| column.is_fold) {
+                <button type="button" title={label!("table-unfold")}
+                    onclick={send(PageMsg::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</button>
+            } else {
+                { text }
+            }
+        </th>
+    }
+}
+
+#[component]
+pub fn Table(props: &TableProps) -> Html {
+    let TableProps { table, highlights, has_details, is_playing, on } = props;
+    let element = use_node_ref();
+    // Scrolling forces a layout, so during playback only a long table follows the active node.
+    let followed = table.active.filter(|_| !is_playing || table.rows.len() > SHORT_TABLE_ROWS);
+    use_effect_with((followed, highlights.nodes, table.rows.len()), {
+        let element = element.clone();
+        move |&(_, nodes, _)| reveal(&element, if nodes.is_empty() { "tr.active" } else { "tr.referenced" })
+    });
+    let heading = |Heading { key, text }: &Heading| {
+        let class = highlights.variables.contains(key).then_some("referenced");
+        let (first, second) = heading_lines(text);
+        html! { <th scope="col" {class} data-variable={*key}><span>{ first.to_owned() }</span><span>{ second.to_owned() }</span></th> }
+    };
+    let style = Style {
+        pulls: table.numbering.1 == 0,
+        term_prefix: table.term_prefix,
+        term_word: table.is_large.then_some(table.term_word),
+    };
+    let end = table.columns.last().map_or(0, |column| column.last + 1) + table.numbering.1;
+    let spare = |number: u64| html! { <th scope="col" class="position">{ number }</th> };
+    let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
+    let row = |row: &Rc<Row>| {
+        html! {
+            <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}
+                is_referenced={highlights.nodes.contains(row.id)} {style} spare={table.spare} on={on.clone().filter(|_| *has_details)} />
+        }
+    };
+    html! {
+        <div class={classes!("node-table", "scrolls", table.is_large.then_some("large"))} ref={element} tabindex="0" role="group" aria-label={label!("table")}
+            onkeydown={|event| move_focus(&event)}>
+            <table aria-label={label!("list-logs")}>
+                <thead>
+                    <tr>
+                        <th scope="col" class="corner">
+                            <span class="spoken">{ label!("details-node") }</span>
+                            <span aria-hidden="true">{ label!("table-positions", place = table.numbering.0) }</span>
+                        </th>
+                        if has_roles {
+                            <th scope="col" data-variable="role"><span class="spoken">{ label!("state-role") }</span></th>
+                        }
+                        { for table.leading.iter().map(heading) }
+                        <>{ for table.columns.iter().map(|&column| position(column, props)) }</>
+                        <>{ for (end..).take(table.spare).map(spare) }</>
+                        <td class="filler" aria-hidden="true" />
+                        { for table.trailing.iter().map(heading) }
+                    </tr>
+                </thead>
+                <tbody>{ for table.rows.iter().map(row) }</tbody>
+            </table>
+        </div>
+    }
+}

@@ -1,0 +1,259 @@
+//! Chooses which log positions get a column, and folds the stretches between them.
+
+use crate::app::stage::cluster::view::shapes::text_width;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The table's font size, the padding of a cell with text, and the narrowest column, in rem.
+const FONT_REM: f64 = 0.75;
+const PADDING_REM: f64 = 0.55;
+pub const ENTRY_MIN_REM: f64 = 1.5;
+/// The usual width of an entry with its command.
+pub const ENTRY_REM: f64 = 3.75;
+/// How much larger the command of a large entry is than the rest of the table.
+const LARGE_COMMAND: f64 = 1.2;
+/// The most entries shown, however wide the table is.
+const COLUMNS_MAX: usize = 64;
+/// How many changes of term are looked for in each log, from its end.
+const TERM_CHANGES_MAX: usize = 6;
+
+/// What a node has at a position of its log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum State {
+    /// The node knows that the entry is committed.
+    Committed,
+    /// The entry is committed, but this node does not know that.
+    Unannounced,
+    Uncommitted,
+    /// The source does not say whether the entry is committed.
+    Stored,
+    /// The leader has another entry here or at an earlier position.
+    Conflicting,
+    /// There is no leader to compare with, and another entry is committed here or at an earlier position.
+    Superseded,
+    /// The log matches the whole of the leader's log and continues with this entry.
+    Extra,
+    /// The leader has an entry here, or one is committed here, and this node has none.
+    Missing,
+    /// The node has replaced the entry with a snapshot.
+    Compacted,
+    /// A fold covers entries in several states.
+    Mixed,
+    Empty,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Slot {
+    pub state: State,
+    pub term: Option<u32>,
+}
+
+/// The logs of a simulation, an import or a practice problem.
+pub trait Logs {
+    fn rows(&self) -> usize;
+
+    /// The offset after the last entry of any node.
+    fn end(&self) -> u64;
+
+    fn slot(&self, row: usize, offset: u64) -> Slot;
+
+    /// The content of an entry. Without `is_full`, only configuration entries are named.
+    fn command(&self, _row: usize, _offset: u64, _is_full: bool) -> String {
+        String::new()
+    }
+}
+
+/// One offset, or a folded range of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Column {
+    pub first: u64,
+    pub last: u64,
+    pub is_fold: bool,
+}
+
+impl Column {
+    pub fn contains(self, offset: u64) -> bool {
+        (self.first..=self.last).contains(&offset)
+    }
+}
+
+#[expect(clippy::cast_precision_loss, reason = "widths need few digits")]
+pub const fn float(number: u64) -> f64 {
+    number as f64
+}
+
+/// The estimated width of a cell with this text.
+pub fn text_rem(text: &str) -> f64 {
+    text_width(text) * FONT_REM * 1.02 + PADDING_REM
+}
+
+/// Adds the offsets in `low + 1..=high` at which `key` changes, latest first, until there are `most`.
+///
+/// States and terms never return to an earlier value along a log, so a range with equal ends has no change.
+fn changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, most: usize, found: &mut Vec<u64>) {
+    if found.len() >= most || key(low) == key(high) {
+        return;
+    }
+    if high == low + 1 {
+        found.push(high);
+        return;
+    }
+    let middle = low.midpoint(high);
+    changes(key, middle, high, most, found);
+    changes(key, low, middle, most, found);
+}
+
+/// The offsets at which the logs begin to differ or change state, most important first, and those at which a term begins.
+fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
+    let (mut states, mut terms) = (BTreeSet::new(), BTreeSet::new());
+    for row in 0..logs.rows() {
+        let mut found = Vec::new();
+        changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
+        for offset in found.into_iter().chain([0]) {
+            states.extend(match logs.slot(row, offset).state {
+                State::Conflicting | State::Superseded | State::Extra => Some((0, offset)),
+                State::Missing => Some((2, offset)),
+                _ if offset == 0 => None,
+                State::Empty => Some((1, offset - 1)),
+                _ => Some((3, offset)),
+            });
+        }
+        let mut found = Vec::new();
+        changes(&|offset| logs.slot(row, offset).term, 0, end - 1, TERM_CHANGES_MAX, &mut found);
+        terms.extend(found);
+    }
+    let mut states: Vec<_> = states.into_iter().collect();
+    states.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
+    (states.into_iter().map(|(_, offset)| offset).collect(), terms.into_iter().rev().collect())
+}
+
+/// The space for the log.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Room {
+    pub width_rem: f64,
+    /// Whether the rows are high enough for entries of two lines.
+    pub is_large: bool,
+}
+
+/// The columns that fit.
+#[derive(Debug, Default)]
+pub struct Choice {
+    pub columns: Vec<Column>,
+    pub has_commands: bool,
+    /// How many further entries would fit.
+    pub spare: usize,
+}
+
+/// The offsets shown so far, each with its width.
+struct Selection<'a> {
+    logs: &'a dyn Logs,
+    end: u64,
+    has_commands: bool,
+    room: Room,
+    widths: BTreeMap<u64, f64>,
+}
+
+impl Selection<'_> {
+    fn columns(&self) -> Vec<Column> {
+        let (mut columns, mut next) = (Vec::new(), 0);
+        for offset in self.widths.keys().copied().chain([self.end]) {
+            if offset > next {
+                columns.push(Column { first: next, last: offset - 1, is_fold: true });
+            }
+            if offset < self.end {
+                columns.push(Column { first: offset, last: offset, is_fold: false });
+            }
+            next = offset + 1;
+        }
+        columns
+    }
+
+    fn width_rem(&self, offset: u64) -> f64 {
+        let mut widest = text_rem(&(offset + 1).to_string()).max(ENTRY_MIN_REM);
+        let mut previous = None;
+        for row in 0..self.logs.rows() {
+            let term = self.logs.slot(row, offset).term;
+            if let Some(number) = term.filter(|_| term != previous) {
+                let command = self.logs.command(row, offset, self.has_commands);
+                widest = widest.max(match self.room.is_large && !command.is_empty() {
+                    true => (text_rem(&command) * LARGE_COMMAND).max(text_rem(&format!("epoch {number}"))),
+                    false => text_rem(format!("t{number} {command}").trim_end()),
+                });
+                previous = term;
+            }
+        }
+        widest
+    }
+
+    /// Adds an offset if there is room. Returns true if it was added.
+    fn add(&mut self, offset: u64) -> bool {
+        if offset >= self.end || self.widths.len() >= COLUMNS_MAX || self.widths.contains_key(&offset) {
+            return false;
+        }
+        self.widths.insert(offset, self.width_rem(offset));
+        let digits = |offset: u64| f64::from((offset + 1).ilog10() + 1);
+        let width = |column: Column| match column {
+            Column { is_fold: false, first, .. } => self.widths[&first],
+            Column { first, last, .. } => (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM),
+        };
+        let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.room.width_rem;
+        if !fits {
+            self.widths.remove(&offset);
+        }
+        fits
+    }
+
+    /// Adds neighbours of the anchors, nearest first, for as long as any fits.
+    fn widen(&mut self, anchors: &[u64]) {
+        let mut frontier: Vec<u64> = anchors.iter().copied().filter(|it| self.widths.contains_key(it)).collect();
+        while !frontier.is_empty() {
+            let neighbours = frontier.iter().flat_map(|&offset| [offset.saturating_sub(1), offset + 1]);
+            frontier = neighbours.filter(|&offset| self.add(offset)).collect();
+        }
+    }
+}
+
+/// The columns for the offsets below `end`.
+pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room: Room) -> Choice {
+    let spare = |used_rem: f64| {
+        (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= room.width_rem).count()
+    };
+    if end == 0 {
+        return Choice { spare: spare(0.0), ..Choice::default() };
+    }
+    let (states, terms) = boundaries(logs, end);
+    let mut anchors: Vec<u64> = Vec::new();
+    for &offset in focus.iter().chain(&states).chain(&[end - 1]).chain(&terms) {
+        if !anchors.contains(&offset) {
+            anchors.push(offset);
+        }
+    }
+    let select = |has_commands: bool| {
+        let mut selection = Selection { logs, end, has_commands, room, widths: BTreeMap::new() };
+        // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
+        if end <= COLUMNS_MAX as u64 {
+            let all: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
+            if all.values().sum::<f64>() <= room.width_rem {
+                return Selection { widths: all, ..selection };
+            }
+        }
+        let anchors = if is_browsing { &anchors[..1] } else { &anchors[..] };
+        for &offset in anchors {
+            selection.add(offset);
+        }
+        selection.widen(anchors);
+        selection
+    };
+    let full = select(true);
+    let count = |selection: &Selection<'_>| anchors.iter().filter(|it| selection.widths.contains_key(it)).count();
+    // When logs diverge, seeing where matters more than seeing the commands.
+    let is_divergent = |&offset: &u64| {
+        (0..logs.rows()).any(|row| matches!(logs.slot(row, offset).state, State::Conflicting | State::Superseded))
+    };
+    let needs_more =
+        !is_browsing && count(&full) < anchors.len() && (end <= 16 || states.first().is_some_and(is_divergent));
+    let selection = needs_more.then(|| select(false)).filter(|short| count(short) > count(&full)).unwrap_or(full);
+    let columns = selection.columns();
+    let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
+    let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
+    Choice { columns, has_commands: selection.has_commands, spare: if is_whole { spare(used_rem) } else { 0 } }
+}

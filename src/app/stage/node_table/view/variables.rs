@@ -1,0 +1,175 @@
+//! The variables of all nodes, under the names of Figure 2 or of Kafka.
+
+use crate::app::common::view::values::value;
+use crate::app::common::view::wording::{self, language};
+use crate::app::stage::cluster::view::badges::membership;
+use crate::label;
+use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, RoleKind, Value};
+use crate::session::Session;
+use crate::sim::Sim;
+
+/// Shown for a variable that does not exist, such as volatile state after a crash.
+pub const ABSENT: &str = "–";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StateCell {
+    pub value: String,
+    /// The value before the last event, if that changed it.
+    pub old: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Variable {
+    pub name: String,
+    /// One cell for each node.
+    pub cells: Vec<StateCell>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StateTable {
+    pub nodes: Vec<(ReplicaId, String)>,
+    pub variables: Vec<Variable>,
+}
+
+/// Reads variables from the current state, and compares them with the state before the last event.
+#[derive(Clone, Copy)]
+pub struct Reader<'a> {
+    pub session: &'a Session,
+    pub before: Option<&'a Sim>,
+}
+
+/// The first `most` keys of a state machine: `x=3 y=4`.
+fn contents(map: &[(u16, u64)], most: usize) -> String {
+    let pair = |&(key, value): &(u16, u64)| language().short_payload(Payload::Set { key, value });
+    let rest = (map.len() > most).then(|| format!("+{}", map.len() - most));
+    let parts: Vec<String> = map.iter().take(most).map(pair).chain(rest).collect();
+    if parts.is_empty() { label!("table-empty") } else { parts.join(" ") }
+}
+
+impl Reader<'_> {
+    fn read(self, name: String, read: impl Fn(&Sim, ReplicaId) -> Option<String>) -> Variable {
+        let cell = |id: ReplicaId| {
+            let text = |sim: &Sim| read(sim, id).unwrap_or_else(|| ABSENT.to_owned());
+            let value = text(self.session.sim());
+            StateCell { old: self.before.map(text).filter(|old| *old != value), value }
+        };
+        Variable { name, cells: self.session.sim().ids().map(cell).collect() }
+    }
+
+    pub fn nodes(self) -> Vec<(ReplicaId, String)> {
+        self.session.sim().ids().map(|id| (id, wording::short(self.session, id))).collect()
+    }
+
+    pub fn roles(self) -> Variable {
+        let words = wording::words(self.session);
+        self.read(label!("state-role"), |sim, id| {
+            Some(language().condition(words, sim.replica(id).map(|it| it.status().role), sim.ended(id)).to_owned())
+        })
+    }
+
+    pub fn machine(self, name: String, keys: usize) -> Variable {
+        self.read(name, |sim, id| Some(contents(sim.replica(id)?.listener().map(), keys)))
+    }
+
+    /// What each snapshot covers and contains; `None` if there is no snapshot.
+    pub fn snapshots(self, keys: usize) -> Option<Variable> {
+        let (now, words) = (self.session.sim(), wording::words(self.session));
+        now.ids().find_map(|id| now.latest_snapshot(id))?;
+        Some(self.read(label!("table-snapshot"), |sim, id| {
+            let (end, map) = sim.latest_snapshot(id)?;
+            let last = words.number(end.end_offset.saturating_sub(1));
+            let term = format!("{}{}", wording::term_prefix(words), end.epoch);
+            Some(label!(
+                "table-snapshot-content",
+                content = contents(map, keys),
+                place = words.place,
+                last = last,
+                term = term
+            ))
+        }))
+    }
+
+    /// Each node's part in the cluster's configuration; `None` if all nodes are plain voters.
+    pub fn membership(self) -> Option<Variable> {
+        let (now, words) = (self.session.sim(), wording::words(self.session));
+        if now.voters().both().is_none() && now.ids().all(|id| now.is_voter(id)) {
+            return None;
+        }
+        let name = |sim: &Sim, id| Some(membership(sim, words, id).unwrap_or_else(|| label!("table-voter")));
+        Some(self.read(label!("table-membership"), name))
+    }
+
+    /// The voters according to each node's own log.
+    pub fn voters(self) -> Variable {
+        let list =
+            |set: ReplicaSet| set.iter().map(|id| wording::short(self.session, id)).collect::<Vec<_>>().join(",");
+        self.read(label!("table-configuration"), |sim, id| {
+            let voters = sim.votes(id)?.voters;
+            let text = voters.both().map_or_else(|| list(voters.all()), |sets| sets.map(list).join(" + "));
+            Some(text).filter(|text| !text.is_empty())
+        })
+    }
+
+    pub fn directories(self) -> Variable {
+        self.read("directoryId".to_owned(), |sim, id| Some(sim.directory(id).to_string()))
+    }
+
+    /// The protocol's own variables whose key is `wanted`.
+    pub fn protocol(self, wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
+        let session = self.session;
+        let (now, words, settings) = (session.sim(), wording::words(session), &session.base().protocol);
+        let is_paper = settings.family() == Family::PAPER;
+        let mut all = Vec::new();
+        let mut add = |key: &'static str, name: Option<String>, read: &dyn Fn(&Sim, ReplicaId) -> Option<String>| {
+            if wanted(key) {
+                all.push((key, self.read(name.unwrap_or_else(|| key.to_owned()), read)));
+            }
+        };
+        let node = |id: Option<ReplicaId>| value(session, Value::Node(id));
+        let running = |sim: &Sim, id: ReplicaId| sim.replica(id).map(Replica::status);
+        let keeps_vote = !settings.switched_off().contains(&"vote_on_disk");
+
+        add(if is_paper { "currentTerm" } else { "leaderEpoch" }, None, &|sim, id| {
+            Some(sim.status(id)?.epoch.to_string())
+        });
+        add(if is_paper { "votedFor" } else { "votedId" }, None, &|sim, id| {
+            Some(node(if keeps_vote { sim.status(id) } else { running(sim, id) }?.voted))
+        });
+        let committed = |sim: &Sim, id: ReplicaId| Some(running(sim, id)?.committed?.to_string());
+        if is_paper {
+            add("commitIndex", None, &committed);
+            add("lastApplied", None, &|sim, id| Some(sim.replica(id)?.listener().next_offset().to_string()));
+        } else {
+            add("leaderId", None, &|sim, id| Some(node(sim.status(id)?.leader)));
+            add("logEndOffset", None, &|sim, id| Some(crate::explain::stored_log(sim, id)?.end_offset().to_string()));
+            add("highWatermark", None, &committed);
+        }
+        if settings.has_leases() {
+            add("lease", Some(label!("state-lease")), &|sim, id| {
+                Some(language().time(sim.clock(id).global_us(sim.replica(id)?.lease_end_us(settings)?)))
+            });
+        }
+
+        let is_leader = |id: &ReplicaId| running(now, *id).is_some_and(|status| status.role == RoleKind::Leader);
+        let leaders: Vec<ReplicaId> = now.ids().filter(is_leader).collect();
+        // Without a leader the columns stay, so that the table does not move at an election.
+        for leader in leaders.iter().copied().map(Some).chain(leaders.is_empty().then_some(None)) {
+            let peers = |sim: &Sim| leader.and_then(|id| sim.replica(id)?.peers()).unwrap_or_default();
+            let (current, earlier) = (peers(now), self.before.map(peers).unwrap_or_default());
+            let peer = |sim: &Sim, id: ReplicaId| -> Option<PeerView> {
+                let peers = if std::ptr::eq(sim, now) { &current } else { &earlier };
+                peers.iter().copied().find(|peer| peer.id == id && Some(id) != leader)
+            };
+            let name = |key: &str| {
+                let leader = leader.filter(|_| leaders.len() > 1)?;
+                Some(label!("state-of-leader", variable = key, leader = wording::short(session, leader)))
+            };
+            if is_paper {
+                add("nextIndex", name("nextIndex"), &|sim, id| Some(words.number(peer(sim, id)?.next?).to_string()));
+            }
+            let key = if is_paper { "matchIndex" } else { "fetchOffset" };
+            add(key, name(key), &|sim, id| Some(peer(sim, id)?.matched?.to_string()));
+        }
+        all
+    }
+}

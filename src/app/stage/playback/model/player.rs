@@ -1,0 +1,473 @@
+//! Plays, steps and seeks a run.
+//!
+//! Playback speeds up while the cluster is idle, slows down while messages are in flight, and pauses briefly at each
+//! change. The player has no clock: [`Time::tick`] receives the elapsed real time.
+
+use super::speed::{float, speed, stands_ms};
+use crate::app::common::view::changes::{change_at, last_moment};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::executor::NEVER;
+use crate::explain::Change;
+use crate::raft::checks::{ProtocolRule, record};
+use crate::session::{Condition, Jump, Search, Session};
+use crate::text::Notice;
+
+/// How quickly time gathers speed again, in milliseconds.
+const SPEED_UP_MS: f64 = 150.0;
+/// After a press nothing moves for so long, in milliseconds: the eye is still on its way from the button to the picture.
+const LOOK_MS: f64 = 300.0;
+/// How long a reader needs for a word, and for any text, in milliseconds.
+const WORD_MS: f64 = 250.0;
+const TEXT_MS: f64 = 1_500.0;
+/// How much of the run passes in a real millisecond in fast forward, in microseconds: ten seconds in one.
+const FAST: f64 = 10_000.0;
+/// So many events are too many to watch one by one, and so is a way that takes longer than this, in milliseconds.
+const LONG_WAY: u64 = 90;
+const LONG_WAY_MS: f64 = 12_000.0;
+/// How many steps are taken for one tick at most, so that the page stays quick.
+const STEPS_A_TICK: u32 = 400;
+/// How many steps a search takes for one tick.
+const STEPS_A_SEARCH: u32 = 4_000;
+/// How long somebody waits for something before the page asks whether to go on, in microseconds of the run.
+const PATIENCE_US: u64 = 60_000_000;
+/// How much real time a tick accounts for at most, in milliseconds: a page that was held up goes on where it stopped.
+const TICK_MS: f64 = 250.0;
+
+/// The playback speed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Pace {
+    /// Adapts to the messages in flight and pauses briefly at each change.
+    #[default]
+    Flowing,
+    /// Also pauses long enough to read the narration.
+    Reading,
+    /// Ten times real time.
+    Fast,
+}
+
+impl Pace {
+    /// The factor by which the replay of an imported log is accelerated.
+    pub(crate) const fn log_speed(self) -> f64 {
+        match self {
+            Self::Reading => 0.25,
+            Self::Flowing => 1.0,
+            Self::Fast => 30.0,
+        }
+    }
+}
+
+/// What a search waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Target {
+    Condition(Condition),
+    Rule(&'static ProtocolRule),
+}
+
+/// Where playback stops.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Goal {
+    /// When the user pauses.
+    Ever,
+    /// At a target after the given position, or else at the given time.
+    Until(Target, u64, u64),
+    /// At this position.
+    Position(u64),
+}
+
+/// A playback command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeMsg {
+    PlayPause,
+    /// Advances to the next notable change, or by one event if `is_event`.
+    Step {
+        is_event: bool,
+    },
+    /// The reverse of `Step`.
+    Back {
+        is_event: bool,
+    },
+    /// Seeks to a virtual time in microseconds, within the part already simulated.
+    GoTo(u64),
+    /// Seeks to a position within the part already simulated.
+    GoToStep(u64),
+    /// Plays up to a position.
+    PlayTo(u64),
+    /// Runs one executor task.
+    Task,
+    /// Runs until a condition holds.
+    Until(Condition),
+    /// Seeks to the previous event of a kind.
+    Last(Jump),
+    /// Continues a search that reached its time limit.
+    WaitOn,
+    Pace(Pace),
+    /// Runs until a node applies a rule.
+    UntilRule(&'static ProtocolRule),
+}
+
+/// The playback state.
+#[derive(Clone, Debug, Default)]
+pub struct Time {
+    /// `None` while paused.
+    goal: Option<Goal>,
+    pace: Pace,
+    /// The rest of the current automatic pause.
+    stands_ms: f64,
+    /// Virtual microseconds per real millisecond.
+    speed: f64,
+    /// Whether the last command moved by one event, which the narration then describes.
+    is_single: bool,
+    /// Whether the goal is far enough away to fast-forward.
+    hurries: bool,
+    /// The real time spent playing towards the goal.
+    watched_ms: f64,
+    /// The target of the last search.
+    awaited: Option<Target>,
+}
+
+/// The result of one frame.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ticked {
+    /// Whether an event ran.
+    pub has_stepped: bool,
+    pub notice: Option<Notice>,
+}
+
+impl Time {
+    /// Whether it plays until somebody stops it.
+    #[must_use]
+    pub const fn is_playing(&self) -> bool {
+        matches!(self.goal, Some(Goal::Ever))
+    }
+
+    /// Whether anything moves, so that ticks are needed.
+    #[must_use]
+    pub const fn is_going(&self) -> bool {
+        self.goal.is_some()
+    }
+
+    /// How fast time passes.
+    #[must_use]
+    pub const fn pace(&self) -> Pace {
+        self.pace
+    }
+
+    pub(crate) const fn set_pace(&mut self, pace: Pace) {
+        self.pace = pace;
+    }
+
+    /// Whether the narration should tell of the last event, be it routine.
+    #[must_use]
+    pub const fn is_single(&self) -> bool {
+        self.is_single
+    }
+
+    /// Stops.
+    pub const fn stop(&mut self) {
+        self.hurries = false;
+        self.goal = None;
+        self.speed = 0.0;
+        self.stands_ms = 0.0;
+    }
+
+    /// Goes on after something was done, when the eye has had time to get there.
+    pub const fn look_first(&mut self) {
+        self.stands_ms = LOOK_MS;
+        self.speed = 0.0;
+        self.is_single = false;
+    }
+
+    /// Lets time play on, whatever it did before.
+    pub const fn play(&mut self) {
+        self.hurries = false;
+        self.goal = Some(Goal::Ever);
+        self.look_first();
+    }
+
+    /// Does what is asked; gives what there is to say about it.
+    pub fn update(&mut self, msg: TimeMsg, session: &mut Session) -> Option<Notice> {
+        match msg {
+            TimeMsg::PlayPause if self.is_going() => self.stop(),
+            TimeMsg::PlayPause => self.play(),
+            TimeMsg::Step { is_event } => return self.step(is_event, session),
+            TimeMsg::Back { is_event } => {
+                self.stop();
+                self.is_single = is_event;
+                go_back(is_event, session);
+            }
+            TimeMsg::GoTo(at_us) => {
+                self.stop();
+                self.is_single = false;
+                session.seek_time(at_us);
+            }
+            TimeMsg::GoToStep(step) => {
+                self.stop();
+                self.is_single = false;
+                session.seek(step.min(session.length()));
+            }
+            TimeMsg::PlayTo(step) => {
+                self.play();
+                self.watched_ms = 0.0;
+                self.hurries = step.saturating_sub(session.position()) > LONG_WAY;
+                self.goal = Some(Goal::Position(step));
+            }
+            TimeMsg::Task => {
+                self.stop();
+                self.is_single = true;
+                session.step_task();
+            }
+            TimeMsg::Last(jump) => {
+                self.stop();
+                self.is_single = false;
+                session.seek(session.last_before(jump).unwrap_or(0));
+            }
+            TimeMsg::Until(until) => return self.wait_for(Target::Condition(until), session),
+            TimeMsg::UntilRule(rule) => return self.wait_for(Target::Rule(rule), session),
+            TimeMsg::WaitOn => return self.awaited.and_then(|until| self.wait_for(until, session)),
+            TimeMsg::Pace(pace) => self.pace = pace,
+        }
+        None
+    }
+
+    /// Begins to go on until something is so. That can be taken back like an act.
+    fn wait_for(&mut self, until: Target, session: &mut Session) -> Option<Notice> {
+        self.stop();
+        self.is_single = false;
+        if matches!(until, Target::Condition(condition) if !session.can_come(condition)) {
+            return Some(Notice::Never);
+        }
+        session.mark_place();
+        self.awaited = Some(until);
+        self.goal = Some(Goal::Until(until, session.position(), session.playhead_us().saturating_add(PATIENCE_US)));
+        None
+    }
+
+    /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
+    fn step(&mut self, is_event: bool, session: &mut Session) -> Option<Notice> {
+        self.stop();
+        self.is_single = is_event;
+        let violations = session.sim().violations().len();
+        // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
+        let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
+        if !session.step_and_look() {
+            return Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
+        }
+        if !is_event {
+            let is_routine = |it: &Session| !Self::is_moment(it) && it.sim().violations().len() == violations;
+            let last = session.position() + u64::from(STEPS_A_SEARCH);
+            while is_routine(session)
+                && session.playhead_us() < latest_us
+                && session.position() < last
+                && session.step()
+            {}
+            session.look_back();
+        }
+        None
+    }
+
+    /// Whether the last step made a moment.
+    fn is_moment(session: &Session) -> bool {
+        change_at(session, session.begun(), session.last_step()).is_some()
+    }
+
+    /// Lets some real time pass. `scene` is what is on the stage, `words` how many words the narration has.
+    pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> Ticked {
+        if let Some(Goal::Until(until, since, latest_us)) = self.goal {
+            return self.search(until, since, latest_us, session);
+        }
+        if matches!(self.goal, Some(Goal::Position(_))) {
+            self.watched_ms += elapsed_ms;
+            self.hurries |= self.watched_ms > LONG_WAY_MS;
+        }
+        let mut ticked = Ticked::default();
+        let mut left_ms = elapsed_ms.min(TICK_MS);
+        let mut steps = 0;
+        while let Some(goal) = self.goal.filter(|_| left_ms > 0.0) {
+            if self.stands_ms > 0.0 {
+                let stood_ms = self.stands_ms.min(left_ms);
+                self.stands_ms -= stood_ms;
+                left_ms -= stood_ms;
+                continue;
+            }
+            let (here_us, due_us) = (session.playhead_us(), session.next_due_us());
+            if due_us == NEVER || session.is_full() {
+                self.stop();
+                ticked.notice = Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
+                break;
+            }
+            // What has happened since the scene was drawn may fly at another speed, so one event is enough for a drawing.
+            if ticked.has_stepped && !self.is_fast() && due_us > here_us {
+                break;
+            }
+            self.gather(if self.is_fast() { FAST } else { speed(session, scene) }, left_ms);
+            let gap_us = float(due_us.saturating_sub(here_us));
+            let reach_us = left_ms * self.speed;
+            if reach_us < gap_us {
+                #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than a gap")]
+                session.set_playhead(here_us + reach_us as u64);
+                break;
+            }
+            left_ms -= gap_us / self.speed.max(f64::MIN_POSITIVE);
+            let broken = session.sim().violations().len();
+            if !session.step() {
+                continue;
+            }
+            ticked.has_stepped = true;
+            steps += 1;
+            let change = change_at(session, session.begun(), session.last_step());
+            let is_there = match goal {
+                Goal::Ever => false,
+                Goal::Position(step) => session.position() >= step,
+                Goal::Until(..) => false,
+            };
+            // A broken promise stops time, but not on the way to a certain position: a lesson's answer may lie beyond it.
+            let is_break = session.sim().violations().len() > broken && !matches!(goal, Goal::Position(_));
+            if is_there || is_break {
+                session.look_back();
+                self.stop();
+            } else if let Some(change) = change.filter(|_| !self.is_fast()) {
+                self.stand(change, words);
+            }
+            if steps >= STEPS_A_TICK {
+                break;
+            }
+        }
+        ticked
+    }
+
+    /// Goes on as fast as possible, until something is so.
+    fn search(&mut self, until: Target, since: u64, latest_us: u64, session: &mut Session) -> Ticked {
+        let found = match until {
+            Target::Condition(condition) => session.search(condition, since, STEPS_A_SEARCH),
+            Target::Rule(rule) => search_rule(rule, latest_us, session),
+        };
+        let is_late = session.playhead_us() >= latest_us;
+        if found == Search::Going && !is_late {
+            return Ticked { has_stepped: true, notice: None };
+        }
+        session.look_back();
+        self.stop();
+        let notice = match found {
+            Search::Going => Some(Notice::NotYet(PATIENCE_US)),
+            Search::Ended if session.is_full() => Some(Notice::Full),
+            Search::Ended if session.next_due_us() == NEVER => Some(Notice::NothingLeft),
+            Search::Ended | Search::Found => None,
+        };
+        Ticked { has_stepped: true, notice }
+    }
+
+    const fn is_fast(&self) -> bool {
+        matches!(self.pace, Pace::Fast) || self.hurries
+    }
+
+    /// Lets time stand at a change.
+    fn stand(&mut self, change: Change, words: usize) {
+        self.stands_ms = stands_ms(change);
+        if self.stands_ms > 0.0 {
+            self.speed = 0.0;
+        }
+        if self.pace == Pace::Reading && self.stands_ms > 0.0 {
+            let words = f64::from(u32::try_from(words).unwrap_or(u32::MAX));
+            self.stands_ms = self.stands_ms.max(TEXT_MS).max(words * WORD_MS);
+        }
+    }
+
+    /// Time slows down at once, and gathers speed slowly.
+    fn gather(&mut self, wanted: f64, left_ms: f64) {
+        let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
+        self.speed = wanted.min(self.speed + (wanted - self.speed) * part);
+    }
+}
+
+/// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.
+fn search_rule(rule: &ProtocolRule, latest_us: u64, session: &mut Session) -> Search {
+    let violations = session.sim().violations().len();
+    for _ in 0..STEPS_A_SEARCH {
+        let (has_stepped, checks) = record(|| session.step());
+        if checks.iter().any(|check| check.rule == rule) {
+            return Search::Found;
+        }
+        if !has_stepped || session.sim().violations().len() > violations {
+            return Search::Ended;
+        }
+        if session.playhead_us() >= latest_us {
+            break;
+        }
+    }
+    Search::Going
+}
+
+/// Goes to the moment before this one, or to the event before.
+fn go_back(is_event: bool, session: &mut Session) {
+    if is_event {
+        session.step_back();
+        return;
+    }
+    // The present moment is the last one; the one before it is looked for from the step before that.
+    let present = last_moment(session).map(|(step, ..)| step);
+    match present {
+        Some(step) if step < session.begun() => session.seek(step),
+        _ => {
+            session.step_back();
+            let before = last_moment(session).map_or(0, |(step, ..)| step);
+            session.seek(before);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::stage::cluster::view::scene::scene;
+
+    /// Plays until a time has passed or something holds, in frames of 16 ms; how long it took, in milliseconds.
+    fn play(time: &mut Time, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
+        let mut lasted_ms = 0.0;
+        while !until(session) {
+            assert!(lasted_ms < 60_000.0, "nothing came of it in a minute");
+            let drawn = scene(session);
+            time.tick(16.0, session, &drawn, 10);
+            lasted_ms += 16.0;
+        }
+        lasted_ms
+    }
+
+    #[test]
+    fn d04_the_first_election_can_be_followed() {
+        let (mut time, mut session) = (Time::default(), Session::newcomer());
+        time.update(TimeMsg::PlayPause, &mut session);
+        let waited = play(&mut time, &mut session, |it| it.sim().flights().next().is_some());
+        assert!((1_000.0..4_000.0).contains(&waited), "somebody asks after {waited} ms");
+        let elected = play(&mut time, &mut session, |it| it.leader().is_some());
+        assert!((1_800.0..8_000.0).contains(&elected), "and is elected {elected} ms later");
+    }
+
+    #[test]
+    fn a_step_goes_to_the_next_moment_and_stands_there_and_back_goes_where_it_came_from() {
+        let (mut time, mut session) = (Time::default(), Session::newcomer());
+        let mut moments = vec![session.position()];
+        for _ in 0..12 {
+            time.update(TimeMsg::Step { is_event: false }, &mut session);
+            let drawn = scene(&session);
+            while time.is_going() {
+                time.tick(50.0, &mut session, &drawn, 10);
+            }
+            assert!(session.position() > moments[moments.len() - 1]);
+            moments.push(session.position());
+        }
+        while let Some(here) = moments.pop() {
+            assert_eq!(session.position(), here);
+            time.update(TimeMsg::Back { is_event: false }, &mut session);
+        }
+        assert_eq!(session.position(), 0);
+    }
+
+    #[test]
+    fn ten_presses_are_ten_events_without_waiting() {
+        let (mut time, mut session) = (Time::default(), Session::newcomer());
+        for _ in 0..10 {
+            time.update(TimeMsg::Step { is_event: true }, &mut session);
+        }
+        assert_eq!((session.position(), time.is_going()), (10, false));
+    }
+}

@@ -1,0 +1,80 @@
+//! Chooses a playback speed at which the current messages can be followed. It depends only on the run.
+
+use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::explain::Change;
+use crate::raft::RoleKind;
+use crate::session::Session;
+use crate::sim::Marked;
+use std::rc::Rc;
+use unicode_width::UnicodeWidthChar;
+
+/// How long the shortest flight takes at least, in milliseconds: of a vote or an entry until somebody has led for the first
+/// time, later, and of a heartbeat.
+const FLIGHT_MS: [f64; 3] = [900.0, 600.0, 400.0];
+/// How long waiting takes at most, in milliseconds: for anything, and for a heartbeat.
+const WAIT_MS: [f64; 2] = [2_500.0, 1_200.0];
+/// How many times slower than the run waiting is shown, unless that would take too long.
+const WAIT_SLOWER: f64 = 5.0;
+/// How long time stands at a change, in milliseconds.
+pub(crate) const fn stands_ms(change: Change) -> f64 {
+    match change {
+        Change::Elected { .. } | Change::Cut(_) => 700.0,
+        Change::Campaigns(_) => 500.0,
+        Change::Stopped(_) | Change::Started(_) | Change::Network | Change::Deposed(_) => 400.0,
+        Change::Counted { .. } => 350.0,
+        Change::Committed { .. } | Change::Noted { .. } | Change::Refused { .. } => 300.0,
+        Change::Role(_) | Change::Vote { .. } | Change::Log(_) => 0.0,
+    }
+}
+
+/// Whether a message is of those that people want to see fly.
+fn is_news(flight: &Rc<Flight>) -> bool {
+    !flight.is_quiet && flight.lost.is_none() && flight.held.is_none()
+}
+
+#[expect(clippy::cast_precision_loss, reason = "the time between two events is short")]
+pub(crate) const fn float(us: u64) -> f64 {
+    us as f64
+}
+
+/// How much of the run should pass in a real millisecond at the present moment, in microseconds.
+pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
+    let now_us = session.playhead_us();
+    let flying = || scene.flights.iter().filter(|it| it.flight_us.1 > now_us && it.held.is_none());
+    let shortest = |all: &mut dyn Iterator<Item = &Rc<Flight>>| {
+        all.map(|it| it.flight_us.1.saturating_sub(it.flight_us.0)).min().map(float)
+    };
+    let has_led = session.marks().iter().any(|mark| {
+        mark.step < session.position() && matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+    });
+    if let Some(flight_us) = shortest(&mut flying().filter(|it| is_news(it))) {
+        return flight_us / FLIGHT_MS[usize::from(has_led)];
+    }
+    if let Some(flight_us) = shortest(&mut flying()) {
+        return flight_us / FLIGHT_MS[2];
+    }
+    let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
+    // With a leader the next thing to come is a heartbeat.
+    let most_ms = WAIT_MS[usize::from(session.leader().is_some())];
+    gap_us / (gap_us / 1_000.0 * WAIT_SLOWER).min(most_ms).max(1.0)
+}
+
+/// The length of a text for its reading time. Chinese has no spaces, and about two characters to a word.
+pub(crate) fn word_count(text: &str) -> usize {
+    let is_wide = |letter: char| letter.width() == Some(2);
+    let spaced = text.split(|letter: char| letter.is_whitespace() || is_wide(letter)).filter(|word| !word.is_empty());
+    spaced.count() + text.chars().filter(|&letter| is_wide(letter) && letter.is_alphabetic()).count().div_ceil(2)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::word_count;
+
+    #[test]
+    fn chinese_text_is_counted_by_its_characters() {
+        assert_eq!(word_count("Node 1 is the leader in term 2."), 8);
+        assert_eq!(word_count("节点 1 是任期 2 的领导者。"), 7);
+        assert_eq!(word_count(""), 0);
+    }
+}

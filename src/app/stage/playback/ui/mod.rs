@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod speed;
+pub mod transport;

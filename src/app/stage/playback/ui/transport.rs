@@ -1,0 +1,52 @@
+//! The *Back*, *Play* and *Step* buttons of runs, imported logs and practice answers.
+
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::label;
+use yew::prelude::*;
+
+/// The icon of a button, as a path in a 16 by 16 box.
+pub fn sign(d: &'static str) -> Html {
+    html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct TransportProps {
+    pub is_playing: bool,
+    /// Whether *Play* is the primary button.
+    #[prop_or_default]
+    pub is_next: bool,
+    /// Whether *Step* is the primary button.
+    #[prop_or_default]
+    pub is_stepping: bool,
+    /// For a recording of fixed length: the current frame and the last one.
+    #[prop_or_default]
+    pub frames: Option<(usize, usize)>,
+    pub on: Callback<TimeMsg>,
+}
+
+#[component]
+pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on }: &TransportProps) -> Html {
+    let press = |msg: TimeMsg| on.reform(move |_: MouseEvent| msg);
+    let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
+    let (name, shape) = if *is_playing {
+        (label!("page-pause"), "M3.5 2H6.5V14H3.5ZM9.5 2H12.5V14H9.5Z")
+    } else {
+        (if is_last { label!("practice-replay") } else { label!("page-play") }, "M4.5 1.5L14 8L4.5 14.5Z")
+    };
+    html! {
+        <div class="moves">
+            <button class="button" type="button" aria-label={label!("page-step-back")} aria-disabled={is_first.then_some("true")}
+                onclick={press(TimeMsg::Back { is_event: false })}>
+                { sign("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
+            </button>
+            <button class={classes!("button", "play", is_next.then_some("primary next"))} type="button" aria-label={name.clone()}
+                onclick={press(TimeMsg::PlayPause)}>
+                { sign(shape) }<span class="caption">{ name }</span>
+            </button>
+            <button class={classes!("button", is_stepping.then_some("primary next"))} type="button" aria-label={label!("page-step")}
+                aria-disabled={is_last.then_some("true")} onclick={press(TimeMsg::Step { is_event: false })}>
+                <span class="caption">{ label!("page-step") }</span>{ sign("M4 2V14L11 8ZM11 2H13V14H11Z") }
+            </button>
+        </div>
+    }
+}

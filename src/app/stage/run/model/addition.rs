@@ -1,0 +1,191 @@
+//! *Add node*: all the steps that make a new node a voter.
+//!
+//! The steps are simulated ahead on a copy of the run, and become its known future only if they succeed. Playback then
+//! shows them like any other events.
+
+use super::membership::Membership;
+use crate::app::common::view::wording;
+use crate::app::stage::cluster::view::scene::next_value;
+use crate::explain::stall::{Cause, without_quorum};
+use crate::raft::{Family, MemberChange, Payload, REPLICAS_MAX, Replica, ReplicaId, ReplicaSet};
+use crate::session::{ActError, Session};
+use crate::sim::Command;
+use crate::text::Sentence;
+use crate::{label, tr};
+
+/// How many of the longest timeouts the whole addition may take.
+const TIMEOUTS_MAX: u64 = 20;
+/// After how many of them an unanswered request is repeated.
+const RETRY_TIMEOUTS: u64 = 4;
+/// How many events are simulated ahead at most.
+const EVENTS_MAX: u64 = 100_000;
+/// The most events, over all branches, that can be replayed to reserve a node without freezing the page.
+const REPLAY_MAX: u64 = 1_000_000;
+
+/// What the addition is waiting for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    Election,
+    /// The leader's first commit in its term.
+    FirstCommit,
+    CatchUp,
+    /// The commit of the new configuration.
+    Configuration,
+}
+
+/// Why no node can be added.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    Full,
+    FixedVoters,
+    Partitioned,
+    NoQuorum,
+    TooLong,
+    Stuck(Phase),
+    Rejected(ActError),
+}
+
+impl From<ActError> for Refusal {
+    fn from(error: ActError) -> Self {
+        Self::Rejected(error)
+    }
+}
+
+impl Refusal {
+    #[must_use]
+    pub fn text(&self, session: &Session) -> String {
+        match self {
+            Self::Full => label!("add-node-full", count = REPLICAS_MAX),
+            Self::FixedVoters => label!("add-node-fixed-voters"),
+            Self::Partitioned => label!("add-node-partitioned"),
+            Self::NoQuorum => label!("add-node-no-quorum"),
+            Self::TooLong => label!("add-node-too-long"),
+            Self::Stuck(Phase::Election) => label!("add-node-no-leader"),
+            Self::Stuck(Phase::CatchUp) => label!("add-node-no-catch-up"),
+            Self::Stuck(Phase::FirstCommit | Phase::Configuration) => label!("add-node-no-commit"),
+            Self::Rejected(error) => wording::plain(session, &wording::cannot(error)),
+        }
+    }
+}
+
+/// The course of a successful addition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Addition {
+    pub node: ReplicaId,
+    /// Each phase, with the position at which it begins.
+    phases: Vec<(u64, Phase)>,
+    /// The position at which the new configuration is committed.
+    pub end: u64,
+}
+
+impl Addition {
+    /// Starts a node in a copy of the run, and returns the copy at that moment, with the remaining steps as its future.
+    pub fn plan(session: &Session) -> Result<(Session, Self), Refusal> {
+        check(session)?;
+        let mut started = session.clone();
+        let node = started.start_new_node()?;
+        let attempt = |is_learner_first| {
+            let (mut run, mut addition) = (started.clone(), Self { node, phases: Vec::new(), end: 0 });
+            addition.simulate(&mut run, is_learner_first)?;
+            run.seek(started.position());
+            Ok((run, addition))
+        };
+        // On a slow network, a Raft leader gives up on a joining node. A learner has no deadline for catching up.
+        match attempt(false) {
+            Err(Refusal::Stuck(Phase::CatchUp)) if is_raft(session) => attempt(true),
+            outcome => outcome,
+        }
+    }
+
+    fn simulate(&mut self, run: &mut Session, is_learner_first: bool) -> Result<(), Refusal> {
+        let timeout_us = run.base().protocol.longest_timeout_us();
+        let (last_us, last_position) = (run.playhead_us() + TIMEOUTS_MAX * timeout_us, run.position() + EVENTS_MAX);
+        // The last request with its leader and term, and its time.
+        let mut asked = None;
+        loop {
+            let Some((phase, request)) = next_step(run, self.node, is_learner_first) else {
+                self.end = run.position();
+                return Ok(());
+            };
+            if self.phases.last().is_none_or(|&(_, last)| last != phase) {
+                self.phases.push((run.position(), phase));
+            }
+            let (now_us, asking) = (run.playhead_us(), (run.leader(), request));
+            let is_pending = |&(last, at_us): &(_, u64)| last == asking && now_us < at_us + RETRY_TIMEOUTS * timeout_us;
+            if let Some(request) = request.filter(|_| !asked.as_ref().is_some_and(is_pending)) {
+                run.act_without_undo(request)?;
+                asked = Some((asking, now_us));
+            } else if now_us > last_us || run.position() > last_position || !run.step() {
+                return Err(Refusal::Stuck(phase));
+            }
+        }
+    }
+
+    /// The phase at a position; `None` before the addition and after it.
+    #[must_use]
+    pub fn phase_at(&self, position: u64) -> Option<Phase> {
+        let begun = self.phases.iter().rfind(|&&(start, _)| start <= position);
+        begun.filter(|_| position < self.end).map(|&(_, phase)| phase)
+    }
+
+    #[must_use]
+    pub fn headline(&self, position: u64) -> Option<Sentence> {
+        let message = match self.phase_at(position)? {
+            Phase::Election => "add-node-election",
+            Phase::FirstCommit => "add-node-first-commit",
+            Phase::CatchUp => "add-node-catch-up",
+            Phase::Configuration => "add-node-configuration",
+        };
+        Some(tr!(message, node = wording::language().who(self.node)).capital())
+    }
+}
+
+fn check(session: &Session) -> Result<(), Refusal> {
+    let (sim, protocol) = (session.sim(), &session.base().protocol);
+    let events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
+    if sim.replicas() == REPLICAS_MAX {
+        Err(Refusal::Full)
+    } else if !protocol.changes_voters() || protocol.quorum().is_some() {
+        Err(Refusal::FixedVoters)
+    } else if sim.groups().last() > 0 {
+        Err(Refusal::Partitioned)
+    } else if without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. })) {
+        Err(Refusal::NoQuorum)
+    } else if sim.next_reserve().is_none() && events() > REPLAY_MAX {
+        Err(Refusal::TooLong)
+    } else {
+        Ok(())
+    }
+}
+
+/// The current phase and the request that advances it, if one is due. `None` once the node's membership is committed.
+fn next_step(run: &Session, node: ReplicaId, is_learner_first: bool) -> Option<(Phase, Option<Command>)> {
+    let sim = run.sim();
+    let members = Membership::of(run).filter(|members| !sim.is_paused(members.leader));
+    let Some((members, leader)) = members.and_then(|it| Some((it.clone(), sim.replica(it.leader)?))) else {
+        return Some((Phase::Election, None));
+    };
+    let (end, committed) = (leader.log().end_offset(), leader.status().committed.unwrap_or(0));
+    if let Some(offset) = members.awaited_offset {
+        let write = Command::Append { replica: members.leader, key: 0, value: next_value(sim), count: 1 };
+        return Some((Phase::FirstCommit, (end <= offset).then_some(write)));
+    }
+    let is_changing =
+        (committed..end).filter_map(|offset| leader.log().get(offset)).any(|it| is_configuration(it.payload));
+    if members.voters.contains(node) {
+        return is_changing.then_some((Phase::Configuration, None));
+    }
+    // A Raft leader brings a new node up to date when asked to add it. An observer or a learner must have the log first.
+    let is_unknown = is_raft(run) && !members.learners.contains(node);
+    let is_ready = is_unknown || sim.status(node).is_some_and(|status| status.end_offset >= committed);
+    let how = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
+    Some((Phase::CatchUp, (is_ready && !is_changing).then(|| members.change(how, ReplicaSet::only(node)))))
+}
+
+fn is_raft(run: &Session) -> bool {
+    run.base().protocol.family() == Family::PAPER
+}
+
+const fn is_configuration(payload: Payload) -> bool {
+    matches!(payload, Payload::Members { .. } | Payload::Voters { .. })
+}

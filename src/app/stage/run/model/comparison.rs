@@ -1,0 +1,98 @@
+//! A second run shown at the same virtual time: another branch, or the other protocol with the same seed and faults.
+
+use crate::app::stage::cluster::view::scene::{Scene, scene};
+use crate::executor::NEVER;
+use crate::session::Session;
+
+/// How many steps the other run is taken on at once, so that the page stays quick.
+const STEPS_AT_ONCE: u32 = 2_000;
+
+/// The run to compare with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Which {
+    /// A branch, by id.
+    Future(u32),
+    /// The same run under the other protocol.
+    Protocol,
+}
+
+/// Another run beside the one on the page.
+#[derive(Clone, Debug)]
+pub struct Beside {
+    which: Which,
+    session: Box<Session>,
+    scene: Scene,
+    /// Whether it has not come as far as the run on the page.
+    is_behind: bool,
+}
+
+fn open(session: &Session, which: Which) -> Option<Session> {
+    match which {
+        Which::Future(id) => session.beside(id),
+        Which::Protocol => {
+            let record = session.run();
+            Session::from_run(record.under(record.protocol.family().other()).into_new_run()).ok()
+        }
+    }
+}
+
+impl Beside {
+    /// Lays something beside a run; `None` if it cannot begin.
+    #[must_use]
+    pub fn new(session: &Session, which: Which) -> Option<Self> {
+        let other = open(session, which)?;
+        let mut beside = Self { which, scene: scene(&other), session: Box::new(other), is_behind: false };
+        beside.follow(session.playhead_us());
+        Some(beside)
+    }
+
+    /// What it is.
+    #[must_use]
+    pub const fn which(&self) -> Which {
+        self.which
+    }
+
+    /// The other run.
+    #[must_use]
+    pub const fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// What is on its stage.
+    #[must_use]
+    pub const fn scene(&self) -> &Scene {
+        &self.scene
+    }
+
+    /// Whether it still has to come as far as the run on the page.
+    #[must_use]
+    pub const fn is_behind(&self) -> bool {
+        self.is_behind
+    }
+
+    /// Takes the other run to a time, as far as that is quickly done; the rest follows with the next calls.
+    pub fn follow(&mut self, at_us: u64) {
+        let other = &mut self.session;
+        if at_us < other.playhead_us() || other.has_future() {
+            other.seek_time(at_us);
+        }
+        let is_due = |other: &Session| other.next_due_us() <= at_us && other.next_due_us() != NEVER;
+        for _ in 0..STEPS_AT_ONCE {
+            if !is_due(other) || !other.step() {
+                break;
+            }
+        }
+        self.is_behind = is_due(other) && !other.is_full();
+        other.set_playhead(at_us);
+        self.scene = scene(other);
+    }
+
+    /// After something was done in the run on the page, the other protocol's run has the same done to it.
+    pub fn renew(&mut self, session: &Session) {
+        if self.which == Which::Protocol
+            && let Some(beside) = Self::new(session, Which::Protocol)
+        {
+            *self = beside;
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! Moves through the chapters of a lesson, and plays the run to each one.
+
+use crate::app::Page;
+use crate::app::common::view::rpc::carried;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::{School, SchoolMsg};
+use crate::explain::entry_on;
+use crate::lesson::unit::Unit;
+use crate::lesson::{Course, Guess, LessonStart, Stage};
+use crate::text::Notice;
+
+impl Page {
+    /// Starts a lesson without its stored progress.
+    pub(crate) fn begin_unit(&mut self, unit: Unit, start: LessonStart) {
+        self.look.close();
+        let course = Course::of_unit(unit, start);
+        self.notice = course.is_none().then_some(Notice::NoLesson);
+        if let Some(course) = course {
+            self.school.start(course);
+            self.show_chapter(false);
+        }
+    }
+
+    pub(crate) fn learn(&mut self, msg: SchoolMsg) {
+        self.notice = None;
+        self.look.close();
+        match msg {
+            SchoolMsg::Begin(files, start) => self.begin_unit((*files).into(), start),
+            SchoolMsg::Missing => self.notice = Some(Notice::NoLesson),
+            SchoolMsg::Guess(guess) => {
+                let Some(course) = &mut self.school.course else { return };
+                course.guess(guess);
+                if !course.waits_for_class() {
+                    self.show_chapter(true);
+                }
+            }
+            SchoolMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
+            // The chapter has not been read yet: skip the animation, not the chapter.
+            SchoolMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
+            SchoolMsg::Next => {
+                let Some(course) = &mut self.school.course else { return };
+                if course.is_open() {
+                    // Skipping a question shows its answer.
+                    course.guess(Guess::ShowMe);
+                    self.show_chapter(true);
+                } else if matches!(course.stage(), Stage::Guessed(_)) {
+                    // The first request plays towards the answer, and a second one skips to it.
+                    let is_under_way = self.time.is_going();
+                    self.show_chapter(!is_under_way);
+                } else if course.go_on() {
+                    self.show_chapter(true);
+                } else if course.walkthrough().is_some() {
+                    self.play_freely();
+                } else {
+                    self.play_freely();
+                    self.notice = Some(Notice::LessonOver);
+                    self.time.play();
+                }
+            }
+            SchoolMsg::Back => {
+                if let Some(course) = &mut self.school.course {
+                    course.go_back();
+                }
+                self.show_chapter(false);
+            }
+            SchoolMsg::Answer(answer) => {
+                self.school.answer = answer;
+                self.time.play();
+            }
+            SchoolMsg::Leave => self.play_freely(),
+            SchoolMsg::Resume => {
+                self.school.course = self.school.left.take();
+                self.school.is_away = false;
+                self.show_chapter(false);
+            }
+        }
+    }
+
+    fn guess_for(&self, chosen: Chosen) -> Option<Guess> {
+        let (course, sim) = (self.school.course()?, self.session()?.sim());
+        match chosen {
+            Chosen::Node(id) => course.guess_for_node(id),
+            Chosen::EntryOn(id, offset) => entry_on(sim, id, offset)
+                .and_then(|entry| course.guess_for_entry(sim, offset, entry.epoch))
+                .or_else(|| course.guess_for_node(id)),
+            Chosen::Message(name) => {
+                let (key, flight) =
+                    sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name)?;
+                let records = carried(&flight.message, key.from)?;
+                let mut entries = (records.base()..).zip(records.entries());
+                entries.find_map(|(offset, entry)| course.guess_for_entry(sim, offset, entry.epoch))
+            }
+            _ => None,
+        }
+    }
+
+    /// Answers the open question with a selected node, entry or message. Returns false if that is not an answer.
+    pub(crate) fn answer_by_selecting(&mut self, chosen: Chosen) -> bool {
+        self.guess_for(chosen).map(|guess| self.learn(SchoolMsg::Guess(guess))).is_some()
+    }
+
+    /// Whether the lesson's run has yet to reach the current chapter or its answer.
+    fn is_before_chapter(&self) -> bool {
+        let both = self.runs.session().zip(self.school.course());
+        !self.school.run.is_empty() && both.is_some_and(|(session, course)| session.position() < course.target(session))
+    }
+
+    /// Time goes on in a lesson: to the chapter that is read, if it was stopped on the way there, and otherwise to the next one.
+    pub(crate) fn play_lesson(&mut self) {
+        if self.is_before_chapter() {
+            self.notice = None;
+            self.show_chapter(true);
+        } else {
+            self.learn(SchoolMsg::Next);
+        }
+    }
+
+    /// The run is the visitor's own from here on: nothing of what the lesson would have done happens by itself.
+    fn play_freely(&mut self) {
+        self.school.leave();
+        if let Some(session) = self.runs.session_mut() {
+            session.forget_ahead();
+        }
+    }
+
+    /// Plays or seeks to the current chapter, or to its answer.
+    pub(crate) fn show_chapter(&mut self, plays: bool) {
+        let Some(course) = &self.school.course else { return };
+        if course.attempt().is_some() {
+            return self.show_challenge(plays);
+        }
+        let run = course.run().to_owned();
+        if let Some(step) = course.step().cloned() {
+            self.school.run = run;
+            if !self.load_step(&step, plays) {
+                return;
+            }
+        } else if run != self.school.run {
+            // Another run is shown from where the chapter begins.
+            let Some(session) = course.open() else {
+                self.school = School::default();
+                self.notice = Some(Notice::NoLesson);
+                return;
+            };
+            self.runs.visit(session);
+            self.school.run = run;
+            self.beside = None;
+        }
+        self.go_to_target(plays);
+    }
+
+    pub(super) fn go_to_target(&mut self, plays: bool) {
+        let Some((session, course)) = self.runs.session_mut().zip(self.school.course()) else { return };
+        let position = course.target(session);
+        let is_ahead = position > session.position();
+        let go = if plays && is_ahead { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) };
+        if go == TimeMsg::GoToStep(position) {
+            // A lesson's run is known as far as it has been played; the rest follows from its record.
+            while session.position() < position && session.step() {}
+        }
+        self.time.update(go, session);
+        if !self.time.is_going() {
+            self.school.arrive(session);
+        }
+    }
+}

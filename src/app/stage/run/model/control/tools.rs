@@ -1,0 +1,118 @@
+//! Turns the toolbar's buttons and the selected nodes into actions.
+
+use crate::app::Page;
+use crate::app::common::model::environment::Outside;
+use crate::app::common::view::wording;
+use crate::app::stage::cluster::model::actions::{Act, commands};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::addition::Addition;
+use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::label;
+use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::sim::Sim;
+
+/// The running leaders, with their terms.
+fn leaders(sim: &Sim) -> impl Iterator<Item = (u32, ReplicaId)> {
+    let statuses = sim.ids().filter_map(|id| Some((id, sim.replica(id)?.status())));
+    statuses.filter(|(_, status)| status.role == RoleKind::Leader).map(|(id, status)| (status.epoch, id))
+}
+
+/// The node itself if it is a leader, or else the latest leader on its side of the partition.
+fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
+    let near = leaders(sim).filter(|&(_, id)| !sim.groups().are_apart(id, node));
+    near.max_by_key(|&(term, id)| (id == node, term)).map(|(_, id)| id)
+}
+
+impl Page {
+    pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, outside: &mut dyn Outside) {
+        let Some(session) = self.runs.session().filter(|_| self.offers_actions()) else { return };
+        let (sim, can_split) = (session.sim(), self.can_split());
+        self.look.chosen = None;
+        let act = match (msg, self.toolbar.tool) {
+            (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
+            (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
+            (ToolbarMsg::Use(Tool::Write), _) if sim.groups().last() == 0 && leaders(sim).count() < 2 => Act::Write,
+            (ToolbarMsg::Use(Tool::Partition), _) if sim.replicas() == 1 => {
+                return self.refuse(label!("toolbar-one-node"));
+            }
+            (ToolbarMsg::Use(tool), _) => {
+                self.toolbar.cancel();
+                return self.toolbar.tool = Some(tool);
+            }
+            (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => Act::Read,
+            (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
+            (ToolbarMsg::Heal, _) => Act::Mend,
+            (ToolbarMsg::AddNode, _) if self.attempt().is_some() => {
+                return self.refuse(label!("challenge-not-allowed"));
+            }
+            (ToolbarMsg::AddNode, _) => return self.add_node(outside),
+            (ToolbarMsg::SplitVote, _) => return self.time_out_all(outside),
+            (ToolbarMsg::ShowExecutor, _) => {
+                self.look.close();
+                self.look.is_close = true;
+                return self.protocol.update(ProtocolMsg::Show(Pane::Executor));
+            }
+            (ToolbarMsg::Pick(node), Some(Tool::Write)) => match leader_for(sim, node) {
+                Some(leader) => Act::WriteHere(leader),
+                None => return self.refuse(label!("toolbar-no-leader", node = wording::node(session, node))),
+            },
+            (ToolbarMsg::Pick(node), Some(Tool::Crash)) if sim.replica(node).is_some() => Act::Crash(node),
+            (ToolbarMsg::Pick(node), Some(Tool::Crash)) => Act::Start { node, is_wiped: false },
+            (ToolbarMsg::Pick(node), Some(Tool::Partition)) => {
+                let (picked, node) = (self.toolbar.picked, ReplicaSet::only(node));
+                return self.toolbar.picked = picked.union(node).without(picked.intersection(node));
+            }
+            (ToolbarMsg::Split, _) if can_split => Act::CutOff { nodes: self.toolbar.picked, with_client: false },
+            (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
+        };
+        self.act(commands(session, act), outside);
+    }
+
+    pub(crate) fn refuse(&mut self, reason: String) {
+        if self.attempt().is_some() {
+            // On a phone, the panel that offered the action would cover the reason.
+            self.look.close();
+        }
+        self.toolbar.cancel();
+        self.toolbar.refusal = Some(reason);
+    }
+
+    fn time_out_all(&mut self, outside: &mut dyn Outside) {
+        let Some(session) = self.session() else { return };
+        let awake = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
+        let timeouts: Vec<_> = awake.flat_map(|id| commands(session, Act::TimeOut(id))).collect();
+        if timeouts.len() < 2 {
+            return self.refuse(label!("toolbar-too-few-timers"));
+        }
+        self.act(timeouts, outside);
+    }
+
+    fn add_node(&mut self, outside: &mut dyn Outside) {
+        let pending_end = self.addition().map(|addition| addition.end);
+        let Some(session) = self.runs.session_mut() else { return };
+        let branch = session.branch();
+        // A second request continues where the first one ends.
+        let mut start = session.clone();
+        if let Some(end) = pending_end {
+            start.seek(end);
+        }
+        let addition = match Addition::plan(&start) {
+            Ok((run, addition)) => {
+                *session = run;
+                addition
+            }
+            Err(refusal) => {
+                let reason = refusal.text(session);
+                return self.refuse(reason);
+            }
+        };
+        if !self.time.is_playing() {
+            self.time.update(TimeMsg::PlayTo(addition.end), session);
+        }
+        let progress = Some((addition, session.branch()));
+        self.look.move_on();
+        self.finish_action(branch, None, outside);
+        self.toolbar.addition = progress;
+    }
+}

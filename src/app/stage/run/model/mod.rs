@@ -1,0 +1,17 @@
+//! State and update logic.
+
+pub mod addition;
+pub mod branch_message;
+pub mod comparison;
+pub mod control;
+pub mod course;
+pub mod frames;
+pub mod goal;
+pub mod look;
+pub mod membership;
+pub mod menu;
+pub mod offers;
+pub mod panes;
+pub mod references;
+pub mod scenario_chapters;
+pub mod tools;

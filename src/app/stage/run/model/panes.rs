@@ -1,0 +1,123 @@
+//! What the user has chosen to see in the protocol view.
+
+use super::frames::Frames;
+use crate::app::panels::executor::view::other_mode::Mirror;
+use crate::app::panels::executor::view::queues::Mode;
+use crate::app::panels::sequence::view::geometry::Spacing;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::look::{Look, Panel};
+use crate::raft::Family;
+use crate::raft::checks::ProtocolRule;
+use crate::session::Session;
+use crate::sim::EventName;
+
+/// The width of an event in the sequence diagram at each zoom level, in rem.
+const EVENT_WIDTHS: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
+
+/// The content of a panel.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Pane {
+    #[default]
+    Next,
+    State,
+    Sequence,
+    Rules,
+    AllRules,
+    Election,
+    Entries,
+    Executor,
+    /// The executors in both modes.
+    Modes,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProtocolMsg {
+    Show(Pane),
+    Spacing(Spacing),
+    /// Show more events in the sequence diagram, or fewer.
+    Zoom(bool),
+    /// The offset that the node table shows; `None` follows the events.
+    FirstEntry(Option<u64>),
+}
+
+#[derive(Clone, Debug)]
+pub struct ProtocolView {
+    pub pane: Pane,
+    pub spacing: Spacing,
+    zoom: usize,
+    pub(crate) first_entry: Option<u64>,
+    /// What is selected, and whether its details are open. It outlasts opening *Share*, so that the link can carry it.
+    pub(crate) selection: Option<(Chosen, bool)>,
+    /// The `select` parameter of a link whose run is still being replayed.
+    pub(crate) requested: Option<String>,
+    /// The next event whose arguments and actions are shown.
+    pub(crate) expanded: Option<EventName>,
+    /// The rule that a search has led to, until a tab is selected.
+    pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
+    pub(crate) frames: Frames,
+    mirror: Option<Box<Mirror>>,
+    /// The other executor mode, and whether it has diverged.
+    pub(crate) comparison: Option<(Mode, bool)>,
+}
+
+impl Default for ProtocolView {
+    fn default() -> Self {
+        Self {
+            pane: Pane::default(),
+            spacing: Spacing::default(),
+            zoom: 1,
+            first_entry: None,
+            selection: None,
+            requested: None,
+            expanded: None,
+            found_rule: None,
+            frames: Frames::default(),
+            mirror: None,
+            comparison: None,
+        }
+    }
+}
+
+impl ProtocolView {
+    pub fn update(&mut self, msg: ProtocolMsg) {
+        match msg {
+            ProtocolMsg::Show(pane) => (self.pane, self.found_rule) = (pane, None),
+            ProtocolMsg::Spacing(spacing) => self.spacing = spacing,
+            ProtocolMsg::Zoom(true) => self.zoom = (self.zoom + 1).min(EVENT_WIDTHS.len() - 1),
+            ProtocolMsg::Zoom(false) => self.zoom = self.zoom.saturating_sub(1),
+            ProtocolMsg::FirstEntry(first) => self.first_entry = first,
+        }
+    }
+
+    #[must_use]
+    pub fn selected(&self) -> Option<Chosen> {
+        self.selection.map(|(chosen, _)| chosen)
+    }
+
+    /// How many events a sequence diagram of this width shows.
+    #[must_use]
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped")]
+    pub fn event_count(&self, width_rem: f64) -> usize {
+        ((width_rem - 4.0) / EVENT_WIDTHS[self.zoom]).clamp(3.0, 200.0) as usize
+    }
+
+    /// Forgets what belongs to the previous run.
+    pub(crate) fn reset(&mut self) {
+        (self.first_entry, self.expanded, self.found_rule, self.mirror) = (None, None, None, None);
+    }
+
+    /// Keeps the selection and the comparison of modes up to date.
+    pub(crate) fn follow(&mut self, session: &Session, look: &Look, lesson: Option<Pane>) {
+        self.selection = match (look.chosen, look.panel) {
+            (Some(chosen), _) => Some((chosen, false)),
+            (None, Panel::Details(chosen)) => Some((chosen, true)),
+            (None, Panel::Share) => self.selection,
+            (None, _) => None,
+        };
+        if (if look.is_close { Some(self.pane) } else { lesson }) == Some(Pane::Modes) {
+            self.comparison = self.mirror.get_or_insert_with(|| Box::new(Mirror::new(session))).other_mode(session);
+        } else {
+            (self.mirror, self.comparison) = (None, None);
+        }
+    }
+}

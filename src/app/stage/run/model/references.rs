@@ -1,0 +1,151 @@
+//! The things that the text of each chapter refers to, from `references.json`. They decide which panel a
+//! lesson shows, and what is highlighted.
+
+use crate::app::Page;
+use crate::app::stage::run::model::panes::Pane;
+use crate::raft::{ReplicaId, ReplicaSet};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// The columns of the node table that a chapter can name.
+const VARIABLES: [&str; 15] = [
+    "commitIndex",
+    "currentTerm",
+    "directoryId",
+    "fetchOffset",
+    "highWatermark",
+    "lastApplied",
+    "leaderEpoch",
+    "lease",
+    "machine",
+    "matchIndex",
+    "membership",
+    "nextIndex",
+    "snapshot",
+    "votedFor",
+    "voters",
+];
+
+/// For each lesson, the references of each chapter and of the challenge, as words separated by spaces.
+static ALL: LazyLock<BTreeMap<&str, Vec<&str>>> =
+    LazyLock::new(|| serde_json::from_str(include_str!("references.json")).unwrap_or_default());
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct References {
+    pub pane: Option<Pane>,
+    pub nodes: ReplicaSet,
+    pub variables: Vec<&'static str>,
+    /// The positions in the log, counted as the protocol does.
+    pub entries: Vec<u64>,
+    /// Whether the text is about the votes that elected a leader.
+    pub has_votes: bool,
+}
+
+impl References {
+    /// Ignores the words for things that the cluster view always shows.
+    fn parse(words: &'static str) -> Self {
+        let mut references = Self { has_votes: words.split(' ').any(|word| word == "votes"), ..Self::default() };
+        // A prefix says whether a thing exists before or after the answer. Its column stays for the whole chapter.
+        for word in words.split_whitespace().map(|word| word.trim_start_matches(['<', '>'])) {
+            let entry = word.strip_prefix("entry-").and_then(|number| number.parse::<u64>().ok());
+            let variable = Some(word).filter(|word| VARIABLES.contains(word));
+            references.entries.extend(entry);
+            references.variables.extend(variable);
+            references.pane = references.pane.or(match word {
+                "sequence" => Some(Pane::Sequence),
+                "executor" => Some(Pane::Executor),
+                "modes" => Some(Pane::Modes),
+                _ => (word == "log" || entry.is_some() || variable.is_some()).then_some(Pane::State),
+            });
+        }
+        references
+    }
+}
+
+impl Page {
+    /// The references of the current chapter; `None` outside a lesson.
+    pub(crate) fn references(&self) -> Option<References> {
+        let course = self.school.lesson()?;
+        let chapters = ALL.get(course.name()).map_or(&["log"][..], Vec::as_slice);
+        let own = References::parse(chapters.get(course.place().0).copied().unwrap_or("log"));
+        // A panel that any chapter needs is there from the start, so that the cluster does not move.
+        let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
+        let nodes = course.looks_at().iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect();
+        Some(References { pane, nodes, ..own })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::common::view::wording;
+    use crate::app::stage::node_table::view::run::{Request, node_table};
+    use crate::app::stage::node_table::view::table::Mark;
+    use crate::lesson::{Lesson, Words};
+
+    fn lessons() -> Vec<(Lesson, Words)> {
+        let read = |path: &str| std::fs::read_to_string(path).unwrap();
+        let mut all = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
+        all.retain(|(_, words)| !words.chapters.is_empty());
+        all
+    }
+
+    #[test]
+    fn a_chapter_declares_the_variables_and_panels_that_its_text_names() {
+        assert_eq!(lessons().len(), ALL.len());
+        for (lesson, words) in lessons() {
+            let challenges = usize::from(!lesson.chapters.is_empty());
+            assert_eq!(ALL[lesson.name.as_str()].len(), words.chapters.len() + challenges, "{}", lesson.name);
+            for (declared, chapter) in ALL[lesson.name.as_str()].iter().zip(&words.chapters) {
+                let (references, text) =
+                    (References::parse(declared), [&*chapter.says, &chapter.asks, &chapter.then].join(" "));
+                let context = format!("{}: {text}", lesson.name);
+                for variable in ["nextIndex", "matchIndex", "lastApplied", "commitIndex", "votedFor"] {
+                    assert!(
+                        !text.contains(variable) || references.variables.contains(&variable),
+                        "{variable} in {context}"
+                    );
+                }
+                assert!(
+                    !text.contains("at index") && !text.contains("the table") || references.pane == Some(Pane::State),
+                    "{context}"
+                );
+                let has_executor = matches!(references.pane, Some(Pane::Executor | Pane::Modes));
+                assert!(!text.contains("executor") && !text.contains("task") || has_executor, "{context}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_phone_shows_every_declared_entry_and_variable_in_every_variant() {
+        for (lesson, _) in lessons() {
+            for variant in &lesson.variants {
+                for ((chapter, declared), &(asked, answered)) in
+                    lesson.chapters.iter().zip(&ALL[lesson.name.as_str()]).zip(&variant.places)
+                {
+                    let references = References::parse(declared);
+                    if references.pane != Some(Pane::State) {
+                        continue;
+                    }
+                    let session = variant.at(chapter, answered.unwrap_or(asked)).unwrap();
+                    let offsets: Vec<u64> =
+                        references.entries.iter().map(|it| it - wording::words(&session).first).collect();
+                    let request = Request {
+                        width_rem: 23.0,
+                        variables: &references.variables,
+                        offsets: &offsets,
+                        ..Request::default()
+                    };
+                    let (table, context) = (node_table(&session, &request), format!("{}: {declared}", lesson.name));
+                    let is_shown = |&offset: &u64| table.columns.iter().any(|it| !it.is_fold && it.first == offset);
+                    assert!(offsets.iter().all(is_shown), "{context}");
+                    let keys: Vec<&str> =
+                        table.leading.iter().chain(&table.trailing).map(|heading| heading.key).collect();
+                    let has_marker = table.cells().any(|cell| cell.marks.contains(&Mark::Next));
+                    let is_listed = |key: &&str| keys.contains(key) || *key == "nextIndex" && has_marker;
+                    assert!(references.variables.iter().all(is_listed), "{context}: {keys:?}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! The chapters of a scenario, and the question that a link can carry.
+
+use crate::app::Page;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::scenario::Chapter;
+
+impl Page {
+    /// The current chapter, from 0, if the run has several. A single chapter is a question that came with a link.
+    #[must_use]
+    pub fn chapter(&self) -> Option<usize> {
+        let session = self.session()?;
+        let chapters = &session.base().chapters;
+        let begun = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
+        (chapters.len() > 1).then(|| begun.saturating_sub(1))
+    }
+
+    /// The question that came with a link, while it is unanswered.
+    #[must_use]
+    pub fn question(&self) -> Option<&Chapter> {
+        let session = self.session()?;
+        let [asked] = session.base().chapters.as_slice() else { return None };
+        let is_open = self.school.answer().is_none() && session.begun() == asked.position && !self.time.is_going();
+        is_open.then_some(asked)
+    }
+
+    /// The message that leads to the next or the previous chapter.
+    #[must_use]
+    pub fn turn_chapter(&self, is_next: bool) -> Option<TimeMsg> {
+        let here = self.chapter()?;
+        let there = if is_next { here + 1 } else { here.checked_sub(1)? };
+        let position = self.session()?.base().chapters.get(there)?.position;
+        Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
+    }
+
+    /// Whether a lesson, a chapter or the start of a run offers the primary action, instead of *Play*.
+    #[must_use]
+    pub fn has_primary_action(&self) -> bool {
+        self.school.course().is_some() || self.turn_chapter(true).is_some() || self.is_at_start()
+    }
+
+    /// Whether a run without chapters is paused at its start, in the simple view.
+    #[must_use]
+    pub fn is_at_start(&self) -> bool {
+        !self.look.is_close
+            && self.session().is_some_and(|session| session.begun() == 0)
+            && self.chapter().is_none()
+            && !self.time.is_going()
+    }
+}

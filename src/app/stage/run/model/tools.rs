@@ -1,0 +1,59 @@
+//! The action that is waiting for its target.
+
+use crate::app::stage::run::model::addition::Addition;
+use crate::raft::{ReplicaId, ReplicaSet};
+
+/// An action that is applied to the nodes that the user selects next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tool {
+    Write,
+    Crash,
+    Partition,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ToolbarMsg {
+    /// Starts an action, or cancels it if it is waiting for its target.
+    Use(Tool),
+    Read,
+    Heal,
+    AddNode,
+    /// Fires the election timers of all nodes at once.
+    SplitVote,
+    /// Opens *Executor* in the protocol view.
+    ShowExecutor,
+    /// Selects a target.
+    Pick(ReplicaId),
+    /// Partitions the selected nodes from the others.
+    Split,
+    /// Cancels the action, or closes the hint.
+    Dismiss,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Toolbar {
+    pub(super) tool: Option<Tool>,
+    /// The nodes selected for a partition.
+    pub(super) picked: ReplicaSet,
+    /// Why the last action or target was not accepted.
+    pub(super) refusal: Option<String>,
+    /// The node that is being added, and the branch in which that happens.
+    pub(super) addition: Option<(Addition, u32)>,
+}
+
+impl Toolbar {
+    #[must_use]
+    pub const fn tool(&self) -> Option<Tool> {
+        self.tool
+    }
+
+    #[must_use]
+    pub const fn picked(&self) -> ReplicaSet {
+        self.picked
+    }
+
+    /// Ends the choice of a target, and removes a refusal. The progress of an addition stays.
+    pub(crate) fn cancel(&mut self) {
+        *self = Self { addition: self.addition.take(), ..Self::default() };
+    }
+}

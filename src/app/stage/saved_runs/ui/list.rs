@@ -1,0 +1,92 @@
+//! The list of saved runs.
+
+use crate::app::common::ui::bridge::download;
+use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::view::wording::language;
+use crate::app::panels::share::model::export::file_name;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::playback::model::speed::float;
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::saved_runs::model::store::{self, SavedRun};
+use crate::label;
+use crate::scenario::plain;
+use crate::text::Phrases;
+use yew::prelude::*;
+
+pub fn saved_runs(runs: &[SavedRun], on: &Callback<RunsMsg>) -> Html {
+    let row = |run: &SavedRun| html! { <Row key={run.id.clone()} run={run.clone()} on={on.clone()} /> };
+    html! { <ul class="rows saved-runs" tabindex="-1">{ for runs.iter().map(row) }</ul> }
+}
+
+pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
+    let saved = page.runs.saved(&Browser);
+    html! {
+        <section aria-label={label!("toolbar-saved-runs")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("toolbar-saved-runs") }</h1>
+            if saved.is_empty() {
+                <p class="note">{ label!("saved-none") }</p>
+            }
+            { saved_runs(&saved, &send.reform(PageMsg::Runs)) }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct RowProps {
+    run: SavedRun,
+    on: Callback<RunsMsg>,
+}
+
+#[component]
+fn Row(RowProps { run, on }: &RowProps) -> Html {
+    let is_confirming = use_state_eq(|| false);
+    let title = run.run.as_ref().map(|record| plain(&record.title, 80)).unwrap_or_default();
+    let summary = match &run.run {
+        Some(record) => label!(
+            "saved-summary",
+            run = Phrases(language(), language().words(record.protocol.family())).run(record),
+            branches = run.branches
+        ),
+        None => label!("saved-unreadable"),
+    };
+    let name = if title.is_empty() { summary.clone() } else { title.clone() };
+    let date = run.saved_ms.map(|ms| {
+        let options = js_sys::JSON::parse(r#"{ "dateStyle": "medium", "timeStyle": "short" }"#).unwrap_or_default();
+        String::from(js_sys::Date::new(&float(ms).into()).to_locale_string(language().code(), &options))
+    });
+    let size = run.run.as_ref().map(|record| label!("saved-nodes", count = record.replicas));
+    let facts = [Some(summary).filter(|_| !title.is_empty()), size, date];
+    let (id, file) = (run.id.clone(), format!("{}.json", file_name(&title)));
+    let save = Callback::from(move |_| {
+        if let Some(text) = store::export(&id, &Browser) {
+            download(&file, "application/json", &text);
+        }
+    });
+    let id = run.id.clone();
+    let open = on.reform(move |_| RunsMsg::OpenSaved(id.clone()));
+    let id = run.id.clone();
+    let delete = on.reform(move |_| {
+        browser::focus_first(".saved-runs");
+        RunsMsg::DeleteSaved(id.clone())
+    });
+    let state = is_confirming.clone();
+    let toggle = Callback::from(move |_| state.set(!*state));
+    let action = |text: String, onclick: Callback<MouseEvent>| {
+        html! { <button class="text-button" type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
+    };
+    html! {
+        <li>
+            <button type="button" onclick={open}>
+                { name.clone() }
+                <span>{ facts.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
+            </button>
+            <p>
+                { action(label!("saved-download"), save) }
+                { action(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, toggle) }
+                if *is_confirming { { action(label!("saved-confirm-delete"), delete) } }
+            </p>
+        </li>
+    }
+}

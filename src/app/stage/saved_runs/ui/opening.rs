@@ -1,0 +1,45 @@
+//! The progress of opening a run, or the reason why its link is invalid.
+
+use crate::app::common::view::wording::language;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::saved_runs::model::opening::Progress;
+use crate::label;
+use crate::scenario::link::LinkError;
+use yew::prelude::*;
+
+/// How far a replay is; a long one asks whether to go on.
+pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMsg>) -> Html {
+    let answer = |goes_on: bool| on.reform(move |_: MouseEvent| RunsMsg::Answer(goes_on));
+    html! {
+        <div class="opening" role={is_asking.then_some("alert")}>
+            <p>{ if is_asking { label!("page-long-replay") } else { label!("page-replaying") } }</p>
+            <progress max={all.to_string()} value={done.to_string()} aria-label={label!("page-replaying")} />
+            <p class="do">
+                if is_asking {
+                    <button class="button primary" type="button" onclick={answer(true)}>{ label!("page-continue") }</button>
+                }
+                <button class="button" type="button" onclick={answer(false)}>{ label!("page-cancel") }</button>
+            </p>
+        </div>
+    }
+}
+
+/// What is wrong with a link. Nothing else is shown in its place.
+pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Html {
+    let (heading, says) = language().bad_link(error);
+    #[expect(clippy::disallowed_types, reason = "the default cluster has no extensions")]
+    let newcomer =
+        on.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
+    html! {
+        <div role="alert">
+            <h1 class="headline" tabindex="-1">{ heading }</h1>
+            <p class="says">{ says }</p>
+            <p class="do">
+                if has_back {
+                    <button class="button primary" type="button" onclick={on.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</button>
+                }
+                <button class={if has_back { "button" } else { "button primary" }} type="button" onclick={newcomer}>{ label!("page-start-a-new-run") }</button>
+            </p>
+        </div>
+    }
+}

@@ -1,0 +1,185 @@
+//! Draws the timeline in three lanes: marks for elections and actions, the bar of leaders, and the other branches or
+//! the times of an imported log. Dragging on it seeks.
+
+use crate::app::places::check_logs::view::panels::Axis;
+use crate::app::stage::cluster::ui::svg::{hue, px};
+use crate::app::stage::cluster::view::shapes::{long, moved, shape};
+use crate::app::stage::playback::model::speed::float;
+use crate::app::stage::timeline::view::{Reign, Reigns};
+use crate::label;
+use crate::raft::RoleKind;
+use std::rc::Rc;
+use yew::prelude::*;
+
+// All lengths are pixels at a font size of 16 px.
+
+/// The room at each end, for the playhead and the last mark.
+const MARGIN: f64 = 6.0;
+const BAR_TOP: f64 = 13.0;
+const BAR_HEIGHT: f64 = 22.0;
+const BAR_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT;
+/// The height of the strip for a leader that has a successor, but has not stepped down.
+const STRIP: f64 = 4.0;
+/// The depths below the bar at which branches are drawn, in turn.
+const BRANCH_DEPTHS: [f64; 3] = [4.0, 7.5, 11.0];
+/// The width of a label of the axis.
+const TICK_WIDTH: f64 = 72.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct TimeLineProps {
+    pub reigns: Rc<Reigns>,
+    /// The labels for an imported log.
+    pub axis: Option<Rc<Axis>>,
+    /// The start and the end of each other branch.
+    pub branches: Vec<(u64, u64)>,
+    pub now_us: u64,
+    pub width: f64,
+    pub rem: f64,
+    /// The playhead, which each animation frame moves.
+    pub now: NodeRef,
+    /// The clipping rectangle, which each animation frame extends to the playhead.
+    pub past: NodeRef,
+    /// Seeks to a time, in microseconds.
+    pub on_go: Callback<u64>,
+}
+
+/// The horizontal position of a time.
+pub fn at(reigns: &Reigns, width: f64, rem: f64, us: u64) -> f64 {
+    let margin = MARGIN * rem / 16.0;
+    margin + float(us.min(reigns.until_us)) / float(reigns.until_us.max(1)) * (width - 2.0 * margin).max(1.0)
+}
+
+/// The time at a horizontal position.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a time of a run, not below 0")]
+fn time_at(reigns: &Reigns, width: f64, rem: f64, x: f64) -> u64 {
+    let margin = MARGIN * rem / 16.0;
+    let part = (x - margin) / (width - 2.0 * margin).max(1.0);
+    ((part.clamp(0.0, 1.0) * float(reigns.until_us)) as u64).min(reigns.known_us)
+}
+
+impl TimeLineProps {
+    fn x(&self, us: u64) -> f64 {
+        at(&self.reigns, self.width, self.rem, us)
+    }
+
+    fn scaled(&self, length: f64) -> f64 {
+        length * self.rem / 16.0
+    }
+
+    fn rect(&self, class: Classes, (from_us, to_us): (u64, u64), top: f64, height: f64) -> Html {
+        let (x, width) = (self.x(from_us), self.x(to_us) - self.x(from_us));
+        html! { <rect {class} x={px(x)} y={px(self.scaled(top))} width={px(width)} height={px(self.scaled(height))} /> }
+    }
+
+    /// The longest of the texts that fits into a period.
+    fn fitting<'a>(&self, texts: &'a [String], (from_us, to_us): (u64, u64)) -> Option<&'a String> {
+        texts.iter().find(|text| self.scaled(long(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
+    }
+
+    /// The leaders. Each has the full bar until the next one is elected, and a strip from then on.
+    fn leaders(&self, when: &'static str) -> Html {
+        let all = &self.reigns.reigns;
+        let replaced_us = |index: usize| all.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
+        let bar = |(index, it): (usize, &Reign)| {
+            let span = (it.span_us.0, it.span_us.1.min(replaced_us(index)));
+            let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 15.0));
+            html! {
+                <>
+                    { self.rect(classes!("reign", hue(it.term), when), span, BAR_TOP, BAR_HEIGHT) }
+                    if let Some(text) = self.fitting(&it.says, span) {
+                        <text class={classes!("who", hue(it.term), when)} x={px(x)} y={px(y)}>{ text.clone() }</text>
+                    }
+                </>
+            }
+        };
+        let strip = |(index, it): (usize, &Reign)| {
+            let (span, class) = ((replaced_us(index), it.span_us.1), classes!("reign", "stale", hue(it.term), when));
+            (span.0 < span.1).then(|| self.rect(class, span, BAR_BOTTOM - STRIP, STRIP))
+        };
+        all.iter().enumerate().map(bar).chain(all.iter().enumerate().filter_map(strip)).collect()
+    }
+
+    /// A flag for each action, except those that would cover the previous one.
+    fn flags(&self) -> String {
+        let (mut path, mut last) = (String::new(), f64::MIN);
+        let [top, foot, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
+        for x in self.reigns.acts_us.iter().map(|&us| self.x(us)) {
+            if x - last >= self.scaled(9.0) {
+                path += &format!("M{} {foot}V{top}l{width} {height}l-{width} {height}", px(x));
+                last = x;
+            }
+        }
+        path
+    }
+
+    fn marks(&self) -> Html {
+        html! {
+            <>
+                { for self.reigns.campaigns.iter().map(|it| html! {
+                    <path class={classes!("asked", hue(it.term), (it.at_us > self.now_us).then_some("ahead"))}
+                        transform={moved((self.x(it.at_us), self.scaled(6.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
+                }) }
+                <path class="act" d={self.flags()} />
+                if let Some(us) = self.reigns.broken_us {
+                    <path class="alarm" d={format!("M{} 0V{}", px(self.x(us)), px(self.scaled(BAR_BOTTOM)))} />
+                }
+            </>
+        }
+    }
+
+    fn branch_lines(&self) -> Html {
+        let line = |(&(from_us, to_us), depth): (&(u64, u64), &f64)| {
+            let (x, y) = (self.x(from_us), self.scaled(BAR_BOTTOM));
+            let end = self.x(to_us).max(x + self.scaled(MARGIN));
+            html! { <path class="branch" d={format!("M{} {}v{}H{}", px(x), px(y), px(self.scaled(*depth)), px(end))} /> }
+        };
+        self.branches.iter().zip(BRANCH_DEPTHS.iter().cycle()).map(line).collect()
+    }
+
+    /// The times of an imported log, and its periods without a leader.
+    fn labels(&self, axis: &Axis) -> Html {
+        let is_crowded = self.x(self.reigns.every_us) - self.x(0) < self.scaled(TICK_WIDTH);
+        let tick = |(mark, text): (u64, &String)| {
+            let us = mark * self.reigns.every_us;
+            let anchor =
+                if mark == 0 { Some("first-tick") } else { (us >= self.reigns.until_us).then_some("last-tick") };
+            let y = self.scaled(BAR_BOTTOM + 12.0);
+            (!is_crowded || mark % 3 == 1)
+                .then(|| html! { <text class={anchor} x={px(self.x(us))} y={px(y)}>{ text.clone() }</text> })
+        };
+        let outage = |&(span, ref texts): &((u64, u64), [String; 2])| {
+            let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(BAR_TOP + 15.0));
+            Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting(texts, span)?.clone() }</text> })
+        };
+        (0..).zip(&axis.ticks).filter_map(tick).chain(axis.outages.iter().filter_map(outage)).collect()
+    }
+}
+
+#[component]
+pub fn TimeLine(props: &TimeLineProps) -> Html {
+    let TimeLineProps { reigns, axis, width, rem, now, past, on_go, .. } = props;
+    let line = use_node_ref();
+    let go = {
+        let (reigns, on_go, width, rem, line) = (reigns.clone(), on_go.clone(), *width, *rem, line.clone());
+        Callback::from(move |event: PointerEvent| {
+            // Seeking continues while the button is down, even outside the timeline.
+            let Some(line) = line.cast::<web_sys::Element>().filter(|_| event.buttons() & 1 == 1) else { return };
+            let _ = line.set_pointer_capture(event.pointer_id());
+            let x = f64::from(event.client_x()) - line.get_bounding_client_rect().left();
+            on_go.emit(time_at(&reigns, width, rem, x));
+        })
+    };
+    let [top, bottom, half] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
+    html! {
+        <svg class="time" ref={line} role="img" aria-label={label!("page-timeline")} onpointerdown={go.clone()} onpointermove={go}>
+            { props.rect(classes!("axis"), (0, reigns.until_us), BAR_TOP, BAR_HEIGHT) }
+            <g aria-hidden="true">{ props.leaders("ahead") }</g>
+            <clipPath id="past"><rect ref={past.clone()} height="100%" /></clipPath>
+            <g clip-path="url(#past)">{ props.leaders("") }</g>
+            <g>{ props.marks() }</g>
+            <g>{ props.branch_lines() }</g>
+            <g>{ for axis.iter().map(|axis| props.labels(axis)) }</g>
+            <path class="now" ref={now.clone()} d={format!("M0 {top}V{bottom}m-{half} {half}l{half} -{half}l{half} {half}z")} />
+        </svg>
+    }
+}

@@ -1,0 +1,48 @@
+//! The toolbar's hint, with the buttons that confirm or cancel an action.
+
+use crate::app::common::ui::browser;
+use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::label;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct HintProps {
+    pub text: Option<String>,
+    pub tool: Option<Tool>,
+    pub can_split: bool,
+    pub on: Callback<ToolbarMsg>,
+}
+
+const fn button_of(tool: Tool) -> &'static str {
+    match tool {
+        Tool::Write => "[data-action=write]",
+        Tool::Crash => "[data-action=crash]",
+        Tool::Partition => "[data-action=partition]",
+    }
+}
+
+#[component]
+pub fn Hint(HintProps { text, tool, can_split, on }: &HintProps) -> Html {
+    // An action that was started by keyboard moves the focus to the nodes, and back to its button when it ends.
+    use_effect_with(*tool, |&tool| {
+        let button = tool.filter(|_| browser::has(".toolbar :focus")).map(button_of);
+        if button.is_some() {
+            browser::focus_first(".stage .nodes [role=button]");
+        }
+        move || button.into_iter().for_each(browser::focus_first)
+    });
+    let dismiss = if tool.is_some() { label!("page-cancel") } else { label!("panel-close") };
+    html! {
+        <div class="toolbar-hint">
+            <p role="status">{ text.clone().unwrap_or_default() }</p>
+            if *tool == Some(Tool::Partition) {
+                <button class="button primary" type="button" disabled={!can_split} onclick={on.reform(|_| ToolbarMsg::Split)}>
+                    { label!("toolbar-split") }
+                </button>
+            }
+            if text.is_some() {
+                <button class="button quiet" type="button" onclick={on.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</button>
+            }
+        </div>
+    }
+}

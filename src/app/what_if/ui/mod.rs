@@ -1,8 +1,0 @@
-//! Components.
-
-mod cards;
-mod counterexample;
-mod experiment;
-mod prediction;
-mod results;
-pub mod screen;

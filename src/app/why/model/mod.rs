@@ -1,6 +1,0 @@
-//! The state of *Why?*.
-
-pub mod state;
-#[cfg(test)]
-mod tests;
-mod update;

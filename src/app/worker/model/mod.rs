@@ -1,6 +1,0 @@
-//! The protocol, and the work on both of its ends.
-
-pub mod protocol;
-pub mod released;
-pub mod update;
-pub mod work;

@@ -57,7 +57,7 @@ const NAMES_PROTOCOLS: [&[&str]; 16] = [
     &["practice"],
     &["text", "catalogue", "kraft"],
     &["text", "catalogue", "classic"],
-    &["app", "new_cluster", "model"],
+    &["app", "panels", "new_cluster", "model", "settings"],
 ];
 
 /// Files that say where those are.
@@ -122,6 +122,7 @@ struct Paths {
     found: BTreeSet<(String, bool)>,
     /// Everything that is looked at, by its whole path; re-exports only show the way.
     looks_at: BTreeSet<Vec<String>>,
+    re_exports: BTreeSet<Vec<String>>,
     floats: usize,
 }
 
@@ -155,9 +156,7 @@ impl Paths {
         if let Some(room) = at.first() {
             self.found.insert((room.clone(), is_public));
         }
-        if !is_public {
-            self.looks_at.insert(at);
-        }
+        if is_public { &mut self.re_exports } else { &mut self.looks_at }.insert(at);
     }
 
     fn path(&mut self, segments: &[String]) {
@@ -261,13 +260,22 @@ enum Layer {
     Ui,
 }
 
+/// The groups of `src/app`. Each imports only itself and those before it.
+const GROUPS: [&str; 5] = ["common", "stage", "panels", "places", "shell"];
+
+/// The path of the feature that contains a path of `app`. `common` and `shell` are each one feature.
+fn feature<T: AsRef<str>>(path: &[T]) -> Option<&[T]> {
+    let is_single = ["common", "shell"].contains(&path.get(1)?.as_ref());
+    path.get(..if is_single { 2 } else { 3 }).filter(|_| path[0].as_ref() == "app")
+}
+
 /// The layer of a file or an item. The package uses only projections.
 fn layer(path: &[&str]) -> Layer {
-    match path {
-        ["app", _, "ui", ..] => Layer::Ui,
-        ["app", _, "view", ..] | ["api", ..] => Layer::View,
+    match feature(path).map(|feature| &path[feature.len()..]) {
         // A feature imported as a whole gives access to its components.
-        ["app", feature] if feature.starts_with(char::is_lowercase) => Layer::Ui,
+        Some([] | ["ui", ..]) => Layer::Ui,
+        Some(["view", ..]) => Layer::View,
+        _ if path[0] == "api" => Layer::View,
         _ => Layer::Model,
     }
 }
@@ -316,34 +324,62 @@ fn faults(room: &str, here: &[&str], source: &str) -> Vec<String> {
     faults
 }
 
-/// The files that look at each other in a circle, each with what it looks at.
-fn circles(files: &BTreeMap<Vec<String>, String>) -> Vec<String> {
-    let mut looks_at: BTreeMap<&[String], BTreeSet<&[String]>> = BTreeMap::new();
-    for (here, source) in files {
-        let mut file = syn::parse_file(source).expect("the file parses");
-        file.items.retain(|item| !matches!(item, syn::Item::Mod(inside) if is_test(&inside.attrs)));
-        let paths = Paths::of(here.clone(), &file);
-        // The file of a path is the longest part of it that is one.
-        let files_of = paths.looks_at.iter().filter_map(|path| {
-            let known = (1..=path.len()).rev().find_map(|parts| files.get_key_value(&path[..parts]))?;
-            (known.0 != here && known.0[0] == here[0]).then_some(known.0.as_slice())
-        });
-        looks_at.insert(here, files_of.collect());
-    }
-    let reaches = |from: &[String], to: &[String]| {
+type Files = BTreeMap<Vec<String>, String>;
+type Graph = BTreeMap<Vec<String>, BTreeSet<Vec<String>>>;
+
+/// What a file imports outside its tests.
+fn imports(here: &[String], source: &str) -> Paths {
+    let mut file = syn::parse_file(source).expect("the file parses");
+    file.items.retain(|item| !matches!(item, syn::Item::Mod(inside) if is_test(&inside.attrs)));
+    Paths::of(here.to_vec(), &file)
+}
+
+/// The edges that are part of a cycle.
+fn cycles(graph: &Graph) -> Vec<String> {
+    let reaches = |from: &Vec<String>, to: &Vec<String>| {
         let (mut seen, mut next) = (BTreeSet::new(), vec![from]);
-        while let Some(file) = next.pop() {
-            next.extend(looks_at[file].iter().filter(|other| seen.insert(**other)));
+        while let Some(node) = next.pop() {
+            next.extend(graph.get(node).into_iter().flatten().filter(|other| seen.insert(*other)));
         }
         seen.contains(to)
     };
-    let mut circles = Vec::new();
-    for (from, all) in &looks_at {
-        circles.extend(
-            all.iter().filter(|to| reaches(to, from)).map(|to| format!("{} and {}", from.join("/"), to.join("/"))),
-        );
+    let edges = graph.iter().flat_map(|(from, all)| all.iter().map(move |to| (from, to)));
+    edges
+        .filter(|(from, to)| from != to && reaches(to, from))
+        .map(|(from, to)| format!("{} and {}", from.join("/"), to.join("/")))
+        .collect()
+}
+
+/// The import cycles between the files of a module.
+fn circles(files: &Files) -> Vec<String> {
+    let edges = |(here, source): (&Vec<String>, &String)| {
+        // A path belongs to the file with its longest prefix.
+        let file_of = |path: Vec<String>| {
+            (1..=path.len()).rev().map(|parts| path[..parts].to_vec()).find(|it| files.contains_key(it))
+        };
+        (
+            here.clone(),
+            imports(here, source).looks_at.into_iter().filter_map(file_of).filter(|it| it[0] == here[0]).collect(),
+        )
+    };
+    cycles(&files.iter().map(edges).collect())
+}
+
+/// The cycles between features, and the imports of a higher group. There are no exceptions.
+fn feature_faults(files: &Files) -> Vec<String> {
+    let (mut graph, mut faults) = (Graph::new(), Vec::new());
+    let rank = |path: &[String]| GROUPS.iter().position(|group| *group == path[1]);
+    for (here, source) in files.iter().filter(|(path, _)| !path.iter().any(|part| part == "tests")) {
+        let Some(from) = feature(here) else { continue };
+        let Paths { looks_at, re_exports, .. } = imports(here, source);
+        for path in looks_at.union(&re_exports).filter(|path| path.first().is_some_and(|first| first == "app")) {
+            match feature(path).filter(|to| rank(to) <= rank(from)) {
+                Some(to) => graph.entry(from.to_vec()).or_default().extend([to.to_vec()]),
+                None => faults.push(format!("{} imports {}", here.join("/"), path.join("::"))),
+            }
+        }
     }
-    circles
+    [faults, cycles(&graph)].concat()
 }
 
 fn sources(folder: &Path, all: &mut Vec<PathBuf>) {
@@ -411,16 +447,16 @@ fn a_planted_violation_is_seen() {
     assert!(seen("raft", &["raft", "log"], "fn f() { crate::sim::Sim::new(); }"));
     assert!(seen("sim", &["sim", "network"], "use crate::{executor::NEVER, view::stage};"));
     assert!(seen("session", &["session"], "pub use crate::sim::Sim;"));
-    assert!(seen("app", &["app", "cluster", "view"], "use web_sys::Element;"));
+    assert!(seen("app", &["app", "stage", "cluster", "view"], "use web_sys::Element;"));
     assert!(seen("session", &["session"], "use wasm_bindgen::prelude::*;"));
-    assert!(seen("app", &["app", "cluster", "view"], "use crate::api::Simulation;"));
-    assert!(seen("api", &["api"], "use crate::app::Page;"));
+    assert!(seen("app", &["app", "stage", "cluster", "view"], "use crate::api::Simulation;"));
+    assert!(seen("api", &["api"], "use crate::app::shell::model::page::Page;"));
     assert!(!seen("api", &["api"], "use wasm_bindgen::prelude::*; use crate::session::Session;"));
     assert!(seen("executor", &["executor", "mock"], "use gloo_timers::callback::Timeout;"));
     assert!(seen("sim", &["sim", "random"], "fn f(x: f64) {}"));
-    assert!(seen("app", &["app", "cluster", "view"], "use crate::raft::kraft::Role;"));
+    assert!(seen("app", &["app", "stage", "cluster", "view"], "use crate::raft::kraft::Role;"));
     assert!(seen("session", &["session"], "fn f(x: Family) -> bool { x == Family::Classic }"));
-    assert!(seen("app", &["app", "cluster", "view"], "fn f() { assert!(matches!(x, Family::Classic)); }"));
+    assert!(seen("app", &["app", "stage", "cluster", "view"], "fn f() { assert!(matches!(x, Family::Classic)); }"));
     assert!(seen("sim", &["sim", "trace"], "use crate::raft::classic::ClassicSettings;"));
     assert!(!seen("sim", &["sim", "trace"], "#[cfg(test)] mod tests { use crate::raft::kraft::KRaft; }"));
     assert!(!seen("scenario", &["scenario", "v1"], "use crate::raft::kraft::KRaftSettings;"));
@@ -453,13 +489,14 @@ fn a_cycle_through_a_relative_import_is_found() {
 
 #[test]
 fn a_layer_imports_only_lower_layers() {
-    let allows = |layer: &str, path: &str| faults("app", &["app", "share", layer], &format!("use {path};")).is_empty();
+    let allows =
+        |layer: &str, path: &str| faults("app", &["app", "panels", "share", layer], &format!("use {path};")).is_empty();
     for (path, expected) in [
-        ("crate::app::cluster::view::Scene", [true, true, true]),
-        ("crate::app::Page", [false, true, true]),
-        ("crate::app::settings::model::Choices", [false, true, true]),
+        ("crate::app::stage::cluster::view::Scene", [true, true, true]),
+        ("crate::app::shell::model::page::Page", [false, true, true]),
+        ("crate::app::common::model::Choices", [false, true, true]),
         ("super::ui::Share", [false, false, true]),
-        ("crate::app::settings", [false, false, true]),
+        ("crate::app::places::help", [false, false, true]),
         ("yew::Html", [false, false, true]),
         ("crate::compat::lanes", [false; 3]),
         ("crate::view::say", [false; 3]),
@@ -470,7 +507,7 @@ fn a_layer_imports_only_lower_layers() {
 
 #[test]
 fn an_inline_module_may_import_its_own_file() {
-    let found = |source: &str| faults("app", &["app", "share", "view"], source).len();
+    let found = |source: &str| faults("app", &["app", "panels", "share", "view"], source).len();
     assert_eq!(found("mod tests { use super::*; }"), 0);
     assert_eq!(found("mod tests { use super::super::ui::Share; }"), 1);
 }
@@ -479,9 +516,13 @@ fn an_inline_module_may_import_its_own_file() {
 fn every_file_belongs_to_a_listed_module_and_to_a_layer_of_its_feature() {
     for path in files().keys() {
         assert!(allowed_imports().contains_key(path[0].as_str()), "{path:?} is not in ARCHITECTURE.md");
-        if let ("app", Some(feature)) = (path[0].as_str(), path.get(1)) {
-            assert!(Path::new("src/app").join(feature).is_dir(), "{feature} is not a folder");
-            assert!(path.get(2).is_none_or(|layer| ["model", "view", "ui"].contains(&layer.as_str())), "{path:?}");
+        assert!(path[0] != "app" || path.get(1).is_none_or(|group| GROUPS.contains(&group.as_str())), "{path:?}");
+        if let Some(feature) = feature(path) {
+            assert!(Path::new("src").join(feature.join("/")).is_dir(), "{feature:?} is not a folder");
+            assert!(
+                path.get(feature.len()).is_none_or(|layer| ["model", "view", "ui"].contains(&layer.as_str())),
+                "{path:?}"
+            );
         }
     }
     assert!(include_str!("../src/lib.rs").contains("\nmod app;"), "the features are private");
@@ -493,7 +534,7 @@ fn every_stylesheet_is_linked_and_named_after_a_feature() {
     let names: Vec<_> = fs::read_dir("www/styles").unwrap().map(|it| it.unwrap().file_name()).collect();
     for name in names.iter().map(|name| name.to_str().unwrap()) {
         let is_shared = ["controls.css", "layout.css"].contains(&name);
-        let has_feature = Path::new("src/app").join(name.trim_end_matches(".css")).is_dir();
+        let has_feature = is_part_of_page(name.trim_end_matches(".css"));
         assert!(is_shared || has_feature, "{name} has no feature");
         assert!(html.contains(&format!("www/styles/{name}")), "{name} is not linked");
     }
@@ -502,12 +543,53 @@ fn every_stylesheet_is_linked_and_named_after_a_feature() {
 
 #[test]
 fn the_private_state_of_the_page_has_one_field_per_feature() {
-    let file = syn::parse_file(include_str!("../src/app/mod.rs")).unwrap();
+    let file = syn::parse_file(include_str!("../src/app/shell/model/page.rs")).unwrap();
     let page = file.items.iter().find_map(|item| match item {
         syn::Item::Struct(it) if it.ident == "Page" => Some(it),
         _ => None,
     });
-    let private = page.unwrap().fields.iter().filter(|field| matches!(field.vis, syn::Visibility::Inherited));
+    let private = page.unwrap().fields.iter().filter(|field| !matches!(field.vis, syn::Visibility::Public(_)));
     let names: Vec<String> = private.map(|field| field.ident.as_ref().unwrap().to_string()).collect();
-    assert!(!names.is_empty() && names.iter().all(|name| Path::new("src/app").join(name).is_dir()), "{names:?}");
+    assert!(!names.is_empty() && names.iter().all(|name| is_part_of_page(name)), "{names:?}");
+}
+
+/// Whether a folder or a file of the page has this name.
+fn is_part_of_page(name: &str) -> bool {
+    files().keys().any(|path| path[0] == "app" && path[path.len() - 1] == name)
+}
+
+#[test]
+fn features_depend_only_downwards() {
+    let found = feature_faults(&files());
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn a_cycle_between_features_and_an_import_of_the_shell_are_found() {
+    let found = |source: &str| {
+        let all =
+            [("app/panels/why/view", "use crate::app::panels::share::view::Line;"), ("app/panels/share/ui", source)];
+        feature_faults(&all.map(|(path, source)| (path.split('/').map(String::from).collect(), source.into())).into())
+            .len()
+    };
+    assert_eq!(found("use crate::app::stage::run::model::effect::Effect;"), 0);
+    assert_eq!(found("use crate::app::panels::why::model::Why;"), 2);
+    assert_eq!(found("pub use crate::app::panels::why::model::Why;"), 2);
+    assert_eq!(found("use crate::app::shell::model::page::Page;"), 1);
+    assert_eq!(found("use crate::app::panels;"), 1);
+}
+
+/// The files outside the shell's model that have methods of `Page`, each with the released item that forces this.
+const PAGE_EXCEPTIONS: [(&str, &str); 1] =
+    [("compat/panels", "`Page::panels` returns types that the product no longer uses")];
+
+#[test]
+fn the_page_has_methods_in_at_most_ten_files() {
+    let has_methods =
+        |(_, source): &(_, String)| source.lines().any(|line| line.starts_with("impl") && line.ends_with(" Page {"));
+    let names: Vec<_> =
+        files().into_iter().filter(has_methods).map(|(path, _): (Vec<String>, _)| path.join("/")).collect();
+    assert!(names.len() <= 10, "{names:#?}");
+    let outside: Vec<_> = names.iter().filter(|name| !name.starts_with("app/shell/model/")).collect();
+    assert_eq!(outside, PAGE_EXCEPTIONS.map(|(name, _)| name));
 }

@@ -18,7 +18,7 @@ if (!location.hash) {
 // The page comes with a picture of its first lesson, with which only a first visit begins. Others do not see it.
 {
   const asked = new URLSearchParams(location.search);
-  let isFirst = !location.hash && !asked.has("lesson") && !asked.has("practice") && !asked.has("assignment") && !asked.has("embed") && !asked.has("screen") && history.state === null;
+  let isFirst = !location.hash && !asked.has("lesson") && !asked.has("practice") && !asked.has("assignment") && !asked.has("embed") && !asked.has("screen") && !asked.has("experiment") && history.state === null;
   try { isFirst &&= ["run", "lessons", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   try { isFirst &&= sessionStorage.getItem("raftwerk.screen.1") === null; } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);

@@ -1,8 +1,9 @@
 //! The sequence diagram of version 1.0, whose lines end at the scheduled arrival times instead of the actual ones.
 
 use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
+use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
-use crate::app::panels::details::view::causes::{MessageId, Part, Thread};
+use crate::app::panels::details::view::causes::{Part, Thread};
 use crate::raft::{ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
 use crate::sim::{Fate, Marked, TraceEvent, What, client_id, client_number};

@@ -1,14 +1,15 @@
 //! The content of the protocol view's panels in its released shape.
 
 use super::log_table::{LogTable, log_table};
-use crate::app::Page;
 use crate::app::common::view::wording;
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::panels::executor::view::queues::Executors;
 use crate::app::panels::outcomes::view::{Forecast, elections};
-use crate::app::panels::protocol_view::model::panels::{Rules, Widths};
+use crate::app::panels::protocol_view::model::panels::Widths;
 use crate::app::panels::protocol_view::view::Transition;
+use crate::app::panels::rules::view::Rules;
 use crate::app::panels::sequence::view::content::Sequence;
+use crate::app::shell::model::page::Page;
 use crate::app::stage::node_table::view::run::changed_entries;
 use crate::app::stage::node_table::view::variables::{Reader, StateTable};
 use crate::app::stage::run::model::panes::Pane;
@@ -81,7 +82,7 @@ impl Page {
             Pane::Next | Pane::Rules | Pane::Sequence => true,
             _ => pane == self.protocol.pane,
         };
-        let contents = self.contents_of(&shows, Widths { diagram: diagram_rem, ..Widths::default() });
+        let contents = self.contents(&shows, Widths { diagram: diagram_rem, ..Widths::default() });
         let before = Transition::last(session).map(|last| last.before);
         Some(Panels {
             state: Rc::new(state_table(session, before.as_ref())),

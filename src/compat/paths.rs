@@ -2,9 +2,10 @@
 
 /// The state and update logic of the page, without a browser.
 pub mod page {
+    pub use crate::app::shell::model::page::Page;
     pub use crate::app::shell::model::released::Msg;
     pub use crate::app::stage::run::model::branch_message::FuturesMsg;
-    pub use crate::app::{Draws, Page};
+    pub use crate::app::stage::run::model::effect::Draws;
 
     pub mod acts {
         pub use crate::app::stage::cluster::model::actions::{Act, Chosen, Menu, Row, commands, menu};
@@ -48,9 +49,10 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod export {
+        pub use crate::app::common::model::files::file_name;
         #[doc(hidden)]
         pub use crate::app::panels::share::model::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
-        pub use crate::app::panels::share::model::export::{file_name, range};
+        pub use crate::app::panels::share::model::export::range;
     }
 
     pub mod fields {
@@ -98,9 +100,9 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod protocol {
+        pub use crate::app::common::model::route::VIEW_PARAMETERS as PARAMETERS;
         pub use crate::app::panels::events::model::{Bulk, Scope};
-        pub use crate::app::panels::protocol_view::model::panels::Rules;
-        pub use crate::app::panels::protocol_view::model::url::PARAMETERS;
+        pub use crate::app::panels::rules::view::Rules;
         pub use crate::app::stage::run::model::panes::{Pane, ProtocolMsg, ProtocolView};
         pub use crate::compat::panels::{Logs, Panels};
     }
@@ -115,7 +117,7 @@ pub mod page {
     }
 
     pub mod settings {
-        pub use crate::app::panels::new_cluster::model::{
+        pub use crate::app::panels::new_cluster::model::settings::{
             Draft, Field, Kind, Network, broken_runs, cluster, fields, keeps,
         };
     }
@@ -146,11 +148,14 @@ pub mod page {
 /// Projections of a run into the numbers and text that the page draws.
 pub mod view {
     pub use crate::app::common::view::answers::Candidacy;
+    pub use crate::app::common::view::counterexample::Need;
     pub use crate::app::common::view::message_filter::Kinds;
-    pub use crate::app::panels::details::view::causes::{MessageId, Part, Thread};
-    pub use crate::app::panels::events::view::history::{EventLine, Sieve, events};
+    pub use crate::app::common::view::message_filter::Sieve;
+    pub use crate::app::common::view::rpc::MessageId;
+    pub use crate::app::panels::details::view::causes::{Part, Thread};
+    pub use crate::app::panels::events::view::history::{EventLine, events};
     pub use crate::app::panels::events::view::pending::{PendingItem, QueuedTask, pending, tasks};
-    pub use crate::app::places::what_if::view::needs::{Need, needs};
+    pub use crate::app::places::what_if::view::needs::needs;
     pub use crate::compat::log_table::{Cell, CellState, LogRow, LogTable, log_table};
 
     #[doc(hidden)]
@@ -197,7 +202,8 @@ pub mod view {
     }
 
     pub mod log_panels {
-        pub use crate::app::places::check_logs::view::panels::{Axis, axis, sequence, state_table};
+        pub use crate::app::places::check_logs::view::panels::{axis, sequence, state_table};
+        pub use crate::app::stage::timeline::view::Axis;
     }
 
     pub mod log_report {
@@ -227,7 +233,8 @@ pub mod view {
         pub use crate::app::panels::protocol_view::view::Transition;
 
         pub mod diagram {
-            pub use crate::app::panels::sequence::view::geometry::{Diagram, Spacing, Text};
+            pub use crate::app::common::view::message_filter::Spacing;
+            pub use crate::app::panels::sequence::view::geometry::{Diagram, Text};
         }
 
         pub mod executor {
@@ -249,9 +256,8 @@ pub mod view {
         }
 
         pub mod next {
-            pub use crate::app::panels::events::view::rows::{
-                DUPLICATE_US, NextEvent, arguments, duplicate, message_actions, next_events,
-            };
+            pub use crate::app::common::view::flights::{DUPLICATE_US, duplicate};
+            pub use crate::app::panels::events::view::rows::{NextEvent, arguments, message_actions, next_events};
         }
 
         pub mod rules {

@@ -1,8 +1,10 @@
 //! The model's interface to storage, the URL and workers. The browser implements it, and tests use an in-memory
 //! version.
 
-use crate::app::common::model::log_import::{Imported, LogRequest};
+use super::log_import::{Imported, LogRequest};
 use crate::lesson::LessonStart;
+use crate::lesson::unit::Unit;
+use std::rc::Rc;
 
 /// Something that is kept between visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +19,10 @@ pub enum Slot {
     Lessons,
 }
 
-/// The world around the page.
+/// All lessons in one language. Empty until they have loaded.
+pub type Units = Rc<[Unit]>;
+
+/// The environment of the page.
 pub trait Outside {
     /// What was kept, if anything was.
     fn read(&self, slot: Slot) -> Option<String>;
@@ -73,6 +78,12 @@ pub trait Outside {
     /// The current time in milliseconds since 1970, if there is a clock.
     fn date_ms(&self) -> Option<f64> {
         None
+    }
+
+    /// A seed for a new cluster, problem or assignment.
+    #[doc(hidden)]
+    fn random_seed(&mut self) -> u64 {
+        0
     }
 
     /// Whether the URL has a query parameter.

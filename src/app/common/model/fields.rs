@@ -1,6 +1,8 @@
 //! Numbers in form fields. `unit` is how many of the smallest unit make one of the unit that is typed.
 
 use crate::scenario::{InputError, number};
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// Formats a number: 1500 with a unit of 1000 is `1.5`.
 #[must_use]
@@ -14,4 +16,19 @@ pub fn shown(value: u32, unit: u32) -> String {
 /// [`InputError`] for the field at `path`.
 pub fn read(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
     number::read(path, text, unit)
+}
+
+/// What the user has entered in the fields of one form but not yet applied, by field name.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Fields(Rc<BTreeMap<String, String>>);
+
+impl Fields {
+    /// `None` if the field still has its initial value.
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(name).map(String::as_str)
+    }
+
+    pub fn set(&mut self, name: String, text: String) {
+        Rc::make_mut(&mut self.0).insert(name, text);
+    }
 }

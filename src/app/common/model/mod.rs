@@ -2,7 +2,9 @@
 
 pub mod environment;
 pub mod fields;
+pub mod files;
 pub mod log_import;
 pub mod loopback;
 pub mod preferences;
+pub mod route;
 pub mod worker;

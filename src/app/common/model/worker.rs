@@ -1,8 +1,8 @@
 //! The page sends the worker one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the
 //! worker.
 
+use crate::app::common::view::counterexample::Need;
 use crate::app::common::view::wording::language;
-use crate::app::places::what_if::view::needs::Need;
 use crate::experiment::{Design, Trial};
 use crate::outcome::Shares;
 use crate::scenario::Run;

@@ -1,17 +1,15 @@
 //! Access to the browser: storage, URL parameters, focus, media queries and downloads of the page's files.
 
-use super::address;
 use super::bridge::Bridge;
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::common::model::log_import::{Imported, LogRequest};
-use crate::lesson::LessonStart;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Storage, UrlSearchParams, Window};
 
-/// The local storage, the address bar, and `www/boot.js`.
+/// Storage, the workers and `www/boot.js`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Browser;
 
@@ -77,29 +75,16 @@ impl Outside for Browser {
         Some(js_sys::Date::now())
     }
 
-    fn has_parameter(&self, name: &str) -> bool {
-        query(name).is_some()
-    }
-
-    fn fragment(&self) -> String {
-        fragment()
-    }
-
-    fn set_fragment(&mut self, fragment: &str) {
-        address::set_fragment(fragment);
+    fn random_seed(&mut self) -> u64 {
+        fresh_seed()
     }
 
     fn confirm(&mut self, question: &str) -> bool {
         window().confirm_with_message(question).unwrap_or(false)
     }
 
-    fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
-        address::set_lesson(lesson);
-    }
-
-    fn clear_address(&mut self) {
-        address::clear();
-    }
+    /// The URL follows the route, which the model holds.
+    fn clear_address(&mut self) {}
 
     fn hunt(&mut self, task: &str) {
         Bridge::Hunt.send(task);
@@ -125,11 +110,6 @@ pub fn ask_before_leaving() -> EventListener {
 pub fn address() -> String {
     let href = window().location().href().unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
-}
-
-/// The fragment of the address.
-pub fn fragment() -> String {
-    window().location().hash().unwrap_or_default()
 }
 
 /// Moves the focus to the next or the previous button of a menu, and around its end. From the menu itself it goes to the first or

@@ -1,15 +1,13 @@
 //! The controls that all features share. Their styles are in `controls.css`.
 
-use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::label;
 use yew::prelude::*;
 
-pub fn send(msg: PageMsg, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
+pub fn send<T: Clone + 'static>(msg: T, on: &Callback<T>) -> Callback<MouseEvent> {
     on.reform(move |_| msg.clone())
 }
 
-pub fn toggle(text: String, is_on: bool, msg: PageMsg, on: &Callback<PageMsg>) -> Html {
+pub fn toggle<T: Clone + 'static>(text: String, is_on: bool, msg: T, on: &Callback<T>) -> Html {
     html! { <button type="button" aria-pressed={is_on.to_string()} onclick={send(msg, on)}>{ text }</button> }
 }
 
@@ -31,10 +29,6 @@ fn segment(text: String, is_on: bool, onclick: Option<Callback<MouseEvent>>) -> 
 
 fn segmented(label: String, segments: Html) -> Html {
     html! { <div class="switch" role="group" aria-label={label}>{ segments }</div> }
-}
-
-pub fn tab(text: String, is_on: bool, pane: Pane, on: &Callback<PageMsg>) -> Html {
-    toggle(text, is_on, PageMsg::Protocol(ProtocolMsg::Show(pane)), on)
 }
 
 /// The button in the corner of a side panel.

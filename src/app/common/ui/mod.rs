@@ -6,6 +6,7 @@ pub mod browser;
 pub mod clipboard;
 pub mod controls;
 pub mod dropdown;
+pub mod form;
 pub mod languages;
 pub mod local_link;
 pub mod number_field;

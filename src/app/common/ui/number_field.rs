@@ -1,5 +1,6 @@
 //! A numeric field with a button that applies it.
 
+use super::form::use_form;
 use crate::app::common::model::fields::{read, shown};
 use crate::app::common::view::wording::language;
 use crate::label;
@@ -36,7 +37,7 @@ pub struct NumberProps {
 #[component]
 pub fn Number(props: &NumberProps) -> Html {
     let NumberProps { label, unit, first, scale, max, on_set } = props;
-    let text = use_state_eq(|| shown(*first, *scale));
+    let (text, on_text) = use_form().setting(label, shown(*first, *scale));
     let error = use_state_eq(|| None::<String>);
     let submit = {
         let (text, error, on_set, label, scale) = (text.clone(), error.clone(), on_set.clone(), label.clone(), *scale);
@@ -52,15 +53,12 @@ pub fn Number(props: &NumberProps) -> Html {
             }
         })
     };
-    let input = {
-        let text = text.clone();
-        Callback::from(move |event: InputEvent| text.set(typed(&event)))
-    };
+    let input = on_text.reform(|event: InputEvent| typed(&event));
     html! {
         <form class="number" onsubmit={submit}>
             <label>
                 <span>{ label.clone() }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={(*text).clone()} oninput={input} aria-invalid={error.is_some().to_string()} />
+                <input type="text" inputmode="decimal" autocomplete="off" value={text} oninput={input} aria-invalid={error.is_some().to_string()} />
                 <span class="unit">{ *unit }</span>
             </label>
             <button class="button" type="submit" aria-label={format!("{}: {label}", label!("details-set"))}>{ label!("details-set") }</button>

@@ -1,5 +1,6 @@
 //! Several numeric fields that are applied together.
 
+use super::form::use_form;
 use super::number_field::{checked, typed};
 use crate::app::common::model::fields::shown;
 use std::rc::Rc;
@@ -30,7 +31,9 @@ pub struct NumbersProps {
 #[component]
 pub fn Numbers(props: &NumbersProps) -> Html {
     let NumbersProps { fields, buttons, max, on_set } = props;
-    let texts = use_state_eq(|| fields.iter().map(|field| shown(field.first, field.scale)).collect::<Vec<_>>());
+    let form = use_form();
+    let (texts, setters): (Vec<_>, Vec<_>) =
+        fields.iter().map(|field| form.setting(&field.label, shown(field.first, field.scale))).unzip();
     let error = use_state_eq(|| None::<String>);
     let button = |(place, says): (usize, &String)| {
         let (texts, error, fields, on_set) = (texts.clone(), error.clone(), fields.clone(), on_set.clone());
@@ -51,12 +54,7 @@ pub fn Numbers(props: &NumbersProps) -> Html {
         html! { <button type="button" onclick={press}>{ says.clone() }</button> }
     };
     let field = |(place, field): (usize, &Field)| {
-        let state = texts.clone();
-        let input = Callback::from(move |event: InputEvent| {
-            let mut texts = (*state).clone();
-            texts[place] = typed(&event);
-            state.set(texts);
-        });
+        let input = setters[place].reform(|event: InputEvent| typed(&event));
         let (label, unit) = (field.label.clone(), field.unit);
         html! {
             <label class="number">

@@ -1,20 +1,25 @@
 //! Renders a sentence in which node names highlight their nodes and terms open their definitions.
 
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::run::model::look::LookMsg;
 use crate::raft::ReplicaSet;
-use crate::text::{Part, Sentence, Thing};
+use crate::text::{Art, Part, Sentence, Thing};
 use yew::prelude::*;
 
-/// Where the punctuation ends with which a text begins.
+#[derive(Clone, Copy, Debug)]
+pub enum SentenceMsg {
+    /// A term was selected.
+    Define(Art),
+    /// The pointer is over the names of these nodes.
+    Highlight(ReplicaSet),
+}
+
+/// The length of the punctuation with which a text begins.
 fn punctuation(text: &str) -> usize {
     text.find(|letter: char| letter.is_alphanumeric() || letter.is_whitespace()).unwrap_or(text.len())
 }
 
 /// Shows a sentence. A thing and its number never part at the end of a line, and no line begins with punctuation; nodes light up on the
 /// stage while the pointer is on their names; words of the field can be pressed to have them explained.
-pub fn says(sentence: &Sentence, names: &[String], on: &Callback<RootMsg>) -> Html {
+pub fn says(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -> Html {
     let is_art = |part: &Part| matches!(part, Part::Thing(Thing::Art(_), _));
     let part = |(place, part): (usize, &Part)| {
         let says = part.shown(names).into_owned();
@@ -25,7 +30,7 @@ pub fn says(sentence: &Sentence, names: &[String], on: &Callback<RootMsg>) -> Ht
             }
             Part::Words(_) => html! { { says } },
             Part::Thing(Thing::Art(art), _) => {
-                let explain = on.reform(move |_: MouseEvent| RootMsg::Page(PageMsg::Look(LookMsg::Explain(art))));
+                let explain = on.reform(move |_: MouseEvent| SentenceMsg::Define(art));
                 let next = sentence.parts.get(place + 1).filter(|next| matches!(next, Part::Words(_)));
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
                 html! {
@@ -36,8 +41,8 @@ pub fn says(sentence: &Sentence, names: &[String], on: &Callback<RootMsg>) -> Ht
                 }
             }
             Part::Thing(Thing::Nodes(nodes), _) => {
-                let enter = on.reform(move |_: PointerEvent| RootMsg::Highlight(nodes));
-                let leave = on.reform(|_: PointerEvent| RootMsg::Highlight(ReplicaSet::default()));
+                let enter = on.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
+                let leave = on.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
                 html! { <span class="thing" onpointerenter={enter} onpointerleave={leave}>{ says }</span> }
             }
             Part::Thing(_, _) => html! { <span class="thing">{ says }</span> },

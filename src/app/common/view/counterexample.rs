@@ -4,6 +4,7 @@ use crate::hunt::FoundRun;
 use crate::raft::Family;
 use crate::scenario::Run;
 use crate::session::Session;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The links of variants and of disabled rules, by name.
@@ -24,4 +25,15 @@ pub fn stored(family: Family, change: &str) -> Option<FoundRun> {
     let mut run = Session::from_run(Run::from_link(example(family, change)).ok()??).ok()?;
     while run.sim().violations().is_empty() && run.actions().iter().any(|it| it.step >= run.position()) && run.step() {}
     FoundRun::here(&run)
+}
+
+/// An act of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Need {
+    /// When it was done, in microseconds.
+    pub at_us: u64,
+    /// What was done.
+    pub act: String,
+    /// How things stand at the end of the run if it is not done.
+    pub without: String,
 }

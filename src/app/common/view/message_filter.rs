@@ -1,6 +1,6 @@
-//! The categories of messages that the user can hide.
+//! The filters and options with which messages and events are listed.
 
-use crate::raft::{AnyKind, MessageSummary, Traffic};
+use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic};
 
 /// A set of parts of the traffic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -30,4 +30,24 @@ pub fn kind(summary: &MessageSummary<AnyKind>) -> usize {
 #[must_use]
 pub fn is_quiet(summary: &MessageSummary<AnyKind>) -> bool {
     summary.traffic() == Traffic::Quiet
+}
+
+/// The filter of the event list.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sieve {
+    /// The kind of events that are shown, by its place in `Labels::event_kinds`.
+    pub kind: usize,
+    /// If this is set, only steps in which this replica took part are shown.
+    pub replica: Option<ReplicaId>,
+    /// Only lines that contain this text are shown. Small and capital letters count as the same.
+    pub search: String,
+}
+
+/// How the sequence diagram spaces its events.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Spacing {
+    #[default]
+    ByEvent,
+    /// In proportion to time. Simultaneous events still keep a small gap, so their order stays visible.
+    ByTime,
 }

@@ -6,6 +6,7 @@ pub mod checks;
 pub mod codes;
 pub mod counterexample;
 pub mod disk_work;
+pub mod flights;
 pub mod message_filter;
 pub mod rpc;
 pub mod values;

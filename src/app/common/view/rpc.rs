@@ -1,8 +1,6 @@
 //! How a message is named on arrows, in lists and in the sequence diagram.
 
-use super::wording;
-use super::wording::language;
-use crate::app::panels::details::view::causes::MessageId;
+use super::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
@@ -201,3 +199,6 @@ pub(crate) fn describe(session: &Session, rpc: &Rpc, from: ReplicaId, to: Replic
     let (from, to) = (language().who(from), language().who(to));
     wording::plain(session, &crate::tr!("rpc-from-to", rpc = rpc.line(), from = from, to = to))
 }
+
+/// A message: its sender, its receiver and its number on that link.
+pub type MessageId = (ReplicaId, ReplicaId, u32);

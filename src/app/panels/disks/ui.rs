@@ -1,13 +1,14 @@
 //! The *Disks* panel.
 
-use super::model::{DiskAct, damageable};
 use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::number_form::{Field, Numbers};
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{self, language};
+use crate::app::panels::disks::model::{DiskAct, damageable};
 use crate::app::panels::network::ui::schedule::schedule;
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::raft::ReplicaId;
@@ -29,21 +30,22 @@ struct DurationsProps {
 
 #[component]
 fn DurationsForm(DurationsProps { current, on }: &DurationsProps) -> Html {
-    let mode = use_state_eq(|| current.sync_mode);
+    let (is_blocking, on_mode) =
+        use_form().field(&format!("{:?}", current.sync_mode), current.sync_mode == SyncMode::Blocking);
     let field = |id, first| Field { label: label!(id), unit: "ms", first, scale: 1_000 };
     let fields: Rc<[Field]> = Rc::new([
         field("disks-sync-time", current.sync_us),
         field("disks-apply-time", current.apply_us),
         field("disks-snapshot-time", current.snapshot_us),
     ]);
-    let chosen = *mode;
+    let chosen = if is_blocking { SyncMode::Blocking } else { SyncMode::Background };
     let on_set = on
         .reform(move |(_, us): (usize, Rc<[u32]>)| DiskAct::SetDurations(Durations::new(us[0], us[1], us[2], chosen)));
     let modes = [("disks-blocking", SyncMode::Blocking), ("disks-background", SyncMode::Background)];
     let options = modes.map(|(id, it)| (label!(id), it == chosen, it));
     html! {
         <>
-            { switch(label!("disks-sync-mode"), options, &Callback::from(move |it| mode.set(it))) }
+            { switch(label!("disks-sync-mode"), options, &on_mode.reform(|it| it == SyncMode::Blocking)) }
             <Numbers {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
         </>
     }
@@ -58,11 +60,11 @@ struct DamageProps {
 
 #[component]
 fn DamageForm(DamageProps { entries, on }: &DamageProps) -> Html {
-    let chosen = use_state_eq(|| None);
-    let selected = entries.iter().position(|&(_, offset)| Some(offset) == *chosen).unwrap_or(0);
+    let (chosen, on_choose) = use_form().field("damaged", u32::MAX);
+    let selected = entries.iter().position(|&(_, offset)| offset == chosen).unwrap_or(0);
     let Some(&(_, offset)) = entries.get(selected) else { return Html::default() };
     let (names, offsets): (Vec<String>, Vec<u32>) = entries.iter().cloned().unzip();
-    let on_change = Callback::from(move |index: usize| chosen.set(offsets.get(index).copied()));
+    let on_change = on_choose.reform(move |index: usize| offsets[index]);
     html! {
         <p class="buttons">
             <Select options={Rc::from(names)} {selected} {on_change} label={label!("disks-damaged-entry")} />
@@ -71,22 +73,24 @@ fn DamageForm(DamageProps { entries, on }: &DamageProps) -> Html {
     }
 }
 
-fn choice_of_node(session: &Session, node: Option<ReplicaId>, send: &Callback<PageMsg>) -> Html {
+fn choice_of_node(session: &Session, node: Option<ReplicaId>, send: &Callback<Effect>) -> Html {
     let names = session.sim().ids().map(|id| capital(&wording::node(session, id)));
     let options: Rc<[String]> = [label!("disks-all-nodes")].into_iter().chain(names).collect();
-    let on_change = send.reform(|index: usize| {
-        PageMsg::ShowDisk(index.checked_sub(1).and_then(|it| it.try_into().ok()).map(ReplicaId))
-    });
+    let on_change = send
+        .reform(|index: usize| Effect::ShowDisk(index.checked_sub(1).and_then(|it| it.try_into().ok()).map(ReplicaId)));
     html! { <p class="buttons"><Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} /></p> }
 }
 
-pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
+pub fn panel(
+    &PanelContext { run, session, send, .. }: &PanelContext<'_>,
+    on_disk: &Callback<(Option<ReplicaId>, DiskAct)>,
+) -> Html {
     let (sim, now_us) = (session.sim(), session.playhead_us());
-    let node = page.look.disk.filter(|id| id.0 < sim.replicas());
+    let node = run.look.disk.filter(|id| id.0 < sim.replicas());
     let states: Vec<_> =
         sim.ids().filter(|&id| node.is_none_or(|it| it == id)).map(|id| sim.node_work(id, now_us)).collect();
     let disk = states[0].disk;
-    let act = send.reform(move |act| PageMsg::Disk(node, act));
+    let act = on_disk.reform(move |act| (node, act));
     let button = |id, it: DiskAct, is_enabled: bool| {
         html! { <button type="button" disabled={!is_enabled} onclick={act.reform(move |_| it)}>{ label!(id) }</button> }
     };
@@ -97,7 +101,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
         node.map(|id| damageable(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry).collect();
     html! {
         <section aria-label={label!("disks")}>
-            { back(on) }
+            { back(send) }
             <h1 class="headline" tabindex="-1">{ label!("disks") }</h1>
             { choice_of_node(session, node, send) }
             <div>
@@ -126,7 +130,7 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
                 <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>
             }
             <DamageForm {entries} on={act.clone()} />
-            { schedule(page, session, send) }
+            { schedule(run, session, send) }
         </section>
     }
 }

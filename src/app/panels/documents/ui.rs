@@ -4,18 +4,16 @@ use crate::app::common::ui::browser::Browser;
 use crate::app::panels::documents::model::draft::{Document, Draft};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use yew::prelude::*;
 
 /// A disabled button stays focusable, so that undoing the last step keeps the focus.
-fn button(text: String, msg: DocumentMsg, is_enabled: bool, on: &Callback<RootMsg>) -> Html {
-    let onclick = is_enabled.then(|| on.reform(move |_: MouseEvent| RootMsg::Page(PageMsg::Document(msg.clone()))));
+fn button(text: String, msg: DocumentMsg, is_enabled: bool, on: &Callback<DocumentMsg>) -> Html {
+    let onclick = is_enabled.then(|| on.reform(move |_: MouseEvent| msg.clone()));
     html! { <button type="button" aria-disabled={(!is_enabled).then_some("true")} {onclick}>{ text }</button> }
 }
 
-pub(crate) fn history<D: Document>(draft: &Draft<D>, on: &Callback<RootMsg>) -> Html {
+pub(crate) fn history<D: Document>(draft: &Draft<D>, on: &Callback<DocumentMsg>) -> Html {
     let all = [(label!("page-undo"), Direction::Undo), (label!("panel-redo"), Direction::Redo)];
     all.into_iter().map(|(text, it)| button(text, DocumentMsg::Travel(it), draft.can(it), on)).collect()
 }
@@ -25,7 +23,7 @@ pub(crate) fn drafts<D: Document>(
     draft: &Draft<D>,
     name: fn(&D) -> String,
     extra: Html,
-    on: &Callback<RootMsg>,
+    on: &Callback<DocumentMsg>,
 ) -> Html {
     let others = draft.others(&Browser).into_iter();
     let others = others.map(|(id, it)| (label!("draft-open", draft = name(&it)), DocumentMsg::Open(id)));

@@ -1,10 +1,11 @@
 //! Controls for single-node membership changes, joint consensus and learners.
 
+use crate::app::common::ui::form::use_form;
 use crate::app::common::view::wording;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::app::stage::cluster::model::actions::Act;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::membership::Membership;
 use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::app::stage::run::ui::{PanelContext, back};
@@ -22,11 +23,12 @@ struct JointChangeProps {
 
 #[component]
 fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps) -> Html {
-    let state = use_state_eq(|| *voters);
-    let chosen = *state;
+    let form = use_form();
+    let field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
+    let chosen: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| field(id).0).collect();
     let checkbox = |(id, name): &(ReplicaId, String)| {
-        let (state, node, checked) = (state.setter(), ReplicaSet::only(*id), chosen.contains(*id));
-        let onchange = move |_| state.set(if checked { chosen.without(node) } else { chosen.union(node) });
+        let (checked, set) = field(*id);
+        let onchange = set.reform(move |_| !checked);
         html! { <label><input type="checkbox" {checked} {onchange} />{ name.clone() }</label> }
     };
     html! {
@@ -42,14 +44,14 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
     }
 }
 
-fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_action: &Callback<RootMsg>) -> Html {
+fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> Html {
     let is_paper = session.base().protocol.family() == Family::PAPER;
     let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
-    let (current, send, close) = (members.clone(), on.clone(), on_action.clone());
+    let (current, send) = (members.clone(), on.clone());
     let change = Callback::from(move |(how, who)| {
-        close.emit(RootMsg::ClosePanel);
-        send.emit(PageMsg::perform([current.change(how, who)]));
+        send.emit(Effect::Show(Overlay::None));
+        send.emit(Effect::perform([current.change(how, who)]));
     });
     let row = |&(id, ref name): &(ReplicaId, String)| {
         let (is_voter, is_learner) = (members.voters.contains(id), members.learners.contains(id));
@@ -72,8 +74,8 @@ fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_
     let commit = |offset| {
         let (on, leader) = (on.clone(), members.leader);
         move |_| {
-            on.emit(PageMsg::Act(Act::WriteHere(leader)));
-            on.emit(PageMsg::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
+            on.emit(Effect::Act(Act::WriteHere(leader)));
+            on.emit(Effect::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
         }
     };
     html! {
@@ -88,22 +90,22 @@ fn controls(session: &Session, members: &Membership, on: &Callback<PageMsg>, on_
             <h2>{ label!("members-single") }</h2>
             <ul class="queue">{ for nodes.iter().map(row) }</ul>
             <p class="do">
-                <button class="button" type="button" onclick={on.reform(|_| PageMsg::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</button>
+                <button class="button" type="button" onclick={on.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</button>
             </p>
         </>
     }
 }
 
-pub fn panel(&PanelContext { session, on: on_action, send: on, .. }: &PanelContext<'_>) -> Html {
-    let elect = on.reform(|_| PageMsg::Time(TimeMsg::Until(Condition::Leaders(1))));
+pub fn panel(&PanelContext { session, send: on, .. }: &PanelContext<'_>) -> Html {
+    let elect = on.reform(|_| Effect::Time(TimeMsg::Until(Condition::Leaders(1))));
     html! {
         <section class="membership" aria-label={label!("members")}>
-            { back(on_action) }
+            { back(on) }
             <h1 class="headline" tabindex="-1">{ label!("members") }</h1>
             if !session.base().protocol.changes_voters() {
                 <p class="note">{ label!("members-static") }</p>
             } else if let Some(members) = Membership::of(session) {
-                { controls(session, &members, on, on_action) }
+                { controls(session, &members, on) }
             } else {
                 <p class="note">{ label!("members-no-leader") }</p>
                 <p class="buttons"><button type="button" onclick={elect}>{ label!("members-elect") }</button></p>

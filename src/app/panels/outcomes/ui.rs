@@ -1,14 +1,14 @@
 //! How an election can end, and what can become of each entry.
 
-use crate::app::Page;
 use crate::app::common::ui::controls::send;
+use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::outcomes::view::Forecast;
 use crate::app::panels::outcomes::view::outcomes::{Card, Cards};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::context::RunContext;
 use crate::label;
 use yew::prelude::*;
 
-fn show(subject: &str, msg: Option<PageMsg>, on: &Callback<PageMsg>) -> Html {
+fn show(subject: &str, msg: Option<ShowMe>, on: &Callback<ShowMe>) -> Html {
     html! {
         if let Some(msg) = msg {
             <button class="button small" type="button" aria-label={format!("{}: {subject}", label!("forecast-show"))}
@@ -26,12 +26,12 @@ fn percent(count: u32, runs: u32) -> String {
     }
 }
 
-pub fn outcomes(cards: Option<&Cards>, on: &Callback<PageMsg>) -> Html {
+pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
     let Some(Cards { title, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
     };
     let card = |Card { title, reason, outcome, attempt, share }: &Card| {
-        let msg = outcome.map(PageMsg::ShowOutcome).or(attempt.map(PageMsg::Demonstrate));
+        let msg = outcome.map(ShowMe::Outcome).or(attempt.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
                 <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
@@ -56,17 +56,17 @@ pub fn outcomes(cards: Option<&Cards>, on: &Callback<PageMsg>) -> Html {
     }
 }
 
-pub fn entries(page: &Page, rows: Option<&[Forecast]>, on: &Callback<PageMsg>) -> Html {
+pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, on: &Callback<ShowMe>) -> Html {
     let row = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
                 <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
-                { show(subject, demonstration.map(PageMsg::Demonstrate), on) }
+                { show(subject, demonstration.map(ShowMe::Forecast), on) }
             </li>
         }
     };
     match rows {
-        None if page.is_moving() => html! { <p class="hint">{ label!("forecast-playing") }</p> },
+        None if run.is_moving => html! { <p class="hint">{ label!("forecast-playing") }</p> },
         None => html! { <p class="hint">{ label!("forecast-hidden") }</p> },
         Some([]) => html! { <p class="hint">{ label!("state-logs-empty") }</p> },
         Some(rows) => {

@@ -3,10 +3,9 @@
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::common::view::counterexample::example;
 use crate::app::common::view::wording::{change, language};
-use crate::app::panels::protocol_view::model::panels::Rules;
-use crate::app::panels::rules::view::{AppliedRule, wording};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::checks::ProtocolRule;
@@ -23,7 +22,7 @@ pub struct RuleListProps {
     pub protocol: Option<ProtocolSettings>,
     /// The rule that a search has led to. *All rules* then lists its protocol, which may not be the run's.
     pub found: Option<(Family, &'static ProtocolRule)>,
-    pub on: Callback<PageMsg>,
+    pub on: Callback<Effect>,
     pub on_variant: Callback<Variant>,
 }
 
@@ -62,7 +61,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_without = rule.switch.map(|switch| {
         let family = rules.family;
-        on.reform(move |_: MouseEvent| PageMsg::Runs(RunsMsg::Given(example(family, switch).to_owned())))
+        on.reform(move |_: MouseEvent| Effect::Runs(RunsMsg::Given(example(family, switch).to_owned())))
     });
     let variant = |&variant: &Variant| {
         let name = label!("rules-what-if", change = change(variant.name()));
@@ -76,7 +75,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
             <details open={is_deciding || is_found}>
                 <summary>{ statement(rule, applied, is_disabled) }</summary>
                 <p class="buttons small">
-                    <button type="button" onclick={send(PageMsg::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
+                    <button type="button" onclick={send(Effect::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
                     if let Some(onclick) = open_without {
                         <button type="button" {onclick}>{ label!("rules-without") }</button>
                     }

@@ -2,8 +2,8 @@
 
 use crate::app::common::view::values::value;
 use crate::label;
-use crate::raft::Value;
 use crate::raft::checks::{Check, ProtocolRule};
+use crate::raft::{Family, Value};
 use crate::session::Session;
 use std::cmp::Ordering;
 
@@ -69,4 +69,14 @@ pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
         }
     }
     rows
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rules {
+    pub family: Family,
+    /// The node and the event, or why the list is empty.
+    pub caption: String,
+    pub applied: Vec<AppliedRule>,
+    /// The settings of the rules that are disabled.
+    pub disabled: Vec<&'static str>,
 }

@@ -1,18 +1,19 @@
 //! The sequence diagram and its controls.
 
-use crate::app::Page;
 use crate::app::common::ui::controls::{reveal, send, toggle};
+use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{End, Lifeline, Message, Sequence};
-use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS, Marker, Spacing, Text};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS, Marker, Text};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::svg::{hue, look, px};
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::shapes::{cross, moved};
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::label;
@@ -29,7 +30,7 @@ pub struct SequenceProps {
     pub spacing: Spacing,
     pub size: Point,
     pub rem: f64,
-    pub on: Callback<PageMsg>,
+    pub on: Callback<Effect>,
 }
 
 fn text(text: &Text) -> Html {
@@ -59,8 +60,8 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
         End::Lost(step) => (Some(step), label!("sequence-lost", event = step, message = description)),
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
-    let select = PageMsg::Look(LookMsg::Choose(Some(Chosen::Message((from, to, number, false)))));
-    let msg = step.map_or(select, |step| PageMsg::Time(TimeMsg::GoToStep(step)));
+    let select = Effect::Look(LookMsg::Choose(Some(Chosen::Message((from, to, number, false)))));
+    let msg = step.map_or(select, |step| Effect::Time(TimeMsg::GoToStep(step)));
     let class = classes!(
         "call",
         hue(message.term),
@@ -82,10 +83,10 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
 }
 
 /// The sentence with the same number is the control for keyboards and screen readers.
-fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on: &Callback<PageMsg>) -> Html {
+fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on: &Callback<Effect>) -> Html {
     let (x, y) = diagram.markers[number - 1];
     html! {
-        <g class={classes!("marker", marker.is_cause.then_some("cause"))} onclick={send(PageMsg::Time(TimeMsg::GoToStep(marker.step)), on)}>
+        <g class={classes!("marker", marker.is_cause.then_some("cause"))} onclick={send(Effect::Time(TimeMsg::GoToStep(marker.step)), on)}>
             if marker.node.is_none() {
                 <path d={format!("M{} {}V{}", px(x), px(y + 2.5 * diagram.font_size), px(diagram.size.1 - 1.5 * diagram.font_size))} />
             }
@@ -158,18 +159,18 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
 }
 
 /// `length` is the last position that the slider reaches.
-pub fn tools(page: &Page, sequence: &Sequence, length: u64, on: &Callback<PageMsg>) -> Html {
+pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callback<Effect>) -> Html {
     let spacing = |text: String, it: Spacing| {
-        toggle(text, page.protocol.spacing == it, PageMsg::Protocol(ProtocolMsg::Spacing(it)), on)
+        toggle(text, run.protocol.spacing == it, Effect::Protocol(ProtocolMsg::Spacing(it)), on)
     };
-    let zoom = |is_more: bool| send(PageMsg::Protocol(ProtocolMsg::Zoom(is_more)), on);
+    let zoom = |is_more: bool| send(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on);
     let seek = on.reform(|event: InputEvent| {
         let step = event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().unwrap_or(0);
-        PageMsg::Time(TimeMsg::GoToStep(step))
+        Effect::Time(TimeMsg::GoToStep(step))
     });
     let kind = |(kind, name): (usize, &str)| {
         (!name.is_empty())
-            .then(|| toggle(name.to_owned(), !page.look.hidden.has(kind), PageMsg::Look(LookMsg::Kind(kind)), on))
+            .then(|| toggle(name.to_owned(), !run.look.hidden.has(kind), Effect::Look(LookMsg::Kind(kind)), on))
     };
     html! {
         <div class="diagram-tools">
@@ -182,7 +183,7 @@ pub fn tools(page: &Page, sequence: &Sequence, length: u64, on: &Callback<PageMs
                 <button type="button" aria-label={label!("sequence-more")} onclick={zoom(true)}>{ "−" }</button>
                 <button type="button" aria-label={label!("sequence-fewer")} onclick={zoom(false)}>{ "+" }</button>
             </p>
-            if let Some(session) = page.session() {
+            if let Some(session) = run.session {
                 <details>
                     <summary>{ label!("sequence-filter") }</summary>
                     <p class="kinds">{ for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }</p>

@@ -1,19 +1,18 @@
 //! The sentences of an explanation beside its diagram.
 
-use super::model::state::WhyMsg;
-use super::view::diagram::diagram;
-use super::view::text::{causes, numbers, question, reason, remark, sentence, title};
-use crate::app::Page;
 use crate::app::common::ui::controls::{send, switch};
+use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::ui::SequenceDiagram;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::sequence;
-use crate::app::panels::sequence::view::geometry::Spacing;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
+use crate::app::panels::why::model::{Explanation, WhyMsg};
+use crate::app::panels::why::view::diagram::diagram;
+use crate::app::panels::why::view::text::{causes, numbers, question, reason, remark, sentence, title};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::cause::{Chain, Inquiry, Link, Topic};
 use crate::label;
@@ -23,7 +22,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The numbered sentences and the general reason. With a position and a callback, each sentence leads to its event.
-fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callback<PageMsg>)>) -> Html {
+fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callback<Effect>)>) -> Html {
     let session = inquiry.session();
     let item = |link: &Link| {
         let text = wording::plain(session, &sentence(inquiry, link));
@@ -32,7 +31,7 @@ fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callbac
             <li class={(link.is_cause || remark.is_some()).then_some("cause")}>
                 if let Some((here, on)) = navigation {
                     <button type="button" aria-current={(link.step == here).then_some("true")}
-                        onclick={send(PageMsg::Time(TimeMsg::GoToStep(link.step)), on)}>{ text }</button>
+                        onclick={send(Effect::Time(TimeMsg::GoToStep(link.step)), on)}>{ text }</button>
                 } else {
                     <span>{ text }</span>
                 }
@@ -65,11 +64,14 @@ pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
     (*list).clone().unwrap_or_default()
 }
 
-pub fn panel(&PanelContext { page, session, on, send: on_page, .. }: &PanelContext<'_>) -> Html {
-    let Some(open) = page.explanation() else { return Html::default() };
+pub fn panel(
+    open: &Explanation,
+    &PanelContext { session, send: on, .. }: &PanelContext<'_>,
+    on_why: &Callback<WhyMsg>,
+) -> Html {
     let (inquiry, chain) = (&*open.inquiry, &open.chain);
     let button = |class: &'static str, text: String, msg| {
-        html! { <button {class} type="button" onclick={send(PageMsg::Why(msg), on_page)}>{ text }</button> }
+        html! { <button {class} type="button" onclick={send(msg, on_why)}>{ text }</button> }
     };
     let replay = |(index, numbers): (usize, String)| {
         let class = if index == 0 { "button primary" } else { "button" };
@@ -87,10 +89,10 @@ pub fn panel(&PanelContext { page, session, on, send: on_page, .. }: &PanelConte
             <h1 class={classes!("headline", (chain.topic == Topic::Violation).then_some("alarm"))} tabindex="-1" aria-live="polite">
                 { wording::plain(session, &title(inquiry, chain)) }
             </h1>
-            { sentences(inquiry, chain, Some((session.position(), on_page))) }
+            { sentences(inquiry, chain, Some((session.position(), on))) }
             <p class="do">
                 { for replays.into_iter().enumerate().map(replay) }
-                <button class="button" type="button" onclick={on.reform(|_| RootMsg::ClosePanel)}>{ label!("panel-close") }</button>
+                <button class="button" type="button" onclick={on.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
                 { for open.topics.iter().filter(|&&topic| topic != chain.topic).map(other) }
@@ -100,22 +102,27 @@ pub fn panel(&PanelContext { page, session, on, send: on_page, .. }: &PanelConte
 }
 
 /// The diagram, which takes the place of the cluster. `size` is its measured size.
-pub fn picture(page: &Page, size: Point, rem: f64, on: &Callback<PageMsg>) -> Html {
-    let Some((open, session)) = page.explanation().zip(page.session()) else { return Html::default() };
+pub fn picture(
+    open: &Explanation,
+    &PanelContext { run, session, send: on, .. }: &PanelContext<'_>,
+    size: Point,
+    rem: f64,
+    on_why: &Callback<WhyMsg>,
+) -> Html {
     let (causes, markers) = diagram(open.inquiry.session(), &open.chain, session.position());
     let count = label!("why-count", count = causes.events.len(), total = open.inquiry.session().position());
     let (content, markers) = if open.shows_all {
-        (sequence(session, page.protocol.event_count(size.0 / rem), page.look.hidden), Vec::new())
+        (sequence(session, run.protocol.event_count(size.0 / rem), run.look.hidden), Vec::new())
     } else {
         (causes, markers)
     };
     let options = [("why-causes", false), ("why-all-events", true)]
-        .map(|(id, shows_all)| (label!(id), open.shows_all == shows_all, PageMsg::Why(WhyMsg::ShowAll(shows_all))));
+        .map(|(id, shows_all)| (label!(id), open.shows_all == shows_all, WhyMsg::ShowAll(shows_all)));
     html! {
         <section class="causes" aria-label={label!("why-diagram")}>
             <div>
                 <p><b>{ label!("why-diagram") }</b>{ " " }<span class="hint">{ count }</span></p>
-                { switch(label!("why-diagram"), options, on) }
+                { switch(label!("why-diagram"), options, on_why) }
             </div>
             <div class="card">
                 <SequenceDiagram sequence={Rc::new(content)} activity={Rc::new(Activity::default())} {markers} spacing={Spacing::ByEvent} {size} {rem} on={on.clone()} />

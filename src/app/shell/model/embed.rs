@@ -1,10 +1,10 @@
 //! Validates and answers the messages of a host page. `docs/embed.md` describes them.
 
-use crate::app::Page;
+use super::page::Page;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::view::wording;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError, Run, action_from_wire, read_json};
 use crate::session::{ActError, Opening};
@@ -39,122 +39,114 @@ impl Refusal {
     }
 }
 
-impl Page {
-    /// Does what a host asks for, and answers. The request has a number, by which the answer finds its way back.
-    pub fn serve(&mut self, request: &str, outside: &mut dyn Outside) -> Option<String> {
-        let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
-        let request: Value = serde_json::from_str(&request).unwrap_or_default();
-        // A word, or an object with one field.
-        let (word, what) = match &request {
-            Value::String(word) => (word.as_str(), &Value::Null),
-            Value::Object(fields) if fields.len() == 1 => {
-                fields.iter().next().map_or(("", &Value::Null), |(word, what)| (word.as_str(), what))
-            }
-            _ => ("", &Value::Null),
-        };
-        let answer = self.do_for_host(word, what, outside).map_or_else(|refusal| refusal.answer(), |()| self.state());
-        self.project();
-        Some(json!([number, answer]).to_string())
-    }
-
-    pub(crate) fn answer_host(&mut self, request: &str, outside: &mut dyn Outside) {
-        if let Some(answer) = self.serve(request, outside) {
-            outside.answer_host(&answer);
+/// Does what a host asks for, and answers. The request has a number, by which the answer finds its way back.
+pub fn serve(page: &mut Page, request: &str, outside: &mut dyn Outside) -> Option<String> {
+    let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
+    let request: Value = serde_json::from_str(&request).unwrap_or_default();
+    // A word, or an object with one field.
+    let (word, what) = match &request {
+        Value::String(word) => (word.as_str(), &Value::Null),
+        Value::Object(fields) if fields.len() == 1 => {
+            fields.iter().next().map_or(("", &Value::Null), |(word, what)| (word.as_str(), what))
         }
-    }
+        _ => ("", &Value::Null),
+    };
+    let answer = do_for_host(page, word, what, outside).map_or_else(|refusal| refusal.answer(), |()| state(page));
+    page.project();
+    Some(json!([number, answer]).to_string())
+}
 
-    /// Where the run stands.
-    fn state(&self) -> Value {
-        let Some(session) = self.session() else {
-            return Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()).answer();
-        };
-        json!({
-            "position": session.position().to_string(),
-            "length": session.length().to_string(),
-            "now_us": session.playhead_us().to_string(),
-            "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
-            "link": session.run().to_link(),
-            "is_playing": self.time.is_playing(),
-        })
-    }
+/// Where the run stands.
+fn state(page: &Page) -> Value {
+    let Some(session) = page.session() else {
+        return Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()).answer();
+    };
+    json!({
+        "position": session.position().to_string(),
+        "length": session.length().to_string(),
+        "now_us": session.playhead_us().to_string(),
+        "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
+        "link": session.run().to_link(),
+        "is_playing": page.time.is_playing(),
+    })
+}
 
-    fn do_for_host(&mut self, word: &str, what: &Value, outside: &mut dyn Outside) -> Result<(), Refusal> {
-        let document = match (word, what) {
-            ("open", Value::String(text)) => {
-                self.open_document(text, crate::app::stage::saved_runs::model::current::Source::Given, outside)
-            }
-            _ => Ok(false),
-        };
-        if document.map_err(|error| Refusal::Cannot(error.code(), error.to_string()))? {
-            return Ok(());
+fn do_for_host(page: &mut Page, word: &str, what: &Value, outside: &mut dyn Outside) -> Result<(), Refusal> {
+    let document = match (word, what) {
+        ("open", Value::String(text)) => {
+            page.open_document(text, crate::app::stage::saved_runs::model::current::Source::Given, outside)
         }
-        match (word, what) {
-            ("open", Value::String(text)) => match crate::app::stage::saved_runs::model::input::decode_link(text) {
-                Ok(Some(record)) => self.open_for_host(record, outside),
-                Ok(None) => Err(Refusal::Cannot("empty", "the input contains no run".into())),
-                Err(LinkError::Invalid(error)) => Err(error.into()),
-                Err(error) => Err(Refusal::Cannot(error.code(), error.to_string())),
-            },
-            ("scenario", scenario) => {
-                let record = Run::read("scenario", &scenario.to_string())?;
-                self.open_for_host(record, outside)
-            }
-            ("state", Value::Null) => Ok(()),
-            ("play" | "pause", Value::Null) => {
-                if self.time.is_playing() != (word == "play") {
-                    self.handle(PageMsg::Time(TimeMsg::PlayPause), 0, outside);
-                }
-                Ok(())
-            }
-            _ => self.move_for_host(word, what),
-        }
+        _ => Ok(false),
+    };
+    if document.map_err(|error| Refusal::Cannot(error.code(), error.to_string()))? {
+        return Ok(());
     }
+    match (word, what) {
+        ("open", Value::String(text)) => match crate::app::stage::saved_runs::model::input::decode_link(text) {
+            Ok(Some(record)) => open_for_host(page, record, outside),
+            Ok(None) => Err(Refusal::Cannot("empty", "the input contains no run".into())),
+            Err(LinkError::Invalid(error)) => Err(error.into()),
+            Err(error) => Err(Refusal::Cannot(error.code(), error.to_string())),
+        },
+        ("scenario", scenario) => {
+            let record = Run::read("scenario", &scenario.to_string())?;
+            open_for_host(page, record, outside)
+        }
+        ("state", Value::Null) => Ok(()),
+        ("play" | "pause", Value::Null) => {
+            if page.time.is_playing() != (word == "play") {
+                page.handle(Effect::Time(TimeMsg::PlayPause).into(), 0, outside);
+            }
+            Ok(())
+        }
+        _ => move_for_host(page, word, what),
+    }
+}
 
-    fn move_for_host(&mut self, word: &str, what: &Value) -> Result<(), Refusal> {
-        let cannot = |error: ActError| match error {
-            ActError::Input(error) => Refusal::Wrong(error),
-            other => Refusal::Cannot(Code::CannotBeDone.name(), other.to_string()),
-        };
-        self.time.stop();
-        let session = self.runs.session_mut();
-        let session = session.ok_or_else(|| Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()))?;
-        match (word, what) {
-            ("step", Value::Null) => {
-                session.step_and_look();
-            }
-            ("step_back", Value::Null) => session.step_back(),
-            ("seek", Value::String(step)) => {
-                let bad = || InputError::new(Code::Shape, "seek", "expected a position as a string, such as \"12\"");
-                let step: u64 = step.parse().map_err(|_| bad())?;
-                session.seek(step.min(session.length()));
-            }
-            ("apply", command) => {
-                let command = action_from_wire(&read_json("command", &command.to_string())?)?;
-                // A host has one future to speak of.
-                session.forget_others();
-                session.perform(command).map_err(cannot)?;
-            }
-            _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
+fn move_for_host(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusal> {
+    let cannot = |error: ActError| match error {
+        ActError::Input(error) => Refusal::Wrong(error),
+        other => Refusal::Cannot(Code::CannotBeDone.name(), other.to_string()),
+    };
+    page.time.stop();
+    let session = page.runs.session_mut();
+    let session = session.ok_or_else(|| Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()))?;
+    match (word, what) {
+        ("step", Value::Null) => {
+            session.step_and_look();
         }
-        Ok(())
+        ("step_back", Value::Null) => session.step_back(),
+        ("seek", Value::String(step)) => {
+            let bad = || InputError::new(Code::Shape, "seek", "expected a position as a string, such as \"12\"");
+            let step: u64 = step.parse().map_err(|_| bad())?;
+            session.seek(step.min(session.length()));
+        }
+        ("apply", command) => {
+            let command = action_from_wire(&read_json("command", &command.to_string())?)?;
+            // A host has one future to speak of.
+            session.forget_others();
+            session.perform(command).map_err(cannot)?;
+        }
+        _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
     }
+    Ok(())
+}
 
-    /// Opens a run at once. One with a long replay goes into the address of the frame: there the page asks.
-    fn open_for_host(&mut self, record: Run, outside: &mut dyn Outside) -> Result<(), Refusal> {
-        let mut opening = Opening::of(record)?;
-        let (_, steps) = opening.progress();
-        if steps > STEPS_MAX {
-            let says = format!(
-                "there are {steps} events to replay; open runs with more than {STEPS_MAX} events through the frame’s URL"
-            );
-            return Err(InputError::new(Code::TooMuch, "view.position", says).into());
-        }
-        while !opening.go_on(STEPS_MAX)? {}
-        let session = opening.finish()?;
-        self.time.stop();
-        self.look.close();
-        self.school.go_away();
-        self.runs.begin(session, outside);
-        Ok(())
+/// Opens a run at once. One with a long replay goes into the address of the frame: there the page asks.
+fn open_for_host(page: &mut Page, record: Run, outside: &mut dyn Outside) -> Result<(), Refusal> {
+    let mut opening = Opening::of(record)?;
+    let (_, steps) = opening.progress();
+    if steps > STEPS_MAX {
+        let says = format!(
+            "there are {steps} events to replay; open runs with more than {STEPS_MAX} events through the frame’s URL"
+        );
+        return Err(InputError::new(Code::TooMuch, "view.position", says).into());
     }
+    while !opening.go_on(STEPS_MAX)? {}
+    let session = opening.finish()?;
+    page.time.stop();
+    page.look.close();
+    page.school.go_away();
+    page.runs.begin(session, outside);
+    Ok(())
 }

@@ -1,11 +1,16 @@
 //! State and update logic.
 
+pub mod app;
 pub mod dispatch;
 pub mod documents;
+pub mod effects;
 pub mod embed;
+pub mod front;
+pub mod lessons;
 pub mod message;
 pub mod navigation;
 pub mod opening;
+pub mod page;
 pub mod places;
 pub mod projection;
 pub mod released;

@@ -1,102 +1,138 @@
 //! Moves between the places of the header. Whatever a place showed is set aside, and returns with it.
 //!
-//! The page has one current run. A lesson replaces it, so the sandbox's run and the learner's attempt at a task are
-//! both remembered by their ids, and swapped. The other places only cover the run.
+//! The sandbox and a lesson take turns on the stage. The other places only cover it.
 
-use super::places::{NavigationMsg, Place, Screen, TAB_SANDBOX};
-use crate::app::Page;
+use super::page::Page;
+use super::places::{NavigationMsg, PanelState, Place, SetAside};
+use super::worker::jobs;
 use crate::app::common::model::environment::Outside;
+use crate::app::common::model::route::Screen;
+use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::lessons::model::search::Target;
+use crate::app::places::what_if::model::choice::Choice;
+use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::player::Time;
 use crate::app::stage::run::model::course::SchoolMsg;
-use crate::app::stage::run::model::look::Panel;
-use crate::app::stage::saved_runs::model::current::{Run, RunsMsg};
+use crate::app::stage::run::model::frames::Frames;
+use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::saved_runs::model::current::{self, RunsMsg};
+use crate::scenario::Run;
+use crate::session::Session;
 
 impl Page {
     pub(crate) fn screen(&self) -> Option<Screen> {
-        if let Some(traced) = &self.traced {
-            return Some(if traced.shows_report { Screen::LogReport } else { Screen::LogReplay });
-        }
-        match self.look.panel {
-            Panel::Lessons => Some(Screen::Lessons),
-            Panel::Hunt => Some(Screen::WhatIf),
-            Panel::Trace => Some(Screen::ImportLogs),
-            Panel::Marks => Some(Screen::Help),
-            Panel::Situation => Some(Screen::StateEditor),
-            _ => None,
+        match (&self.traced, self.look.overlay()) {
+            (Some(log), _) => Some(if log.shows_report { Screen::LogReport } else { Screen::LogReplay }),
+            (None, Overlay::Screen(screen)) => Some(screen),
+            (None, _) => None,
         }
     }
 
     pub(crate) fn place(&self) -> Place {
         match self.screen() {
+            _ if self.navigation.is_in_practice => Place::Practice,
             Some(Screen::Lessons) => Place::Lessons,
             Some(Screen::WhatIf) => Place::WhatIf,
-            Some(Screen::ImportLogs | Screen::LogReport | Screen::LogReplay) => Place::Logs,
+            Some(Screen::CheckLogs | Screen::LogReport | Screen::LogReplay) => Place::Logs,
             Some(Screen::Help) => Place::Help,
             None if self.school.course().is_some() => Place::Lessons,
             None | Some(Screen::StateEditor) => Place::Sandbox,
         }
     }
 
-    pub(crate) fn navigate(&mut self, msg: NavigationMsg, outside: &mut dyn Outside) {
+    pub(super) fn navigate(&mut self, msg: NavigationMsg, outside: &mut dyn Outside) {
         let from = self.place();
         if from == Place::Lessons {
             self.navigation.shows_list = self.screen().is_some();
         }
         self.notice = None;
+        self.navigation.is_in_practice = msg == NavigationMsg::Go(Place::Practice);
+        self.set_log_aside();
+        self.look.cover();
+        let is_unfinished = self.school.open_course().is_some_and(|course| !course.is_over());
         match msg {
-            NavigationMsg::Show(screen) => self.show_screen(screen, outside),
-            NavigationMsg::ResumeLesson => self.resume_lesson(outside),
-            NavigationMsg::Go(Place::Lessons) => {
-                let is_unfinished = self.school.open_course().is_some_and(|course| !course.is_over());
-                if from != Place::Lessons && is_unfinished && !self.navigation.shows_list {
-                    self.resume_lesson(outside);
-                } else {
-                    self.show_screen(Some(Screen::Lessons), outside);
-                }
+            NavigationMsg::Show(Some(screen)) => self.show_screen(screen, outside),
+            NavigationMsg::Show(None) if self.look.run_panel() == Overlay::STATE_EDITOR => self.look.close(),
+            NavigationMsg::Show(None) => self.look.uncover(),
+            NavigationMsg::Go(Place::Lessons)
+                if from == Place::Lessons || !is_unfinished || self.navigation.shows_list =>
+            {
+                self.show_screen(Screen::Lessons, outside)
+            }
+            NavigationMsg::Go(Place::Lessons) | NavigationMsg::ResumeLesson => {
+                self.resume_lesson(outside);
+                self.look.uncover();
             }
             NavigationMsg::Go(Place::Sandbox) => {
-                self.show_screen(None, outside);
+                if from == Place::Sandbox {
+                    self.look.close();
+                }
                 self.pause_lesson(outside);
                 self.leave_bad_link(outside);
+                self.look.uncover();
             }
-            // The practice page replaces this one, which waits as it is.
-            NavigationMsg::Go(Place::Practice) => self.show_screen(None, outside),
-            NavigationMsg::Go(Place::WhatIf) => self.show_screen(Some(Screen::WhatIf), outside),
-            NavigationMsg::Go(Place::Help) => self.show_screen(Some(Screen::Help), outside),
+            NavigationMsg::Go(Place::Practice) => self.keep(outside),
+            NavigationMsg::Go(Place::WhatIf) => self.show_screen(Screen::WhatIf, outside),
+            NavigationMsg::Go(Place::Help) => self.show_screen(Screen::Help, outside),
             NavigationMsg::Go(Place::Logs) => {
                 let is_replay = self.navigation.log.as_ref().is_some_and(|(log, _)| !log.shows_report);
-                self.show_screen(Some(if is_replay { Screen::LogReplay } else { Screen::LogReport }), outside);
+                self.show_screen(if is_replay { Screen::LogReplay } else { Screen::LogReport }, outside);
             }
         }
     }
 
-    fn show_screen(&mut self, screen: Option<Screen>, outside: &mut dyn Outside) {
-        self.set_log_aside();
-        self.look.close();
-        match screen {
-            None => {}
-            Some(Screen::Lessons) => self.look.show("lessons"),
-            Some(Screen::Help) => self.look.show("help"),
-            Some(Screen::StateEditor) => self.look.show("state_editor"),
-            Some(Screen::ImportLogs) => self.look.show("import_logs"),
-            Some(Screen::WhatIf) => {
-                self.leave_bad_link(outside);
-                self.look.show("what_if");
+    fn show_screen(&mut self, screen: Screen, outside: &mut dyn Outside) {
+        if screen == Screen::WhatIf {
+            self.leave_bad_link(outside);
+        }
+        if !matches!(screen, Screen::LogReport | Screen::LogReplay) {
+            return self.look.show(Overlay::Screen(screen));
+        }
+        let Some((mut log, is_protocol_view)) = self.navigation.log.take() else {
+            return self.look.show(Overlay::Screen(Screen::CheckLogs));
+        };
+        log.show_report();
+        log.shows_report = screen == Screen::LogReport || log.read.is_err();
+        self.show_log(log, outside);
+        self.look.is_close = is_protocol_view;
+    }
+
+    pub(super) fn show_log(&mut self, log: Box<Traced>, outside: &mut dyn Outside) {
+        self.pause_lesson(outside);
+        self.look.cover();
+        (self.traced, self.navigation.log) = (Some(log), None);
+    }
+
+    /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
+    pub(super) fn show_search_target(&mut self, target: Target, outside: &mut dyn Outside) {
+        if self.session().is_none() && !matches!(target, Target::Term(_)) {
+            self.begin_run(Run::newcomer().into_new_run(), outside);
+        }
+        match target {
+            Target::Term(number) => {
+                self.look.show(Overlay::Screen(Screen::Help));
+                self.look.found_term = Some(number);
             }
-            Some(Screen::LogReport | Screen::LogReplay) => match self.navigation.log.take() {
-                None => self.look.show("import_logs"),
-                Some((mut log, is_protocol)) => {
-                    self.pause_lesson(outside);
-                    log.show_report();
-                    log.shows_report = screen == Some(Screen::LogReport) || log.read.is_err();
-                    (self.traced, self.look.is_close) = (Some(log), is_protocol);
-                }
-            },
+            Target::Rule(family, rule) => {
+                self.show_search_target(Target::Pane(Pane::AllRules), outside);
+                self.protocol.found_rule = Some((family, rule));
+            }
+            Target::Pane(pane) => {
+                self.control().show_pane(Some(pane));
+                self.protocol.frames = Frames::default();
+                self.look.close();
+            }
+            Target::Panel(overlay) => self.look.show(overlay),
+            Target::WhatIf(tab) => jobs::update_what_if(self, WhatIfMsg::Show(tab), outside),
+            Target::Variant(name) => {
+                jobs::update_what_if(self, WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside)
+            }
         }
     }
 
     fn leave_bad_link(&mut self, outside: &mut dyn Outside) {
-        if matches!(self.runs.run(), Run::Bad(_)) {
+        if matches!(self.runs.run(), current::Run::Bad(_)) {
             self.notice = self.runs.update(RunsMsg::Back, outside);
         }
     }
@@ -108,58 +144,62 @@ impl Page {
         }
     }
 
-    /// Prepares for newly imported logs, which supersede any earlier ones.
-    pub(crate) fn make_room_for_log(&mut self, outside: &mut dyn Outside) {
-        self.navigation.log = None;
-        self.pause_lesson(outside);
+    fn set_aside(&mut self, run: Option<Session>) -> SetAside {
+        let panels = PanelState { owner: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
+        let fragment = self.navigation.fragment.clone();
+        SetAside { run, fragment, panels, beside: self.beside.take(), later_us: self.later_us.take() }
     }
 
-    /// Notes which run the sandbox shows, before a lesson replaces it.
-    pub(crate) fn remember_sandbox(&mut self, outside: &mut dyn Outside) {
-        self.navigation.shows_list = false;
-        if std::mem::take(&mut self.navigation.is_restored) || self.school.course().is_some() {
+    fn bring_back(&mut self, SetAside { fragment, panels, beside, later_us, .. }: SetAside, outside: &mut dyn Outside) {
+        outside.set_fragment(&fragment);
+        self.look.show(panels.owner);
+        (self.panels, self.beside, self.later_us) = (panels, beside, later_us);
+    }
+
+    /// Sets the sandbox aside, before a lesson or a walkthrough takes the stage.
+    pub(super) fn make_room_for_course(&mut self) {
+        (self.navigation.shows_list, *self.navigation.lesson) = (false, SetAside::default());
+        self.protocol.reset();
+        if self.school.course().is_some() {
             return;
         }
-        let is_link = self.runs.is_guest() && self.school.latest().is_none();
-        self.navigation.guest = self.runs.session().filter(|_| is_link).cloned().map(Box::new);
-        self.navigation.sandbox = self.runs.own_id().map(str::to_owned);
-        outside.set_tab_item(TAB_SANDBOX, self.navigation.sandbox.as_deref().unwrap_or_default());
+        let shared = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
+        let mut sandbox = self.set_aside(shared.cloned());
+        match &sandbox.run {
+            Some(session) if sandbox.fragment.is_empty() => sandbox.fragment = session.run().to_link(),
+            Some(_) => {}
+            None => sandbox.fragment.clear(),
+        }
+        *self.navigation.sandbox = sandbox;
     }
 
-    /// Pauses the current lesson, if there is one, and returns to the sandbox's run.
+    /// Pauses the current lesson, if there is one, and returns to the sandbox.
     fn pause_lesson(&mut self, outside: &mut dyn Outside) {
         if self.school.course().is_none() {
             return;
         }
-        self.navigation.attempt = self.runs.id().map(str::to_owned);
-        self.reset_view();
+        self.keep(outside);
+        *self.navigation.lesson = self.set_aside(self.runs.attempt().cloned());
+        self.control().reset_view();
         self.look.is_close = self.choices.is_close;
         outside.clear_address();
-        self.runs.switch_to(self.navigation.sandbox.as_deref(), outside);
-        if let Some(guest) = self.navigation.guest.take() {
-            outside.set_fragment(&guest.run().to_link());
-            self.runs.visit(*guest);
-        }
+        let mut sandbox = std::mem::take(&mut *self.navigation.sandbox);
+        self.notice = self.runs.return_to_sandbox(sandbox.run.take(), outside);
+        self.bring_back(sandbox, outside);
     }
 
     fn resume_lesson(&mut self, outside: &mut dyn Outside) {
-        self.show_screen(None, outside);
         if self.school.course().is_some() || !self.school.has_left() {
             return;
         }
         self.keep(outside);
-        self.remember_sandbox(outside);
+        let mut lesson = std::mem::take(&mut *self.navigation.lesson);
+        self.make_room_for_course();
         self.time = Time::default();
-        self.protocol.reset();
-        self.learn(SchoolMsg::Resume);
-        if let Some(id) = self.navigation.attempt.take() {
-            self.runs.switch_to(Some(&id), outside);
-            self.school.adopt_run();
+        self.control().learn(SchoolMsg::Resume);
+        if let Some(attempt) = lesson.run.take() {
+            self.control().continue_attempt(attempt);
         }
-    }
-
-    /// Drops the attempt at the task of a lesson that another one replaces.
-    pub(crate) fn forget_attempt(&mut self) {
-        self.navigation.attempt = None;
+        self.bring_back(lesson, outside);
     }
 }

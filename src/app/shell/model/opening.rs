@@ -1,21 +1,34 @@
-//! Opens links, files and saved runs, and saves the current run.
+//! Opens links, files, saved runs and logs.
 
-use crate::app::Page;
+use super::page::Page;
+use super::places::SetAside;
 use crate::app::common::model::environment::Outside;
-use crate::app::common::model::log_import;
+use crate::app::common::model::log_import::{self, Imported, LogRequest};
 use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::state_editor::model::paste::is_link_or_file;
+use crate::app::panels::state_editor::model::update::StateEditorMsg;
+use crate::app::places::check_logs::model::state::{TraceMsg, Traced};
 use crate::app::stage::playback::model::player::Time;
-use crate::app::stage::run::model::tools::Toolbar;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
+use crate::app::stage::saved_runs::model::store::migrate_tab;
+use crate::label;
+use crate::lesson::LessonStart;
+use crate::lesson::unit::Unit;
 use crate::scenario::Run;
-use crate::text::Notice;
+use crate::session::Session;
+use crate::text::{Failure, Notice};
+
+/// The per-tab item that is non-empty while a log is open. The log itself is not stored.
+const TAB_LOG: &str = "log";
 
 impl Page {
     pub(crate) fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn Outside) {
         if let RunsMsg::Given(text) = &mut msg
-            && self.is_for_state_editor(text)
+            && self.editor.is_some()
+            && self.session().is_some()
+            && !is_link_or_file(text)
         {
-            return self.update_editor(EditorMsg::Paste(std::mem::take(text)), outside);
+            return self.edit_table(StateEditorMsg::Edit(EditorMsg::Paste(std::mem::take(text))), outside);
         }
         if let RunsMsg::Address(text) | RunsMsg::Given(text) = &msg {
             let source = if matches!(msg, RunsMsg::Address(_)) { Source::Address } else { Source::Given };
@@ -35,53 +48,117 @@ impl Page {
                 None => {}
             }
         }
+        let attempt = self.runs.attempt().cloned();
         let (generation, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
         self.notice = self.runs.update(msg, outside);
         // Rejected input leaves the lesson, the log and the open panel as they are.
         if is_navigation || self.runs.generation() != generation {
-            self.leave_previous_run(outside);
+            self.leave_previous_run(attempt, outside);
         }
     }
 
     pub(crate) fn begin_run(&mut self, run: Run, outside: &mut dyn Outside) {
-        let generation = self.runs.generation();
+        let (generation, attempt) = (self.runs.generation(), self.runs.attempt().cloned());
         self.notice = Some(self.runs.start(run, outside));
         if self.runs.generation() != generation {
-            self.leave_previous_run(outside);
+            self.leave_previous_run(attempt, outside);
         }
     }
 
-    fn leave_previous_run(&mut self, outside: &mut dyn Outside) {
-        self.reset_view();
+    /// Another run has become the sandbox's. A lesson is paused, with the `attempt` that was on the page.
+    fn leave_previous_run(&mut self, attempt: Option<Session>, outside: &mut dyn Outside) {
+        if self.school.course().is_some() {
+            *self.navigation.lesson =
+                SetAside { run: attempt, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
+        }
+        *self.navigation.sandbox = SetAside::default();
+        self.clear_stage(outside);
+    }
+
+    pub(super) fn clear_stage(&mut self, outside: &mut dyn Outside) {
+        self.control().reset_view();
         self.cancel_import(outside);
         self.set_log_aside();
     }
 
-    /// Forgets everything that belongs to the previous run.
-    pub(crate) fn reset_view(&mut self) {
-        self.time = Time::default();
-        self.look.close();
-        self.beside = None;
-        self.later_us = None;
-        self.toolbar = Toolbar::default();
-        self.protocol.reset();
-        self.new_cluster.preview = None;
-        self.school.go_away();
-    }
-
-    /// Saves an edit that is not a command. It makes a shared run the visitor's own, but does not end a lesson.
-    pub(crate) fn keep_edit(&mut self, outside: &mut dyn Outside) {
-        if self.school.course().is_some() {
-            self.keep(outside);
-        } else if !self.runs.acted(outside) {
-            self.notice = Some(Notice::NotKept);
+    fn import_text(&mut self, text: &str, outside: &mut dyn Outside) {
+        if let Some(imported) = outside.import_logs(LogRequest::Read { text, patterns: "" }) {
+            self.open_logs(imported, Some(text.to_owned()), outside);
         }
     }
 
-    /// Keeps the run for the next visit.
-    pub(crate) fn keep(&mut self, outside: &mut dyn Outside) {
-        if !self.runs.keep(outside) {
-            self.notice = Some(Notice::NotKept);
+    fn cancel_import(&mut self, outside: &mut dyn Outside) {
+        if self.import_percent.take().is_some() {
+            outside.import_logs(LogRequest::Cancel);
         }
+    }
+
+    /// A refused import leaves the page as it is.
+    fn open_logs(&mut self, imported: Imported, text: Option<String>, outside: &mut dyn Outside) {
+        self.notice = imported
+            .import
+            .as_ref()
+            .err()
+            .and_then(crate::app::places::check_logs::model::update::refusal)
+            .map(|why| Notice::Failed(Failure::Import(why)));
+        if self.notice.is_none() {
+            outside.import_logs(LogRequest::Retain);
+            self.show_log(Box::new(Traced::from_import(imported, text)), outside);
+            self.time = Time::default();
+            self.protocol.reset();
+        }
+    }
+
+    pub(super) fn update_logs(&mut self, msg: TraceMsg, outside: &mut dyn Outside) {
+        if matches!(msg, TraceMsg::Imported(_) | TraceMsg::Reread(_) | TraceMsg::Failed) {
+            self.import_percent = None;
+        }
+        match (msg, &mut self.traced) {
+            (TraceMsg::Progress(percent), _) => self.import_percent = Some(percent),
+            (TraceMsg::Cancel, _) => self.cancel_import(outside),
+            (TraceMsg::Failed, _) => self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker")))),
+            (TraceMsg::Imported(imported), _) => self.open_logs(*imported, None, outside),
+            (_, None) => {}
+            (TraceMsg::TakeOver, Some(log)) => match log.take_over() {
+                Ok(Some(session)) => {
+                    self.clear_stage(outside);
+                    self.runs.begin(session, outside);
+                    self.notice = self.runs.warning().or(Some(Notice::Replaced));
+                }
+                Ok(None) => {}
+                Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),
+            },
+            (TraceMsg::Close, Some(_)) => {
+                self.cancel_import(outside);
+                self.look.close();
+                (self.traced, self.look.is_close) = (None, self.choices.is_close);
+            }
+            (msg, Some(log)) => {
+                self.look.is_close |= matches!(msg, TraceMsg::Go(1..));
+                log.update(msg, outside);
+            }
+        }
+    }
+
+    pub(super) fn remember_log(&mut self, outside: &mut dyn Outside) {
+        let is_open = self.traced.is_some();
+        if std::mem::replace(&mut self.navigation.has_noted_log, is_open) != is_open {
+            outside.set_tab_item(TAB_LOG, if is_open { "open" } else { "" });
+        }
+    }
+
+    /// Opens the first run of the tab: a lesson, or else the run in the fragment, the last saved one or a new one.
+    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, outside: &mut dyn Outside) {
+        migrate_tab(outside);
+        match lesson {
+            Some(unit) => super::lessons::start(self, unit, LessonStart::default(), outside),
+            None => self.open(RunsMsg::Address(fragment.to_owned()), outside),
+        }
+        self.return_to_document(outside);
+        if outside.tab_item(TAB_LOG).is_some_and(|state| !state.is_empty()) {
+            self.navigation.has_noted_log = true;
+            self.notice.get_or_insert(Notice::Failed(Failure::LogNotKept));
+        }
+        self.settle(outside);
     }
 }

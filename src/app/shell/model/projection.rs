@@ -1,12 +1,15 @@
 //! The scene, narration and timeline of whichever is open: a run or an imported log.
 
-use crate::app::Page;
-use crate::app::panels::details::view::causes::MessageId;
+use super::page::Page;
+use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::url::read_selection;
+use crate::app::panels::protocol_view::model::workspace::{Arrangement, arrange_run};
 use crate::app::stage::cluster::view::scene::scene;
-use crate::app::stage::narration::view::last_event::last_event;
-use crate::app::stage::narration::view::summary::{Narration, narration};
+use crate::app::stage::narration::model::narrate;
+use crate::app::stage::narration::view::summary::Narration;
+use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::view::{Reigns, reigns};
-use crate::sim::What;
 use std::rc::Rc;
 
 impl Page {
@@ -21,17 +24,8 @@ impl Page {
                 traced.read.as_ref().ok().map(|replay| crate::app::places::check_logs::view::replay::scene(replay));
             return;
         }
-        self.restore_selection();
-        self.follow_explanation();
-        if let Some(session) = self.runs.session() {
-            let lesson = self.references().and_then(|references| references.pane);
-            self.protocol.follow(session, &self.look, lesson);
-        }
-        if self.runs.session().is_some_and(|session| self.school.watch(session)) {
-            self.time.stop();
-        }
-        self.watch_challenge();
-        if let Some(preview) = self.new_cluster.preview.as_ref().filter(|_| self.look.panel.is_new()) {
+        self.follow_run();
+        if let Some(preview) = self.panels.new_cluster.preview.as_ref().filter(|_| self.look.panel.is_new()) {
             self.scene = Some(scene(preview).at_rest());
             return;
         }
@@ -47,23 +41,48 @@ impl Page {
         }
     }
 
-    /// How many messages in flight the user's filter leaves out of the scene.
-    #[must_use]
-    pub fn filtered_messages(&self) -> usize {
-        let flights = self.session().into_iter().flat_map(|session| session.sim().flights());
-        flights.filter(|(_, flight)| self.look.hidden.has(flight.message.summary().traffic() as usize)).count()
+    /// Applies a link's selection and question once its run is open, and lets the features follow the run.
+    fn follow_run(&mut self) {
+        let Some(session) = self.runs.session_mut() else { return };
+        if let Some(text) = self.protocol.requested.take() {
+            self.look.update(read_selection(session, &text));
+        }
+        if self.panels.why.open_requested(session) {
+            self.time.stop();
+            self.look.show(Overlay::Why);
+        }
+        self.panels.why.follow(session, self.look.run_panel());
+        if self.panels.why.open.is_none() && self.look.overlay() == Overlay::Why {
+            self.look.close();
+        }
+        self.protocol.follow(&self.look);
+        let pane = if self.look.is_close {
+            Some(self.protocol.pane)
+        } else {
+            self.context().references().and_then(|it| it.pane)
+        };
+        self.executor.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), self.runs.generation().0);
+        self.control().watch_attempt();
     }
 
-    /// The messages that were delivered after a position, up to now.
-    #[must_use]
-    pub fn delivered_since(&self, position: u64) -> Vec<MessageId> {
-        let Some(session) = self.session() else { return Vec::new() };
-        let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
-        let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
-            What::Delivered { from, number, .. } => Some((from, event.replica, number)),
-            _ => None,
-        });
-        delivered.collect()
+    /// The arrangement of the panels on a screen of this size, in rem.
+    pub(crate) fn arrangement(&self, screen: (f64, f64)) -> Arrangement {
+        match &self.traced {
+            Some(log) => log.arrangement(self.context(), screen, self.choices.is_projector),
+            None => arrange_run(self.context(), screen, self.choices.is_projector),
+        }
+    }
+
+    pub(crate) fn contents(&self, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        match &self.traced {
+            Some(log) => log.contents(self.context(), shows, widths),
+            None => Contents::of(self.context(), &self.executor, &self.outcomes, shows, widths),
+        }
+    }
+
+    /// The explanation, while it is on screen.
+    pub(crate) fn explanation(&self) -> Option<&crate::app::panels::why::model::Explanation> {
+        self.panels.why.open.as_ref().filter(|_| self.look.overlay() == Overlay::Why)
     }
 
     /// The text that describes the current moment.
@@ -71,20 +90,7 @@ impl Page {
     pub fn narration(&self) -> Option<Narration> {
         match &self.traced {
             Some(traced) => traced.read.as_deref().ok().map(crate::app::places::check_logs::view::replay::narration),
-            None => {
-                let session = self.session()?;
-                let is_paused = !self.time.is_going();
-                let mut narration = if self.look.is_close && is_paused && session.begun() > 0 {
-                    Narration { full: last_event(session), ..narration(session, true) }
-                } else {
-                    narration(session, self.time.is_single() && is_paused)
-                };
-                let addition = self.addition().filter(|_| narration.broken.is_none());
-                if let Some(headline) = addition.and_then(|it| it.headline(session.position())) {
-                    (narration.headline, narration.lesson) = (headline, None);
-                }
-                Some(narration)
-            }
+            None => narrate(self.context()),
         }
     }
 

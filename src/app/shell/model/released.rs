@@ -1,4 +1,4 @@
-//! The released message type, which cannot gain variants, and the released entry points that lead to `Page::handle`.
+//! The released message type, which cannot gain variants.
 
 #![allow(
     clippy::disallowed_types,
@@ -8,12 +8,12 @@
 )]
 
 use super::message::PageMsg;
-use crate::app::common::model::environment::Outside;
 use crate::app::common::model::preferences::ChoicesMsg;
-use crate::app::panels::documents::model::history::Direction;
-use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::events::model::Bulk;
+use crate::app::panels::new_cluster::model::form::NewClusterMsg;
+use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
@@ -21,10 +21,10 @@ use crate::app::stage::cluster::model::actions::Act;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::app::{Draws, Page};
 use crate::scenario::Record;
 use crate::sim::{Command, Plan};
 use crate::text::Notice;
@@ -90,57 +90,32 @@ impl From<Msg> for PageMsg {
     fn from(msg: Msg) -> Self {
         match msg {
             Msg::Tick(it) => Self::Tick(it),
-            Msg::Time(it) => Self::Time(it),
-            Msg::Runs(it) => Self::Runs(it),
-            Msg::Look(it) => Self::Look(it),
-            Msg::Act(it) => Self::Act(it),
-            Msg::Do(it) => Self::perform(it),
-            Msg::Unplan(it) => Self::Unplan(it.into()),
-            Msg::Later(it) => Self::Later(it),
-            Msg::Futures(it) => Self::Futures(it),
-            Msg::Title(it) => Self::Title(it),
+            Msg::Time(it) => Effect::Time(it).into(),
+            Msg::Runs(it) => Effect::Runs(it).into(),
+            Msg::Look(it) => Effect::Look(it).into(),
+            Msg::Act(it) => Effect::Act(it).into(),
+            Msg::Do(it) => Effect::perform(it).into(),
+            Msg::Unplan(it) => Effect::Unschedule(it.into()).into(),
+            Msg::Later(it) => Effect::Schedule(it).into(),
+            Msg::Futures(it) => Effect::Branches(it).into(),
+            Msg::Title(it) => Effect::Rename(it).into(),
             Msg::Choices(it) => Self::Choices(it),
-            Msg::Preview(it) => Self::Preview(it.map(|record| Box::new((*record).into()))),
-            Msg::School(it) => Self::School(it),
+            Msg::Preview(it) => Self::NewCluster(NewClusterMsg::Choose(it.map(|record| Box::new((*record).into())))),
+            Msg::School(it) => Effect::Lesson(it).into(),
             Msg::Hunt(HuntMsg::News(report, now_ms)) => Self::Worker(report, now_ms),
-            Msg::Hunt(it) => Self::Hunt(it),
-            Msg::Trace(it) => Self::Trace(it),
-            Msg::Protocol(it) => Self::Protocol(it),
-            Msg::Editor(it) => Self::Editor(it),
-            Msg::Author(it) => Self::Author(it),
-            Msg::Demonstrate(it) => Self::Demonstrate(it),
+            Msg::Hunt(it) => Self::FindViolation(it),
+            Msg::Trace(it) => Self::CheckLogs(it),
+            Msg::Protocol(it) => Effect::Protocol(it).into(),
+            Msg::Editor(it) => Self::StateEditor(StateEditorMsg::Edit(it)),
+            Msg::Author(it) => Self::Walkthrough(it),
+            Msg::Demonstrate(it) => Self::ShowMe(ShowMe::Forecast(it)),
             Msg::Bulk(it) => Self::Bulk(it),
             Msg::SwitchProtocol(it) => Self::SwitchProtocol(it),
             Msg::Record(first, last) => Self::Record(first, last),
             Msg::Recorded => Self::Recorded,
             Msg::Hidden(it) => Self::Hidden(it),
             Msg::Leave => Self::Leave,
-            Msg::Tell(it) => Self::Tell(it),
+            Msg::Tell(it) => Effect::Notify(it).into(),
         }
-    }
-}
-
-impl Page {
-    /// Handles a message. `words` is the length of the current narration.
-    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
-        self.handle(msg.into(), words, outside)
-    }
-
-    /// The settings of the current run, without its commands and extensions.
-    #[must_use]
-    pub fn at_start(&self) -> Record {
-        Record::without_extensions(self.run_at_start())
-    }
-
-    /// Handles a message for the editor that is open.
-    #[doc(hidden)]
-    pub fn edit_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
-        self.handle(PageMsg::Document(msg), 0, outside);
-    }
-
-    /// Handles Ctrl+Z and its opposite.
-    #[doc(hidden)]
-    pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
-        self.handle(PageMsg::HistoryKey(direction, is_in_editor), 0, outside);
     }
 }

@@ -1,12 +1,18 @@
 //! Keyboard commands whose meaning depends on what the page is showing.
 
+use super::message::PageMsg;
+use super::page::Page;
+use super::places::{NavigationMsg, Place};
 use super::released::Msg;
-use crate::app::Page;
 use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::common::model::route::Screen;
+use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::lesson::Guess;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,43 +24,82 @@ pub enum Shortcut {
     Escape,
 }
 
-impl Page {
-    /// The message that a key sends at this moment, if any.
-    #[must_use]
-    pub fn shortcut(&self, key: Shortcut) -> Option<Msg> {
-        Some(match key {
-            Shortcut::Page(is_next) if self.chapter().is_some() => Msg::Time(self.turn_chapter(is_next)?),
-            Shortcut::Page(true)
-                if !self.time.is_going()
-                    && self.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_over()) =>
-            {
-                return None;
-            }
-            Shortcut::Page(is_next) if self.school.course().is_some() => {
-                Msg::School(if is_next { SchoolMsg::Next } else { SchoolMsg::Back })
-            }
-            Shortcut::Page(true) => Msg::Time(TimeMsg::Step { is_event: false }),
-            Shortcut::Page(false) => Msg::Time(TimeMsg::Back { is_event: false }),
-            Shortcut::Digit(index) => Msg::School(self.numbered_answer(index)?),
-            Shortcut::Escape if self.import_percent.is_some() => Msg::Trace(TraceMsg::Cancel),
-            Shortcut::Escape if self.traced.as_ref().is_some_and(|it| !it.shows_report) => Msg::Trace(TraceMsg::Report),
-            Shortcut::Escape if self.traced.is_some() => Msg::Trace(TraceMsg::Close),
-            Shortcut::Escape if self.look.chosen.is_some() => Msg::Look(LookMsg::Choose(None)),
-            Shortcut::Escape if self.look.panel == Panel::Narration && self.choices.is_projector => {
-                Msg::Choices(ChoicesMsg::Projector(false))
-            }
-            Shortcut::Escape if self.look.panel == Panel::Menu => Msg::Look(LookMsg::Show(Panel::Narration)),
-            Shortcut::Escape => Msg::Look(LookMsg::Show(self.look.panel)),
-        })
-    }
+#[derive(Clone, Copy, Debug)]
+pub enum Key {
+    Time(TimeMsg),
+    Help,
+    Enter,
+    /// Undo or redo, and whether the focus is in the editor of a document.
+    History(Direction, bool),
+    Shortcut(Shortcut),
+}
 
-    fn numbered_answer(&self, index: usize) -> Option<SchoolMsg> {
-        match self.school.course().filter(|course| course.has_question()) {
-            Some(course) if course.is_about_nodes() => {
-                Some(SchoolMsg::Guess(Guess::Node(self.scene.as_ref()?.nodes.get(index)?.id)))
-            }
-            Some(course) => (index < course.words().choices.len()).then_some(SchoolMsg::Guess(Guess::Choice(index))),
-            None => (index < self.question()?.choices.len()).then_some(SchoolMsg::Answer(Some(index))),
+/// Whether a screen hides the run or the log, which then gets no keys.
+fn is_covered(page: &Page) -> bool {
+    page.screen().is_some_and(|screen| screen != Screen::LogReplay)
+}
+
+/// The message that a key sends at this moment, if any.
+pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
+    let (screen, has_tool) = (page.screen(), page.toolbar.tool().is_some() && !is_covered(page));
+    let has_hint = !is_covered(page) && page.look.chosen.is_none() && page.context().toolbar_hint().is_some();
+    Some(match key {
+        _ if page.place() == Place::Practice => return None,
+        Key::Help => Effect::Look(LookMsg::Show(Panel::Marks)).into(),
+        Key::Time(msg) if !is_covered(page) => Effect::Time(msg).into(),
+        Key::History(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
+            PageMsg::HistoryKey(direction, is_in_editor)
         }
+        Key::Enter if has_tool => Effect::Toolbar(ToolbarMsg::Split).into(),
+        Key::Shortcut(Shortcut::Digit(index)) if has_tool => {
+            Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
+        }
+        Key::Shortcut(Shortcut::Escape) if has_hint => Effect::Toolbar(ToolbarMsg::Dismiss).into(),
+        // The report stays available in *Check logs*.
+        Key::Shortcut(Shortcut::Escape) if screen == Some(Screen::LogReport) && page.import_percent.is_none() => {
+            PageMsg::Navigate(NavigationMsg::Show(None))
+        }
+        Key::Shortcut(key) => shortcut(page, key)?.into(),
+        Key::Time(_) | Key::History(..) | Key::Enter => return None,
+    })
+}
+
+/// The part of [`key_message`] that the released message type can express.
+#[must_use]
+pub fn shortcut(page: &Page, key: Shortcut) -> Option<Msg> {
+    Some(match key {
+        Shortcut::Page(_) | Shortcut::Digit(_) if is_covered(page) => return None,
+        Shortcut::Page(is_next) if page.chapter().is_some() => Msg::Time(page.turn_chapter(is_next)?),
+        Shortcut::Page(true)
+            if !page.time.is_going()
+                && page.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_over()) =>
+        {
+            return None;
+        }
+        Shortcut::Page(is_next) if page.school.course().is_some() => {
+            Msg::School(if is_next { SchoolMsg::Next } else { SchoolMsg::Back })
+        }
+        Shortcut::Page(true) => Msg::Time(TimeMsg::Step { is_event: false }),
+        Shortcut::Page(false) => Msg::Time(TimeMsg::Back { is_event: false }),
+        Shortcut::Digit(index) => Msg::School(numbered_answer(page, index)?),
+        Shortcut::Escape if page.import_percent.is_some() => Msg::Trace(TraceMsg::Cancel),
+        Shortcut::Escape if page.traced.as_ref().is_some_and(|it| !it.shows_report) => Msg::Trace(TraceMsg::Report),
+        Shortcut::Escape if page.traced.is_some() => Msg::Trace(TraceMsg::Close),
+        Shortcut::Escape if page.look.chosen.is_some() => Msg::Look(LookMsg::Choose(None)),
+        Shortcut::Escape if page.look.panel == Panel::Narration && page.choices.is_projector => {
+            Msg::Choices(ChoicesMsg::Projector(false))
+        }
+
+        Shortcut::Escape => Msg::Look(LookMsg::Show(page.look.panel)),
+    })
+}
+
+fn numbered_answer(page: &Page, index: usize) -> Option<SchoolMsg> {
+    match page.school.course().filter(|course| course.has_question()) {
+        Some(course) if course.is_about_nodes() => {
+            Some(SchoolMsg::Guess(Guess::Node(page.scene.as_ref()?.nodes.get(index)?.id)))
+        }
+        Some(course) => (index < course.words().choices.len()).then_some(SchoolMsg::Guess(Guess::Choice(index))),
+        None => (index < page.question()?.choices.len()).then_some(SchoolMsg::Answer(Some(index))),
     }
 }

@@ -1,26 +1,26 @@
 //! The footer of a run or an imported log: playback buttons, speed, clock, timeline and branches.
 
-use crate::app::Page;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::send;
-use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::page::Page;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::ui::speed::Speed;
 use crate::app::stage::playback::ui::transport::{Transport, sign};
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::label;
 use yew::prelude::*;
 
 const FORK: &str = "M0 3H12V0.5L16 4L12 7.5V5H6V11H12V8.5L16 12L12 15.5V13H4V5H0Z";
 
-fn branches(page: &Page, on: &Callback<PageMsg>) -> Html {
-    let Some(session) = page.session().filter(|_| page.is_sandbox() && !browser::is_embedded()) else {
+fn branches(page: &Page, on: &Callback<Effect>) -> Html {
+    let Some(session) = page.session().filter(|_| page.context().is_sandbox() && !browser::is_embedded()) else {
         return html! {};
     };
     let count = session.branches().len();
     html! {
         <button class="button quiet branches" type="button" aria-expanded={(page.look.panel == Panel::Futures).to_string()}
-            onclick={send(PageMsg::Look(LookMsg::Show(Panel::Futures)), on)}>
+            onclick={send(Effect::Look(LookMsg::Show(Panel::Futures)), on)}>
             { sign(FORK) }
             <span class="caption">{ label!("panel-branches") }</span>
             if count > 1 { <span>{ count }</span> }
@@ -29,16 +29,11 @@ fn branches(page: &Page, on: &Callback<PageMsg>) -> Html {
 }
 
 /// `clock` is the element into which each animation frame writes the time.
-pub fn footer(
-    page: &Page,
-    timeline: Html,
-    clock: NodeRef,
-    on_time: &Callback<TimeMsg>,
-    on: &Callback<PageMsg>,
-) -> Html {
+pub fn footer(page: &Page, timeline: Html, clock: NodeRef, on_time: &Callback<TimeMsg>, on: &Callback<Effect>) -> Html {
     let is_log = page.traced.is_some();
-    let is_playing = page.traced.as_ref().map_or(page.time.is_going() && !page.holds_time(), |log| log.is_going());
-    let is_primary = !is_log && !page.holds_time() && !is_playing && !page.has_primary_action();
+    let is_playing =
+        page.traced.as_ref().map_or(page.time.is_going() && !page.context().holds_time(), |log| log.is_going());
+    let is_primary = !is_log && !page.context().holds_time() && !is_playing && !page.has_primary_action();
     let is_protocol = page.look.is_close;
     html! {
         <footer class="playback">

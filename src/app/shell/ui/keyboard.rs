@@ -1,26 +1,12 @@
 //! Maps key presses to actions, unless the focused element handles the key itself.
 
+use super::message::RootMsg;
+use crate::app::common::ui::browser;
 use crate::app::panels::documents::model::history::Direction;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::shortcuts::Shortcut;
+use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
-
-/// The meaning of a key press.
-#[derive(Clone, Debug)]
-pub enum Key {
-    Page(PageMsg),
-    /// Activates the primary button.
-    Next,
-    /// Activates an SVG button, which browsers do not do themselves.
-    Press(web_sys::Element),
-    /// A key that the model interprets.
-    Shortcut(Shortcut),
-    /// Undo or redo, and whether the focus is in the editor of a document.
-    History(Direction, bool),
-}
 
 /// Whether the element in focus wants a key for itself.
 fn is_taken(event: &KeyboardEvent) -> bool {
@@ -50,21 +36,25 @@ fn history_key(event: &KeyboardEvent) -> Option<Direction> {
     }
 }
 
-/// What a key asks for, if it asks for anything.
-pub fn key(event: &KeyboardEvent) -> Option<Key> {
+/// The message for a key press; `None` leaves it to the browser.
+pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
     // Safari ends a composition before its last key event, which then has only this code to show for it.
     const IME_KEY_CODE: u32 = 229;
     if event.default_prevented() || event.is_composing() || event.key_code() == IME_KEY_CODE || event.alt_key() {
         return None;
     }
-    // A page to be read scrolls.
-    let is_reading = gloo_utils::document().query_selector(".screen.reading, .header .drawer").ok().flatten().is_some();
-    if is_reading && !matches!(event.key().as_str(), "Escape" | "?") {
+    // A screen scrolls, and *Practice* has no keys.
+    let is_reading = browser::has(".screen, .header .drawer");
+    if is_reading && !matches!(event.key().as_str(), "Escape" | "?") || browser::has(".practice") {
         return None;
     }
     if let (" " | "Enter", Some(thing)) = (event.key().as_str(), thing(event)) {
-        return Some(Key::Press(thing));
+        return Some(RootMsg::Activate(thing));
     }
+    key(event).map(RootMsg::Key)
+}
+
+fn key(event: &KeyboardEvent) -> Option<Key> {
     // The browser's own history covers one field at a time, so the editors of documents replace it.
     let target = event.target_dyn_into::<web_sys::Element>();
     let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .author"), Ok(Some(_))));
@@ -75,16 +65,18 @@ pub fn key(event: &KeyboardEvent) -> Option<Key> {
         return None;
     }
     let (key, is_shifted) = (event.key(), event.shift_key());
-    let time = |msg: TimeMsg| Some(Key::Page(PageMsg::Time(msg)));
+    let time = |msg: TimeMsg| Some(Key::Time(msg));
     match key.as_str() {
+        "?" => Some(Key::Help),
+        "Enter" => Some(Key::Enter),
+        "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
+        _ if browser::has(".setting-up") => None,
         " " => time(TimeMsg::PlayPause),
         "ArrowRight" => time(TimeMsg::Step { is_event: is_shifted }),
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowLeft" => time(TimeMsg::Back { is_event: is_shifted }),
-        "?" => Some(Key::Page(PageMsg::Look(LookMsg::Show(Panel::Marks)))),
-        "Enter" => Some(Key::Next),
-        "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
+
         _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Shortcut::Digit).map(Key::Shortcut),
     }
 }

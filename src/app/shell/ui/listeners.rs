@@ -1,12 +1,16 @@
 //! Listens to the keyboard, the window, the URL, system preferences and the bridge scripts.
 
-use super::keyboard;
+use super::message::RootMsg;
+use super::{history, keyboard};
 use crate::app::common::model::log_import::Imported;
 use crate::app::common::ui::bridge::{Bridge, bytes, payload};
-use crate::app::common::ui::{address, browser};
+use crate::app::common::ui::browser;
+use crate::app::places::assignments::model::collect::CollectMsg;
+use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::check_logs::model::state::TraceMsg;
+use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::Notice;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -14,10 +18,12 @@ use gloo_utils::{document, window};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
+fn send(msg: impl Into<AppMsg>) -> Option<RootMsg> {
+    Some(RootMsg::App(msg.into()))
+}
+
 fn imported(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
-    Some(RootMsg::Page(PageMsg::Trace(
-        Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg),
-    )))
+    send(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg)))
 }
 
 /// Listens. Dropping the listeners ends that.
@@ -33,38 +39,34 @@ pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
     };
     let mut all = vec![
         on(&document(), "keydown", |event| {
-            let key = keyboard::key(event.dyn_ref::<KeyboardEvent>()?)?;
+            let msg = keyboard::message(event.dyn_ref::<KeyboardEvent>()?)?;
             event.prevent_default();
-            Some(RootMsg::Key(key))
+            Some(msg)
         }),
-        on(&document(), "visibilitychange", |_| Some(RootMsg::Page(PageMsg::Hidden(document().hidden())))),
-        on(&document(), Bridge::Open.name(), |event| {
-            Some(RootMsg::Page(PageMsg::Runs(RunsMsg::Given(payload(event)))))
-        }),
+        on(&document(), "visibilitychange", |_| send(PageMsg::Hidden(document().hidden()))),
+        on(&document(), Bridge::Open.name(), |event| send(Effect::Runs(RunsMsg::Given(payload(event))))),
         on(&document(), Bridge::Failed.name(), |event| {
-            Some(RootMsg::Page(PageMsg::Tell(Notice::Failed(serde_json::from_str(&payload(event)).ok()?))))
+            send(Effect::Notify(Notice::Failed(serde_json::from_str(&payload(event)).ok()?)))
         }),
-        on(&document(), Bridge::Hunted.name(), |event| {
-            Some(RootMsg::Page(PageMsg::Worker(payload(event), browser::now_ms())))
-        }),
+        on(&document(), Bridge::Hunted.name(), |event| send(PageMsg::Worker(payload(event), browser::now_ms()))),
         on(&document(), Bridge::LogsProgress.name(), |event| {
-            Some(RootMsg::Page(PageMsg::Trace(TraceMsg::Progress(payload(event).parse().ok()?))))
+            send(PageMsg::CheckLogs(TraceMsg::Progress(payload(event).parse().ok()?)))
         }),
         on(&document(), Bridge::LogsImported.name(), |event| imported(event, TraceMsg::Imported)),
         on(&document(), Bridge::LogsReread.name(), |event| imported(event, TraceMsg::Reread)),
-        on(&document(), Bridge::Filmed.name(), |_| Some(RootMsg::Page(PageMsg::Recorded))),
-        on(&document(), Bridge::Host.name(), |event| Some(RootMsg::Page(PageMsg::Host(payload(event))))),
+        on(&document(), Bridge::Filmed.name(), |_| send(PageMsg::Recorded)),
+        on(&document(), Bridge::Host.name(), |event| send(PageMsg::Host(payload(event)))),
         // For the test of what is shown when the page breaks down.
         on(&document(), Bridge::TestPanic.name(), |_| Some(RootMsg::Panic)),
-        on(&window(), "hashchange", |event| {
-            // Removing a screen's history entry passes through an outdated URL.
-            let is_current = event.dyn_ref::<web_sys::HashChangeEvent>()?.new_url() == address::current();
-            is_current.then_some(RootMsg::FragmentChanged)
+        on(&document(), Bridge::Link.name(), |event| send(AppMsg::Received(payload(event)))),
+        on(&document(), Bridge::Results.name(), |event| {
+            send(AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Received(payload(event)))))
         }),
-        on(&window(), "popstate", |_| {
-            Some(if address::finish_back() { RootMsg::WentBack } else { RootMsg::HistoryMoved })
-        }),
-        on(&window(), "pagehide", |_| Some(RootMsg::Page(PageMsg::Leave))),
+        on(&document(), "click", |event| send(AppMsg::Follow(history::intercept(event.dyn_ref()?)?))),
+        on(&window(), "popstate", |_| Some(RootMsg::HistoryMoved)),
+        on(&window(), "hashchange", |_| Some(RootMsg::HistoryMoved)),
+        on(&window(), "storage", |_| send(AppMsg::Assignment(AssignmentMsg::StorageChanged))),
+        on(&window(), "pagehide", |_| send(PageMsg::Leave)),
         on(&window(), "beforeprint", |_| Some(RootMsg::Printing(true))),
         on(&window(), "afterprint", |_| Some(RootMsg::Printing(false))),
         on(&window(), "resize", |_| Some(RootMsg::Resized)),

@@ -1,6 +1,6 @@
 //! Components.
 
-pub mod app;
+pub mod callbacks;
 pub mod embed;
 pub mod footer;
 pub mod header;
@@ -8,7 +8,6 @@ pub mod history;
 pub mod keyboard;
 pub mod listeners;
 pub mod message;
-pub mod registry;
 pub mod root;
 pub mod settings;
 pub mod sidebar;

@@ -1,9 +1,9 @@
 //! The switches of *Settings*.
 
 use crate::app::common::model::preferences::{Choices, Preference, Wish};
+use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::languages::load_language;
-use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::{speak, tongue};
 use crate::label;
 use crate::text::{TONGUES, Tongue};
@@ -22,16 +22,10 @@ pub fn apply(choices: Choices) {
     browser::set_root(["", "dark", "light"][choices.is_dark as usize], view);
 }
 
-/// Whether presentation mode, which is not stored, is on.
-pub fn is_presenting() -> bool {
-    browser::has("[data-view=projector]")
-}
-
-/// Selects the language of the text, the document and the URL.
+/// Selects the language of the text and the document.
 pub fn set_language(code: &str) {
     speak(code);
     browser::set_language(code);
-    address::set_language(code);
 }
 
 #[derive(PartialEq, Properties)]

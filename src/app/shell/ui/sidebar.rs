@@ -1,20 +1,32 @@
 //! The text beside the cluster view: the narration, and the drawer with the open panel.
 
-use super::registry::PANELS;
-use crate::app::Page;
-use crate::app::common::ui::browser::Browser;
-use crate::app::common::view::wording;
+use super::callbacks::Callbacks;
+use super::message::RootMsg;
+use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::form::PanelForm;
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::ui::editor::author_bar;
+use crate::app::panels::{
+    analysis, branches, details, disks, membership, network, new_cluster, share, state_editor, walkthrough, why,
+};
+use crate::app::places::assignments::model::challenges::assigned;
+use crate::app::places::what_if::model::find_violation::HuntMsg;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::narration::ui::notice::notice;
+use crate::app::shell::model::page::Page;
+use crate::app::stage::chapter::model::card::{card, title};
+use crate::app::stage::chapter::ui::show_card;
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::run::model::look::Panel;
-use crate::app::stage::run::ui::PanelContext;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::{Overlay, Panel};
+use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::saved_runs;
 use crate::app::stage::saved_runs::model::current::Run;
 use crate::app::stage::saved_runs::ui::opening::{bad_link, opening};
+use crate::label;
 use crate::session::Session;
+use crate::text::Notice;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -26,21 +38,79 @@ fn disabled_rules(session: &Session) -> Html {
 
 /// Whether a panel is open beside the run. The state editor and *Why?* take the whole page instead.
 pub fn has_drawer(page: &Page) -> bool {
-    page.look.panel != Panel::Narration
-        && page.look.panel != Panel::Situation
-        && page.explanation().is_none()
+    !matches!(page.look.overlay(), Overlay::None | Overlay::Screen(_) | Overlay::Why)
         && page.session().is_some()
         && page.runs.progress().is_none()
 }
 
-pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callback<RootMsg>, send: &Callback<PageMsg>) -> Html {
-    let (id, on_runs) = (page.look.panel_id(), send.reform(PageMsg::Runs));
-    let context = |session| PanelContext { page, session, narration, on, send };
-    let panel =
-        page.session().zip(PANELS.iter().find(|entry| entry.id == id)).map(|(it, entry)| (entry.view)(&context(it)));
-    let notice = page.notice.as_ref().map(|it| notice(it, on)).unwrap_or_default();
-    let key = format!("{id} {:?}", page.look.panel);
-    let (drawer, form, notice) = match panel {
+/// The current chapter, or else the narration.
+fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> {
+    let context @ PanelContext { run, session, .. } = on.context(page)?;
+    let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
+    if let Some(card) = card(run, narration) {
+        let assignment = card.ended_challenge.as_ref().and_then(|lesson| assigned(lesson, &Browser));
+        return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
+    }
+    // Elsewhere, the header leads back to the lesson.
+    let has_lesson = (browser::is_embedded() || page.choices.is_projector)
+        && page.school.has_left()
+        && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
+    Some(summary::panel(&context, title(run, session), narration, definition, has_lesson, &on.narration))
+}
+
+fn panel(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> {
+    let (context, send) = (&on.context(page)?, &on.effect);
+    let content = match page.look.overlay() {
+        Overlay::NewCluster => {
+            new_cluster::ui::form::panel(&page.panels.new_cluster, send, &on.page.reform(PageMsg::NewCluster))
+        }
+        Overlay::STATE_EDITOR => state_editor::ui::panel(
+            &page.state_editor,
+            page.editor.as_ref()?,
+            send,
+            &on.page.reform(PageMsg::StateEditor),
+        ),
+        Overlay::Network => network::ui::form::panel(context),
+        Overlay::Disks => disks::ui::panel(context, &on.page.reform(|(node, act)| PageMsg::Disk(node, act))),
+        Overlay::Membership => membership::ui::panel(context),
+        Overlay::Walkthrough => walkthrough::ui::editor::panel(
+            &page.author,
+            send,
+            &on.page.reform(PageMsg::Walkthrough),
+            &on.page.reform(PageMsg::Document),
+        ),
+        Overlay::Branches => branches::ui::list::panel(context),
+        Overlay::SavedRuns => {
+            saved_runs::ui::list::panel(&page.runs.saved(&Browser), back(send), &send.reform(Effect::Runs))
+        }
+        Overlay::Safety | Overlay::Statistics => {
+            analysis::ui::panel::panel(context, &on.page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)))
+        }
+        Overlay::Details(subject) => match details::model::details(context.session, subject) {
+            Some(details) => details::ui::panel::panel(&details, context),
+            None => text(page, narration, on)?,
+        },
+        Overlay::Why => why::ui::panel(page.explanation()?, context, &on.page.reform(PageMsg::Why)),
+        Overlay::Share => match page.shared_table() {
+            Some(table) => share::ui::form::table_panel(table, !page.state_editor.pasted.is_pending(), send),
+            None => share::ui::form::panel(
+                context,
+                &page.address_of_view(&browser::address()),
+                page.offered_walkthrough().map(|it| (it, page.shared_walkthrough().is_some())),
+                on.page.reform(|()| PageMsg::Walkthrough(AuthorMsg::Open)),
+                on.root.reform(|(format, from, to)| RootMsg::Export(format, from, to)),
+            ),
+        },
+        Overlay::None | Overlay::Screen(_) => return None,
+    };
+    let form = PanelForm { fields: page.panels.fields.clone(), on_input: on.field.clone() };
+    Some(html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> })
+}
+
+pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Html {
+    let (key, notice, on_runs) =
+        (format!("{:?}", page.look.overlay()), on.notice(page), on.effect.reform(Effect::Runs));
+    let (drawer, form, notice) = match panel(page, narration, on) {
         Some(panel) if has_drawer(page) => (
             html! { <section class="words drawer" key={key.clone()}>{ panel }{ notice }</section> },
             None,
@@ -54,9 +124,9 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callback<RootMsg>, s
         (None, Run::Opening) => html! {},
         (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs),
         (None, Run::Shown(_)) if page.look.panel == Panel::NewCluster => {
-            html! { <p class="says">{ crate::label!("page-new-cluster-preview") }</p> }
+            html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
-        (None, Run::Shown(session)) => form.unwrap_or_else(|| summary::panel(&context(session))),
+        (None, Run::Shown(_)) => form.or_else(|| text(page, narration, on)).unwrap_or_default(),
     };
     let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);
     html! {
@@ -68,7 +138,7 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callback<RootMsg>, s
                         { disabled_rules(session) }
                     }
                     if is_authoring && page.look.panel == Panel::Narration {
-                        { author_bar(&page.author, page.walkthrough().is_none(), send) }
+                        { author_bar(&page.author, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }
                     { notice }

@@ -1,18 +1,14 @@
 //! Starts the page. `www/boot.js` calls these functions in separate tasks, so that the browser stays responsive.
 
-use super::app::App;
 use super::root;
 use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
-use crate::app::places::practice::ui::app;
 
 /// Creates the model.
 pub fn begin() {
     browser::report_panics();
     crate::app::common::view::wording::speak(&browser::language());
-    if !app::is_requested() {
-        root::begin();
-    }
+    root::begin();
 }
 
 /// Renders the page in place of its static first picture.
@@ -21,6 +17,6 @@ pub fn show() {
         yew::Renderer::<UpdateOffer>::with_root(element).render();
     }
     if let Some(element) = gloo_utils::document().get_element_by_id("page") {
-        yew::Renderer::<App>::with_root(element).render();
+        yew::Renderer::<root::Root>::with_root(element).render();
     }
 }

@@ -3,14 +3,13 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::ui::sentence::says;
-use crate::app::places::assignments::ui::links::way_back;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::card::{Button, Card, Choice, Style, Verdict};
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use yew::prelude::*;
 
-fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
+fn choice(choice: &Choice, is_open: bool, on: &Callback<Effect>) -> Html {
     let class = classes!("button", choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
         <button type="button" {class} disabled={!is_open} aria-pressed={choice.is_selected.to_string()}
@@ -22,7 +21,7 @@ fn choice(choice: &Choice, is_open: bool, on: &Callback<PageMsg>) -> Html {
     }
 }
 
-fn button(Button { style, text, msg }: &Button, on: &Callback<PageMsg>) -> Html {
+fn button(Button { style, text, msg }: &Button, on: &Callback<Effect>) -> Html {
     let class = match style {
         Style::Primary => "button primary",
         Style::Secondary => "text-button",
@@ -31,13 +30,18 @@ fn button(Button { style, text, msg }: &Button, on: &Callback<PageMsg>) -> Html 
     html! { <button {class} type="button" onclick={send(msg.clone(), on)}>{ text.clone() }</button> }
 }
 
-/// `definition` explains the glossary term that the user selected.
-pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext<'_>) -> Html {
+/// `definition` explains the glossary term that the user selected. `assignment` is the URL to return to from a challenge.
+pub fn show_card(
+    card: &Card,
+    definition: Option<String>,
+    assignment: Option<String>,
+    context: &PanelContext<'_>,
+) -> Html {
     let (title, is_open) = (&card.title, card.question.is_some());
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
     let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
-    let sentence = |text| says(text, context.session.names(), context.on);
+    let sentence = |text| says(text, context.session.names(), context.on_sentence);
     let feedback = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
         Verdict::Incorrect => "card feedback incorrect",
@@ -53,6 +57,9 @@ pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext
             }
             <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
                 <div aria-live="polite">
+                    if let Some(note) = &card.note {
+                        <p class="says">{ note.clone() }</p>
+                    }
                     <div class={feedback}>
                         if let Some((question, _)) = &card.mistake { <p class="asked">{ question.clone() }</p> }
                         if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
@@ -79,7 +86,7 @@ pub fn show_card(card: &Card, definition: Option<String>, context: &PanelContext
                 <p class="choices">{ for card.choices.iter().map(|it| choice(it, is_open, context.send)) }</p>
             }
             <p class="do">
-                if let Some(href) = card.ended_challenge.as_deref().and_then(way_back) {
+                if let Some(href) = assignment {
                     <a class="button primary" {href}>{ label!("assignment-return") }</a>
                 } else if let Some(next) = &card.next_lesson {
                     <a class="button primary" href={address::of_lesson(next)}>{ label!("lessons-next-lesson") }</a>

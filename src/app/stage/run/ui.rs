@@ -1,32 +1,27 @@
-//! The interface between the shell and the panels in its sidebar.
+//! What the components of a panel get from the shell.
 
-use crate::app::Page;
-use crate::app::common::ui::controls::close_button;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::narration::view::summary::Narration;
+use crate::app::common::ui::controls::{close_button, toggle};
+use crate::app::common::ui::sentence::SentenceMsg;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::session::Session;
-use std::rc::Rc;
 use yew::prelude::*;
 
-/// A panel's registration.
-pub struct PanelEntry {
-    pub id: &'static str,
-    pub view: fn(&PanelContext<'_>) -> Html,
-}
-
-/// The state that a panel reads, and the callbacks through which it changes that state.
 #[derive(Clone, Copy)]
 pub struct PanelContext<'a> {
-    pub page: &'a Page,
+    pub run: RunContext<'a>,
     pub session: &'a Session,
-    pub narration: &'a Rc<Narration>,
-    pub on: &'a Callback<RootMsg>,
-    /// Short for `on` with [`RootMsg::Page`].
-    pub send: &'a Callback<PageMsg>,
+    pub send: &'a Callback<Effect>,
+    pub on_sentence: &'a Callback<SentenceMsg>,
 }
 
 /// The button that closes a panel.
-pub fn back(on: &Callback<RootMsg>) -> Html {
-    close_button(on.reform(|_| RootMsg::ClosePanel))
+pub fn back(send: &Callback<Effect>) -> Html {
+    close_button(send.reform(|_| Effect::Show(Overlay::None)))
+}
+
+pub fn tab(text: String, is_on: bool, pane: Pane, send: &Callback<Effect>) -> Html {
+    toggle(text, is_on, Effect::Protocol(ProtocolMsg::Show(pane)), send)
 }

@@ -1,10 +1,10 @@
 //! Draws the timeline in three lanes: marks for elections and actions, the bar of leaders, and the other branches or
 //! the times of an imported log. Dragging on it seeks.
 
-use crate::app::places::check_logs::view::panels::Axis;
 use crate::app::stage::cluster::ui::svg::{hue, px};
 use crate::app::stage::cluster::view::shapes::{long, moved, shape};
 use crate::app::stage::playback::model::speed::float;
+use crate::app::stage::timeline::view::Axis;
 use crate::app::stage::timeline::view::{Reign, Reigns};
 use crate::label;
 use crate::raft::RoleKind;

@@ -147,6 +147,16 @@ pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
     session.branch_ends_us().map(span).collect()
 }
 
+/// The labels of a log's timeline.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Axis {
+    /// One for each mark of the scale; none if the log has no times.
+    pub ticks: Vec<String>,
+    /// The long periods without a leader, each with a long and a short label.
+    pub outages: Vec<((u64, u64), [String; 2])>,
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

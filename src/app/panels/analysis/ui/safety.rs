@@ -1,18 +1,17 @@
 //! The *Safety* part of *Analysis*: each property and its first violation.
 
 use crate::app::common::view::wording::{self, language};
-use crate::app::places::what_if::model::find_violation::HuntMsg;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use crate::sim::Property;
 use yew::prelude::*;
 
-pub fn properties(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
+pub fn properties(&PanelContext { session, send, .. }: &PanelContext<'_>, on_shrink: &Callback<()>) -> Html {
     let (words, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {
-        let onclick = send.reform(move |_| PageMsg::Time(TimeMsg::GoToStep(step)));
+        let onclick = send.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)));
         html! { <button class="button" type="button" {onclick}>{ text }</button> }
     };
     let item = |property: Property| {
@@ -35,7 +34,7 @@ pub fn properties(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Htm
             </>
         }
     };
-    let shrink = send.reform(|_| PageMsg::Hunt(HuntMsg::Small));
+    let shrink = on_shrink.reform(|_| ());
     html! {
         <section aria-label={label!("panel-safety")}>
             if !violations.is_empty() {

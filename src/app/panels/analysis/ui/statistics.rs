@@ -3,7 +3,7 @@
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::branches::ui::comparison::headings;
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
@@ -18,14 +18,14 @@ struct Column {
     pub leaders: Vec<String>,
 }
 
-pub fn tables(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
+pub fn tables(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Html {
     let column = |session: &Session, name: String| {
-        let costs = costs(session, page.look.counts_from_us);
+        let costs = costs(session, run.look.counts_from_us);
         Column { name, leaders: costs.led.iter().map(|(id, _)| wording::node(session, *id)).collect(), costs }
     };
-    let (name, other_name) = headings(page).unwrap_or_default();
+    let (name, other_name) = headings(run).unwrap_or_default();
     let mut runs = vec![column(session, name)];
-    runs.extend(page.beside.as_ref().map(|other| column(other.session(), other_name)));
+    runs.extend(run.beside.map(|other| column(other.session(), other_name)));
     let first = &runs[0];
     let (from_us, to_us) = first.costs.span_us;
     let head = html! {
@@ -60,7 +60,7 @@ pub fn tables(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> H
         })
     };
     let sum = |run: &Column| run.costs.sent.iter().map(|(_, count)| u64::from(*count)).sum::<u64>().to_string();
-    let count_from = |us: u64| send.reform(move |_| PageMsg::Look(LookMsg::CountFrom(us)));
+    let count_from = |us: u64| send.reform(move |_| Effect::Look(LookMsg::CountFrom(us)));
     html! {
         <section aria-label={label!("statistics-title")}>
             <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>

@@ -1,8 +1,6 @@
 //! The cluster view of the run that is being compared.
 
-use crate::app::Page;
 use crate::app::common::view::wording::language;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::ui::viewport::Viewport;
@@ -12,6 +10,8 @@ use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::comparison::Which;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::session::Session;
@@ -25,8 +25,8 @@ pub fn name_of(session: &Session, id: u32) -> String {
 }
 
 /// What the run on the page and the one beside it are called while there are two.
-pub fn headings(page: &Page) -> Option<(String, String)> {
-    let (beside, session) = (page.beside.as_ref()?, page.session()?);
+pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
+    let (beside, session) = (run.beside?, run.session?);
     let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
     Some(match beside.which() {
         Which::Future(id) => (name_of(session, session.branch()), name_of(session, id)),
@@ -35,22 +35,22 @@ pub fn headings(page: &Page) -> Option<(String, String)> {
 }
 
 /// The heading above the run on the page while another one lies beside.
-pub fn here(page: &Page) -> Html {
-    let name = headings(page).map(|(here, _)| here);
+pub fn here(run: RunContext<'_>) -> Html {
+    let name = headings(run).map(|(here, _)| here);
     html! { if let Some(name) = name { <p class="heading"><b>{ name }</b></p> } }
 }
 
 /// The compared run's cluster view, and its node table if `table_rem` gives a width for that.
 pub fn beside(
-    page: &Page,
+    run: RunContext<'_>,
     picture: &Viewport,
     pointed: ReplicaSet,
     table_rem: Option<f64>,
-    tell: &Callback<PageMsg>,
+    tell: &Callback<Effect>,
 ) -> Html {
-    let (Some(beside), Some(session)) = (&page.beside, page.session()) else { return html! {} };
-    let heading = headings(page).map_or_else(String::new, |(_, there)| there);
-    let put_away = tell.reform(|_: MouseEvent| PageMsg::Futures(FuturesMsg::Compare(None)));
+    let (Some(beside), Some(session)) = (run.beside, run.session) else { return html! {} };
+    let heading = headings(run).map_or_else(String::new, |(_, there)| there);
+    let put_away = tell.reform(|_: MouseEvent| Effect::Branches(FuturesMsg::Compare(None)));
     let difference = session.first_difference(beside.session()).filter(|_| matches!(beside.which(), Which::Future(_)));
     let stage = match &picture.floor {
         Some(floor) => html! {
@@ -69,13 +69,13 @@ pub fn beside(
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>
                 }
                 if let Some(step) = difference {
-                    <button class="text-button" type="button" onclick={tell.reform(move |_: MouseEvent| PageMsg::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
+                    <button class="text-button" type="button" onclick={tell.reform(move |_: MouseEvent| Effect::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
                 }
                 <button class="text-button" type="button" onclick={put_away}>{ label!("panel-close") }</button>
             </p>
             { stage }
             if let Some(table) = table {
-                <div class="panel"><Table table={table.clone()} is_playing={page.is_moving()} />{ legend(&table) }</div>
+                <div class="panel"><Table table={table.clone()} is_playing={run.is_moving} />{ legend(&table) }</div>
             }
         </section>
     }

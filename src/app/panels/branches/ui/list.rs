@@ -3,25 +3,25 @@
 use super::comparison::name_of;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::comparison::Which;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::session::BranchView;
 use yew::prelude::*;
-fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<PageMsg>) -> Html {
-    let onclick = send.reform(move |_| PageMsg::Futures(msg.clone()));
+fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<Effect>) -> Html {
+    let onclick = send.reform(move |_| Effect::Branches(msg.clone()));
     html! { <button class="button" type="button" aria-label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</button> }
 }
 
-fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
+fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, name_of(session, branch.id));
     let origin = session.fork_of(id).map(|fork| {
         let action = wording::action_sentence(session, &fork.command);
         wording::phrases(session).branch_origin(&name_of(session, fork.from), fork.at_us, action, branch.length)
     });
-    let rename = send.reform(move |name| PageMsg::Futures(FuturesMsg::Name(id, name)));
+    let rename = send.reform(move |name| Effect::Branches(FuturesMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>
             <Text label={format!("{}: {name}", label!("panel-name"))} most=80 text={name.clone()} on_change={rename} />
@@ -31,7 +31,7 @@ fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelCo
                     <span class="note">{ label!("panel-you-are-here") }</span>
                 } else {
                     { button(label!("page-go-there"), &name, FuturesMsg::Switch(id), send) }
-                    if page.beside.as_ref().is_some_and(|other| other.which() == Which::Future(id)) {
+                    if run.beside.is_some_and(|other| other.which() == Which::Future(id)) {
                         { button(label!("panel-close"), &name, FuturesMsg::Compare(None), send) }
                     } else {
                         { button(label!("panel-compare"), &name, FuturesMsg::Compare(Some(Which::Future(id))), send) }
@@ -44,10 +44,10 @@ fn item(branch: &BranchView, &PanelContext { page, session, send, .. }: &PanelCo
 }
 
 pub fn panel(context: &PanelContext<'_>) -> Html {
-    let PanelContext { session, on, send, .. } = *context;
+    let PanelContext { session, send, .. } = *context;
     html! {
         <section aria-label={label!("panel-branches")}>
-            { back(on) }
+            { back(send) }
             <h1 class="headline" tabindex="-1">{ label!("panel-branches") }</h1>
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| item(branch, context)) }</ol>

@@ -3,9 +3,8 @@
 use super::link_conditions::conditions;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::sentence::says;
-use crate::app::panels::details::model::{Button, Deed, Purpose, Table, details};
-use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::narration::ui::summary;
+use crate::app::panels::details::model::{Button, Deed, Details, Purpose, Table};
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
@@ -24,17 +23,17 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
 }
 
 /// A number that does something.
-pub fn number(purpose: Purpose, send: &Callback<PageMsg>) -> Html {
+pub fn number(purpose: Purpose, send: &Callback<Effect>) -> Html {
     let ((label, unit), (first, scale)) = (caption(purpose), purpose.first());
-    let on_set = send.reform(move |number: u32| PageMsg::perform([purpose.command(number)]));
+    let on_set = send.reform(move |number: u32| Effect::perform([purpose.command(number)]));
     html! { <Number {label} {unit} {first} {scale} {on_set} /> }
 }
 
-fn button(button: &Button, send: &Callback<PageMsg>) -> Html {
+fn button(button: &Button, send: &Callback<Effect>) -> Html {
     let msg = match button.does.clone() {
-        Deed::Do(commands) => PageMsg::perform(commands),
-        Deed::Time(msg) => PageMsg::Time(msg),
-        Deed::Look(subject) => PageMsg::Look(LookMsg::Show(Panel::Details(subject))),
+        Deed::Do(commands) => Effect::perform(commands),
+        Deed::Time(msg) => Effect::Time(msg),
+        Deed::Look(subject) => Effect::Look(LookMsg::Show(Panel::Details(subject))),
     };
     let press = send.reform(move |_| msg.clone());
     html! { <button type="button" onclick={press}>{ button.text.clone() }</button> }
@@ -57,20 +56,17 @@ fn table(table: &Table) -> Html {
     }
 }
 
-pub fn panel(context: &PanelContext<'_>) -> Html {
-    let PanelContext { page, session, on, send, .. } = *context;
-    let subject = if let Panel::Details(subject) = page.look.panel { Some(subject) } else { None };
-    let Some(details) = subject.and_then(|subject| details(session, subject)) else { return summary::panel(context) };
+pub fn panel(details: &Details, &PanelContext { session, send, on_sentence, .. }: &PanelContext<'_>) -> Html {
     let rows = details.rows.iter().map(|row| {
         html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
     });
     let buttons = |all: &[Button]| html! { <p class="buttons">{ for all.iter().map(|it| button(it, send)) }</p> };
     html! {
         <section class="details" aria-label={details.title.clone()}>
-            { back(on) }
+            { back(send) }
             <h1 class="headline" tabindex="-1">{ details.title.clone() }</h1>
             <p class="says">
-                { says(&details.reason, session.names(), on) }
+                { says(&details.reason, session.names(), on_sentence) }
                 { " " }<span class="source">{ details.reason.reference }</span>
             </p>
             if !details.rows.is_empty() {
@@ -90,7 +86,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
                 { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
             }
             if let Some((from, to, now)) = details.conditions {
-                { conditions(Some((from, to)), &now, &send.reform(PageMsg::perform)) }
+                { conditions(Some((from, to)), &now, &send.reform(Effect::perform)) }
             }
             if !details.links.is_empty() {
                 <h2>{ label!("details-links") }</h2>

@@ -2,12 +2,9 @@
 //!
 //! Its cause is the message whose delivery sent it, and so on back to a timer or a command. Its consequences are the
 //! messages sent on its own delivery. Only events with retained traces are searched.
-use crate::raft::ReplicaId;
+use crate::app::common::view::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::{TraceEvent, What};
-
-/// A message: its sender, its receiver and its number on that link.
-pub type MessageId = (ReplicaId, ReplicaId, u32);
 
 /// A message's part in a thread.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

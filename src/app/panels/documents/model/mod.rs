@@ -5,4 +5,3 @@ pub mod history;
 pub mod state;
 pub mod storage;
 pub mod typing;
-pub mod update;

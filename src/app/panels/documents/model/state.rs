@@ -38,7 +38,7 @@ pub(crate) enum Kind {
 /// What a reload returns to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Screen {
+pub(crate) struct OpenDocument {
     /// The fragment and the lesson in the URL. Another URL is not a reload.
     pub fragment: String,
     pub lesson: Option<String>,
@@ -57,7 +57,7 @@ pub(crate) struct Documents {
     /// Whether the run was edited after the walkthrough beside it, so that Ctrl+Z applies to the run.
     pub run_has_keys: bool,
     /// The screen as it was last stored.
-    pub(crate) stored: Screen,
+    pub(crate) stored: OpenDocument,
     /// The screen to return to once its lesson has loaded.
-    pub(crate) awaited: Option<Screen>,
+    pub(crate) awaited: Option<OpenDocument>,
 }

@@ -1,10 +1,11 @@
 //! The list of past events.
 
 use crate::app::common::ui::number_field::typed;
+use crate::app::common::view::message_filter::Sieve;
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::events::view::history::{EventLine, Sieve, events};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::panels::events::view::history::{EventLine, events};
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::label;
 use crate::session::Session;
@@ -15,11 +16,11 @@ const PAST_ROWS: usize = 60;
 const FUTURE_ROWS: usize = 6;
 
 /// The newest event comes first. Events after the current position are dimmed.
-pub fn history(session: &Session, sieve: &Sieve, send: &Callback<PageMsg>) -> Html {
+pub fn history(session: &Session, sieve: &Sieve, send: &Callback<Effect>) -> Html {
     let lines = events(session, sieve, PAST_ROWS, FUTURE_ROWS);
     let nodes: Rc<[_]> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
-    let on_sieve = send.reform(|filter| PageMsg::Look(LookMsg::Sieve(filter)));
-    let on_go = send.reform(|step| PageMsg::Time(TimeMsg::GoToStep(step)));
+    let on_sieve = send.reform(|filter| Effect::Look(LookMsg::Sieve(filter)));
+    let on_go = send.reform(|step| Effect::Time(TimeMsg::GoToStep(step)));
     let search = {
         let sieve = sieve.clone();
         on_sieve.reform(move |event: InputEvent| Sieve { search: typed(&event), ..sieve.clone() })

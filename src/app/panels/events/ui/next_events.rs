@@ -4,9 +4,8 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::send;
 use crate::app::panels::events::model::{Bulk, Scope};
 use crate::app::panels::events::view::rows::NextEvent;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::label;
 use crate::raft::ReplicaId;
@@ -17,7 +16,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct BulkProps {
     pub nodes: Vec<(ReplicaId, String)>,
-    pub on: Callback<PageMsg>,
+    pub on: Callback<Bulk>,
 }
 
 #[component]
@@ -29,18 +28,18 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
     });
     let row = |text: String, bulk: fn(ReplicaId) -> Bulk| {
         let button = |(id, name): &(ReplicaId, String)| {
-            html! { <button type="button" aria-label={format!("{text} {name}")} onclick={send(PageMsg::Bulk(bulk(*id)), on)}>{ name.clone() }</button> }
+            html! { <button type="button" aria-label={format!("{text} {name}")} onclick={send(bulk(*id), on)}>{ name.clone() }</button> }
         };
         html! { <p class="buttons small"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
     };
     html! {
         <>
             <p class="buttons small">
-                <button type="button" onclick={send(PageMsg::Bulk(Bulk::Deliver(Scope::All)), on)}>{ label!("bulk-deliver") }</button>
-                <button type="button" title={label!("bulk-idle-hint")} onclick={send(PageMsg::Bulk(Bulk::DeliverUntilIdle), on)}>
+                <button type="button" onclick={send(Bulk::Deliver(Scope::All), on)}>{ label!("bulk-deliver") }</button>
+                <button type="button" title={label!("bulk-idle-hint")} onclick={send(Bulk::DeliverUntilIdle, on)}>
                     { label!("bulk-idle") }
                 </button>
-                <button type="button" onclick={send(PageMsg::Bulk(Bulk::Drop(Scope::All)), on)}>{ label!("bulk-drop") }</button>
+                <button type="button" onclick={send(Bulk::Drop(Scope::All), on)}>{ label!("bulk-drop") }</button>
                 <button type="button" aria-expanded={is_open.to_string()} onclick={toggle}>{ label!("bulk-by-node") }</button>
             </p>
             if *is_open {
@@ -61,7 +60,7 @@ pub struct NextProps {
     pub previews: Rc<[String]>,
     pub selected: Option<Chosen>,
     pub expanded: Option<EventName>,
-    pub on: Callback<RootMsg>,
+    pub on: Callback<Effect>,
 }
 
 const fn subject(event: EventName) -> Chosen {
@@ -78,21 +77,21 @@ struct RowProps {
     preview: String,
     is_selected: bool,
     is_expanded: bool,
-    on: Callback<RootMsg>,
+    on: Callback<Effect>,
 }
 
 /// The event, its main action and its effect. Expanding it shows the arguments and the other actions.
 #[component]
 fn Row(RowProps { event, preview, is_selected, is_expanded, on }: &RowProps) -> Html {
-    let emit = |action: RootMsg| on.reform(move |_: MouseEvent| action.clone());
+    let emit = |action: Effect| on.reform(move |_: MouseEvent| action.clone());
     let action = |&(id, command): &(&str, Option<Command>)| {
         let text = label!(id);
         html! {
             <button class="button small" type="button" aria-label={format!("{text}: {}", event.description)} disabled={command.is_none()}
-                onclick={command.map(|command| emit(RootMsg::Page(PageMsg::perform([command]))))}>{ text.clone() }</button>
+                onclick={command.map(|command| emit(Effect::perform([command])))}>{ text.clone() }</button>
         }
     };
-    let details = RootMsg::Page(PageMsg::Look(LookMsg::Show(Panel::Details(subject(event.name)))));
+    let details = Effect::Look(LookMsg::Show(Panel::Details(subject(event.name))));
     let is_message = matches!(event.name, EventName::Delivery { .. });
     // The outcome of a response says more than the name of its RPC, which the expanded row adds.
     let summary = match (&event.outcome, event.title.split_once(' ')) {
@@ -103,7 +102,7 @@ fn Row(RowProps { event, preview, is_selected, is_expanded, on }: &RowProps) -> 
         <li class={classes!((*is_selected || *is_expanded).then_some("chosen"))}>
             { for event.actions.iter().take(1).map(action) }
             <button class="what" type="button" aria-expanded={is_expanded.to_string()}
-                onclick={emit(RootMsg::Page(PageMsg::Expand(Some(event.name).filter(|_| !is_expanded))))}>
+                onclick={emit(Effect::Expand(Some(event.name).filter(|_| !is_expanded)))}>
                 <span>{ summary }if !preview.is_empty() { { " " }<small class="preview">{ preview.clone() }</small> }</span>{ " " }
                 if is_message { <small>{ event.status.clone() }</small> } else { <time>{ event.status.clone() }</time> }
             </button>

@@ -1,8 +1,9 @@
 //! The event list: one line for each step around the present position, the newest first.
 
+use crate::app::common::view::message_filter::Sieve;
 use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain_step};
-use crate::raft::{ReplicaId, Theme, Traffic, Verdict};
+use crate::raft::{Theme, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{StepTrace, What};
 
@@ -18,17 +19,6 @@ pub struct EventLine {
     pub is_here: bool,
     /// Whether the step comes after the present position.
     pub is_ahead: bool,
-}
-
-/// The filter of the event list.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sieve {
-    /// The kind of events that are shown, by its place in `Labels::event_kinds`.
-    pub kind: usize,
-    /// If this is set, only steps in which this replica took part are shown.
-    pub replica: Option<ReplicaId>,
-    /// Only lines that contain this text are shown. Small and capital letters count as the same.
-    pub search: String,
 }
 
 impl Sieve {

@@ -1,6 +1,7 @@
 //! The events that can happen next, with their arguments and the commands that apply to them.
 
 use super::pending::{PendingItem, pending};
+use crate::app::common::view::flights::{duplicate, find};
 use crate::app::common::view::rpc::{Namer, describe};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
@@ -12,8 +13,6 @@ use crate::sim::{Command, EventName, Flight, FlightName, Mail, Sim, client_numbe
 
 /// How much later a delayed timer fires, in microseconds.
 const DELAY_US: u32 = 500_000;
-/// How long after the original a duplicate arrives, in microseconds.
-pub const DUPLICATE_US: u32 = 20_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct NextEvent {
@@ -29,17 +28,6 @@ pub struct NextEvent {
     pub status: String,
     /// The id of each action's label, and its command if it is possible now.
     pub actions: Vec<(&'static str, Option<Command>)>,
-}
-
-fn find(sim: &Sim, name: FlightName) -> Option<&Flight> {
-    sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name).map(|(_, flight)| flight)
-}
-
-/// The command that duplicates a message. A message has at most one duplicate, and none while it is held.
-#[must_use]
-pub fn duplicate(sim: &Sim, name @ (from, to, number, _): FlightName) -> Option<Command> {
-    let is_possible = find(sim, name)?.held.is_none() && find(sim, (from, to, number, true)).is_none();
-    is_possible.then_some(Command::Duplicate { from, to, number, after_us: DUPLICATE_US })
 }
 
 /// Deliver, hold or release, drop and duplicate.

@@ -1,11 +1,12 @@
 //! The *Executor* panel: one row for each node, and one column for each executor mode.
 
 use super::pipeline::pipeline;
-use crate::app::common::ui::controls::{reveal, send, tab};
+use crate::app::common::ui::controls::{reveal, send};
 use crate::app::panels::executor::view::queues::Mode;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::ui::tab;
 use crate::label;
 use crate::raft::{Form, ReplicaSet};
 use std::rc::Rc;
@@ -18,7 +19,7 @@ pub struct ExecutorProps {
     pub has_controls: bool,
     /// The nodes that the text of a lesson is about.
     pub referenced: ReplicaSet,
-    pub on: Callback<PageMsg>,
+    pub on: Callback<Effect>,
 }
 
 fn heading(mode: &Mode) -> Html {
@@ -62,7 +63,7 @@ pub fn ExecutorPanel(ExecutorProps { modes, compares, has_controls, referenced, 
         <>
             if *has_controls {
                 <p class="buttons small">
-                    <button type="button" onclick={send(PageMsg::Time(TimeMsg::Task), on)}>{ label!("executor-step") }</button>
+                    <button type="button" onclick={send(Effect::Time(TimeMsg::Task), on)}>{ label!("executor-step") }</button>
                     { tab(label!("executor-compare"), *compares, if *compares { Pane::Executor } else { Pane::Modes }, on) }
                 </p>
             }

@@ -3,7 +3,7 @@
 use crate::app::common::ui::controls::send;
 use crate::app::common::view::disk_work::{Progress, duration};
 use crate::app::panels::executor::view::queues::{Mode, NodeExecutor, Task};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::{Form, ReplicaId};
 use crate::sim::Command;
@@ -13,12 +13,12 @@ use yew::prelude::*;
 const SHOWN_MAX: usize = 6;
 
 /// The node whose tasks can be cancelled.
-type Cancel<'a> = Option<(ReplicaId, &'a Callback<PageMsg>)>;
+type Cancel<'a> = Option<(ReplicaId, &'a Callback<Effect>)>;
 
 fn card(task: &Task, time: Option<String>, cancel: Cancel<'_>) -> Html {
     let button = cancel.zip(u32::try_from(task.number).ok()).map(|((replica, on), number)| {
         let name = label!("executor-cancel", task = task.name.clone());
-        let onclick = send(PageMsg::perform([Command::Cancel { replica, number }]), on);
+        let onclick = send(Effect::perform([Command::Cancel { replica, number }]), on);
         html! { <button type="button" title={name.clone()} aria-label={name} {onclick}></button> }
     });
     html! {
@@ -107,7 +107,7 @@ fn stage(name: String, content: Html) -> Html {
 }
 
 /// With `on`, each waiting task has a button that cancels it.
-pub fn pipeline(node: &NodeExecutor, mode: &Mode, on: Option<&Callback<PageMsg>>) -> Html {
+pub fn pipeline(node: &NodeExecutor, mode: &Mode, on: Option<&Callback<Effect>>) -> Html {
     let (queues, now_us) = (&node.queues, mode.now_us);
     let counts = [label!("executor-count", count = queues.count), label!("executor-idle", count = queues.idle)];
     let stopped = node.is_stopped.then(|| label!("executor-down"));

@@ -6,8 +6,8 @@ use crate::app::common::view::wording;
 use crate::app::panels::details::model::Purpose;
 use crate::app::panels::details::ui::link_conditions::conditions;
 use crate::app::panels::details::ui::panel::number;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::explain::Question;
@@ -23,11 +23,11 @@ const CLIENTS: [(Writes, &str); 3] = [
     (Writes::AddOnce, "panel-add-counter-client-with-session"),
 ];
 
-pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
-    let answer = page.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
-    let do_it = |command: Command| send.reform(move |_: MouseEvent| PageMsg::perform([command]));
+pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Html {
+    let answer = run.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
+    let do_it = |command: Command| send.reform(move |_: MouseEvent| Effect::perform([command]));
     let client = |number: u8| {
-        let onclick = send.reform(move |_| PageMsg::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
+        let onclick = send.reform(move |_| Effect::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
         html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
     };
     let usual = ClientOptions::default();
@@ -40,14 +40,14 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
         let attempts = u8::try_from(numbers[2]).unwrap_or(u8::MAX);
         let options =
             ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes: CLIENTS[button].0 };
-        PageMsg::perform([Command::AddClient { options }])
+        Effect::perform([Command::AddClient { options }])
     });
     html! {
         <section aria-label={label!("panel-network-and-clients")}>
-            { back(on) }
+            { back(send) }
             <h1 class="headline" tabindex="-1">{ label!("panel-network-and-clients") }</h1>
             <h2>{ label!("panel-all-links") }</h2>
-            { conditions(None, &session.base().links, &send.reform(PageMsg::perform)) }
+            { conditions(None, &session.base().links, &send.reform(Effect::perform)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
             <Numbers fields={options} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />
@@ -55,12 +55,12 @@ pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -
             { number(Purpose::Apart, send) }
             <p class="buttons">
                 <button type="button" onclick={do_it(Command::SpaceTimers { apart_us: 0 })}>{ label!("panel-align-timeouts") }</button>
-                <button type="button" onclick={send.reform(|_| PageMsg::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
+                <button type="button" onclick={send.reform(|_| Effect::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
             </p>
             if let Some(answer) = answer {
                 <p class="note" role="status">{ wording::plain(session, &answer) }</p>
             }
-            { schedule(page, session, send) }
+            { schedule(run, session, send) }
         </section>
     }
 }

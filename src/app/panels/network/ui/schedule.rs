@@ -1,16 +1,16 @@
 //! The field that schedules the next action, and the list of scheduled actions.
 
-use crate::app::Page;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::view::wording::{self, language};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::session::Session;
 use crate::sim::{Action, CommandError, Plan};
 use crate::text::Sentence;
 use yew::prelude::*;
 
-pub fn schedule(page: &Page, session: &Session, send: &Callback<PageMsg>) -> Html {
+pub fn schedule(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -> Html {
     let describe = |plan: &Plan<Action>, error: Option<&CommandError>| {
         wording::phrases(session).scheduled(plan.at_us, wording::action_sentence(session, &plan.command), error)
     };
@@ -22,21 +22,21 @@ pub fn schedule(page: &Page, session: &Session, send: &Callback<PageMsg>) -> Htm
                 { wording::plain(session, &says) }
                 if let Some(plan) = plan {
                     { " " }
-                    <button class="button" type="button" onclick={send.reform(move |_| PageMsg::Unplan(plan))}>{ label!("page-cancel") }</button>
+                    <button class="button" type="button" onclick={send.reform(move |_| Effect::Unschedule(plan))}>{ label!("page-cancel") }</button>
                 }
             </li>
         }
     };
-    let schedule = send.reform(|us: u32| PageMsg::Later(Some(us.into())));
+    let schedule = send.reform(|us: u32| Effect::Schedule(Some(us.into())));
     html! {
         <>
             <h2>{ label!("panel-scheduled") }</h2>
             <Number label={label!("panel-schedule-next-action-at")} unit="s" first={10_000_000} scale={1_000_000} on_set={schedule} />
             <p class="note" role="status">
-                if let Some(at_us) = page.later_us {
+                if let Some(at_us) = run.later_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
                     { " " }
-                    <button class="button" type="button" onclick={send.reform(|_| PageMsg::Later(None))}>{ label!("page-cancel") }</button>
+                    <button class="button" type="button" onclick={send.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</button>
                 }
             </p>
             <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>

@@ -1,14 +1,14 @@
 //! The *New cluster* panel: protocol, size and network, with all other settings on request.
 
 use super::settings::settings;
-use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
-use crate::app::panels::new_cluster::model::{Draft, Network, cluster};
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
+use crate::app::panels::new_cluster::model::settings::{Draft, Network, cluster};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::ui::back;
 use crate::label;
 use crate::raft::Family;
 use crate::scenario::Run;
@@ -16,16 +16,6 @@ use yew::prelude::*;
 
 /// The numbers of nodes that have a button of their own.
 const COUNTS: [u8; 5] = [3, 4, 5, 6, 7];
-
-#[derive(Clone, PartialEq, Properties)]
-pub struct NewClusterProps {
-    /// The cluster that is there, from its start.
-    pub base: Run,
-    /// What the cluster would be, to be shown on the stage.
-    pub on_preview: Callback<Run>,
-    pub on_start: Callback<Run>,
-    pub on: Callback<RootMsg>,
-}
 
 fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: Option<T>, on: &Callback<T>) -> Html {
     let choice = |(value, says): &(T, String)| {
@@ -38,15 +28,15 @@ fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: O
 }
 
 /// The heading of both forms that start a cluster, with the switch between them.
-pub fn heading(is_custom: bool, on: &Callback<RootMsg>) -> Html {
+pub fn heading(is_custom: bool, on: &Callback<Effect>) -> Html {
     let forms = [
-        (label!("new-cluster-empty"), !is_custom, "new_cluster"),
-        (label!("panel-custom-initial-state"), is_custom, "state_editor"),
+        (label!("new-cluster-empty"), !is_custom, Overlay::NewCluster),
+        (label!("panel-custom-initial-state"), is_custom, Overlay::STATE_EDITOR),
     ];
     html! {
         <>
             <h1 class="headline" tabindex="-1">{ label!("page-new-cluster") }</h1>
-            <div class="field">{ switch(label!("new-cluster-state"), forms, &on.reform(|id| RootMsg::Page(PageMsg::ShowPanel(id)))) }</div>
+            <div class="field">{ switch(label!("new-cluster-state"), forms, &on.reform(Effect::Show)) }</div>
         </>
     }
 }
@@ -101,82 +91,30 @@ fn first_choices(record: &Run, on: &Callback<Run>) -> Html {
     }
 }
 
-#[component]
-pub fn NewCluster(props: &NewClusterProps) -> Html {
-    let NewClusterProps { base, on_preview, on_start, on } = props;
-    let chosen = use_state_eq(|| {
-        let mut record = Run { seed: browser::fresh_seed(), ..base.clone() }.into_new_run();
-        record.protocol.clear_changes();
-        record
+pub fn panel(form: &NewCluster, send: &Callback<Effect>, on: &Callback<NewClusterMsg>) -> Html {
+    let Some(chosen) = &form.chosen else { return Html::default() };
+    let on_settings = on.reform(|draft| NewClusterMsg::Settings(Box::new(draft)));
+    let base = chosen.clone();
+    let onsubmit = on.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        NewClusterMsg::Start
     });
-    let has_all = use_state_eq(|| false);
-    // Shown on the stage from the beginning.
-    use_effect_with((*chosen).clone(), {
-        let on_preview = on_preview.clone();
-        move |record| on_preview.emit(record.clone())
-    });
-    let choose = {
-        let chosen = chosen.setter();
-        Callback::from(move |next| chosen.set(next))
-    };
-    let start = {
-        let record = (*chosen).clone();
-        on_start.reform(move |_: MouseEvent| record.clone())
-    };
-    let open_all = {
-        let has_all = has_all.setter();
-        Callback::from(move |_: MouseEvent| has_all.set(true))
-    };
     html! {
         <section aria-label={label!("page-new-cluster")}>
-            { back(on) }
-            { heading(false, on) }
-            if *has_all {
-                <Settings base={(*chosen).clone()} on_start={on_start.clone()} />
+            { back(send) }
+            { heading(false, send) }
+            if let Some(draft) = &form.settings {
+                <form aria-label={label!("page-all-settings")} {onsubmit}>
+                    { settings(draft, true, &on_settings) }
+                    <p class="do"><button class="button primary" type="submit">{ label!("panel-start") }</button></p>
+                </form>
             } else {
-                { first_choices(&chosen, &choose) }
+                { first_choices(chosen, &on.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
                 <p class="do">
-                    <button class="button primary" type="button" onclick={start}>{ label!("panel-start") }</button>
-                    <button class="button" type="button" onclick={open_all}>{ label!("page-all-settings") }</button>
+                    <button class="button primary" type="button" onclick={on.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</button>
+                    <button class="button" type="button" onclick={on_settings.reform(move |_| Draft::of_run(&base))}>{ label!("page-all-settings") }</button>
                 </p>
             }
         </section>
     }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct SettingsProps {
-    base: Run,
-    on_start: Callback<Run>,
-}
-
-/// Everything that can be set. A bad field keeps what was typed and says what is wrong with it.
-#[component]
-fn Settings(props: &SettingsProps) -> Html {
-    let SettingsProps { base, on_start } = props;
-    let draft = use_state_eq(|| Draft::of_run(base));
-    let submit = {
-        let (draft, base, on_start) = (draft.clone(), base.clone(), on_start.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            match draft.apply(&base) {
-                Ok(record) => on_start.emit(record),
-                Err(error) => draft.set(Draft { error: Some(error), ..(*draft).clone() }),
-            }
-        })
-    };
-    let setter = draft.setter();
-    let on_change = Callback::from(move |next| setter.set(next));
-    html! {
-        <form aria-label={label!("page-all-settings")} onsubmit={submit}>
-            { settings(&draft, true, &on_change) }
-            <p class="do"><button class="button primary" type="submit">{ label!("panel-start") }</button></p>
-        </form>
-    }
-}
-
-pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let on_start = send.reform(|record| PageMsg::Begin(Box::new(record)));
-    let on_preview = send.reform(|record| PageMsg::Preview(Some(Box::new(record))));
-    html! { <NewCluster base={page.run_at_start()} {on_preview} {on_start} on={on.clone()} /> }
 }

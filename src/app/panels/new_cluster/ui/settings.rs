@@ -3,12 +3,12 @@
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
-use crate::app::panels::new_cluster::model::{Draft, Kind, fields};
+use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use yew::prelude::*;
 
 /// `with_nodes` includes the fields for the number of nodes and non-voters.
 pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
-    let field = |(place, field): (usize, &'static crate::app::panels::new_cluster::model::Field)| {
+    let field = |(place, field): (usize, &'static crate::app::panels::new_cluster::model::settings::Field)| {
         let (label, unit) = language().setting(field.path);
         let text = &draft.texts[place];
         let put = {

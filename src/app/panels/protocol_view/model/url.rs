@@ -1,29 +1,17 @@
 //! The URL parameters that restore the view and the selection. Values that make no sense are ignored.
 
-use crate::app::Page;
+use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::details::model::details;
-use crate::app::panels::sequence::view::geometry::Spacing;
+use crate::app::panels::why::model::parse_question;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
-use crate::app::stage::run::model::panes::Pane;
-use crate::cause::Topic;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::look::{Look, LookMsg, Panel, Tab};
+use crate::app::stage::run::model::panes::{PANE_NAMES, ProtocolView};
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::client_id;
 
-pub const PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "select", "step"];
-
-const TABS: [(Pane, &str); 8] = [
-    (Pane::State, "state"),
-    (Pane::Sequence, "sequence"),
-    (Pane::Rules, "rules"),
-    (Pane::AllRules, "all-rules"),
-    (Pane::Election, "election"),
-    (Pane::Entries, "entries"),
-    (Pane::Executor, "executor"),
-    (Pane::Modes, "modes"),
-];
 const DETAILS: &str = "-details";
 
 fn write(session: &Session, chosen: Chosen) -> String {
@@ -68,12 +56,10 @@ fn read(session: &Session, text: &str) -> Option<Chosen> {
 pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> Vec<String> {
     let has_effect = |name: &str, value: &str| match name {
         "view" => matches!(value, "simple" | "protocol"),
-        "tab" => TABS.iter().any(|&(_, tab)| tab == value),
+        "tab" => PANE_NAMES.iter().any(|&(_, tab)| tab == value),
         "list" => value == "history",
         "spacing" => value == "time",
-        "why" => value
-            .rsplit_once('-')
-            .is_some_and(|(topic, step)| Topic::named(topic).is_some() && step.parse::<u64>().is_ok()),
+        "why" => parse_question(value).is_some(),
         "step" => value.parse::<usize>().is_ok(),
         "seed" => parameter("practice").is_some(),
         "answers" => value == "off" && parameter("lesson").is_some(),
@@ -84,73 +70,50 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
     given.filter(|(name, value)| !has_effect(name, value)).map(|(name, value)| format!("{name}={value}")).collect()
 }
 
-impl Page {
-    /// The parameters of the view that differ from their defaults, without the selection.
-    #[must_use]
-    pub fn view_parameters(&self) -> Vec<(&'static str, &'static str)> {
-        let all = [
-            Some(("view", "protocol")),
-            TABS.iter().find(|(pane, _)| *pane == self.protocol.pane).map(|&(_, name)| ("tab", name)),
-            (self.look.tab == Tab::Events).then_some(("list", "history")),
-            (self.protocol.spacing == Spacing::ByTime).then_some(("spacing", "time")),
-        ];
-        all.into_iter().flatten().filter(|_| self.look.is_close).collect()
-    }
+/// The parameters of the view that differ from their defaults, without the selection.
+pub fn view_parameters(run: RunContext<'_>) -> Vec<(&'static str, &'static str)> {
+    let all = [
+        Some(("view", "protocol")),
+        PANE_NAMES.iter().find(|(pane, _)| *pane == run.protocol.pane).map(|&(_, name)| ("tab", name)),
+        (run.look.tab == Tab::Events).then_some(("list", "history")),
+        (run.protocol.spacing == Spacing::ByTime).then_some(("spacing", "time")),
+    ];
+    all.into_iter().flatten().filter(|_| run.look.is_close).collect()
+}
 
-    /// `address` with the query that restores the current view and selection.
-    #[must_use]
-    pub fn address_of_view(&self, address: &str) -> String {
-        let mut pairs: Vec<String> =
-            self.view_parameters().iter().map(|(name, value)| format!("{name}={value}")).collect();
-        if let Some((session, (chosen, has_details))) = self.session().zip(self.protocol.selection) {
-            pairs.push(format!("select={}{}", write(session, chosen), if has_details { DETAILS } else { "" }));
-        }
-        pairs.extend(self.why_parameter().map(|value| format!("why={value}")));
-        if pairs.is_empty() { address.to_owned() } else { format!("{address}?{}", pairs.join("&")) }
-    }
+/// The current view as a walkthrough stores it: `simple`, `protocol`, or the name of a tab.
+pub fn view_name(run: RunContext<'_>) -> &'static str {
+    view_parameters(run)
+        .into_iter()
+        .rfind(|(name, _)| ["view", "tab"].contains(name))
+        .map_or("simple", |(_, value)| value)
+}
 
-    /// Applies the parameters of the URL. A shared run that names no view was shared from the simple view, so it
-    /// overrides the stored preference.
-    pub fn restore_view(&mut self, is_shared_run: bool, parameter: impl Fn(&str) -> Option<String>) {
-        let is = |name: &str, value: &str| parameter(name).is_some_and(|given| given == value);
-        self.look.is_close = is("view", "protocol") || self.look.is_close && !is("view", "simple") && !is_shared_run;
-        self.look.tab = if is("list", "history") { Tab::Events } else { Tab::Next };
-        self.protocol.pane = TABS.iter().find(|(_, name)| is("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
-        self.protocol.spacing = if is("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
-        self.protocol.requested = parameter("select");
-        self.why.requested = parameter("why");
-        self.go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
-        self.project();
-    }
+/// The value of the parameter `select`.
+pub fn selection_parameter(run: RunContext<'_>) -> Option<String> {
+    let (chosen, has_details) = run.protocol.selection?;
+    Some(format!("{}{}", write(run.session?, chosen), if has_details { DETAILS } else { "" }))
+}
 
-    /// The current view as a walkthrough stores it: `simple`, `protocol`, or the name of a tab.
-    pub(crate) fn view_name(&self) -> &'static str {
-        self.view_parameters()
-            .into_iter()
-            .rfind(|(name, _)| ["view", "tab"].contains(name))
-            .map_or("simple", |(_, value)| value)
+/// The message that makes the selection in a value of `select`.
+pub fn read_selection(session: &Session, text: &str) -> LookMsg {
+    match read(session, text.trim_end_matches(DETAILS)) {
+        Some(chosen) if text.ends_with(DETAILS) => LookMsg::Show(Panel::Details(chosen)),
+        chosen => LookMsg::Choose(chosen),
     }
+}
 
-    /// Shows the view with this name, if there is one.
-    pub(crate) fn show_view(&mut self, name: &str) {
-        match TABS
-            .iter()
-            .find(|(_, tab)| *tab == name)
-            .map(|&(pane, _)| pane)
-            .or((name == "protocol").then_some(Pane::State))
-        {
-            Some(pane) => (self.look.is_close, self.protocol.pane) = (true, pane),
-            None => self.look.is_close &= name != "simple",
-        }
-    }
-
-    /// Applies the link's selection as soon as its run is open.
-    pub(crate) fn restore_selection(&mut self) {
-        let Some(session) = self.runs.session() else { return };
-        let Some(text) = self.protocol.requested.take() else { return };
-        match read(session, text.trim_end_matches(DETAILS)) {
-            Some(chosen) if text.ends_with(DETAILS) => self.look.update(LookMsg::Show(Panel::Details(chosen))),
-            chosen => self.look.chosen = chosen,
-        }
-    }
+/// A shared run that names no view was shared from the simple view, so it overrides the stored preference.
+pub fn read_view(
+    look: &mut Look,
+    protocol: &mut ProtocolView,
+    is_shared_run: bool,
+    parameter: impl Fn(&str) -> Option<String>,
+) {
+    let is = |name: &str, value: &str| parameter(name).is_some_and(|given| given == value);
+    look.is_close = is("view", "protocol") || look.is_close && !is("view", "simple") && !is_shared_run;
+    look.tab = if is("list", "history") { Tab::Events } else { Tab::Next };
+    protocol.pane = PANE_NAMES.iter().find(|(_, name)| is("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
+    protocol.spacing = if is("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
+    protocol.requested = parameter("select");
 }

@@ -1,7 +1,7 @@
 //! Decides how the panels are arranged on a screen.
 
-use crate::app::Page;
-use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::look::{Overlay, Panel};
 use crate::app::stage::run::model::panes::Pane;
 
 /// The smallest screen that shows the panels together, and the height from which the sequence diagram has its own.
@@ -31,36 +31,28 @@ impl Arrangement {
     }
 }
 
-impl Page {
-    /// The arrangement for a screen of this size, in rem.
-    pub(crate) fn arrangement(&self, (width, height): (f64, f64)) -> Arrangement {
-        if (self.look.panel.is_new() || self.explanation().is_some()) && self.traced.is_none() {
-            return Arrangement::Simple(None);
-        }
-        if !self.look.is_close {
-            return Arrangement::Simple(match &self.traced {
-                Some(traced) => traced.has_logs().then_some(Pane::State),
-                None => self.references().map_or(Some(Pane::State), |references| references.pane),
-            });
-        }
-        // An imported log has only the table and the sequence diagram.
-        let pane = match self.protocol.pane {
-            pane if self.traced.is_none() || pane == Pane::Sequence => pane,
-            _ => Pane::State,
-        };
-        let has_card = self.school.course().is_some() || self.chapter().is_some() || self.question().is_some();
-        let is_taken = self.traced.is_none() && (has_card || self.beside.is_some());
-        if width < WORKSPACE_REM.0 || height < WORKSPACE_REM.1 || self.choices.is_projector || is_taken {
-            // An exported picture has the table, whichever tab was open.
-            return Arrangement::Tabs(if self.look.panel == Panel::Share { Pane::State } else { pane });
-        }
-        let has_sequence = height >= SEQUENCE_FROM_REM && self.traced.is_none();
-        let inspector = match pane {
-            _ if self.traced.is_some() => Pane::Sequence,
-            Pane::Next | Pane::State => Pane::Rules,
-            Pane::Sequence if has_sequence => Pane::Rules,
-            other => other,
-        };
-        Arrangement::Workspace { inspector, has_sequence }
+/// The arrangement of a run's panels on a screen of this size, in rem.
+pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64), is_presenting: bool) -> Arrangement {
+    if run.look.panel.is_new() || run.look.overlay() == Overlay::Why {
+        return Arrangement::Simple(None);
     }
+    if !run.look.is_close {
+        return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
+    }
+    let has_card = run.school.course().is_some() || run.chapter().is_some() || run.question().is_some();
+    if !fits_workspace(screen) || is_presenting || has_card || run.beside.is_some() {
+        // An exported picture has the table, whichever tab was open.
+        return Arrangement::Tabs(if run.look.panel == Panel::Share { Pane::State } else { run.protocol.pane });
+    }
+    let has_sequence = screen.1 >= SEQUENCE_FROM_REM;
+    let inspector = match run.protocol.pane {
+        Pane::Next | Pane::State => Pane::Rules,
+        Pane::Sequence if has_sequence => Pane::Rules,
+        other => other,
+    };
+    Arrangement::Workspace { inspector, has_sequence }
+}
+
+pub fn fits_workspace((width, height): (f64, f64)) -> bool {
+    width >= WORKSPACE_REM.0 && height >= WORKSPACE_REM.1
 }

@@ -1,9 +1,8 @@
 //! The frame of a panel in the workspace, with the buttons that collapse and maximise it.
 
 use super::splitter::{Edge, Splitter};
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::app::stage::playback::ui::transport::sign;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::frames::{Frame, FrameMsg, Frames};
 use crate::label;
 use yew::prelude::*;
@@ -19,14 +18,21 @@ const fn describe(frame: Frame) -> (&'static str, &'static str, &'static str, Ed
 }
 
 /// `bar` stands beside the buttons, above `body`.
-pub fn framed(frame: Frame, frames: &Frames, bar: Html, body: Html, on: &Callback<RootMsg>) -> Html {
+pub fn framed(
+    frame: Frame,
+    frames: &Frames,
+    bar: Html,
+    body: Html,
+    on: &Callback<Effect>,
+    on_resize: &Callback<()>,
+) -> Html {
     let (class, name, property, edge) = describe(frame);
     let (name, is_collapsed) = (label!(name), frames.collapsed.contains(&frame));
     let is_maximised = frames.maximised == Some(frame);
     let button = |text: String, shape: &'static str, msg: FrameMsg| {
         html! {
             <button type="button" aria-label={format!("{text}: {name}")} title={text.clone()}
-                onclick={on.reform(move |_| RootMsg::Page(PageMsg::Frames(msg)))}>{ sign(shape) }</button>
+                onclick={on.reform(move |_| Effect::Frames(msg))}>{ sign(shape) }</button>
         }
     };
     let (fold, fold_shape) =
@@ -48,7 +54,7 @@ pub fn framed(frame: Frame, frames: &Frames, bar: Html, body: Html, on: &Callbac
             if !is_collapsed {
                 <div class="panel-body">{ body }</div>
                 if !is_maximised {
-                    <Splitter name={label!("frame-resize", panel = name.clone())} {property} {edge} on_resize={on.reform(|()| RootMsg::Resized)} />
+                    <Splitter name={label!("frame-resize", panel = name.clone())} {property} {edge} on_resize={on_resize.clone()} />
                 }
             }
         </section>

@@ -1,29 +1,29 @@
 //! Draws the panels beside the cluster view: one in the dock, or all of them as a workspace.
 
 use super::frame::framed;
-use crate::app::Page;
 use crate::app::common::ui::browser;
-use crate::app::common::ui::controls::{send, tab, toggle};
+use crate::app::common::ui::controls::{send, toggle};
+use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
+use crate::app::panels::events::model::Bulk;
 use crate::app::panels::events::ui::history::history;
 use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents};
 use crate::app::panels::executor::ui::panel::ExecutorPanel;
+use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::protocol_view::model::panels::Contents;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::panels::rules::ui::RuleList;
 use crate::app::panels::sequence::ui::SequenceDiagram;
-use crate::app::panels::sequence::view::geometry::Spacing;
 use crate::app::panels::{analysis, outcomes, sequence};
-use crate::app::places::what_if::model::choice::Choice;
-use crate::app::places::what_if::model::state::WhatIfMsg;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::{Highlights, Table};
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::frames::Frame;
 use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
 use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
+use crate::app::stage::run::ui::tab;
 use crate::label;
 use crate::raft::Variant;
 use yew::prelude::*;
@@ -38,16 +38,25 @@ const TABS: [(&str, &[Pane]); 6] = [
     ("tab-analysis", &[Pane::Election, Pane::Entries]),
 ];
 
+/// The requests of the panels that are not effects.
+pub struct PanelRequests {
+    pub bulk: Callback<Bulk>,
+    pub show_me: Callback<ShowMe>,
+    /// Opens a rule's variant in *What if?*.
+    pub variant: Callback<Variant>,
+    pub resize: Callback<()>,
+}
+
 #[derive(Clone, Copy)]
 pub struct Panels<'a> {
-    pub page: &'a Page,
+    pub run: RunContext<'a>,
     pub arrangement: Arrangement,
     pub contents: &'a Contents,
     /// The size of the sequence diagram.
     pub diagram: Point,
     pub rem: f64,
-    pub on: &'a Callback<RootMsg>,
-    pub send: &'a Callback<PageMsg>,
+    pub on: &'a PanelRequests,
+    pub send: &'a Callback<Effect>,
 }
 
 impl Panels<'_> {
@@ -81,21 +90,23 @@ impl Panels<'_> {
     }
 
     fn workspace(self, inspector: Pane, has_sequence: bool) -> Html {
-        let frame = |frame: Frame, bar: Html, body: Html| framed(frame, &self.page.protocol.frames, bar, body, self.on);
+        let frame = |frame: Frame, bar: Html, body: Html| {
+            framed(frame, &self.run.protocol.frames, bar, body, self.send, &self.on.resize)
+        };
         let is_listed =
             |pane: Pane| !(matches!(pane, Pane::Next | Pane::State) || has_sequence && pane == Pane::Sequence);
-        let edit = send(PageMsg::Look(LookMsg::Show(Panel::Situation)), self.send);
+        let edit = send(Effect::Look(LookMsg::Show(Panel::Situation)), self.send);
         let table_bar = html! {
             <>
                 { self.legend() }
-                if self.page.session().is_some() && !browser::is_embedded() {
+                if self.run.session.is_some() && !browser::is_embedded() {
                     <button class="text-button" type="button" onclick={edit}>{ label!("editor-open") }</button>
                 }
             </>
         };
         html! {
             <>
-                if self.page.session().is_some() { { frame(Frame::Events, self.lists(), self.events()) } }
+                if self.run.session.is_some() { { frame(Frame::Events, self.lists(), self.events()) } }
                 { frame(Frame::Inspector, self.tabs(inspector, &is_listed), self.body(inspector)) }
                 if has_sequence {
                     { frame(Frame::Sequence, html! { <p class="panel-name">{ label!("sequence") }</p> }, self.body(Pane::Sequence)) }
@@ -106,7 +117,7 @@ impl Panels<'_> {
     }
 
     fn tabs(self, current: Pane, is_listed: &dyn Fn(Pane) -> bool) -> Html {
-        let exists = |pane: Pane| self.page.traced.is_none() || matches!(pane, Pane::State | Pane::Sequence);
+        let exists = |pane: Pane| self.run.session.is_some() || matches!(pane, Pane::State | Pane::Sequence);
         let tabs = TABS.iter().filter(|(_, panes)| exists(panes[0]) && is_listed(panes[0]));
         html! {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
@@ -117,21 +128,21 @@ impl Panels<'_> {
 
     fn table(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
-        let references = self.page.references().unwrap_or_default();
+        let references = self.run.references().unwrap_or_default();
         let highlights = Highlights {
             nodes: references.nodes,
             variables: references.variables,
-            offsets: self.page.referenced_offsets(),
+            offsets: self.run.referenced_offsets(),
         };
-        let (has_details, is_playing) = (self.page.session().is_some(), self.page.is_moving());
+        let (has_details, is_playing) = (self.run.session.is_some(), self.run.is_moving);
         html! { <Table table={table.clone()} {highlights} on={self.send.clone()} {has_details} {is_playing} /> }
     }
 
     /// The legend, or while the user pages through a long log, the controls for that.
     fn legend(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
-        let Some(offset) = self.page.protocol.first_entry else { return legend(table) };
-        let browse = |first| PageMsg::Protocol(ProtocolMsg::FirstEntry(first));
+        let Some(offset) = self.run.protocol.first_entry else { return legend(table) };
+        let browse = |first| Effect::Protocol(ProtocolMsg::FirstEntry(first));
         let oninput = self.send.reform(move |event: InputEvent| {
             browse(event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().ok())
         });
@@ -146,30 +157,30 @@ impl Panels<'_> {
 
     fn lists(self) -> Html {
         let list = |text: String, list: Tab| {
-            toggle(text, self.page.look.tab == list, PageMsg::Look(LookMsg::Tab(list)), self.send)
+            toggle(text, self.run.look.tab == list, Effect::Look(LookMsg::Tab(list)), self.send)
         };
         html! { <p class="tabs">{ list(label!("next-events"), Tab::Next) }{ list(label!("past-events"), Tab::Events) }</p> }
     }
 
     fn events(self) -> Html {
-        let (page, Some(session), Some(events)) = (self.page, self.page.session(), &self.contents.next) else {
+        let (run, Some(session), Some(events)) = (self.run, self.run.session, &self.contents.next) else {
             return Html::default();
         };
-        if page.look.tab == Tab::Events {
-            return history(session, &page.look.sieve, self.send);
+        if run.look.tab == Tab::Events {
+            return history(session, &run.look.sieve, self.send);
         }
         let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short(session, id))).collect();
         html! {
             <>
-                <BulkActions {nodes} on={self.send.clone()} />
-                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={page.protocol.selected()} expanded={page.protocol.expanded} on={self.on.clone()} />
+                <BulkActions {nodes} on={self.on.bulk.clone()} />
+                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={run.protocol.selected()} expanded={run.protocol.expanded} on={self.send.clone()} />
             </>
         }
     }
 
     /// The content of a pane of the inspector.
     fn body(self, pane: Pane) -> Html {
-        let (page, contents, on) = (self.page, self.contents, self.send);
+        let (run, contents, on) = (self.run, self.contents, self.send);
         let choice = |options: [(&str, Pane); 2]| {
             html! { <p class="switch small">{ for options.map(|(name, it)| tab(label!(name), it == pane, it, on)) }</p> }
         };
@@ -179,9 +190,9 @@ impl Panels<'_> {
                 <>
                     { choice([("rules-applied", Pane::Rules), ("rules-all", Pane::AllRules)]) }
                     <RuleList rules={rules.clone()} shows_all={pane == Pane::AllRules}
-                        is_playing={page.is_moving()} found={page.protocol.found_rule} on={on.clone()}
-                        protocol={page.session().map(|session| session.base().protocol.clone())}
-                        on_variant={self.on.reform(|variant: Variant| RootMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() }))))} />
+                        is_playing={run.is_moving} found={run.protocol.found_rule} on={on.clone()}
+                        protocol={run.session.map(|session| session.base().protocol.clone())}
+                        on_variant={self.on.variant.clone()} />
                 </>
             },
             (Pane::Election | Pane::Entries, _) => html! {
@@ -189,28 +200,28 @@ impl Panels<'_> {
                     <div class="buttons small">
                         { choice([("outcomes", Pane::Election), ("outlook", Pane::Entries)]) }
                         { for analysis::ui::panel::PARTS.map(|(id, name)| html! {
-                            <button type="button" onclick={send(PageMsg::ShowPanel(id), on)}>{ label!(name) }</button>
+                            <button type="button" onclick={send(Effect::Show(id), on)}>{ label!(name) }</button>
                         }) }
                     </div>
                     if pane == Pane::Election {
-                        { outcomes::ui::outcomes(contents.outcomes.as_ref(), on) }
+                        { outcomes::ui::outcomes(contents.outcomes.as_ref(), &self.on.show_me) }
                     } else {
-                        { outcomes::ui::entries(page, contents.forecasts.as_deref(), on) }
+                        { outcomes::ui::entries(run, contents.forecasts.as_deref(), &self.on.show_me) }
                     }
                 </>
             },
             (Pane::Executor | Pane::Modes, Contents { executors: Some(modes), .. }) => html! {
                 <ExecutorPanel modes={modes.clone()} compares={pane == Pane::Modes} has_controls={!is_lesson}
-                    referenced={page.references().unwrap_or_default().nodes} on={on.clone()} />
+                    referenced={run.references().unwrap_or_default().nodes} on={on.clone()} />
             },
             (Pane::Sequence, Contents { sequence: Some(sequence), .. }) => html! {
                 <>
                     // The lessons use the diagram to show delays.
                     <SequenceDiagram sequence={sequence.clone()} activity={contents.activity.clone()}
-                        spacing={if is_lesson { Spacing::ByTime } else { page.protocol.spacing }}
+                        spacing={if is_lesson { Spacing::ByTime } else { run.protocol.spacing }}
                         size={self.diagram} rem={self.rem} on={on.clone()} />
-                    if let Some(session) = page.session().filter(|_| !is_lesson) {
-                        { sequence::ui::tools(page, sequence, session.length(), on) }
+                    if let Some(session) = run.session.filter(|_| !is_lesson) {
+                        { sequence::ui::tools(run, sequence, session.length(), on) }
                     }
                 </>
             },

@@ -2,9 +2,9 @@
 //! were scheduled to arrive, so it shows the order in which things happened.
 
 use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
+use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::rpc::{Namer, Rpc, describe};
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::details::view::causes::MessageId;
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
 use crate::session::Session;

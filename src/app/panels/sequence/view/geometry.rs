@@ -1,19 +1,12 @@
 //! The geometry of the sequence diagram: one row for each node, one column for each event.
 
 use super::content::{End, Message, Sequence};
+use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::arrows::{Rect, Route};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::shapes::text_width;
 use crate::raft::ReplicaId;
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Spacing {
-    #[default]
-    ByEvent,
-    /// In proportion to time. Simultaneous events still keep a small gap, so their order stays visible.
-    ByTime,
-}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {

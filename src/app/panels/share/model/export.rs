@@ -10,13 +10,6 @@ use crate::text::Failure;
 /// The most events in one export, and the most that are simulated to reach its start.
 const EVENTS_MAX: u64 = 100_000;
 
-/// A file name without extension, made of the letters and digits of a title in any script.
-#[must_use]
-pub fn file_name(title: &str) -> String {
-    let words: Vec<_> = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    if words.is_empty() { "raftwerk".into() } else { words.join("-").to_lowercase().chars().take(60).collect() }
-}
-
 /// The first and last event between two times typed in seconds, and a copy of the session that is simulated that far.
 ///
 /// # Errors
@@ -73,11 +66,4 @@ fn advance(run: &mut Session, until_us: u64) -> bool {
         }
     }
     true
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Recording {
-    pub(super) is_active: bool,
-    /// The position to return to afterwards.
-    pub(super) origin: u64,
 }

@@ -3,5 +3,4 @@
 pub mod diagram;
 pub mod export;
 pub mod links;
-pub mod subject;
 pub mod video;

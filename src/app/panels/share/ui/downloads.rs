@@ -1,11 +1,13 @@
 //! Prepares files, images and videos for download. `www/bridge` saves them.
 
-use crate::app::Page;
+use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::{Bridge, download};
 use crate::app::panels::share;
-use crate::app::panels::share::model::export::{check_diagram, file_name, range};
+use crate::app::panels::share::model::export::{check_diagram, range};
 use crate::app::panels::share::model::links;
 use crate::app::stage::narration::view::summary::narration;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store;
 use crate::scenario::plain;
 use crate::session::Session;
@@ -23,8 +25,8 @@ pub enum Format {
 }
 
 /// Offers the runs that could not be saved for download.
-pub fn unsaved_runs(page: &Page) {
-    for session in page.runs.unsaved() {
+pub fn unsaved_runs(runs: &Runs) {
+    for session in runs.unsaved() {
         let name = format!("{}.json", file_name(&session.base().title));
         store::backup(session).iter().for_each(|text| download(&name, "application/json", text));
     }
@@ -39,8 +41,8 @@ pub fn walkthrough(walkthrough: &crate::lesson::walkthrough::Walkthrough) {
 }
 
 /// Offers the answers of the current lesson for download.
-pub fn answers(page: &Page) {
-    if let (Some(course), Some(session)) = (page.school.latest(), page.session()) {
+pub fn answers(run: RunContext<'_>) {
+    if let (Some(course), Some(session)) = (run.school.latest(), run.session) {
         let [.., result] = links::lesson(course, session, &crate::app::common::ui::browser::address());
         download(&format!("{}.txt", course.name()), "text/plain", &result);
     }

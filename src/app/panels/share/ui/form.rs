@@ -1,23 +1,22 @@
 //! The *Share* panel: links, embed code, images and files.
 
-use super::downloads;
-use super::downloads::Format;
+use super::downloads::{self, Format};
 use super::link::link_controls;
 use crate::app::common::model::fields::shown;
+use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::bridge::Bridge;
-use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::CopyButton;
+use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
+use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::panels::share::model::links;
 use crate::app::panels::state_editor::view::summary;
-use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::run::model::goal::{goals, with_goal};
-use crate::app::stage::run::model::look::{Asks, LookMsg};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::goal::goals;
+use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
@@ -73,7 +72,7 @@ pub struct ShareProps {
     /// Something is taken away, with the first and the last event that are meant.
     pub on_take: Callback<(Format, String, String)>,
     pub on_open: Callback<()>,
-    pub on: Callback<RootMsg>,
+    pub on: Callback<Effect>,
 }
 
 #[component]
@@ -95,17 +94,18 @@ pub fn Share(props: &ShareProps) -> Html {
         on_open,
         on,
     } = props;
-    let place = use_state_eq(|| if *starts_with_walkthrough { links.len() } else { 0 });
+    let form = use_form();
+    let (place, on_place) = form.field("target", if *starts_with_walkthrough { links.len() } else { 0 });
     // The text that was copied last: another one is not, even if it stands in the same place.
     let copied = use_state_eq(String::new);
-    let goal = use_state_eq(|| 0_usize);
+    let (goal, on_goal) = form.field("goal", 0_usize);
     let goal_texts: Rc<[String]> =
         [label!("goal-none")].into_iter().chain(goals.iter().map(|it| it.1.clone())).collect();
-    let link = links.get(*place).unwrap_or(&links[0]);
-    let link = goal
-        .checked_sub(1)
-        .and_then(|index| goals.get(index))
-        .map_or_else(|| link.clone(), |it| with_goal(link, &it.0));
+    let link = links.get(place).unwrap_or(&links[0]);
+    let link = goal.checked_sub(1).and_then(|index| goals.get(index)).map_or_else(
+        || link.clone(),
+        |it| address::url(&Route { subject: Subject::Goal(it.0.clone()), ..Route::parse(link) }),
+    );
     // Each field changes its own part of the question.
     let ask = |put: fn(&mut Asks, String)| {
         let asks = asks.clone();
@@ -117,9 +117,8 @@ pub fn Share(props: &ShareProps) -> Html {
     };
 
     let moment = |(which, says): (usize, String)| {
-        let place = place.clone();
         html! {
-            <button type="button" aria-pressed={(*place == which).to_string()} onclick={Callback::from(move |_| place.set(which))}>{ says }</button>
+            <button type="button" aria-pressed={(place == which).to_string()} onclick={on_place.reform(move |_| which)}>{ says }</button>
         }
     };
     let targets = [label!("share-this-moment"), label!("share-the-start")]
@@ -128,7 +127,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let picker = html! {
         <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="switch">{ for targets.enumerate().map(moment) }</div></fieldset>
     };
-    if let Some(walkthrough) = walkthrough.as_ref().filter(|_| *place == links.len()) {
+    if let Some(walkthrough) = walkthrough.as_ref().filter(|_| place == links.len()) {
         return html! {
             <section aria-label={label!("page-share")}>
                 { back(on) }
@@ -168,7 +167,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 }) }
                 { row(label!("goal"), label!("goal-about"), html! {
                     <p class="field">
-                        <Select label={label!("goal")} options={goal_texts} selected={*goal} on_change={move |index| goal.set(index)} />
+                        <Select label={label!("goal")} options={goal_texts} selected={goal} on_change={on_goal} />
                     </p>
                 }) }
             </div>
@@ -204,7 +203,7 @@ struct ShareTableProps {
     name: String,
     /// The URL fragment, or why there is none.
     link: Result<String, String>,
-    on: Callback<RootMsg>,
+    on: Callback<Effect>,
 }
 
 #[component]
@@ -220,7 +219,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
-                <button type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ShowPanel("state_editor")))}>{ label!("editor-return") }</button>
+                <button type="button" onclick={on.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>{ label!("editor-return") }</button>
             </p>
         </section>
     }
@@ -277,20 +276,20 @@ fn Takes(props: &TakesProps) -> Html {
     let TakesProps { here_us, title, on_title, on_take, on_open, code, copied } = props;
     // In seconds, as the clock shows them: the last five.
     let now_ms = u32::try_from(here_us.div_ceil(1_000)).unwrap_or(u32::MAX);
-    let from = use_state_eq(|| shown(now_ms.saturating_sub(5_000), 1_000));
-    let to = use_state_eq(|| shown(now_ms, 1_000));
+    let form = use_form();
+    let from = form.field("from", shown(now_ms.saturating_sub(5_000), 1_000));
+    let to = form.field("to", shown(now_ms, 1_000));
     let button = |says: String, take: Format| {
-        let (from, to) = ((*from).clone(), (*to).clone());
+        let (from, to) = (from.0.clone(), to.0.clone());
         let press = on_take.reform(move |_: MouseEvent| (take, from.clone(), to.clone()));
         html! { <button type="button" onclick={press}>{ says }</button> }
     };
-    let event = |says: String, text: &UseStateHandle<String>| {
-        let state = text.clone();
+    let event = |says: String, (text, on_text): &(String, Callback<String>)| {
         html! {
             <label class="number">
                 <span>{ says }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={(**text).clone()}
-                    oninput={Callback::from(move |event: InputEvent| state.set(typed(&event)))} />
+                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()}
+                    oninput={on_text.reform(|event| typed(&event))} />
             </label>
         }
     };
@@ -325,28 +324,36 @@ fn Takes(props: &TakesProps) -> Html {
     }
 }
 
-pub fn panel(&PanelContext { page, session, on, send, .. }: &PanelContext<'_>) -> Html {
-    if let Some(table) = page.shared_table() {
-        let link = if page.state_editor.pasted.is_pending() {
-            Err(label!("paste-not-shared"))
-        } else {
-            table.link().map_err(|error| language().bad_link(&error).1)
-        };
-        return html! { <ShareTable name={summary(table)} {link} on={on.clone()} /> };
-    }
-    let address = page.address_of_view(&browser::address());
-    let lesson = page.school.latest().filter(|course| course.is_lesson());
+/// *Share* for a state table. `is_confirmed` is false while pasted logs wait for confirmation.
+pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, send: &Callback<Effect>) -> Html {
+    let link = if is_confirmed {
+        table.link().map_err(|error| language().bad_link(&error).1)
+    } else {
+        Err(label!("paste-not-shared"))
+    };
+    html! { <ShareTable name={summary(table)} {link} on={send.clone()} /> }
+}
+
+/// `address` is the page's URL with the current view. `walkthrough` can be shared too, and its flag selects it at first.
+pub fn panel(
+    &PanelContext { run, session, send, .. }: &PanelContext<'_>,
+    address: &str,
+    walkthrough: Option<(&Walkthrough, bool)>,
+    on_author: Callback<()>,
+    on_take: Callback<(Format, String, String)>,
+) -> Html {
+    let lesson = run.school.latest().filter(|course| course.is_lesson());
     html! {
-        <Share links={links::links(session, &address, &page.look.asks)} asks={page.look.asks.clone()}
-            walkthrough={page.offered_walkthrough().map(SharedWalkthrough::new)}
-            starts_with_walkthrough={page.shared_walkthrough().is_some()}
+        <Share links={links::links(session, address, &run.look.asks)} asks={run.look.asks.clone()}
+            walkthrough={walkthrough.map(|it| SharedWalkthrough::new(it.0))}
+            starts_with_walkthrough={walkthrough.is_some_and(|it| it.1)}
             goals={goals(session).into_iter().map(|goal| (goal.name, goal.text)).collect::<Vec<_>>()}
-            class={lesson.map(|course| links::lesson(course, session, &address))}
-            code={page.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
+            class={lesson.map(|course| links::lesson(course, session, address))}
+            code={run.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
             title={session.base().title.clone()} here_us={session.playhead_us()}
-            on_author={send.reform(|()| PageMsg::Author(AuthorMsg::Open))} on_title={send.reform(PageMsg::Title)}
-            on_ask={send.reform(|question| PageMsg::Look(LookMsg::Ask(question)))}
-            on_take={on.reform(|(format, from, to)| RootMsg::Export(format, from, to))}
-            on_open={Callback::from(|()| Bridge::Choose.send(""))} on={on.clone()} />
+            {on_author} on_title={send.reform(Effect::Rename)}
+            on_ask={send.reform(|question| Effect::Look(LookMsg::Ask(question)))}
+            {on_take}
+            on_open={Callback::from(|()| Bridge::Choose.send(""))} on={send.clone()} />
     }
 }

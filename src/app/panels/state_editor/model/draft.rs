@@ -2,7 +2,7 @@
 
 use super::pasted::Pasted;
 use super::sheet::Sheet;
-use crate::app::panels::new_cluster::model::Draft;
+use crate::app::panels::new_cluster::model::settings::Draft;
 use crate::setup::{Outcome, Problem, Table, evaluate};
 
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Applies the text in *Paste logs* to the table, with the user's corrections to its reading.
 
 use super::sheet::Sheet;
-use crate::app::Page;
+use super::state::StateEditor;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::log_import::embedded_scenario;
 use crate::app::panels::documents::model::typing::difference;
@@ -10,7 +10,7 @@ use crate::app::stage::saved_runs::model::{current, input};
 use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
 
 /// Whether a text is, or was before it got damaged, a link or a file of this page.
-fn is_link_or_file(text: &str) -> bool {
+pub fn is_link_or_file(text: &str) -> bool {
     let is_payload =
         |word: &str| word.len() >= 24 && word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
     text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it)).any(is_payload)
@@ -20,24 +20,18 @@ fn is_link_or_file(text: &str) -> bool {
         || matches!(input::document(text), Ok(Some(_)))
 }
 
-impl Page {
-    /// Whether a text that was pasted or dropped outside the fields is meant for the state editor.
-    pub(crate) fn is_for_state_editor(&self, text: &str) -> bool {
-        self.editor.is_some() && self.session().is_some() && !is_link_or_file(text)
-    }
-
-    pub(super) fn paste_logs(&mut self, text: String, outside: &mut dyn Outside) {
+impl StateEditor {
+    pub(super) fn paste_logs(&mut self, text: String, outside: &mut dyn Outside) -> Result<(), String> {
         if text.len() > BYTES_MAX {
-            return self.reject_edit(error_text(PasteError::TooLong));
+            return Err(error_text(PasteError::TooLong));
         }
-        self.notice = None;
-        let Some(sheet) = self.state_editor.sheet.as_ref().map(|draft| draft.content()) else { return };
-        let answers = kept_answers(sheet, &text);
+        let answers = self.sheet.as_ref().map(|draft| kept_answers(draft.content(), &text)).unwrap_or_default();
         self.read_paste(text, answers, outside);
+        Ok(())
     }
 
     pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn Outside) {
-        let Some(sheet) = self.state_editor.sheet.as_ref().map(|draft| draft.content()) else { return };
+        let Some(sheet) = self.sheet.as_ref().map(|draft| draft.content()) else { return };
         let mut answers = sheet.answers.clone();
         // Another answer about the same part revises the last one, whose scope may have been wider.
         answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
@@ -47,9 +41,9 @@ impl Page {
     }
 
     pub(super) fn read_paste(&mut self, text: String, answers: Vec<Answer>, outside: &mut dyn Outside) {
-        let reading = self.state_editor.last_read.of(&text, &answers);
+        let reading = self.last_read.of(&text, &answers);
         // A draft of version 1.2 does not record that its rows were inferred.
-        let pasted = &self.state_editor.pasted;
+        let pasted = &self.pasted;
         let was_inferred = pasted.is_pending() && pasted.reading.as_ref().is_some_and(|it| it.rows.is_ok());
         let change = |sheet: &mut Sheet| {
             sheet.is_inferred |= was_inferred;

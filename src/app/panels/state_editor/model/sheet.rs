@@ -4,7 +4,7 @@ use super::merge::{COLUMNS, Origins};
 use crate::app::common::model::environment::Outside;
 use crate::app::panels::documents::model::draft::{Document, Draft};
 use crate::app::panels::documents::model::typing::Keystroke;
-use crate::app::panels::new_cluster::model::Draft as Settings;
+use crate::app::panels::new_cluster::model::settings::Draft as Settings;
 use crate::raft::REPLICAS_MAX;
 use crate::session::Session;
 use crate::setup::paste::{Answer, Reading};

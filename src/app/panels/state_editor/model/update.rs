@@ -5,58 +5,137 @@ use super::cells;
 use super::draft::{Editor, EditorMsg};
 use super::pasted::Pasted;
 use super::sheet::Sheet;
-use super::state::HistorySearch;
-use crate::app::Page;
+use super::state::{HistorySearch, StateEditor};
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::worker::{Job, Task};
 use crate::app::panels::documents::model::draft::{Draft, Target};
-use crate::app::panels::documents::model::state::{DocumentMsg, Kind};
+use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::model::typing::Keystroke;
-use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::panes::Pane;
 use crate::label;
 use crate::scenario::Run;
+use crate::session::Session;
 use crate::setup::Table;
 
-impl Page {
-    /// Creates the editor when its panel opens, and drops it when the panel closes.
-    pub(crate) fn sync_editor(&mut self, outside: &mut dyn Outside) {
-        if self.look.panel != Panel::Situation {
-            self.editor = None;
-            self.stop_history_search(outside);
-            self.state_editor.sheet.iter_mut().for_each(Draft::end_typing);
-        } else if self.editor.is_none() {
-            let follows_run = self.state_editor.sheet.as_ref().is_none_or(|draft| draft.content().follows_run);
-            if let Some(current) = self.session().filter(|_| follows_run).map(Sheet::at_moment) {
-                self.state_editor.sheet.get_or_insert_with(|| Draft::new(current.clone())).amend(current, outside);
-            } else if let Some(draft) = &mut self.state_editor.sheet {
-                draft.save(outside);
+#[derive(Clone, Debug)]
+pub enum StateEditorMsg {
+    Edit(EditorMsg),
+    Document(DocumentMsg),
+    /// Starts or stops the search for a history of the table.
+    FindHistory,
+    /// The link of the history that the worker has found, or why there is none.
+    History(Result<String, String>),
+}
+
+impl StateEditor {
+    /// Prepares the table when the editor opens: the one that this tab has edited, or else the current moment.
+    pub fn open(&mut self, session: Option<&Session>, outside: &mut dyn Outside) {
+        self.is_table_resumed = self.sheet.as_ref().is_some_and(|draft| !draft.content().follows_run);
+        if let Some(current) = session.filter(|_| !self.is_table_resumed).map(Sheet::at_moment) {
+            self.sheet.get_or_insert_with(|| Draft::new(current.clone())).amend(current, outside);
+        } else if let Some(draft) = &mut self.sheet {
+            draft.save(outside);
+        }
+    }
+
+    pub fn close(&mut self, outside: &mut dyn Outside) {
+        self.stop_history_search(outside);
+        self.sheet.iter_mut().for_each(Draft::end_typing);
+    }
+
+    /// Opens a table as a draft of its own.
+    pub fn open_sheet(&mut self, sheet: Sheet, outside: &mut dyn Outside) -> Option<Effect> {
+        self.sheet.get_or_insert_with(|| Draft::new(sheet.clone()));
+        self.is_table_resumed = false;
+        self.switch(Target::Content(sheet), outside).err().map(Effect::rejection)
+    }
+
+    /// What the editor shows of its table.
+    pub fn project(&mut self) -> Option<Editor> {
+        let sheet = self.sheet.as_ref()?.content();
+        self.pasted = Pasted::of(sheet, &mut self.last_read);
+        Some(Editor::of(sheet, &self.pasted))
+    }
+
+    /// `pane` is the selected pane of the protocol view.
+    pub fn update(
+        &mut self,
+        msg: StateEditorMsg,
+        editor: &Editor,
+        session: &Session,
+        pane: Pane,
+        outside: &mut dyn Outside,
+    ) -> Vec<Effect> {
+        let was_searching = self.stop_history_search(outside);
+        let result = match msg {
+            StateEditorMsg::Edit(EditorMsg::Start) => return start(editor, pane),
+            StateEditorMsg::Edit(msg) => self.edit(msg, editor, session, outside),
+            StateEditorMsg::Document(msg) => self.edit_document(msg, editor, session, outside),
+            StateEditorMsg::FindHistory if was_searching || self.pasted.is_pending() => Ok(()),
+            StateEditorMsg::FindHistory => {
+                outside.hunt(&Task::new(&editor.table.settings(), Job::History(editor.table.clone())).to_json());
+                self.history = HistorySearch::Running(0);
+                Ok(())
             }
-            self.reopen_table();
+            StateEditorMsg::History(link) => {
+                match link.and_then(|link| Run::from_link(&link).ok().flatten().ok_or_else(|| label!("search-failed")))
+                {
+                    Ok(run) => return vec![Effect::Begin(Box::new(run)), Effect::ShowPane(None)],
+                    Err(reason) => self.history = HistorySearch::Failed(reason),
+                }
+                Ok(())
+            }
+        };
+        result.err().map(Effect::rejection).into_iter().collect()
+    }
+
+    fn edit(
+        &mut self,
+        msg: EditorMsg,
+        editor: &Editor,
+        session: &Session,
+        outside: &mut dyn Outside,
+    ) -> Result<(), String> {
+        match msg {
+            EditorMsg::Set(table) => self.change_sheet(|sheet| sheet.set_table(table), outside),
+            EditorMsg::Paste(text) => self.paste_logs(text, outside)?,
+            EditorMsg::Settings(form) => self.change_sheet(|sheet| sheet.set_settings(form), outside),
+            EditorMsg::LoadMoment => self.switch(Target::Content(Sheet::at_moment(session)), outside)?,
+            EditorMsg::LoadStart => self.switch(Target::Content(Sheet::new(Table::at_start(session))), outside)?,
+            EditorMsg::Clear => self.replace_sheet(Sheet::new(Table::empty(&editor.table.settings())), outside),
+            EditorMsg::Start => {}
         }
+        Ok(())
     }
 
-    /// Opens the editor with the table that this tab has.
-    pub(crate) fn reopen_table(&mut self) {
-        let Some(draft) = &self.state_editor.sheet else { return };
-        self.state_editor.is_table_resumed = !draft.content().follows_run;
-        self.project_sheet();
-        self.look.show("state_editor");
-    }
-
-    /// Opens a received table as a draft of its own.
-    pub(crate) fn open_table(&mut self, table: Table, outside: &mut dyn Outside) {
-        let sheet = Sheet::new(table);
-        self.state_editor.sheet.get_or_insert_with(|| Draft::new(sheet.clone()));
-        self.switch_table(Target::Content(sheet), outside);
-        self.reopen_table();
-        self.state_editor.is_table_resumed = false;
-    }
-
-    fn switch_table(&mut self, target: Target<Sheet>, outside: &mut dyn Outside) {
-        if self.state_editor.sheet.as_mut().is_some_and(|draft| !draft.switch(target, outside)) {
-            self.reject_edit(label!("draft-not-left"));
+    fn edit_document(
+        &mut self,
+        msg: DocumentMsg,
+        editor: &Editor,
+        session: &Session,
+        outside: &mut dyn Outside,
+    ) -> Result<(), String> {
+        match msg {
+            DocumentMsg::Travel(direction) => self.sheet.iter_mut().for_each(|draft| draft.travel(direction, outside)),
+            DocumentMsg::Open(id) => self.switch(Target::Stored(id), outside)?,
+            DocumentMsg::Restore(index) => self.switch(Target::Deleted(index), outside)?,
+            DocumentMsg::New => self.switch(Target::Content(Sheet::at_moment(session)), outside)?,
+            DocumentMsg::Delete => self.replace_sheet(Sheet::at_moment(session), outside),
+            DocumentMsg::Answer(answer) => self.answer_paste(answer, outside),
+            DocumentMsg::ResetAnswers => self.read_paste(editor.pasted.clone(), Vec::new(), outside),
+            DocumentMsg::Confirm(is_confirmed) => self.confirm_paste(is_confirmed, outside),
+            DocumentMsg::PasteCells(row, columns, text) => {
+                let table = cells::fill(&editor.table, row, &columns, &text)?;
+                self.change_sheet(|sheet| sheet.set_table(table).and(None), outside);
+            }
         }
+        Ok(())
+    }
+
+    fn switch(&mut self, target: Target<Sheet>, outside: &mut dyn Outside) -> Result<(), String> {
+        let has_switched = self.sheet.as_mut().is_none_or(|draft| draft.switch(target, outside));
+        if has_switched { Ok(()) } else { Err(label!("draft-not-left")) }
     }
 
     /// Applies a change as one undo step. The change returns the keystroke that caused it, if one did.
@@ -65,7 +144,7 @@ impl Page {
         change: impl FnOnce(&mut Sheet) -> Option<Keystroke>,
         outside: &mut dyn Outside,
     ) {
-        let Some(draft) = &mut self.state_editor.sheet else { return };
+        let Some(draft) = &mut self.sheet else { return };
         let mut sheet = draft.content().clone();
         let keystroke = change(&mut sheet);
         sheet.follows_run &= sheet == *draft.content();
@@ -73,104 +152,24 @@ impl Page {
     }
 
     fn replace_sheet(&mut self, sheet: Sheet, outside: &mut dyn Outside) {
-        if let Some(draft) = &mut self.state_editor.sheet {
+        if let Some(draft) = &mut self.sheet {
             draft.edit(sheet, None, outside);
         }
     }
 
-    fn project_sheet(&mut self) {
-        let sheet = self.state_editor.sheet.as_ref().map(Draft::content);
-        self.state_editor.pasted =
-            sheet.map(|sheet| Pasted::of(sheet, &mut self.state_editor.last_read)).unwrap_or_default();
-        self.editor = sheet.map(|sheet| Editor::of(sheet, &self.state_editor.pasted));
-    }
-
-    fn show_sheet(&mut self, outside: &mut dyn Outside) {
-        self.project_sheet();
-        self.stop_history_search(outside);
-        self.leave_link(Kind::Table, outside);
-    }
-
-    pub(crate) fn update_editor(&mut self, msg: EditorMsg, outside: &mut dyn Outside) {
-        let (Some(session), Some(editor)) = (self.session(), &self.editor) else { return };
-        match msg {
-            EditorMsg::Set(table) => self.change_sheet(|sheet| sheet.set_table(table), outside),
-            EditorMsg::Paste(text) => self.paste_logs(text, outside),
-            EditorMsg::Settings(form) => self.change_sheet(|sheet| sheet.set_settings(form), outside),
-            EditorMsg::LoadMoment => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),
-            EditorMsg::LoadStart => self.switch_table(Target::Content(Sheet::new(Table::at_start(session))), outside),
-            EditorMsg::Clear => self.replace_sheet(Sheet::new(Table::empty(&editor.table.settings())), outside),
-            EditorMsg::Start => return self.start_from_table(outside),
-        }
-        self.show_sheet(outside);
-    }
-
     /// Returns whether a search was running.
     fn stop_history_search(&mut self, outside: &mut dyn Outside) -> bool {
-        let was_running = matches!(std::mem::take(&mut self.state_editor.history), HistorySearch::Running(_));
+        let was_running = matches!(std::mem::take(&mut self.history), HistorySearch::Running(_));
         if was_running {
             outside.hunt("");
         }
         was_running
     }
+}
 
-    pub(crate) fn toggle_history_search(&mut self, outside: &mut dyn Outside) {
-        if !self.stop_history_search(outside)
-            && !self.state_editor.pasted.is_pending()
-            && let Some(Editor { table, .. }) = &self.editor
-        {
-            outside.hunt(&Task::new(&table.settings(), Job::History(table.clone())).to_json());
-            self.state_editor.history = HistorySearch::Running(0);
-        }
-    }
-
-    pub(crate) fn receive_history(&mut self, result: Result<String, String>, outside: &mut dyn Outside) {
-        match result.and_then(|link| Run::from_link(&link).ok().flatten().ok_or_else(|| label!("search-failed"))) {
-            Ok(run) => {
-                self.state_editor.history = HistorySearch::Idle;
-                self.leave_table_for(run, outside);
-                self.look.is_close = false;
-            }
-            Err(reason) => self.state_editor.history = HistorySearch::Failed(reason),
-        }
-    }
-
-    /// The table stays among the drafts, and the editor follows the new run.
-    fn leave_table_for(&mut self, run: Run, outside: &mut dyn Outside) {
-        self.begin_run(run, outside);
-        if let Some(current) = self.session().filter(|_| self.runs.warning().is_none()).map(Sheet::at_moment) {
-            self.switch_table(Target::Content(current), outside);
-        }
-    }
-
-    fn start_from_table(&mut self, outside: &mut dyn Outside) {
-        let editor = self.editor.as_ref().filter(|editor| editor.settings.error.is_none());
-        let Some(run) = editor.and_then(|editor| editor.outcome.run.clone()) else { return };
-        self.leave_table_for(run, outside);
-        self.look.is_close = true;
-        if self.protocol.pane == Pane::Next && self.session().is_some_and(|run| run.leader().is_none()) {
-            self.protocol.pane = Pane::Election;
-        }
-    }
-
-    pub(crate) fn edit_table(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
-        let (Some(session), Some(editor)) = (self.session(), &self.editor) else { return };
-        match msg {
-            DocumentMsg::Travel(direction) => {
-                self.state_editor.sheet.iter_mut().for_each(|draft| draft.travel(direction, outside));
-            }
-            DocumentMsg::Open(id) => self.switch_table(Target::Stored(id), outside),
-            DocumentMsg::Restore(index) => self.switch_table(Target::Deleted(index), outside),
-            DocumentMsg::New => self.switch_table(Target::Content(Sheet::at_moment(session)), outside),
-            DocumentMsg::Delete => self.replace_sheet(Sheet::at_moment(session), outside),
-            DocumentMsg::Answer(answer) => self.answer_paste(answer, outside),
-            DocumentMsg::ResetAnswers => self.read_paste(editor.pasted.clone(), Vec::new(), outside),
-            DocumentMsg::Confirm(is_confirmed) => self.confirm_paste(is_confirmed, outside),
-            DocumentMsg::PasteCells(row, columns, text) => match cells::fill(&editor.table, row, &columns, &text) {
-                Ok(table) => self.change_sheet(|sheet| sheet.set_table(table).and(None), outside),
-                Err(reason) => self.reject_edit(reason),
-            },
-        }
-        self.show_sheet(outside);
-    }
+/// Starts the run of a valid table in the protocol view. Without a leader, *Outcomes* replaces the default pane.
+fn start(editor: &Editor, pane: Pane) -> Vec<Effect> {
+    let Some(run) = editor.outcome.run.clone().filter(|_| editor.settings.error.is_none()) else { return Vec::new() };
+    let shows_outcomes = pane == Pane::Next && Session::from_run(run.clone()).is_ok_and(|it| it.leader().is_none());
+    vec![Effect::Begin(Box::new(run)), Effect::ShowPane(Some(if shows_outcomes { Pane::Election } else { pane }))]
 }

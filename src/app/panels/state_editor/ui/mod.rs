@@ -15,11 +15,11 @@ use crate::app::panels::new_cluster::ui::settings::settings;
 use crate::app::panels::state_editor::model::cells::is_cells;
 use crate::app::panels::state_editor::model::draft::{Editor, EditorMsg};
 use crate::app::panels::state_editor::model::pasted::Pasted;
-use crate::app::panels::state_editor::model::state::HistorySearch;
+use crate::app::panels::state_editor::model::state::{HistorySearch, StateEditor};
+use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::state_editor::view::{finding, summary};
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::ui::back;
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};
 use crate::scenario::plain_names;
@@ -31,11 +31,12 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-struct StateEditorProps {
+struct TableFormProps {
     pub editor: Rc<Editor>,
     pub pasted: Pasted,
     pub on_edit: Callback<EditorMsg>,
-    pub on: Callback<RootMsg>,
+    pub on: Callback<StateEditorMsg>,
+    pub send: Callback<Effect>,
     /// What to know about the draft, its undo and redo buttons, and the list of drafts.
     pub status: Html,
     pub history: Html,
@@ -46,7 +47,7 @@ struct StateEditorProps {
 struct Grid<'a> {
     editor: &'a Rc<Editor>,
     on_edit: &'a Callback<EditorMsg>,
-    on: &'a Callback<RootMsg>,
+    on: &'a Callback<StateEditorMsg>,
     family: Family,
     names: Vec<String>,
 }
@@ -99,7 +100,7 @@ impl Grid<'_> {
             if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, &columns[0].1)) {
                 event.prevent_default();
                 event.stop_propagation();
-                on.emit(RootMsg::Page(PageMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text))));
+                on.emit(StateEditorMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
             }
         })
     }
@@ -224,8 +225,8 @@ impl Grid<'_> {
 }
 
 #[component]
-fn StateEditor(
-    StateEditorProps { editor, pasted, on_edit, on, status, history, drafts, search }: &StateEditorProps,
+fn TableForm(
+    TableFormProps { editor, pasted, on_edit, on, send: on_effect, status, history, drafts, search }: &TableFormProps,
 ) -> Html {
     let copied = use_state_eq(String::new);
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
@@ -236,7 +237,7 @@ fn StateEditor(
         event.prevent_default();
         EditorMsg::Start
     });
-    let (is_pending, on_msg) = (pasted.is_pending(), on.reform(|msg| RootMsg::Page(PageMsg::Document(msg))));
+    let (is_pending, on_msg) = (pasted.is_pending(), on.reform(StateEditorMsg::Document));
     let can_start = outcome.run.is_some() && editor.settings.error.is_none();
     let start = if can_start && !outcome.findings.is_empty() {
         label!("editor-start-anyway")
@@ -254,8 +255,8 @@ fn StateEditor(
     };
     html! {
         <form class="state-editor" aria-label={label!("panel-custom-initial-state")} {onsubmit}>
-            { back(on) }
-            { heading(true, on) }
+            { back(on_effect) }
+            { heading(true, on_effect) }
             <p class="note">{ label!("panel-initial-state-help") }</p>
             { status.clone() }
             <PasteField editor={editor.clone()} pasted={pasted.clone()} columns={grid.columns()}
@@ -295,7 +296,7 @@ fn StateEditor(
                 <button class="button primary" type="submit" disabled={!can_start}>{ start }</button>
                 if grid.family == Family::PAPER {
                     <button class="button" type="button" disabled={is_pending}
-                        onclick={on.reform(|_| RootMsg::Page(PageMsg::FindHistory))}>
+                        onclick={on.reform(|_| StateEditorMsg::FindHistory)}>
                         { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
                     </button>
                 }
@@ -311,11 +312,12 @@ fn StateEditor(
     }
 }
 
-pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let (Some(editor), Some(draft)) = (&page.editor, &page.state_editor.sheet) else { return html! {} };
+pub fn panel(state: &StateEditor, editor: &Editor, send: &Callback<Effect>, on: &Callback<StateEditorMsg>) -> Html {
+    let Some(draft) = &state.sheet else { return Html::default() };
+    let on_document = &on.reform(StateEditorMsg::Document);
     let status = html! {
         <>
-            if page.state_editor.is_table_resumed && !draft.content().follows_run {
+            if state.is_table_resumed && !draft.content().follows_run {
                 <p class="note">{ label!("editor-resumed") }</p>
             }
             if draft.is_unsaved() {
@@ -324,8 +326,8 @@ pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
         </>
     };
     html! {
-        <StateEditor editor={Rc::new(editor.clone())} on_edit={send.reform(PageMsg::Editor)} on={on.clone()} {status}
-            pasted={page.state_editor.pasted.clone()} search={page.state_editor.history.clone()}
-            history={history(draft, on)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on)} />
+        <TableForm editor={Rc::new(editor.clone())} on_edit={on.reform(StateEditorMsg::Edit)} send={send.clone()} on={on.clone()} {status}
+            pasted={state.pasted.clone()} search={state.history.clone()}
+            history={history(draft, on_document)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on_document)} />
     }
 }

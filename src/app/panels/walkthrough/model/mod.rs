@@ -2,5 +2,4 @@
 
 pub mod choices;
 pub mod editor;
-pub mod open;
 pub mod update;

@@ -1,137 +1,136 @@
 //! Applies edits to the draft of a walkthrough.
 
-use super::editor::{AuthorMsg, keystroke};
-use crate::app::Page;
+use super::editor::{Author, AuthorMsg, keystroke};
 use crate::app::common::model::environment::Outside;
 use crate::app::panels::documents::model::draft::Target;
 use crate::app::panels::documents::model::history::Direction;
-use crate::app::panels::documents::model::state::{DocumentMsg, Kind};
+use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::model::typing::{Field, Keystroke};
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::panels::protocol_view::model::url::view_name;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
 use crate::label;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
 
 const TITLE_FIELD: Field = (usize::MAX, 0);
 
-impl Page {
-    pub(crate) fn update_author(&mut self, msg: AuthorMsg, outside: &mut dyn Outside) {
-        self.notice = None;
-        let (mut draft, mut typed) = (self.author.draft.clone(), None);
+impl Author {
+    pub(crate) fn update(&mut self, msg: AuthorMsg, run: RunContext<'_>, outside: &mut dyn Outside) -> Vec<Effect> {
+        let (mut draft, mut typed, mut effects) = (self.draft.clone(), None, Vec::new());
         let count = draft.steps.len();
         match msg {
-            AuthorMsg::Open => match self.walkthrough().cloned() {
-                Some(played) => self.switch_draft(Target::Content(played), outside),
-                None => self.show_author(),
+            AuthorMsg::Open => match run.walkthrough().cloned() {
+                Some(played) => return self.switch(Target::Content(played), run, outside),
+                None => effects = self.show(run),
             },
             AuthorMsg::Close => {
-                self.author.is_active = false;
-                self.look.close();
+                self.is_active = false;
+                effects.push(Effect::Show(Overlay::None));
             }
-            AuthorMsg::Switch(Some(id)) => self.switch_draft(Target::Stored(id), outside),
-            AuthorMsg::Switch(None) => self.switch_draft(Target::Content(Walkthrough::default()), outside),
+            AuthorMsg::Switch(Some(id)) => return self.switch(Target::Stored(id), run, outside),
+            AuthorMsg::Switch(None) => return self.switch(Target::Content(Walkthrough::default()), run, outside),
             AuthorMsg::Title(title) => {
                 typed = Keystroke::of(TITLE_FIELD, &draft.title, &title);
                 draft.title = title;
             }
             AuthorMsg::Add if count >= STEPS_MAX => {
-                self.reject_edit(label!("author-too-many-steps", limit = STEPS_MAX));
+                effects.push(Effect::rejection(label!("author-too-many-steps", limit = STEPS_MAX)))
             }
             AuthorMsg::Add => {
-                draft.steps.extend(self.capture_step());
-                self.show_author();
-                self.author.selected = count;
+                effects = self.show(run);
+                draft.steps.extend(capture_step(run, &mut effects));
+                self.selected = count;
             }
-            AuthorMsg::Select(index) => self.select_step(index, outside),
+            AuthorMsg::Select(index) if index < count => {
+                self.selected = index;
+                effects.extend(self.show_selected());
+            }
             AuthorMsg::Edit(index, step) if index < count => {
                 typed = keystroke(index, &draft.steps[index], &step);
                 draft.steps[index] = step;
             }
             AuthorMsg::Recapture(index) if index < count => {
-                if let Some(Step { link, view, .. }) = self.capture_step() {
+                if let Some(Step { link, view, .. }) = capture_step(run, &mut effects) {
                     (draft.steps[index].link, draft.steps[index].view) = (link, view);
                 }
             }
             AuthorMsg::Swap(from, to) if from.max(to) < count => {
                 draft.steps.swap(from, to);
-                self.author.selected = to;
+                self.selected = to;
             }
             AuthorMsg::Delete(index) if index < count => drop(draft.steps.remove(index)),
             AuthorMsg::DeleteDraft => draft = Walkthrough::default(),
-            AuthorMsg::Undo => return self.edit_walkthrough(&DocumentMsg::Travel(Direction::Undo), outside),
+            AuthorMsg::Undo => return self.edit_document(&DocumentMsg::Travel(Direction::Undo), run, outside),
             AuthorMsg::Preview if draft.link().is_ok() => {
-                self.keep(outside);
-                self.play_walkthrough(draft.clone(), 0);
+                effects.push(Effect::PlayWalkthrough(Box::new(draft.clone())))
             }
             _ => {}
         }
-        // The public copy is still the draft as it was before this message.
-        if draft == self.author.draft {
-            self.author.stored.end_typing();
-            self.author.stored.save(outside);
+        if draft == self.draft {
+            self.stored.end_typing();
+            self.stored.save(outside);
         } else {
-            self.author.stored.edit(draft, typed, outside);
+            self.stored.edit(draft, typed, outside);
         }
-        self.finish_authoring(outside);
+        self.refresh();
+        effects
     }
 
-    pub(crate) fn edit_walkthrough(&mut self, msg: &DocumentMsg, outside: &mut dyn Outside) {
+    pub(crate) fn edit_document(
+        &mut self,
+        msg: &DocumentMsg,
+        run: RunContext<'_>,
+        outside: &mut dyn Outside,
+    ) -> Vec<Effect> {
         match *msg {
-            DocumentMsg::Travel(direction) => self.author.travel(direction, outside),
-            DocumentMsg::Open(id) => return self.update_author(AuthorMsg::Switch(Some(id)), outside),
-            DocumentMsg::Restore(index) => self.switch_draft(Target::Deleted(index), outside),
-            DocumentMsg::New => return self.update_author(AuthorMsg::Switch(None), outside),
-            DocumentMsg::Delete => return self.update_author(AuthorMsg::DeleteDraft, outside),
+            DocumentMsg::Travel(direction) => self.travel(direction, outside),
+            DocumentMsg::Open(id) => return self.switch(Target::Stored(id), run, outside),
+            DocumentMsg::Restore(index) => return self.switch(Target::Deleted(index), run, outside),
+            DocumentMsg::New => return self.update(AuthorMsg::Switch(None), run, outside),
+            DocumentMsg::Delete => return self.update(AuthorMsg::DeleteDraft, run, outside),
             DocumentMsg::PasteCells(..)
             | DocumentMsg::Answer(_)
             | DocumentMsg::ResetAnswers
             | DocumentMsg::Confirm(_) => {}
         }
-        self.finish_authoring(outside);
+        Vec::new()
     }
 
-    pub(super) fn finish_authoring(&mut self, outside: &mut dyn Outside) {
-        self.author.refresh();
-        self.documents.run_has_keys = false;
-        self.leave_link(Kind::Walkthrough, outside);
-    }
-
-    pub(super) fn switch_draft(&mut self, target: Target<Walkthrough>, outside: &mut dyn Outside) {
-        if !self.author.stored.switch(target, outside) {
-            self.reject_edit(label!("draft-not-left"));
-        } else if *self.author.stored.content() != self.author.draft {
-            self.author.selected = usize::MAX;
+    /// Opens the editor with another draft.
+    pub(crate) fn switch(
+        &mut self,
+        target: Target<Walkthrough>,
+        run: RunContext<'_>,
+        outside: &mut dyn Outside,
+    ) -> Vec<Effect> {
+        let has_switched = self.stored.switch(target, outside);
+        if *self.stored.content() != self.draft {
+            self.selected = usize::MAX;
         }
-        self.show_author();
+        let mut effects = self.show(run);
+        effects.extend((!has_switched).then(|| Effect::rejection(label!("draft-not-left"))));
+        self.refresh();
+        effects
     }
 
-    fn show_author(&mut self) {
-        if self.walkthrough().is_some() {
-            self.author.selected = self.school.course().map_or(0, |course| course.place().0);
-            self.school = crate::app::stage::run::model::course::School::default();
-            self.runs.return_to_own_moment();
-        }
-        self.time.stop();
-        self.author.is_active = true;
-        self.look.close();
-        self.look.update(LookMsg::Show(Panel::Walkthrough));
+    pub(crate) fn show_selected(&self) -> Option<Effect> {
+        Some(Effect::ShowStep(Box::new(self.draft.steps.get(self.selected)?.clone())))
     }
 
-    fn capture_step(&mut self) -> Option<Step> {
-        if self.session()?.position() > EVENTS_MAX {
-            self.reject_edit(label!("author-run-too-long", limit = EVENTS_MAX));
-            return None;
+    fn show(&mut self, run: RunContext<'_>) -> Vec<Effect> {
+        if let Some(course) = run.walkthrough().and(run.school.course()) {
+            self.selected = course.place().0;
         }
-        Some(Step { view: self.view_name().to_owned(), ..Step::at(self.session()?) })
+        self.is_active = true;
+        vec![Effect::EndWalkthrough, Effect::Show(Overlay::Walkthrough)]
     }
+}
 
-    /// Shows a step's moment, in the user's own run if one of its branches has that moment.
-    pub(crate) fn select_step(&mut self, index: usize, outside: &mut dyn Outside) {
-        let Some(step) = self.author.draft.steps.get(index).cloned() else { return };
-        self.author.selected = index;
-        self.keep(outside);
-        self.school.go_away();
-        if self.load_step(&step, false) {
-            self.runs.return_to_own_moment();
-        }
+fn capture_step(run: RunContext<'_>, effects: &mut Vec<Effect>) -> Option<Step> {
+    if run.session?.position() > EVENTS_MAX {
+        effects.push(Effect::rejection(label!("author-run-too-long", limit = EVENTS_MAX)));
+        return None;
     }
+    Some(Step { view: view_name(run).to_owned(), ..Step::at(run.session?) })
 }

@@ -5,21 +5,21 @@ use crate::app::common::ui::clipboard::pasted_text;
 use crate::app::common::ui::number_field::typed;
 use crate::app::panels::walkthrough::model::choices::{ChoiceEdit, field_count};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::lesson::walkthrough::{CHOICES_MAX, Step};
-use crate::text::{Failure, Notice};
 use yew::prelude::*;
 
 fn focus_choice(at: usize) {
     browser::focus_first(&format!("#choice-{at}"));
 }
 
-pub fn choices(index: usize, step: &Step, on: &Callback<PageMsg>) -> Html {
+pub fn choices(index: usize, step: &Step, on: &Callback<AuthorMsg>, send: &Callback<Effect>) -> Html {
     let edited = step.clone();
-    let on_edit = on.reform(move |edit: ChoiceEdit| match edit.apply(&edited) {
-        Some(step) => PageMsg::Author(AuthorMsg::Edit(index, step)),
-        None => PageMsg::Tell(Notice::Failed(Failure::Walkthrough(label!("author-choice-count", limit = CHOICES_MAX)))),
+    let (on, send) = (on.clone(), send.clone());
+    let on_edit = Callback::from(move |edit: ChoiceEdit| match edit.apply(&edited) {
+        Some(step) => on.emit(AuthorMsg::Edit(index, step)),
+        None => send.emit(Effect::rejection(label!("author-choice-count", limit = CHOICES_MAX))),
     });
     let radio = |right: Option<usize>, label: Option<String>| {
         html! {

@@ -3,21 +3,22 @@
 use super::choices::choices;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
+use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::ui::{drafts, history};
 use crate::app::panels::share::ui::downloads;
 use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
-use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::run::ui::back;
 use crate::label;
 use crate::lesson::walkthrough::{CHOICES_MAX, NOTE_MAX, STEPS_MAX, Step, StepError, Walkthrough};
 use crate::scenario::plain;
 use yew::prelude::*;
 
 /// A button that is disabled without a message. It stays focusable, so that moving a step to an end keeps the focus.
-fn action(text: String, msg: Option<AuthorMsg>, on: &Callback<PageMsg>) -> Html {
+fn action(text: String, msg: Option<AuthorMsg>, on: &Callback<AuthorMsg>) -> Html {
     let is_disabled = msg.is_none().then_some("true");
-    let onclick = msg.map(|msg| on.reform(move |_: MouseEvent| PageMsg::Author(msg.clone())));
+    let onclick = msg.map(|msg| on.reform(move |_: MouseEvent| msg.clone()));
     html! { <button type="button" aria-disabled={is_disabled} {onclick}>{ text }</button> }
 }
 
@@ -31,13 +32,13 @@ fn error(error: Option<StepError>) -> Html {
     html! { <p class="wrong" role="alert">{ text }</p> }
 }
 
-fn step_form(index: usize, step: &Step, count: usize, on: &Callback<PageMsg>) -> Html {
+fn step_form(index: usize, step: &Step, count: usize, on: &Callback<AuthorMsg>, send: &Callback<Effect>) -> Html {
     let field = |label: String, value: String, set: fn(&mut Step, String)| {
         let step = step.clone();
         let oninput = on.reform(move |event| {
             let mut step = step.clone();
             set(&mut step, typed(&event));
-            PageMsg::Author(AuthorMsg::Edit(index, step))
+            AuthorMsg::Edit(index, step)
         });
         html! { <label class="field">{ label }<textarea rows="3" dir="auto" {value} {oninput} /></label> }
     };
@@ -46,7 +47,7 @@ fn step_form(index: usize, step: &Step, count: usize, on: &Callback<PageMsg>) ->
             { field(label!("author-note", number = index + 1), step.note.clone(), |step, text| step.note = text) }
             <details>
                 <summary>{ label!("author-answers") }</summary>
-                { choices(index, step, on) }
+                { choices(index, step, on, send) }
                 { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
             </details>
             <p class="buttons small">
@@ -66,15 +67,19 @@ fn name(draft: &Walkthrough) -> String {
     label!("author-draft-name", title = title, count = draft.steps.len())
 }
 
-pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<'_>) -> Html {
-    let author = &page.author;
+pub fn panel(
+    author: &Author,
+    send: &Callback<Effect>,
+    on: &Callback<AuthorMsg>,
+    on_document: &Callback<DocumentMsg>,
+) -> Html {
     let (draft, file) = (&author.draft, author.draft.clone());
     let item = |(index, step): (usize, &Step)| {
         let time = step.run().map(|record| language().time(record.playhead_us)).unwrap_or_default();
         html! {
             <li>
                 <button type="button" aria-current={(index == author.selected).then_some("step")}
-                    onclick={on.reform(move |_| PageMsg::Author(AuthorMsg::Select(index)))}>
+                    onclick={on.reform(move |_| AuthorMsg::Select(index))}>
                     <b>{ index + 1 }</b>{ " " }<span>{ plain(&step.note, 60) }</span>{ " " }<small>{ time }</small>
                 </button>
                 { error(step.error()) }
@@ -86,7 +91,7 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
         && draft.steps.iter().all(|step| step.error().is_none());
     html! {
         <section class="author" aria-label={label!("walkthrough")}>
-            { back(on_action) }
+            { back(send) }
             <h1 class="headline" tabindex="-1">{ label!("walkthrough") }</h1>
             if draft.steps.is_empty() {
                 <p class="note">{ label!("author-help") }</p>
@@ -96,34 +101,34 @@ pub fn panel(&PanelContext { page, on: on_action, send: on, .. }: &PanelContext<
             }
             <ol class="steps">{ for draft.steps.iter().enumerate().map(item) }</ol>
             if let Some(step) = draft.steps.get(author.selected) {
-                { step_form(author.selected, step, draft.steps.len(), on) }
+                { step_form(author.selected, step, draft.steps.len(), on, send) }
             }
             <p class="buttons">
                 { action(label!("author-add"), Some(AuthorMsg::Add), on) }
                 { action(label!("author-preview"), is_valid.then_some(AuthorMsg::Preview), on) }
-                <button type="button" disabled={!is_valid} onclick={on.reform(|_| PageMsg::Look(LookMsg::Show(Panel::Share)))}>
+                <button type="button" disabled={!is_valid} onclick={send.reform(|_| Effect::Look(LookMsg::Show(Panel::Share)))}>
                     { label!("author-link") }
                 </button>
                 <button type="button" disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
                     { label!("author-download") }
                 </button>
-                { history(&author.stored, on_action) }
+                { history(&author.stored, on_document) }
             </p>
             <label class="field">
                 { label!("share-title") }
                 <input type="text" autocomplete="off" value={draft.title.clone()}
-                    oninput={on.reform(|event| PageMsg::Author(AuthorMsg::Title(typed(&event))))} />
+                    oninput={on.reform(|event| AuthorMsg::Title(typed(&event)))} />
             </label>
             { error(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
             <h2>{ label!("draft-list") }</h2>
-            { drafts(&author.stored, name, action(label!("author-close"), Some(AuthorMsg::Close), on), on_action) }
+            { drafts(&author.stored, name, action(label!("author-close"), Some(AuthorMsg::Close), on), on_document) }
         </section>
     }
 }
 
 /// `can_add` is false while the draft is previewed.
-pub fn author_bar(author: &Author, can_add: bool, on: &Callback<PageMsg>) -> Html {
+pub fn author_bar(author: &Author, can_add: bool, on: &Callback<AuthorMsg>) -> Html {
     html! {
         <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {

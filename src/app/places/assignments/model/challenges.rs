@@ -55,9 +55,18 @@ pub fn assigned(lesson: &str, outside: &dyn Outside) -> Option<(String, String)>
     })
 }
 
-/// Notes an attempt at a lesson's challenge, and stores its first solution if the challenge is assigned.
-pub fn record(lesson: &str, solution: impl FnOnce() -> Option<Run>, outside: &mut dyn Outside) -> Result<(), Failure> {
-    let Some((owner, url)) = assigned(lesson, outside) else { return Ok(()) };
+pub fn has_solution(owner: &str, lesson: &str, outside: &dyn Outside) -> bool {
+    outside.item(&storage_key(owner, challenge_key(lesson))).is_some()
+}
+
+/// Notes an attempt at a lesson's challenge, and stores its first solution if it is assigned to `student`.
+pub fn record(
+    lesson: &str,
+    student: &str,
+    solution: impl FnOnce() -> Option<Run>,
+    outside: &mut dyn Outside,
+) -> Result<(), Failure> {
+    let Some((owner, url)) = assigned(lesson, outside).filter(|(owner, _)| owner == student) else { return Ok(()) };
     // This tab keeps its student, even if another tab gets a new one.
     outside.set_tab_item(WORK, &owner);
     outside.set_tab_item(URL, &url);

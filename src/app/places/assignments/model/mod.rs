@@ -3,13 +3,17 @@
 pub mod assignment;
 pub mod challenges;
 mod checksum;
+pub mod collect;
 pub mod collection;
+pub mod create;
 #[cfg(any(all(feature = "page", target_arch = "wasm32"), all(test, not(target_arch = "wasm32"))))]
 pub mod mail;
+pub mod pages;
 pub mod report;
 pub mod review;
-pub mod route;
 mod scan;
+pub mod solve;
+pub mod state;
 pub mod student_id;
 pub mod submission;
 pub mod table;

@@ -1,7 +1,7 @@
 //! The tables of a graded collection.
 
 use super::collection::{Collection, Entry, Status};
-use super::route::untitled;
+use super::pages::untitled;
 use super::student_id::StudentId;
 use super::submission::Submission;
 use super::table::{Cell, Table};

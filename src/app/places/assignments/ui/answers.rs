@@ -1,5 +1,6 @@
 //! One student's answers: the challenges, and the mistakes in the problems.
 
+use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::places::assignments::model::assignment::{challenge_key, problem};
 use crate::app::places::assignments::model::challenges::{is_solved, unit};
@@ -38,7 +39,7 @@ fn challenges(keys: &[u32], runs: &[String], units: &[Unit], href: &dyn Fn(&Unit
 pub fn for_student(work: &Work, units: &[Unit]) -> Html {
     let href = |unit: &Unit, _: &str| {
         let variant = (challenge_key(work.id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
-        Some(address::with_lesson((
+        Some(address::of(Subject::chapter(
             &unit.lesson.name,
             LessonStart { variant, chapter: unit.lesson.chapters.len(), has_class: false },
         )))
@@ -46,7 +47,7 @@ pub fn for_student(work: &Work, units: &[Unit]) -> Html {
     let mut mistakes = Vec::new();
     for (number, attempt) in (1_usize..).zip(&work.attempts) {
         for rule in missed_rules(&attempt.problem, attempt.submitted().unwrap_or_default()) {
-            let href = review::lesson(rule).map(|name| address::with_lesson((name, LessonStart::default())));
+            let href = review::lesson(rule).map(|name| address::of(Subject::chapter(name, LessonStart::default())));
             let place = label!("assignment-position", number = number, total = work.attempts.len());
             mistakes.push(html! { <li><a {href}>{ rule_name(rule) }</a><small>{ place }</small></li> });
         }
@@ -81,7 +82,7 @@ pub fn for_lecturer(Submission { assignment, id, answers, runs }: &Submission, u
             </details>
         }
     };
-    let href = |_: &Unit, run: &str| (!run.is_empty()).then(|| address::of_practice_run(run));
+    let href = |_: &Unit, run: &str| (!run.is_empty()).then(|| address::of_run(run, true));
     html! {
         <section class="assignment-answers">
             <h2 tabindex="-1">{ label!("assignment-student", id = id.shown()) }</h2>

@@ -4,7 +4,6 @@ pub mod answers;
 pub mod collect;
 pub mod copyable;
 pub mod create;
-pub mod links;
 pub mod screen;
 pub mod solve;
 pub mod tables;

@@ -1,49 +1,58 @@
-//! Chooses the component for a URL, and loads the lessons if it needs their challenges.
+//! Chooses the page of an assignment.
 
-use super::collect::Collect;
-use super::create::Create;
-use super::solve::Solve;
-use crate::app::common::view::wording::tongue;
-use crate::app::places::assignments::model::route::Route;
-use crate::app::places::lessons::ui::list::{All, load};
+use super::collect::collect;
+use super::create::create;
+use super::solve::solve;
+use crate::app::places::assignments::model::challenges::unit;
+use crate::app::places::assignments::model::collect::CollectMsg;
+use crate::app::places::assignments::model::pages::AssignmentPage;
+use crate::app::places::assignments::model::solve::SolveMsg;
+use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
+use crate::app::places::practice::model::state::AnswerMsg;
+use crate::app::places::practice::ui::screen::FEEDBACK;
 use crate::label;
-use wasm_bindgen_futures::spawn_local;
+use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-struct ScreenProps {
-    route: Route,
-    language: &'static str,
-}
-
-#[component]
-fn Screen(&ScreenProps { ref route, language }: &ScreenProps) -> Html {
-    let has_challenges = matches!(route, Route::Solve(it, _) | Route::Collect(it, _) if !it.challenges().is_empty());
-    let loaded = use_state(|| None::<All>);
-    use_effect_with((language, has_challenges || *route == Route::Create), {
-        let loaded = loaded.clone();
-        move |&(_, is_needed)| {
-            if is_needed {
-                spawn_local(async move { loaded.set(Some(load().await.unwrap_or_default())) });
+/// `is_loading` says that the lessons, which define the challenges, are still being downloaded.
+pub fn assignment_page(
+    state: &Assignments,
+    page: &AssignmentPage,
+    units: &[Unit],
+    is_loading: bool,
+    on: &Callback<AssignmentMsg>,
+) -> Html {
+    if !page.challenges().is_empty() && units.is_empty() {
+        return html! { <main>if !is_loading { <p role="alert">{ label!("assignment-no-lessons") }</p> }</main> };
+    }
+    let content = match page {
+        AssignmentPage::Create => create(&state.create, units, &on.reform(AssignmentMsg::Create)),
+        AssignmentPage::Solve(it, title) => {
+            solve(&state.solving[&it.digits()], it, title, units, &on.reform(AssignmentMsg::Solve))
+        }
+        AssignmentPage::Collect(it, title) => {
+            collect(&state.collecting[&it.digits()], title, units, &on.reform(AssignmentMsg::Collect))
+        }
+    };
+    html! {
+        <>
+            if page.challenges().iter().any(|&key| unit(key, units).is_none()) {
+                <p class="wrong" role="alert">{ label!("assignment-unknown-challenge") }</p>
             }
-        }
-    });
-    let units = (*loaded).clone().unwrap_or_default();
-    match route.clone() {
-        _ if has_challenges && units.is_empty() => {
-            html! { <main>if loaded.is_some() { <p role="alert">{ label!("assignment-no-lessons") }</p> }</main> }
-        }
-        Route::Create => html! { <Create {units} {language} /> },
-        Route::Solve(assignment, title) => {
-            html! { <Solve key={assignment.code()} {assignment} {title} {units} {language} /> }
-        }
-        Route::Collect(assignment, title) => {
-            html! { <Collect key={assignment.code()} {assignment} {title} {units} {language} /> }
-        }
+            { content }
+        </>
     }
 }
 
-/// The components take the language as a property, so that they are rendered again when it changes.
-pub fn screen(route: &Route) -> Html {
-    html! { <Screen route={route.clone()} language={tongue().code} /> }
+/// The selector of the element that gets the focus after a message.
+pub const fn focus_after(msg: &AssignmentMsg) -> Option<&'static str> {
+    Some(match msg {
+        AssignmentMsg::Solve(SolveMsg::Start) => "main input[aria-invalid=true], .assignment-steps ~ * h1",
+        AssignmentMsg::Solve(SolveMsg::Show(_) | SolveMsg::Answer(AnswerMsg::Next)) => "h1",
+        AssignmentMsg::Solve(SolveMsg::ChangeStudent) => "main input",
+        AssignmentMsg::Solve(SolveMsg::Answer(AnswerMsg::Submit)) => FEEDBACK,
+        AssignmentMsg::Collect(CollectMsg::Remove(_) | CollectMsg::Undo) => ".undo, main:not(:has(.undo)) h1",
+        AssignmentMsg::Collect(CollectMsg::Open(_)) => ".assignment-answers h2",
+        _ => return None,
+    })
 }

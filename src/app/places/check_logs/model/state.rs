@@ -5,7 +5,7 @@ use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
 use crate::app::places::check_logs::view::citation::place;
 use crate::app::places::check_logs::view::findings::Finding;
 use crate::app::places::check_logs::view::hints::HintRow;
-use crate::app::places::check_logs::view::panels::{Axis, axis, state_table};
+use crate::app::places::check_logs::view::panels::{axis, state_table};
 use crate::app::places::check_logs::view::replay::reigns;
 use crate::app::places::check_logs::view::report::{self, ElectionRow};
 use crate::app::places::check_logs::view::verdict::{
@@ -13,7 +13,7 @@ use crate::app::places::check_logs::view::verdict::{
 };
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::timeline::view::Reigns;
+use crate::app::stage::timeline::view::{Axis, Reigns};
 use crate::label;
 use crate::scenario::InputError;
 use crate::session::Session;

@@ -3,13 +3,13 @@
 use super::recorder;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::places::check_logs::model::state::EXAMPLE;
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use yew::prelude::*;
 
-pub fn screen(send: &Callback<PageMsg>) -> Html {
-    let example = send.reform(|_| PageMsg::Runs(RunsMsg::Given(EXAMPLE.into())));
+pub fn screen(send: &Callback<Effect>) -> Html {
+    let example = send.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
     let kinds = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
     html! {
         <div class="halves">

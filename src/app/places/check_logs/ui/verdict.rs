@@ -1,6 +1,7 @@
 //! The violations and hints at the top of the report.
 
 use super::controls::{On, button, quote};
+use crate::app::common::ui::address;
 use crate::app::common::view::wording;
 use crate::app::places::check_logs::model::state::{FINDINGS_MAX, TraceMsg, Traced};
 use crate::app::places::check_logs::view::citation::Citation;
@@ -86,7 +87,7 @@ fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on:
                 </dl>
                 <p class="do">
                     if let Some((change, link)) = &proof.counterexample {
-                        <a class="button primary" href={format!("#{link}")} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</a>
+                        <a class="button primary" href={address::of_run(link, false)} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</a>
                     }
                     { button("button", label!("trace-replay-violation"), TraceMsg::Go(finding.at.event + 1), on) }
                 </p>

@@ -6,10 +6,10 @@ use super::replay::{describe, ids, role_and_term, rpc, silent, stopped, words};
 use crate::app::common::view::wording::language;
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
-use crate::app::stage::timeline::view::Reigns;
+use crate::app::stage::timeline::view::{Axis, Reigns};
+use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
-use crate::trace::{Clock, Flying, Format, Kind, Mind, Note, Replay, What};
-use crate::{label, trace};
+use crate::trace::{self, Clock, Flying, Format, Kind, Mind, Note, Replay, What};
 
 const UNKNOWN: &str = "?";
 
@@ -124,16 +124,6 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         omitted: 0,
         here: replay.position() as u64,
     }
-}
-
-/// The labels of a log's timeline.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Axis {
-    /// One for each mark of the scale; none if the log has no times.
-    pub ticks: Vec<String>,
-    /// The long periods without a leader, each with a long and a short label.
-    pub outages: Vec<((u64, u64), [String; 2])>,
 }
 
 #[must_use]

@@ -1,7 +1,9 @@
 //! State and update logic.
 
+pub mod attempts;
+pub mod bookmark;
+pub mod message;
 pub mod progress;
 pub mod ranking;
 pub mod record;
-pub mod resume;
 pub mod search;

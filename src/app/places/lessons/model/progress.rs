@@ -23,7 +23,7 @@ pub(crate) struct LessonProgress {
     /// Whether the question of that chapter is closed. Going back reopens it but keeps the answer.
     pub(crate) is_answered: bool,
     pub(crate) is_finished: bool,
-    /// The id of the saved run in which the learner works on that chapter's task.
+    /// The storage key of the attempt at that chapter's task. Up to version 1.3, it was the id of a saved run.
     pub(crate) attempt: Option<String>,
     /// By chapter.
     answers: BTreeMap<usize, Answer>,
@@ -34,7 +34,7 @@ fn key(lesson: &str, variant: usize) -> String {
 }
 
 impl LessonProgress {
-    pub(crate) fn of(course: &Course, attempt: Option<&str>) -> Self {
+    pub(crate) fn of(course: &Course, attempt: Option<String>) -> Self {
         let answer = |guess| match guess {
             Guess::Node(id) => Answer::Node(id.0),
             Guess::Choice(place) => Answer::Choice(place),
@@ -45,7 +45,7 @@ impl LessonProgress {
             chapter: course.place().0,
             is_answered: course.stage() != Stage::Told,
             is_finished: course.is_over(),
-            attempt: attempt.map(str::to_owned),
+            attempt,
             answers: course.questions().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).collect(),
         }
     }
@@ -71,14 +71,4 @@ impl LessonProgress {
         serde_json::to_string(&Self { answers, ..self.clone() })
             .is_ok_and(|text| outside.set_item(&key(course.name(), course.variant()), Some(&text)))
     }
-}
-
-/// What has been written so far, so that only changes are written.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Bookmark {
-    /// The progress after the previous message; `None` outside a lesson.
-    pub(super) seen: Option<LessonProgress>,
-    pub(super) saved: LessonProgress,
-    pub(super) has_failed: bool,
-    pub(super) has_log: bool,
 }

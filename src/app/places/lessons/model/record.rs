@@ -1,13 +1,13 @@
 //! The student's record across lessons: which were seen, which challenges were solved, and which questions were missed.
 
-use crate::app::Page;
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::places::assignments::model::challenges;
 use crate::app::stage::run::model::course::finished;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Guess, LessonStart, Stage};
-use crate::text::Notice;
+use crate::lesson::{Course, Guess, LessonStart, Stage};
+use crate::session::Session;
+use crate::text::Failure;
 
 const SOLVED: &str = "solved.1";
 const MISSED: &str = "missed.1";
@@ -68,46 +68,50 @@ impl Record {
     }
 }
 
-impl Page {
-    /// Adds the current chapter's result to the record.
-    pub(crate) fn update_record(&mut self, outside: &mut dyn Outside) {
-        let Some(course) = self.school.lesson() else { return };
-        let name = course.name().to_owned();
-        if course.is_read() {
-            let mut seen = finished(outside);
-            if !seen.contains(&name) {
-                seen.push(name.clone());
-                outside.write(Slot::Lessons, &seen.join(" "));
-            }
-        }
-        if let Some((attempt, session)) = course.attempt().zip(self.runs.session()) {
-            // A run that was solved before the assignment may have been rewound since.
-            let solution = || {
-                let run = (course.stage() == Stage::Shown(Guess::Did)).then(|| session.detached().run());
-                run.filter(|run| attempt.challenge.replay(run) == Some(Outcome::Solved))
-            };
-            if let Err(failure) = challenges::record(&name, solution, outside) {
-                self.notice = Some(Notice::Failed(failure));
-            }
-        }
-        let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
-        let question = format!("{name}:{}:", course.place().0);
-        let word = format!("{question}{}", course.variant());
-        let (key, word, is_added) = match guess {
-            Guess::Did if course.attempt().is_some() => (SOLVED, name, true),
-            _ if guess == Guess::Did || answer.is_none() || course.start().has_class => return,
-            _ => (MISSED, word, !is_correct),
-        };
-        let mut all = words(key, outside);
-        // Correcting an answer that was just revealed does not settle the question; another variant does.
-        if all.contains(&word) {
-            return;
-        }
-        let count = all.len();
-        all.retain(|it| !it.starts_with(&question));
-        if is_added || all.len() != count {
-            all.extend(is_added.then_some(word));
-            outside.set_item(key, Some(&all.join(" ")));
+/// Adds the current chapter's result to the record.
+pub fn update_record(course: &Course, outside: &mut dyn Outside) {
+    let name = course.name().to_owned();
+    if course.is_read() {
+        let mut seen = finished(outside);
+        if !seen.contains(&name) {
+            seen.push(name.clone());
+            outside.write(Slot::Lessons, &seen.join(" "));
         }
     }
+
+    let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
+    let question = format!("{name}:{}:", course.place().0);
+    let word = format!("{question}{}", course.variant());
+    let (key, word, is_added) = match guess {
+        Guess::Did if course.attempt().is_some() => (SOLVED, name, true),
+        _ if guess == Guess::Did || answer.is_none() || course.start().has_class => return,
+        _ => (MISSED, word, !is_correct),
+    };
+    let mut all = words(key, outside);
+    // Correcting an answer that was just revealed does not settle the question; another variant does.
+    if all.contains(&word) {
+        return;
+    }
+    let count = all.len();
+    all.retain(|it| !it.starts_with(&question));
+    if is_added || all.len() != count {
+        all.extend(is_added.then_some(word));
+        outside.set_item(key, Some(&all.join(" ")));
+    }
+}
+
+/// Hands the solution of an assigned challenge to its assignment.
+pub fn hand_in(
+    course: &Course,
+    session: &Session,
+    student: Option<&str>,
+    outside: &mut dyn Outside,
+) -> Result<(), Failure> {
+    let Some((attempt, student)) = course.attempt().zip(student) else { return Ok(()) };
+    // A solved run may have been rewound since.
+    let solution = || {
+        let run = (course.stage() == Stage::Shown(Guess::Did)).then(|| session.detached().run());
+        run.filter(|run| attempt.challenge.replay(run) == Some(Outcome::Solved))
+    };
+    challenges::record(course.name(), student, solution, outside)
 }

@@ -2,22 +2,18 @@
 //! because students often know a term only in the paper's English.
 
 use super::ranking::Index;
-use crate::app::Page;
-use crate::app::common::model::environment::Outside;
 use crate::app::common::view::wording::{change, language};
 use crate::app::panels::rules::view::{message_id, wording};
 use crate::app::places::help::view::{all_terms, glossary};
 use crate::app::places::practice::model::{name, question};
-use crate::app::places::what_if::model::choice::Choice;
-use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
-use crate::app::stage::run::model::frames::Frames;
+use crate::app::places::what_if::model::state::Tab;
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 use crate::label;
 use crate::lesson::unit::Unit;
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, QUORUM, Variant};
-use crate::scenario::Run;
 use crate::text::{TONGUES, Tongue, fluent};
 
 /// A place within the simulator.
@@ -29,8 +25,7 @@ pub enum Target {
     /// A change in *What if?*, by name.
     Variant(&'static str),
     WhatIf(Tab),
-    /// A side panel, by id.
-    Panel(&'static str),
+    Panel(Overlay),
     Pane(Pane),
 }
 
@@ -60,9 +55,9 @@ const TOOLS: [(&str, &str, Target); 9] = [
     ("outcomes", "tool-election", Target::Pane(Pane::Election)),
     ("outlook", "tool-entries", Target::Pane(Pane::Entries)),
     ("tab-sequence", "tool-sequence", Target::Pane(Pane::Sequence)),
-    ("panel-network-and-clients", "tool-network", Target::Panel("network")),
-    ("disks", "tool-disks", Target::Panel("disks")),
-    ("members", "tool-membership", Target::Panel("membership")),
+    ("panel-network-and-clients", "tool-network", Target::Panel(Overlay::Network)),
+    ("disks", "tool-disks", Target::Panel(Overlay::Disks)),
+    ("members", "tool-membership", Target::Panel(Overlay::Membership)),
 ];
 
 /// The Fluent ids of what is not modelled, and of its explanation.
@@ -191,35 +186,6 @@ impl Search {
 fn hit(destination: Destination, title: String, kind: &str, detail: &str) -> Hit {
     let separator = if detail.is_empty() { "" } else { " · " };
     Hit { destination, title, detail: format!("{}{separator}{detail}", label!(kind)) }
-}
-
-impl Page {
-    /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
-    pub(crate) fn show_search_target(&mut self, target: Target, outside: &mut dyn Outside) {
-        if self.session().is_none() && !matches!(target, Target::Term(_)) {
-            self.begin_run(Run::newcomer().into_new_run(), outside);
-        }
-        match target {
-            Target::Term(number) => {
-                self.look.show("help");
-                self.look.found_term = Some(number);
-            }
-            Target::Rule(family, rule) => {
-                (self.look.is_close, self.protocol.pane) = (true, Pane::AllRules);
-                (self.protocol.found_rule, self.protocol.frames) = (Some((family, rule)), Frames::default());
-                self.look.show("narration");
-            }
-            Target::WhatIf(tab) => self.update_what_if(WhatIfMsg::Show(tab), outside),
-            Target::Panel(id) => self.look.show(id),
-            Target::Pane(pane) => {
-                (self.look.is_close, self.protocol.pane, self.protocol.frames) = (true, pane, Frames::default());
-                self.look.show("narration");
-            }
-            Target::Variant(name) => {
-                self.update_what_if(WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside);
-            }
-        }
-    }
 }
 
 #[cfg(test)]

@@ -1,8 +1,7 @@
 //! A list of search results or of missed questions.
 
+use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::lessons::model::search::Target;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::label;
 use yew::prelude::*;
 
@@ -10,12 +9,12 @@ fn content(title: String, detail: String) -> Html {
     html! { <><b>{ title }</b>{ " " }<small>{ detail }</small></> }
 }
 
-pub fn link((href, onclick): (String, Option<Callback<MouseEvent>>), title: String, detail: String) -> Html {
-    html! { <li><a {href} {onclick}>{ content(title, detail) }</a></li> }
+pub fn link(href: String, title: String, detail: String) -> Html {
+    html! { <li><a {href}>{ content(title, detail) }</a></li> }
 }
 
-pub fn button(target: Target, title: String, detail: String, on: &Callback<RootMsg>) -> Html {
-    let onclick = on.reform(move |_| RootMsg::Page(PageMsg::ShowSearchTarget(target)));
+pub fn button(target: Target, title: String, detail: String, on: &Callback<ListMsg>) -> Html {
+    let onclick = on.reform(move |_| ListMsg::Show(target));
     html! { <li><button type="button" {onclick}>{ content(title, detail) }</button></li> }
 }
 

@@ -1,16 +1,17 @@
 //! The searchable list of lessons. Each card is a link with a picture of the lesson.
 
 use super::hits;
+use crate::app::common::model::environment::Units;
+use crate::app::common::model::route::Subject;
 use crate::app::common::ui::controls::search_field;
+use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::{language, tongue};
+use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::places::lessons::model::search::{Destination, Hit, Search};
 use crate::app::places::practice::model::Request;
 use crate::app::places::practice::ui::cards;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::places::NavigationMsg;
-use crate::app::shell::ui::message::RootMsg;
 use crate::app::stage::cluster::ui::animation::Motion;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::view::layout::Floor;
@@ -40,11 +41,8 @@ const SECTIONS: [(&str, &str); 7] = [
 /// The sections that introduce the terms of the practice problems.
 const BEFORE_PRACTICE: usize = 3;
 
-/// All lessons, once they have loaded.
-pub type All = Rc<[Unit]>;
-
 /// Loads all lessons. `None` if they cannot be had.
-pub async fn load() -> Option<All> {
+pub async fn load() -> Option<Units> {
     let lessons = browser::load("lessons/all.json").await?;
     loop {
         let code = tongue().code;
@@ -91,20 +89,18 @@ fn Still(props: &StillProps) -> Html {
     }
 }
 
-/// The URL of a lesson or a scenario, and what a click on it does instead of following it.
-fn link(Unit { lesson, words, .. }: &Unit) -> (String, Option<Callback<MouseEvent>>) {
-    if !lesson.chapters.is_empty() {
-        return (address::of_lesson(&lesson.name), None);
+/// The URL of a lesson or a scenario.
+fn link(Unit { lesson, words, .. }: &Unit, is_protocol_view: bool) -> String {
+    if lesson.chapters.is_empty() {
+        address::of_run(&lesson.fragment(words), is_protocol_view)
+    } else {
+        address::of_lesson(&lesson.name)
     }
-    // A run replaces the list's history entry.
-    let href = format!("#{}", lesson.fragment(words));
-    let target = href.clone();
-    let replace = Callback::from(move |event| {
-        if address::intercept(&event) {
-            let _ = gloo_utils::window().location().replace(&target);
-        }
-    });
-    (href, Some(replace))
+}
+
+fn chapter_link(unit: &Unit, start: LessonStart) -> String {
+    let has_class = matches!(address::current().subject, Subject::Lesson(it) if it.hides_answers);
+    address::of(Subject::chapter(&unit.lesson.name, LessonStart { has_class, ..start }))
 }
 
 fn next_step(record: &Record, all: &[Unit]) -> Html {
@@ -114,7 +110,7 @@ fn next_step(record: &Record, all: &[Unit]) -> Html {
     let (href, action) = if start.chapter == 0 {
         (address::of_lesson(&unit.lesson.name), "lessons-next-lesson")
     } else {
-        (address::of_chapter(&unit.lesson.name, start), "challenge-start")
+        (chapter_link(unit, start), "challenge-start")
     };
     html! {
         <div class="card open-lesson">
@@ -126,34 +122,31 @@ fn next_step(record: &Record, all: &[Unit]) -> Html {
 
 fn missed_questions(record: &Record, all: &[Unit]) -> Html {
     let link = |(unit, start): (&Unit, LessonStart)| {
-        let href = address::of_chapter(&unit.lesson.name, start);
-        hits::link((href, None), unit.words.chapters[start.chapter].asks.clone(), unit.words.title.clone())
+        let href = chapter_link(unit, start);
+        hits::link(href, unit.words.chapters[start.chapter].asks.clone(), unit.words.title.clone())
     };
     hits::section(label!("lessons-missed"), record.missed(all).into_iter().map(link).collect(), 3)
 }
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonsProps {
-    pub all: All,
+    pub all: Units,
+    pub search: String,
+    /// Whether scenarios open in the protocol view.
+    pub is_protocol_view: bool,
     pub record: Record,
     /// The visitor's earlier runs.
     pub earlier: Rc<[SavedRun]>,
     /// The title of the unfinished lesson, its current chapter from 0, and its number of chapters.
     pub open: Option<(String, (usize, usize))>,
-    pub on: Callback<RootMsg>,
+    pub on: Callback<ListMsg>,
 }
 
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
-    let LessonsProps { all, record, earlier, open, on } = props;
-    let on_earlier = on.reform(|msg| RootMsg::Page(PageMsg::Runs(msg)));
-    let search = use_state_eq(String::new);
-    let typed = {
-        let search = search.clone();
-        Callback::from(move |event: InputEvent| {
-            search.set(event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
-        })
-    };
+    let LessonsProps { all, search, is_protocol_view, record, earlier, open, on } = props;
+    let on_earlier = on.reform(ListMsg::SavedRuns);
+    let on_search = on.reform(|event| ListMsg::Search(typed(&event)));
     let card = |unit @ Unit { lesson, words: said, .. }: &Unit| {
         let is_lesson = !lesson.chapters.is_empty();
         let minutes = if is_lesson { language().minutes(lesson.minutes) } else { String::new() };
@@ -162,10 +155,10 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             Status::Seen => Some(html! { <>{ " · " }{ label!("lessons-seen") }</> }),
             Status::Solved => Some(html! { <>{ " · " }<span class="solved">{ label!("lessons-solved") }</span></> }),
         };
-        let (href, onclick) = link(unit);
+        let href = link(unit, *is_protocol_view);
         html! {
             <li key={lesson.name.clone()}>
-                <a class="card" {href} {onclick}>
+                <a class="card" {href}>
                     <Still moment={lesson.still.clone()} />
                     <b>{ said.title.clone() }</b>
                     <small>{ minutes }{ status }</small>
@@ -184,20 +177,20 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let is_searching = !search.trim().is_empty();
     // The index is built at the first key, and again when the lessons have loaded.
     let index =
-        use_memo((is_searching, all.len()), |_| if is_searching { Search::new(all) } else { Search::default() });
+        use_memo((is_searching, all.as_ptr()), |_| if is_searching { Search::new(all) } else { Search::default() });
     let result = |Hit { destination, title, detail }: Hit| match destination {
-        Destination::Lesson(index) => hits::link(link(&all[index]), title, detail),
-        Destination::Practice(kind) => hits::link((address::of_practice(Some(Request::of(kind))), None), title, detail),
+        Destination::Lesson(index) => hits::link(link(&all[index], *is_protocol_view), title, detail),
+        Destination::Practice(kind) => hits::link(address::of(Request::of(kind)), title, detail),
         Destination::Page(target) => hits::button(target, title, detail, on),
         Destination::None => hits::text(title, detail),
     };
-    let results: Vec<Html> = index.find(&search).into_iter().cloned().map(result).collect();
+    let results: Vec<Html> = index.find(search).into_iter().cloned().map(result).collect();
 
     html! {
         <>
             <div class="lessons-heading">
                 <h1 class="headline" tabindex="-1">{ label!("lessons-title") }</h1>
-                { search_field(label!("lessons-search"), (*search).clone(), typed) }
+                { search_field(label!("lessons-search"), search.clone(), on_search) }
             </div>
             if is_searching {
                 <p class="note" role="status">if results.is_empty() { { label!("lessons-no-match") } }</p>
@@ -206,7 +199,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 if let Some((title, (index, count))) = open {
                     <div class="card open-lesson">
                         <p><b>{ title.clone() }</b><small>{ label!("lessons-position", number = index + 1, count = *count) }</small></p>
-                        <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Navigate(NavigationMsg::ResumeLesson)))}>
+                        <button class="button primary" type="button" onclick={on.reform(|_| ListMsg::Continue)}>
                             { label!("lessons-continue") }
                         </button>
                     </div>

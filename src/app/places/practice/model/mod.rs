@@ -7,6 +7,7 @@ mod form;
 mod playback;
 pub mod progress;
 mod request;
+pub mod state;
 mod statement;
 
 pub use attempt::Attempt;

@@ -4,8 +4,8 @@
 
 use super::form::subjects;
 use super::statement::LogRow;
+use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
-use crate::app::panels::details::view::causes::MessageId;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::narration::view::last_event::last_event;

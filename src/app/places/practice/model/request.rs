@@ -1,10 +1,11 @@
 //! The URL parameters of the practice page.
 
+use crate::app::common::model::route::{PRACTICE_PARAMETERS, Subject};
 use crate::label;
 use crate::practice::{Kind, Problem};
 use crate::scenario::plain;
 
-pub const PARAMETERS: [&str; 4] = ["practice", "seed", "worksheet", "key"];
+pub const PARAMETERS: [&str; 4] = PRACTICE_PARAMETERS;
 /// The most problems on a worksheet.
 pub const WORKSHEET_MAX: u64 = 30;
 /// How many characters of an invalid value an error quotes.
@@ -62,5 +63,11 @@ impl Request {
         seeds
             .map(|seed| Problem::generate(self.kind, seed).ok_or_else(|| label!("practice-no-problem", seed = seed)))
             .collect()
+    }
+}
+
+impl From<Request> for Subject {
+    fn from(request: Request) -> Self {
+        Self::Practice(request.parameters().into_iter().collect())
     }
 }

@@ -1,15 +1,15 @@
 //! The list of problem types on the Lessons page.
 
+use super::links::create_assignment;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
-use crate::app::places::assignments::ui::links;
 use crate::app::places::practice::model::{Progress, Request, name, question};
 use crate::label;
 use crate::practice::Kind;
 use yew::prelude::*;
 
 fn card(kind: Kind) -> Html {
-    let href = address::of_practice(Some(Request::of(kind)));
+    let href = address::of(Request::of(kind));
     let (correct, total) = Progress::default().totals(kind, &Browser);
     let score = (total > 0).then(|| format!(" · {}", label!("practice-score", correct = correct, total = total)));
     html! {
@@ -25,7 +25,7 @@ fn card(kind: Kind) -> Html {
 pub fn section() -> Html {
     html! {
         <section class="practice-cards">
-            <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p><p class="note">{ links::create() }</p></div>
+            <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p><p class="note">{ create_assignment() }</p></div>
             <ul class="cards">{ for Kind::ALL.map(card) }</ul>
         </section>
     }

@@ -1,11 +1,11 @@
 //! One problem on screen: its statement, and then either the form or the feedback.
 
-use super::action::AnswerMsg;
 use super::exhibit::statement;
 use super::feedback::feedback;
 use super::form::form;
 use super::player::Player;
 use crate::app::common::view::wording::tongue;
+use crate::app::places::practice::model::state::AnswerMsg;
 use crate::app::places::practice::model::{Attempt, instructions, question};
 use crate::label;
 use yew::prelude::*;

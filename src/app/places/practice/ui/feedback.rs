@@ -1,8 +1,8 @@
 //! The correct answer with its explanation, and the student's progress.
 
-use super::action::AnswerMsg;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::places::practice::model::progress::missed_rules;
+use crate::app::places::practice::model::state::AnswerMsg;
 use crate::app::places::practice::model::{Attempt, Control, Progress, Score, explanation, inputs, rule_wording};
 use crate::label;
 use crate::practice::{Kind, Problem};

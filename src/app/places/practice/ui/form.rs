@@ -1,6 +1,6 @@
 //! The answer form.
 
-use super::action::AnswerMsg;
+use crate::app::places::practice::model::state::AnswerMsg;
 use crate::app::places::practice::model::{Attempt, Control, Input, inputs};
 use crate::label;
 use web_sys::HtmlInputElement;

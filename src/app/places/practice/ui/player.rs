@@ -183,7 +183,7 @@ impl Component for Player {
                 <Transport {is_playing} frames={(index, self.last())} on={scope.callback(Msg::Transport)} />
                 <p class="happened" aria-live={if is_playing { "off" } else { "polite" }}>{ frame.caption.clone() }</p>
                 <ol class="rule-list" aria-label={label!("rules-applied")}>{ for frame.rules.iter().map(|it| html! { <li>{ statement(it.rule, Some(it), false) }</li> }) }</ol>
-                <p class="do note"><a href={address::of_practice_run(&self.playback.link)} target="_blank">{ label!("practice-open") }</a></p>
+                <p class="do note"><a href={address::of_run(&self.playback.link, true)} target="_blank">{ label!("practice-open") }</a></p>
             </div>
         }
     }

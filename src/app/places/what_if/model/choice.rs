@@ -1,6 +1,6 @@
 //! The change that the user asks about, and what is known about it.
 
-use crate::app::panels::new_cluster::model::keeps;
+use crate::app::panels::new_cluster::model::settings::keeps;
 use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
 use crate::hunt::{Hunt, Wanted};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};

@@ -4,7 +4,6 @@ pub mod catalogue;
 pub mod choice;
 pub mod find_violation;
 pub mod form;
-pub mod search_requests;
 pub mod state;
 mod storage;
 #[cfg(test)]

@@ -2,14 +2,12 @@
 
 use super::choice::Choice;
 use super::form::Form;
+use crate::app::common::model::route::{Route, Screen};
 use crate::app::common::model::worker::Catch;
 use crate::experiment::{Design, Measure, Report, Study};
-use crate::raft::Impact;
+use crate::raft::{Family, Impact};
 use crate::scenario::Run;
 use std::rc::Rc;
-
-/// The URL parameter that holds the design of an experiment. The fragment holds its base run.
-pub const PARAMETER: &str = "experiment";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
@@ -64,7 +62,8 @@ pub struct Source {
 pub enum Activity {
     #[default]
     Idle,
-    Searching,
+    /// Searching for a counterexample, from a run of this protocol.
+    Searching(Family),
     Playing {
         source: Box<Source>,
         trials: usize,
@@ -88,9 +87,32 @@ pub struct WhatIf {
     pub last_run: Option<(Design, String)>,
     /// Whether that was before a reload, so that its results must be computed again.
     pub awaits_rerun: bool,
+    /// The design and the fragment of the link that filled the form, until the user edits it.
+    pub link: Option<(String, String)>,
+}
+
+impl Source {
+    /// The link that repeats the experiment.
+    pub fn route(&self) -> Route {
+        let experiment = serde_json::to_string(self.study.design()).ok();
+        Route { screen: Some(Screen::WhatIf), experiment, fragment: self.base.to_link(), ..Route::default() }
+    }
 }
 
 impl WhatIf {
+    /// The experiment whose progress or results are on screen.
+    pub fn experiment(&self) -> Option<&Source> {
+        let running = if let Activity::Playing { source, .. } = &self.activity { Some(&**source) } else { None };
+        running.or(self.results.as_ref().map(|it| &it.0)).filter(|source| source.tab == self.tab)
+    }
+
+    /// Gives up the worker. An experiment starts again when the user returns to it.
+    pub fn interrupt(&mut self) {
+        self.awaits_rerun |=
+            matches!(&self.activity, Activity::Playing { source, .. } if source.tab == Tab::Experiment);
+        self.stop();
+    }
+
     /// Forgets the worker's task. Returns whether it had one.
     pub fn stop(&mut self) -> bool {
         std::mem::take(&mut self.activity) != Activity::Idle

@@ -5,7 +5,7 @@ use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{change, language};
 use crate::app::places::what_if::model::form::{FIELDS, Form, Row};
-use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
+use crate::app::places::what_if::model::state::{Activity, Tab, WhatIf, WhatIfMsg};
 use crate::app::places::what_if::view::wording;
 use crate::app::stage::run::ui::PanelContext;
 use crate::experiment::{Preset, SETTINGS_MAX, Swept, TRIALS_MAX};
@@ -105,8 +105,8 @@ fn options(form: &Form, send: &Callback<WhatIfMsg>) -> Html {
     }
 }
 
-pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (state, cluster) = (&context.page.what_if, context.session.base());
+pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
+    let cluster = context.session.base();
     let (form, hints) = (&state.form, Row::of(&state.form.preset.defaults_for(cluster)));
     let edit = |change: Box<dyn Fn(&mut Form)>| {
         let form = form.clone();

@@ -4,8 +4,8 @@ use crate::app::common::model::worker::Catch;
 use crate::app::common::ui::browser;
 use crate::app::common::view::wording::{change, language};
 use crate::app::panels::why::ui::Causes;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, Progress, Wish};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::places::what_if::model::find_violation::{HuntMsg, Hunting, Progress, Wish};
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
@@ -45,9 +45,13 @@ pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
     }
 }
 
-pub fn panel(&PanelContext { page, session, send, .. }: &PanelContext<'_>) -> Html {
-    let (state, family) = (&page.hunting, session.base().protocol.family());
-    let (on_hunt, on_open) = (send.reform(PageMsg::Hunt), &send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
+pub fn panel(
+    state: &Hunting,
+    &PanelContext { session, send, .. }: &PanelContext<'_>,
+    on_hunt: Callback<HuntMsg>,
+) -> Html {
+    let family = session.base().protocol.family();
+    let on_open = &send.reform(|link| Effect::Runs(RunsMsg::Given(link)));
     let aims = [
         "search-safety-is-violated",
         "search-there-are-two-leaders",

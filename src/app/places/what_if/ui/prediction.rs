@@ -13,7 +13,7 @@ use crate::app::panels::why::ui::Causes;
 use crate::app::panels::why::view::text::argument;
 use crate::app::places::what_if::model::choice::Choice;
 use crate::app::places::what_if::model::state::{Activity, Finding, Tab, WhatIf, WhatIfMsg};
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
@@ -87,7 +87,7 @@ fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
     match &state.finding {
         None => Html::default(),
         Some(Finding::Counterexample(catch)) => {
-            html! { <>{ heading(Impact::Unsafe) }{ counterexample(catch, state.activity != Activity::Searching, on_open) }</> }
+            html! { <>{ heading(Impact::Unsafe) }{ counterexample(catch, !matches!(state.activity, Activity::Searching(_)), on_open) }</> }
         }
         Some(Finding::Nothing { events, runs }) => html! {
             <>
@@ -104,8 +104,13 @@ fn verdict(state: &WhatIf, on_open: &Callback<String>) -> Html {
 }
 
 /// The buttons that open a run with the change, or without any.
-fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: &Callback<String>) -> Html {
-    let (choice, protocol) = (context.page.what_if.choice, &context.session.base().protocol);
+fn run_buttons(
+    state: &WhatIf,
+    context: &PanelContext<'_>,
+    send: &Callback<WhatIfMsg>,
+    on_open: &Callback<String>,
+) -> Html {
+    let (choice, protocol) = (state.choice, &context.session.base().protocol);
     let button = |name: String, msg: WhatIfMsg| html! { <button class="button" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button> };
     let family = choice.family(protocol.family());
     let open_example = on_open.reform(move |_| example(family, choice.name).to_owned());
@@ -124,9 +129,9 @@ fn run_buttons(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>, on_open: 
     }
 }
 
-pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (state, family) = (&context.page.what_if, context.session.base().protocol.family());
-    let (choice, on_open) = (state.choice, context.send.reform(|link| PageMsg::Runs(RunsMsg::Given(link))));
+pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
+    let family = context.session.base().protocol.family();
+    let (choice, on_open) = (state.choice, context.send.reform(|link| Effect::Runs(RunsMsg::Given(link))));
     let guesses = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
         .map(|impact| (impact_name(impact), state.guess == Some(impact), WhatIfMsg::Guess(impact)));
     let on_choose = send.reform(move |name| WhatIfMsg::Choose(Choice { name, ..choice }));
@@ -154,7 +159,7 @@ pub fn tab(context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
                 }
                 <div role="status">{ verdict(state, &on_open) }</div>
                 { outcome(state, Tab::Rule, send) }
-                { run_buttons(context, send, &on_open) }
+                { run_buttons(state, context, send, &on_open) }
             </section>
         </div>
     }

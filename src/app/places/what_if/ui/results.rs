@@ -1,10 +1,10 @@
 //! The progress and the results of an experiment.
 
 use crate::app::common::ui::bridge::download;
-use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::select::Select;
-use crate::app::places::what_if::model::state::{Activity, PARAMETER, Source, Tab, WhatIf, WhatIfMsg};
+use crate::app::common::ui::{address, browser};
+use crate::app::places::what_if::model::state::{Activity, Source, Tab, WhatIf, WhatIfMsg};
 use crate::app::places::what_if::view::{chart, finding, wording};
 use crate::experiment::{Distribution, Ending, Measure, Preset, Report, Setting, Summary, Trial, published, ranked};
 use crate::label;
@@ -167,8 +167,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
         Tab::Experiment | Tab::Search => WIDE,
     };
     let svg = picture(results, measure, width, false);
-    let json = js_sys::encode_uri_component(&serde_json::to_string(design).unwrap_or_default());
-    let link = format!("{}?{PARAMETER}={}#{}", browser::address(), String::from(json), source.base.to_link());
+    let link = address::url(&source.route());
     let (for_svg, for_csv) = (results.clone(), results.clone());
     let save_svg = move |_| download("experiment.svg", "image/svg+xml", &picture(&for_svg, measure, WIDE, true));
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());

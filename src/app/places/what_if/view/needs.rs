@@ -1,21 +1,10 @@
 //! Explains why each action of a counterexample is needed, by replaying the run without it.
 
+use crate::app::common::view::counterexample::Need;
 use crate::app::common::view::wording;
 use crate::app::stage::narration::view::summary::narration;
 use crate::hunt::without_action;
 use crate::session::Session;
-use serde::{Deserialize, Serialize};
-
-/// An act of a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Need {
-    /// When it was done, in microseconds.
-    pub at_us: u64,
-    /// What was done.
-    pub act: String,
-    /// How things stand at the end of the run if it is not done.
-    pub without: String,
-}
 
 /// All acts of a run before the present moment, in order.
 ///

@@ -1,6 +1,7 @@
 //! Challenges, wrong answers and the record, through the page's messages.
 
 use super::Visit;
+use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::view::wording;
 use crate::app::panels::disks::model::DiskAct;
 use crate::app::places::lessons::model::record::{Record, Status};
@@ -8,8 +9,8 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::card::{Card, Verdict, card};
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::control::challenge::ChallengeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::{self, Unit};
@@ -32,12 +33,12 @@ const fn node(number: u8) -> ReplicaId {
     ReplicaId(number - 1)
 }
 
-const fn restart(number: u8) -> PageMsg {
-    PageMsg::Act(Act::Start { node: node(number), is_wiped: false })
+pub const fn restart(number: u8) -> PageMsg {
+    PageMsg::Effect(Effect::Act(Act::Start { node: node(number), is_wiped: false }))
 }
 
-const fn time_out(number: u8) -> PageMsg {
-    PageMsg::Act(Act::TimeOut(node(number)))
+pub const fn time_out(number: u8) -> PageMsg {
+    PageMsg::Effect(Effect::Act(Act::TimeOut(node(number))))
 }
 
 impl Visit {
@@ -55,7 +56,7 @@ impl Visit {
     }
 
     /// Sends a message, and waits until playback stops.
-    fn play(&mut self, msg: PageMsg) {
+    fn play(&mut self, msg: impl Into<PageMsg>) {
         self.send(msg);
         for _ in 0..20_000 {
             if !self.page.time.is_going() {
@@ -75,11 +76,11 @@ impl Visit {
     }
 
     fn failure(&self) -> Option<Outcome> {
-        self.page.attempt()?.failure()
+        self.page.context().attempt()?.failure()
     }
 
     fn card(&self) -> Card {
-        card(&self.page, &self.page.narration().unwrap()).unwrap()
+        card(self.page.context(), &self.page.narration().unwrap()).unwrap()
     }
 
     fn record(&self) -> Record {
@@ -93,26 +94,26 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
     let mut errors = Vec::new();
     for (name, challenge) in UNITS.iter().filter_map(|unit| Some((&unit.lesson.name, unit.challenge.as_ref()?))) {
         let mut visit = Visit::at_challenge(name);
-        visit.send(PageMsg::Time(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
-        visit.play(PageMsg::Time(TimeMsg::PlayPause));
+        visit.send(Effect::Time(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
+        visit.play(Effect::Time(TimeMsg::PlayPause));
         assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
 
-        visit.play(PageMsg::Challenge(ChallengeMsg::Retry));
+        visit.play(Effect::Challenge(ChallengeMsg::Retry));
         if challenge.setting > 0 {
-            visit.play(PageMsg::Challenge(ChallengeMsg::Choose(challenge.setting)));
+            visit.play(Effect::Challenge(ChallengeMsg::Choose(challenge.setting)));
         }
         let plans = Run::from_link(&challenge.runs[challenge.setting]).unwrap().unwrap().plans;
         let mut last_us = challenge.start_us();
         for plan in challenge.solution.iter().map(|&index| plans[index]) {
             // The student waits only where the solution waits for more than a turn.
             while plan.at_us > last_us + challenge.turn_ms * 1_000 && visit.page.playhead_us() < Some(plan.at_us) {
-                visit.send(PageMsg::Time(TimeMsg::Step { is_event: true }));
+                visit.send(Effect::Time(TimeMsg::Step { is_event: true }));
             }
             last_us = plan.at_us;
             if !visit.is_solved() {
                 visit.play(match plan.command {
-                    Action::Command(Command::SetTimeout { replica, .. }) => PageMsg::Act(Act::TimeOut(replica)),
-                    action => PageMsg::Do(vec![action]),
+                    Action::Command(Command::SetTimeout { replica, .. }) => Effect::Act(Act::TimeOut(replica)),
+                    action => Effect::Perform(vec![action]),
                 });
             }
         }
@@ -128,18 +129,22 @@ fn the_other_solutions_that_the_hints_name_count_too() {
     let fast_disks = PageMsg::Disk(None, DiskAct::SetDurations(Durations::default()));
     for (name, messages) in [
         ("slow-disk", vec![fast_disks]),
-        ("slow-leader", vec![PageMsg::Act(Act::Crash(node(1)))]),
+        ("slow-leader", vec![Effect::Act(Act::Crash(node(1))).into()]),
         ("power-failure", vec![PageMsg::Disk(None, DiskAct::SetSyncInterval(0))]),
         ("restored-backup", vec![PageMsg::Disk(Some(node(2)), DiskAct::BackUp)]),
-        ("stale-controller", vec![PageMsg::Act(Act::Crash(node(1)))]),
-        ("log-repair", vec![PageMsg::Challenge(ChallengeMsg::Choose(1)), time_out(1)]),
+        ("stale-controller", vec![Effect::Act(Act::Crash(node(1))).into()]),
+        ("log-repair", vec![Effect::Challenge(ChallengeMsg::Choose(1)).into(), time_out(1)]),
         ("who-leads", vec![restart(5), restart(4), time_out(4)]),
-        ("write-done", vec![isolate(2), isolate(3), PageMsg::Act(Act::Write)]),
+        ("write-done", vec![isolate(2), isolate(3), Effect::Act(Act::Write).into()]),
         (
             "how-many-may-fail",
-            vec![PageMsg::Act(Act::Crash(node(2))), PageMsg::Act(Act::Crash(node(3))), PageMsg::Act(Act::Write)],
+            vec![
+                Effect::Act(Act::Crash(node(2))).into(),
+                Effect::Act(Act::Crash(node(3))).into(),
+                Effect::Act(Act::Write).into(),
+            ],
         ),
-        ("leader-reads", vec![time_out(3), PageMsg::Act(Act::WriteHere(node(3))), PageMsg::Act(Act::Read)]),
+        ("leader-reads", vec![time_out(3), Effect::Act(Act::WriteHere(node(3))).into(), Effect::Act(Act::Read).into()]),
     ] {
         let mut visit = Visit::at_challenge(name);
         messages.into_iter().for_each(|msg| visit.play(msg));
@@ -148,19 +153,19 @@ fn the_other_solutions_that_the_hints_name_count_too() {
 }
 
 fn isolate(number: u8) -> PageMsg {
-    PageMsg::Act(Act::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false })
+    PageMsg::Effect(Effect::Act(Act::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false }))
 }
 
 #[test]
 fn a_failure_says_why_and_lasts_until_it_is_undone() {
     let mut visit = Visit::at_challenge("write-done");
-    visit.play(PageMsg::Act(Act::WriteHere(node(1))));
+    visit.play(Effect::Act(Act::WriteHere(node(1))));
     assert_eq!(visit.card().text.plain(&[]), "A fourth node has stored the entry.");
     // The condition of that failure no longer holds once all five nodes have the entry.
-    (0..10).for_each(|_| visit.play(PageMsg::Time(TimeMsg::Step { is_event: true })));
+    (0..10).for_each(|_| visit.play(Effect::Time(TimeMsg::Step { is_event: true })));
     visit.play(isolate(2));
     assert_eq!((visit.failure(), visit.page.session().unwrap().sim().is_whole()), (Some(Outcome::Failed(0)), true));
-    visit.play(PageMsg::Futures(crate::app::stage::run::model::branch_message::FuturesMsg::Undo));
+    visit.play(Effect::Branches(crate::app::stage::run::model::branch_message::FuturesMsg::Undo));
     assert_eq!(visit.failure(), None);
 
     let mut visit = Visit::at_challenge("who-leads");
@@ -174,7 +179,7 @@ fn every_wrong_setting_plays_until_it_fails() {
         let Some(challenge) = &unit.challenge else { continue };
         for setting in (1..challenge.runs.len()).filter(|&setting| setting != challenge.setting) {
             let mut visit = Visit::at_challenge(&unit.lesson.name);
-            visit.play(PageMsg::Challenge(ChallengeMsg::Choose(setting)));
+            visit.play(Effect::Challenge(ChallengeMsg::Choose(setting)));
             assert!(visit.failure().is_some(), "{}, setting {setting}", unit.lesson.name);
         }
     }
@@ -183,17 +188,17 @@ fn every_wrong_setting_plays_until_it_fails() {
 #[test]
 fn only_the_allowed_actions_are_offered_and_accepted() {
     let mut visit = Visit::at_challenge("who-leads");
-    let rows = visit.page.menu(Chosen::Node(node(1))).unwrap().rows;
+    let rows = visit.page.context().menu(Chosen::Node(node(1))).unwrap().rows;
     assert_eq!(rows.iter().map(|row| &row.text).collect::<Vec<_>>(), ["Force timeout", "All details"]);
     let before = visit.page.session().unwrap().digests();
-    visit.play(PageMsg::Act(Act::Crash(node(1))));
-    assert_eq!(visit.page.toolbar_hint().unwrap(), "This challenge does not allow that action.");
-    visit.play(PageMsg::Later(Some(5_000_000)));
+    visit.play(Effect::Act(Act::Crash(node(1))));
+    assert_eq!(visit.page.context().toolbar_hint().unwrap(), "This challenge does not allow that action.");
+    visit.play(Effect::Schedule(Some(5_000_000)));
     visit.play(restart(4));
     assert!(visit.page.session().unwrap().scheduled().is_empty());
-    visit.play(PageMsg::Time(TimeMsg::GoToStep(1)));
+    visit.play(Effect::Time(TimeMsg::GoToStep(1)));
     visit.play(restart(2));
-    visit.play(PageMsg::Time(TimeMsg::GoToStep(4)));
+    visit.play(Effect::Time(TimeMsg::GoToStep(4)));
     assert_eq!(visit.page.session().unwrap().digests(), before);
     visit.play(restart(4));
     assert_eq!(visit.card().limits.unwrap(), "Allowed: Restart, Force timeout · 2 actions and 50 s left");
@@ -206,11 +211,11 @@ fn a_node_menu_offers_what_a_challenge_needs_from_all_details() {
         ("redirects-and-leases", &["Set clock rate to 25%", "Set clock rate to 400%"]),
         ("who-leads", &[]),
     ] {
-        let rows = Visit::at_challenge(name).page.extra_rows(Chosen::Node(node(1)));
+        let rows = Visit::at_challenge(name).page.context().extra_rows(Chosen::Node(node(1)));
         assert_eq!(rows.iter().map(|row| row.0.as_str()).collect::<Vec<_>>(), expected);
     }
     let mut visit = Visit::at_challenge("restart");
-    let (.., shut_down) = visit.page.extra_rows(Chosen::Node(node(1))).remove(0);
+    let (.., shut_down) = visit.page.context().extra_rows(Chosen::Node(node(1))).remove(0);
     visit.play(shut_down);
     assert!(visit.is_solved());
 }
@@ -219,10 +224,10 @@ fn a_node_menu_offers_what_a_challenge_needs_from_all_details() {
 fn a_panel_hides_neither_a_refusal_nor_the_turn() {
     let mut visit = Visit::at_challenge("restored-backup");
     for act in [DiskAct::FailPower, DiskAct::BackUp] {
-        visit.send(PageMsg::ShowDisk(Some(node(2))));
-        assert!(visit.page.holds_time());
+        visit.send(Effect::ShowDisk(Some(node(2))));
+        assert!(visit.page.context().holds_time());
         visit.play(PageMsg::Disk(Some(node(2)), act));
-        assert!(!visit.page.holds_time());
+        assert!(!visit.page.context().holds_time());
     }
     assert!(visit.is_solved());
 }
@@ -230,7 +235,7 @@ fn a_panel_hides_neither_a_refusal_nor_the_turn() {
 #[test]
 fn a_stall_in_a_challenge_is_reported_without_advice() {
     let mut visit = Visit::at_challenge("vote-on-disk");
-    visit.play(PageMsg::Act(Act::Crash(node(2))));
+    visit.play(Effect::Act(Act::Crash(node(2))));
     let text = visit.card().text.plain(&[]);
     assert!(text.contains("No new write can commit") && !text.contains("Heal"), "{text}");
 }
@@ -239,7 +244,7 @@ fn a_stall_in_a_challenge_is_reported_without_advice() {
 fn an_increment_is_not_described_as_an_assignment() {
     let visit = Visit::at_challenge("no-answer");
     let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
-    let reason = |chosen| visit.page.menu(chosen).unwrap().reason.plain(&[]);
+    let reason = |chosen| visit.page.context().menu(chosen).unwrap().reason.plain(&[]);
     assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
     assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
     let request = Command::ClientRequest { client: 0, key: 0, value: 1 };
@@ -253,24 +258,26 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
     let seed = |visit: &Visit| visit.page.session().unwrap().base().seed;
     let first = seed(&visit);
     for hint in &unit("who-leads").notes.challenge.hints {
-        visit.play(PageMsg::Challenge(ChallengeMsg::Hint));
+        visit.play(Effect::Challenge(ChallengeMsg::Hint));
         assert_eq!(&visit.card().text.plain(&[]), hint);
     }
-    visit.play(PageMsg::School(SchoolMsg::Guess(Guess::ShowMe)));
+    visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
     assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
     assert_eq!((visit.stage(), visit.record().status(unit("who-leads"))), (Stage::Shown(Guess::ShowMe), Status::Seen));
     assert_eq!(visit.record().next_step(&UNITS).unwrap().0.lesson.name, "two-ask-at-once");
-    visit.play(PageMsg::Challenge(ChallengeMsg::Retry));
+    visit.play(Effect::Challenge(ChallengeMsg::Retry));
     assert!(
-        visit.page.attempt().is_some() && visit.page.session().unwrap().leader().is_none() && seed(&visit) != first
+        visit.page.context().attempt().is_some()
+            && visit.page.session().unwrap().leader().is_none()
+            && seed(&visit) != first
     );
 }
 
 #[test]
 fn an_attempt_continues_after_a_reload() {
     let mut visit = Visit::at_challenge("who-leads");
-    [PageMsg::Challenge(ChallengeMsg::Retry), restart(4), restart(2)].into_iter().for_each(|msg| visit.play(msg));
-    visit.page = crate::app::Page::new("", &mut visit.browser);
+    [Effect::Challenge(ChallengeMsg::Retry).into(), restart(4), restart(2)].into_iter().for_each(|msg| visit.play(msg));
+    visit.page = crate::app::shell::model::page::Page::new("", &mut visit.browser);
     visit.begin("who-leads", 0, 0);
     visit.play(time_out(4));
     assert!(visit.is_solved());
@@ -279,7 +286,7 @@ fn an_attempt_continues_after_a_reload() {
 #[test]
 fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let mut visit = Visit::new("");
-    let answer = |visit: &mut Visit, choice| visit.play(PageMsg::School(SchoolMsg::Guess(Guess::Choice(choice))));
+    let answer = |visit: &mut Visit, choice| visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice))));
     let missed = |visit: &Visit| visit.record().missed(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
     visit.begin("write-done", 1, 0);
     answer(&mut visit, 0);
@@ -292,7 +299,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     );
     assert!(result.ends_with("gets a response? /?lesson=write-done&chapter=2"), "{result}");
 
-    visit.play(PageMsg::School(SchoolMsg::Back));
+    visit.play(Effect::Lesson(SchoolMsg::Back));
     answer(&mut visit, 2);
     assert_eq!(visit.card().mistake, None);
     assert_eq!(missed(&visit), [LessonStart { chapter: 1, variant: 1, has_class: false }]);
@@ -310,7 +317,7 @@ fn a_choice_between_nodes_or_entries_can_be_selected_in_the_picture() {
     ] {
         let mut visit = Visit::new("");
         visit.begin(name, chapter, 0);
-        visit.play(PageMsg::Look(LookMsg::Choose(Some(chosen))));
+        visit.play(Effect::Look(LookMsg::Choose(Some(chosen))));
         assert_eq!(visit.stage(), Stage::Shown(guess), "{name}");
     }
 }
@@ -323,7 +330,7 @@ fn a_write_can_be_selected_by_a_message_that_carries_it() {
             visit.begin("two-leaders", 1, variant);
             let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.to == node(to)).unwrap();
             let message = Chosen::Message((key.from, key.to, key.number, false));
-            visit.play(PageMsg::Look(LookMsg::Choose(Some(message))));
+            visit.play(Effect::Look(LookMsg::Choose(Some(message))));
             assert_eq!(visit.stage(), Stage::Shown(Guess::Choice(choice)));
         }
     }
@@ -332,7 +339,8 @@ fn a_write_can_be_selected_by_a_message_that_carries_it() {
 #[test]
 fn a_shared_run_can_carry_a_goal() {
     let link = format!("/?view=protocol#{}", Run::newcomer().to_link());
-    assert!(super::goal::with_goal(&link, "elect-3").starts_with("/?view=protocol&goal=elect-3#1."));
+    let route = Route { subject: Subject::Goal("elect-3".into()), ..Route::parse(&link) };
+    assert!(route.to_url("/").starts_with("/?goal=elect-3&view=protocol#1."));
     let mut visit = Visit::new(&Run::newcomer().to_link());
     visit.send(PageMsg::Goal("elect-9".into()));
     assert!(visit.page.school.course().is_none() && visit.page.notice.is_some());
@@ -340,6 +348,6 @@ fn a_shared_run_can_carry_a_goal() {
     assert_eq!(visit.card().question.unwrap(), "Make node 3 the leader.");
     visit.send(time_out(3));
     assert!(!visit.is_solved());
-    visit.play(PageMsg::Time(TimeMsg::PlayPause));
+    visit.play(Effect::Time(TimeMsg::PlayPause));
     assert!(visit.is_solved() && visit.record() == Record::default());
 }

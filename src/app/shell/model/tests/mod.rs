@@ -1,16 +1,22 @@
+mod attempts;
+mod forms;
 pub mod lessons;
-pub mod toolbar;
-pub mod why;
+mod routes;
+mod safeguards;
+mod tab;
+mod toolbar;
+mod why;
 use super::message::PageMsg;
+use super::page::Page;
 use super::worker::work::work;
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
 use crate::app::places::what_if::model::form::Form;
 use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
-use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::run::model::effect::{Draws, Effect};
+use crate::app::stage::run::model::look::{Overlay, Panel};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::app::{Draws, Page};
 use crate::raft::ReplicaId;
 use crate::sim::Command;
 
@@ -55,8 +61,8 @@ impl Visit {
         Self { page: Page::new(fragment, &mut browser), browser }
     }
 
-    pub fn send(&mut self, msg: PageMsg) -> Draws {
-        self.page.handle(msg, 0, &mut self.browser)
+    pub fn send(&mut self, msg: impl Into<PageMsg>) -> Draws {
+        self.page.handle(msg.into(), 0, &mut self.browser)
     }
 
     /// Does the worker's task, and delivers its reports.
@@ -76,21 +82,21 @@ impl Visit {
 }
 
 #[test]
-fn r15_no_message_changes_the_run_behind_an_imported_log() {
+fn no_message_changes_the_run_behind_an_imported_log() {
     let mut visit = Visit::new("");
-    visit.send(PageMsg::perform([Command::Pause { replica: ReplicaId(0) }]));
+    visit.send(Effect::perform([Command::Pause { replica: ReplicaId(0) }]));
     let before = visit.page.session().unwrap().digests();
-    visit.send(PageMsg::Runs(RunsMsg::Given(EXAMPLE.to_owned())));
+    visit.send(Effect::Runs(RunsMsg::Given(EXAMPLE.to_owned())));
     assert!(visit.page.traced.is_some());
     for msg in [
         PageMsg::WhatIf(WhatIfMsg::StartUnchanged),
-        PageMsg::ShowPanel("state_editor"),
+        Effect::Show(Overlay::STATE_EDITOR).into(),
         PageMsg::HistoryKey(Direction::Undo, false),
-        PageMsg::Expand(None),
+        Effect::Expand(None).into(),
     ] {
         assert_eq!(visit.send(msg.clone()), Draws::Nothing, "{msg:?}");
     }
-    visit.send(PageMsg::Trace(TraceMsg::Close));
+    visit.send(PageMsg::CheckLogs(TraceMsg::Close));
     assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.panel), (before, Panel::Narration));
 }
 

@@ -1,8 +1,9 @@
 use super::Visit;
-use crate::app::panels::new_cluster::model::{Network, cluster};
+use crate::app::panels::new_cluster::model::settings::{Network, cluster};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
@@ -15,7 +16,7 @@ impl Visit {
 
     fn press(&mut self, all: &[ToolbarMsg]) {
         for &msg in all {
-            self.send(PageMsg::Toolbar(msg));
+            self.send(Effect::Toolbar(msg));
         }
     }
 
@@ -23,7 +24,7 @@ impl Visit {
     fn watch(&mut self) -> Vec<String> {
         let mut headlines = Vec::new();
         while self.page.is_moving() {
-            headlines.extend(self.page.addition().map(|_| self.headline()));
+            headlines.extend(self.page.context().addition().map(|_| self.headline()));
             self.send(PageMsg::Tick(50.0));
         }
         headlines.dedup();
@@ -31,13 +32,13 @@ impl Visit {
     }
 
     fn until(&mut self, condition: Condition) {
-        self.send(PageMsg::Time(TimeMsg::Until(condition)));
+        self.send(Effect::Time(TimeMsg::Until(condition)));
         self.watch();
     }
 
     fn steps(&mut self, count: usize) {
         for _ in 0..count {
-            self.send(PageMsg::Time(TimeMsg::Step { is_event: true }));
+            self.send(Effect::Time(TimeMsg::Step { is_event: true }));
         }
     }
 
@@ -58,15 +59,15 @@ fn elected(family: Family) -> (Visit, ReplicaId) {
 #[test]
 fn crash_waits_for_its_target_and_suspends_playback() {
     let (mut visit, leader) = elected(Family::PAPER);
-    visit.send(PageMsg::Time(TimeMsg::PlayPause));
+    visit.send(Effect::Time(TimeMsg::PlayPause));
     visit.press(&[ToolbarMsg::Use(Tool::Crash)]);
     assert_eq!(
-        (visit.page.is_moving(), visit.page.toolbar_hint().unwrap()),
+        (visit.page.is_moving(), visit.page.context().toolbar_hint().unwrap()),
         (false, "Select the node to crash.".into())
     );
     visit.press(&[ToolbarMsg::Pick(leader)]);
     assert!(visit.run().sim().replica(leader).is_none() && visit.page.is_moving());
-    assert_eq!(visit.page.toolbar_hint(), None);
+    assert_eq!(visit.page.context().toolbar_hint(), None);
     visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Dismiss, ToolbarMsg::Pick(leader)]);
     assert!(visit.run().sim().replica(leader).is_none());
     visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(leader)]);
@@ -84,7 +85,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     assert_eq!(visit.run().sim().groups().last(), 0, "no node is selected yet");
     visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
     visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
-    assert!(visit.page.toolbar_hint().unwrap().contains("cannot reach a leader"));
+    assert!(visit.page.context().toolbar_hint().unwrap().contains("cannot reach a leader"));
     visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(peer)]);
     visit.until(Condition::Leaders(2));
     visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
@@ -115,17 +116,17 @@ fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
         let steps = visit.watch();
         assert_eq!(steps.len(), if family == Family::PAPER { 3 } else { 2 }, "{steps:?}");
         assert!(steps.iter().all(|step| step.starts_with("Node 6 ")), "{steps:?}");
-        assert_eq!((visit.run().sim().voters().all().len(), visit.page.toolbar_hint()), (6, None));
+        assert_eq!((visit.run().sim().voters().all().len(), visit.page.context().toolbar_hint()), (6, None));
 
         let reopened = Session::from_run(Run::from_link(&visit.run().run().to_link()).unwrap().unwrap()).unwrap();
         assert_eq!((reopened.difference(), reopened.digests()), (None, visit.run().digests()));
         assert_eq!(Run::from_json(&reopened.run().to_json()), Ok(reopened.run()));
 
-        visit.send(PageMsg::Time(TimeMsg::GoToStep(position)));
+        visit.send(Effect::Time(TimeMsg::GoToStep(position)));
         assert_eq!((visit.run().sim().replicas(), visit.run().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
         assert_eq!(visit.page.narration().map(|it| it.headline), past.0.map(|it| it.headline));
-        visit.send(PageMsg::Futures(FuturesMsg::Undo));
+        visit.send(Effect::Branches(FuturesMsg::Undo));
         assert_eq!((visit.run().sim().replicas(), visit.run().has_future()), (5, false));
     }
 }
@@ -135,17 +136,22 @@ fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..12).map(move |seed| (family, seed))) {
         let (nodes, network) = ([1, 2, 5, 19][seed % 4], Network::ALL[seed % 2]);
         let mut visit = Visit::new("");
-        visit.send(PageMsg::Begin(Box::new(cluster(family, nodes, network, seed as u64).into())));
+        visit.send(Effect::Begin(Box::new(cluster(family, nodes, network, seed as u64).into())));
         for count in nodes + 1..=nodes + 6 {
             visit.press(&[ToolbarMsg::AddNode]);
-            assert_eq!(visit.run().sim().replicas(), count, "{family:?} {seed}: {:?}", visit.page.toolbar_hint());
+            assert_eq!(
+                visit.run().sim().replicas(),
+                count,
+                "{family:?} {seed}: {:?}",
+                visit.page.context().toolbar_hint()
+            );
         }
-        visit.send(PageMsg::Time(TimeMsg::GoToStep(u64::MAX)));
+        visit.send(Effect::Time(TimeMsg::GoToStep(u64::MAX)));
         assert_eq!(visit.run().sim().voters().all().len(), u32::from(nodes) + 6);
         assert_eq!((visit.run().branches().len(), visit.run().sim().violations()), (1, &[][..]));
         if nodes == 19 {
             visit.press(&[ToolbarMsg::AddNode]);
-            assert_eq!(visit.page.toolbar_hint().unwrap(), "A cluster can have at most 25 nodes.");
+            assert_eq!(visit.page.context().toolbar_hint().unwrap(), "A cluster can have at most 25 nodes.");
         }
     }
 }
@@ -157,12 +163,12 @@ fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
     visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(Tool::Write)]);
     visit.steps(200);
     let original = visit.run().digests().protocol;
-    visit.send(PageMsg::Time(TimeMsg::GoToStep(20)));
+    visit.send(Effect::Time(TimeMsg::GoToStep(20)));
     visit.press(&[ToolbarMsg::AddNode]);
     visit.watch();
     assert_eq!((visit.run().branches().len(), visit.run().sim().replicas()), (2, 6));
-    visit.send(PageMsg::Futures(FuturesMsg::Switch(0)));
-    visit.send(PageMsg::Time(TimeMsg::GoToStep(u64::MAX)));
+    visit.send(Effect::Branches(FuturesMsg::Switch(0)));
+    visit.send(Effect::Time(TimeMsg::GoToStep(u64::MAX)));
     assert_eq!((visit.run().digests().protocol, visit.run().sim().replicas()), (original, 5));
 }
 
@@ -183,7 +189,11 @@ fn a_refused_addition_gives_its_reason_and_changes_nothing() {
         visit.press(&faults);
         let before = visit.run().run();
         visit.press(&[ToolbarMsg::AddNode]);
-        assert!(visit.page.toolbar_hint().unwrap().contains(reason), "{reason}: {:?}", visit.page.toolbar_hint());
+        assert!(
+            visit.page.context().toolbar_hint().unwrap().contains(reason),
+            "{reason}: {:?}",
+            visit.page.context().toolbar_hint()
+        );
         assert_eq!(visit.run().run(), before);
     }
 }

@@ -1,10 +1,11 @@
 //! *Why?* on a page without a browser.
 
 use super::Browser;
-use crate::app::Page;
-use crate::app::panels::why::model::state::WhyMsg;
+use crate::app::panels::why::model::WhyMsg;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::page::Page;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::cause::Topic;
 use crate::session::Session;
 
@@ -15,12 +16,12 @@ const LOST_WRITE: &str =
 fn open(why: Option<&str>) -> Page {
     let mut page = Page::new(LOST_WRITE, &mut Browser::default());
     page.restore_view(true, |name| why.filter(|_| name == "why").map(str::to_owned));
-    send(&mut page, PageMsg::Time(TimeMsg::GoToStep(71)));
+    send(&mut page, Effect::Time(TimeMsg::GoToStep(71)));
     page
 }
 
-fn send(page: &mut Page, msg: PageMsg) {
-    page.handle(msg, 0, &mut Browser::default());
+fn send(page: &mut Page, msg: impl Into<PageMsg>) {
+    page.handle(msg.into(), 0, &mut Browser::default());
 }
 
 fn session(page: &Page) -> &Session {
@@ -33,9 +34,9 @@ fn an_explanation_stays_while_its_events_are_visited_and_its_link_restores_it() 
     send(&mut page, PageMsg::Why(WhyMsg::Open));
     send(&mut page, PageMsg::Why(WhyMsg::Ask(Topic::Commit)));
     let chain = page.explanation().unwrap().chain.clone();
-    send(&mut page, PageMsg::Time(TimeMsg::GoToStep(chain.links[0].step)));
+    send(&mut page, Effect::Time(TimeMsg::GoToStep(chain.links[0].step)));
     assert_eq!((session(&page).position(), &page.explanation().unwrap().chain), (chain.links[0].step, &chain));
-    assert_eq!(page.why_parameter().as_deref(), Some("commit-71"));
+    assert_eq!(page.panels.why.parameter().as_deref(), Some("commit-71"));
     assert_eq!(open(Some("commit-71")).explanation().unwrap().chain, chain);
     for text in ["", "commit", "nonsense-71", "commit--1"] {
         assert!(open(Some(text)).explanation().is_none(), "{text}");

@@ -6,15 +6,13 @@ use crate::app::places::check_logs::model::state::Traced;
 use crate::app::places::check_logs::ui::{report, sidebar};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::ui::drawing::Stage;
-use crate::app::stage::narration::ui::notice;
-use crate::app::stage::toolbar::ui::bar::toolbar;
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Root {
     pub(super) fn traced(&self, traced: &Traced) -> Html {
-        let on_trace = self.on_page.reform(PageMsg::Trace);
-        let notice = self.page.notice.as_ref().map(|it| notice::notice(it, &self.on_action)).unwrap_or_default();
+        let on_trace = self.on.page.reform(PageMsg::CheckLogs);
+        let notice = self.on.notice(self.app.page());
         let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
             return html! {
                 <main key={language().code()} class="screen log-report">
@@ -23,7 +21,7 @@ impl Root {
                 </main>
             };
         };
-        let stage = match (&self.page.scene, &self.main.floor) {
+        let stage = match (&self.app.page().scene, &self.main.floor) {
             (Some(scene), Some(floor)) => html! {
                 <Stage names={Rc::from(replay.trace.names.as_slice())} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
                     is_asking=false on_press={Callback::noop()} />
@@ -34,7 +32,7 @@ impl Root {
             <main key={language().code()} class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
                 { self.header() }
                 { sidebar::traced(traced, replay, &self.narration, notice, &on_trace) }
-                { toolbar(&self.page, &self.on_page) }
+                { self.toolbar() }
                 { stage }
                 { self.footer() }
                 { self.panels() }

@@ -11,7 +11,6 @@ use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::footer::footer;
-use crate::app::shell::ui::message::RootMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::context_menu::ContextMenu;
 use crate::app::stage::cluster::ui::drawing::Stage;
@@ -21,10 +20,12 @@ use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{Asks, LookMsg, Panel};
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::ui::TimeLine;
 use crate::app::stage::timeline::view::other_branches;
+use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::scenario::plain;
 use crate::session::Session;
 use std::rc::Rc;
@@ -36,39 +37,49 @@ const PRINT_REM: f64 = 42.0;
 const FEW_ROWS: usize = 3;
 
 impl Root {
-    pub(super) fn stage(&self, ctx: &Context<Self>) -> Html {
-        let (Some(scene), Some(floor)) = (&self.page.scene, &self.main.floor) else {
+    pub(super) fn toolbar(&self) -> Html {
+        toolbar(
+            self.app.page().context(),
+            self.app.page().scene.is_some(),
+            &self.on.effect,
+            &self.on.page.reform(PageMsg::SwitchProtocol),
+        )
+    }
+
+    pub(super) fn stage(&self) -> Html {
+        let (Some(scene), Some(floor)) = (&self.app.page().scene, &self.main.floor) else {
             return html! { <svg class="stage" ref={self.main.motion.stage()} /> };
         };
-        let page = ctx.link().callback(RootMsg::Page);
-        let chosen = self.page.look.chosen;
-        let session = self.page.session();
+        let (run, send) = (self.app.page().context(), &self.on.effect);
+        let chosen = self.app.page().look.chosen;
+        let session = self.app.page().session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
         let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
         let title = |chosen: Chosen| match chosen {
             Chosen::Node(id) => session.map(|session| crate::text::capital(&wording::node(session, id))),
             _ => None,
         };
-        let extra = |(text, key, msg): (String, char, PageMsg)| (text, key, page.reform(move |()| msg.clone()));
-        let open = chosen.and_then(|chosen| Some((self.page.menu(chosen)?, self.place_of(chosen)?, chosen)));
+        let extra = |(text, key, msg): (String, char, Effect)| (text, key, send.reform(move |()| msg.clone()));
+        let open =
+            chosen.and_then(|chosen| Some((self.app.page().context().menu(chosen)?, self.place_of(chosen)?, chosen)));
         html! {
             <>
-                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.page.protocol.selected()} filtered={self.page.filtered_messages()} pointed={self.pointed.union(self.page.toolbar.picked())} flag={self.page.school.course().and_then(|course| course.flag())}
-                    badges={self.badges.clone()} referenced={self.page.references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.page.toolbar.tool().is_some()} on_press={self.on_press.clone()} />
+                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={self.app.page().filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
+                    badges={self.badges.clone()} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 if let Some((menu, at, chosen)) = open {
                     <ContextMenu menu={Rc::new(menu)} title={title(chosen)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
-                        extras={self.page.extra_rows(chosen).into_iter().map(extra).collect::<Vec<_>>()}
-                        on_act={page.reform(move |act: Option<_>| act.map_or(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), PageMsg::Act))} />
+                        extras={self.app.page().context().extra_rows(chosen).into_iter().map(extra).collect::<Vec<_>>()}
+                        on_act={send.reform(move |act: Option<_>| act.map_or(Effect::Look(LookMsg::Show(Panel::Details(chosen))), Effect::Act))} />
                 }
-                { comparison::here(&self.page) }
-                { comparison::beside(&self.page, &self.beside, self.pointed, table_rem, &page) }
+                { comparison::here(run) }
+                { comparison::beside(run, &self.beside, self.pointed, table_rem, send) }
             </>
         }
     }
 
     /// Where a thing is on the stage.
     pub(super) fn place_of(&self, chosen: Chosen) -> Option<Point> {
-        let (scene, floor) = (self.page.scene.as_ref()?, self.main.floor.as_ref()?);
+        let (scene, floor) = (self.app.page().scene.as_ref()?, self.main.floor.as_ref()?);
         match chosen {
             Chosen::Node(id) => floor.spots.get(scene.nodes.iter().position(|node| node.id == id)?).map(|spot| spot.at),
             Chosen::Message(name) => {
@@ -85,27 +96,27 @@ impl Root {
     }
 
     pub(super) fn footer(&self) -> Html {
-        let (motion, log) = (&self.main.motion, self.page.traced.as_ref());
-        let session = self.page.session();
-        let now_us = session.map(|it| it.sim().now_us()).or(self.page.playhead_us()).unwrap_or(0);
+        let (motion, log) = (&self.main.motion, self.app.page().traced.as_ref());
+        let session = self.app.page().session();
+        let now_us = session.map(|it| it.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let timeline = html! {
             <TimeLine reigns={self.timeline.clone()} axis={log.map(|log| log.axis.clone())} {now_us}
                 branches={session.map(other_branches).unwrap_or_default()} width={self.sizes.timeline} rem={self.sizes.rem}
-                now={motion.now()} past={motion.past()} on_go={self.on_time.reform(TimeMsg::GoTo)} />
+                now={motion.now()} past={motion.past()} on_go={self.on.time.reform(TimeMsg::GoTo)} />
         };
-        footer(&self.page, timeline, motion.clock(), &self.on_time, &self.on_page)
+        footer(self.app.page(), timeline, motion.clock(), &self.on.time, &self.on.effect)
     }
 
     pub(super) fn panels(&self) -> Html {
-        let Self { page, arrangement, contents, sizes, on_action, on_page, .. } = self;
+        let Self { arrangement, contents, sizes, on, .. } = self;
         Panels {
-            page,
+            run: self.app.page().context(),
             arrangement: *arrangement,
             contents,
             diagram: sizes.diagram,
             rem: sizes.rem,
-            on: on_action,
-            send: on_page,
+            on: &on.panels,
+            send: &on.effect,
         }
         .view()
     }
@@ -124,12 +135,12 @@ impl Root {
 
     /// The number of table rows for which the styles reserve room.
     pub(super) fn rows(&self) -> usize {
-        self.page.scene.as_ref().map_or(0, |scene| scene.nodes.len())
+        self.app.page().scene.as_ref().map_or(0, |scene| scene.nodes.len())
     }
 
     /// What stands on paper below the picture: the time, all logs, and the link.
     pub(super) fn sheet(&self, session: &Session) -> Html {
-        if let Some(course) = self.page.school.latest().filter(|course| course.is_lesson()) {
+        if let Some(course) = self.app.page().school.latest().filter(|course| course.is_lesson()) {
             return lesson_sheet(course, session);
         }
         let table = Rc::new(node_table(session, &Request { width_rem: PRINT_REM, ..Request::default() }));

@@ -1,14 +1,14 @@
 //! Decides what a chapter shows: its text, question, feedback and buttons. Lessons, walkthroughs, the chapters of a
 //! scenario and the question in a link all become a [`Card`].
 
-use crate::app::Page;
+use super::challenge;
 use crate::app::common::view::changes::last_moment;
 use crate::app::common::view::wording::{self, language};
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::narration::view::summary::{Narration, without_advice};
 use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::control::challenge::{self, ChallengeMsg};
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::{Course, Guess, Stage};
@@ -25,6 +25,8 @@ pub struct Card {
     /// The current chapter, from 0, and the number of chapters.
     pub progress: Option<(usize, usize)>,
     pub is_walkthrough: bool,
+    /// The sender's note on a goal. It may restrict the task, so it stays visible.
+    pub note: Option<String>,
     pub headline: String,
     pub text: Sentence,
     /// Set if the headline and the text respond to an answer.
@@ -39,7 +41,7 @@ pub struct Card {
     pub instruction: Option<String>,
     pub choices: Vec<Choice>,
     /// The settings of a challenge, and whether each is selected.
-    pub settings: Vec<(String, bool, PageMsg)>,
+    pub settings: Vec<(String, bool, Effect)>,
     /// The limits of an open challenge.
     pub limits: Option<String>,
     /// The name and the URL of the report that the lesson retells.
@@ -65,7 +67,7 @@ pub struct Choice {
     pub is_selected: bool,
     /// False until the answer is revealed.
     pub is_correct: bool,
-    pub msg: PageMsg,
+    pub msg: Effect,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,30 +81,30 @@ pub enum Style {
 pub struct Button {
     pub style: Style,
     pub text: String,
-    pub msg: PageMsg,
+    pub msg: Effect,
 }
 
 const fn button(style: Style, text: String, msg: SchoolMsg) -> Button {
-    Button { style, text, msg: PageMsg::School(msg) }
+    Button { style, text, msg: Effect::Lesson(msg) }
 }
 
 /// The card that replaces the narration, if any.
-pub fn card(page: &Page, narration: &Narration) -> Option<Card> {
-    let session = page.session()?;
-    if let Some(course) = page.school.course() {
-        let is_playing = page.time.is_going() && !course.has_task();
+pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
+    let session = run.session?;
+    if let Some(course) = run.school.course() {
+        let is_playing = run.time.is_going() && !course.has_task();
         let has_tried =
-            course.has_task() && (page.to_undo().is_some() || page.attempt().is_some_and(|it| it.setting > 0));
+            course.has_task() && (run.to_undo().is_some() || run.attempt().is_some_and(|it| it.setting > 0));
         return Some(LessonChapter { session, course, narration, is_playing, has_tried }.card());
     }
-    page.question().map(link_question).or_else(|| scenario_chapter(page, session, narration))
+    run.question().map(link_question).or_else(|| scenario_chapter(run, session, narration))
 }
 
 /// The line above the narration: the run's title, or the feedback on the question in its link.
-pub fn title(page: &Page, session: &Session) -> String {
+pub fn title(run: RunContext<'_>, session: &Session) -> String {
     let [asked] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_MAX) };
     let choice = |index: usize| asked.choices.get(index).map(|text| plain(text, LINE_MAX));
-    let given = page.school.answer().and_then(choice);
+    let given = run.school.answer().and_then(choice);
     let is_over = given.is_some() || session.begun() > asked.position;
     match (given, asked.right.filter(|_| is_over).and_then(|index| choice(index.into()))) {
         (given, Some(correct)) => language().right_is(given.as_deref(), &correct),
@@ -116,7 +118,7 @@ fn link_question(asked: &Chapter) -> Card {
         text: plain(text, LINE_MAX),
         is_selected: false,
         is_correct: false,
-        msg: PageMsg::School(SchoolMsg::Answer(Some(index))),
+        msg: Effect::Lesson(SchoolMsg::Answer(Some(index))),
     };
     let skip = if asked.choices.is_empty() {
         button(Style::Primary, label!("lessons-see-what-happens"), SchoolMsg::Answer(None))
@@ -133,15 +135,15 @@ fn link_question(asked: &Chapter) -> Card {
     }
 }
 
-fn scenario_chapter(page: &Page, session: &Session, narration: &Narration) -> Option<Card> {
-    let (index, chapters) = (page.chapter()?, &session.base().chapters);
-    let turn = |is_next, style, text| Some(Button { style, text, msg: PageMsg::Time(page.turn_chapter(is_next)?) });
+fn scenario_chapter(run: RunContext<'_>, session: &Session, narration: &Narration) -> Option<Card> {
+    let (index, chapters) = (run.chapter()?, &session.base().chapters);
+    let turn = |is_next, style, text| Some(Button { style, text, msg: Effect::Time(run.turn_chapter(is_next)?) });
     let buttons = [
         turn(true, Style::Primary, label!("navigation-next-chapter")),
         turn(false, Style::Back, label!("navigation-previous")),
     ];
     Some(Card {
-        title: title(page, session),
+        title: title(run, session),
         progress: Some((index, chapters.len())),
         headline: narration.headline.plain(session.names()),
         text: plain(&chapters[index].text, TEXT_MAX).into(),
@@ -172,6 +174,10 @@ impl LessonChapter<'_> {
             title: course.title().to_owned(),
             progress: Some(course.place()),
             is_walkthrough: course.walkthrough().is_some(),
+            note: match self.session.base().chapters.as_slice() {
+                [note] if course.is_goal() => Some(plain(&note.text, TEXT_MAX)),
+                _ => None,
+            },
             headline: if self.is_playing {
                 self.narration.headline.plain(self.session.names())
             } else {
@@ -212,14 +218,14 @@ impl LessonChapter<'_> {
 
     fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
         let words = &self.course.notes().challenge;
-        let button = |style, text, msg| Button { style, text, msg: PageMsg::Challenge(msg) };
+        let button = |style, text, msg| Button { style, text, msg: Effect::Challenge(msg) };
         let retry = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
         if !self.course.is_open() {
             card.ended_challenge = Some(self.course.name().to_owned());
             return card.buttons.push(retry(Style::Secondary));
         }
         let setting = |(index, text): (usize, &String)| {
-            (text.clone(), index == attempt.setting, PageMsg::Challenge(ChallengeMsg::Choose(index)))
+            (text.clone(), index == attempt.setting, Effect::Challenge(ChallengeMsg::Choose(index)))
         };
         card.settings = words.settings.iter().enumerate().map(setting).collect();
         if let Some(outcome) = attempt.failure() {
@@ -309,7 +315,7 @@ impl LessonChapter<'_> {
             text: text.clone(),
             is_selected: given == Some(guess),
             is_correct: correct == Some(guess),
-            msg: PageMsg::School(SchoolMsg::Guess(guess)),
+            msg: Effect::Lesson(SchoolMsg::Guess(guess)),
         };
         (0..).map(Guess::Choice).zip(&self.course.words().choices).map(choice).collect()
     }
@@ -337,7 +343,7 @@ impl LessonChapter<'_> {
             next(Style::Primary, label!("navigation-next-chapter"))
         };
         let undo =
-            Button { style: Style::Secondary, text: label!("page-undo"), msg: PageMsg::Futures(FuturesMsg::Undo) };
+            Button { style: Style::Secondary, text: label!("page-undo"), msg: Effect::Branches(FuturesMsg::Undo) };
         let back = button(Style::Back, label!("navigation-previous"), SchoolMsg::Back);
         [forward, (self.has_tried && self.session.to_undo().is_some()).then_some(undo), (index > 0).then_some(back)]
             .into_iter()

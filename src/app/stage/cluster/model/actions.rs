@@ -1,7 +1,7 @@
 //! The menu of a selected node, message, client or partition, and the commands that its actions produce.
 
+use crate::app::common::view::flights::duplicate;
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::events::view::rows::duplicate;
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::explain::Question;
 use crate::label;

@@ -7,7 +7,7 @@ use super::cargo::Shipments;
 use super::frames::{STEP_MS, ease, mark, set};
 use crate::app::common::ui::browser;
 use crate::app::common::view::disk_work::percent;
-use crate::app::panels::details::view::causes::MessageId;
+use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, CROWDED, Key};
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::cluster::view::layout::Floor;

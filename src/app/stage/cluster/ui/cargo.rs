@@ -2,7 +2,7 @@
 
 use super::frames::{STEP_MS, mark, set};
 use crate::app::common::ui::browser;
-use crate::app::panels::details::view::causes::MessageId;
+use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::ui::svg::{hue, px};
 use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH, Key};
 use crate::app::stage::cluster::view::cargo::{Cargo, Cargoes};

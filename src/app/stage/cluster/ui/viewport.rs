@@ -2,7 +2,7 @@
 
 use super::animation::Motion;
 use crate::app::common::ui::browser;
-use crate::app::panels::details::view::causes::MessageId;
+use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::placement::Ground;
 use crate::app::stage::cluster::view::scene::Scene;

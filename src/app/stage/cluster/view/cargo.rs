@@ -2,9 +2,9 @@
 
 use super::arrows::CROWDED;
 use super::messages::Flight;
+use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::rpc::carried;
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::details::view::causes::MessageId;
 use crate::explain::{entry_on, is_same};
 use crate::label;
 use crate::raft::Payload;

@@ -1,22 +1,18 @@
 //! The headline and the description of the current moment.
 
-use crate::app::common::ui::browser;
-use crate::app::common::ui::sentence::says;
-use crate::app::common::view::wording::{self, language};
-use crate::app::panels::why::model::state::WhyMsg;
-use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::message::RootMsg;
-use crate::app::stage::chapter::model::card::{card, title};
-use crate::app::stage::chapter::ui::show_card;
+use crate::app::common::ui::sentence::{SentenceMsg, says};
+use crate::app::common::ui::{address, browser};
+use crate::app::common::view::wording::language;
+use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::Narration as Data;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use crate::session::Edit;
-use crate::text::Notice;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -41,7 +37,9 @@ pub struct NarrationProps {
     pub undo: Option<String>,
     /// The option with which the run can be replayed.
     pub safeguard: Option<Safeguard>,
-    pub on: Callback<RootMsg>,
+    pub on: Callback<Effect>,
+    pub on_sentence: Callback<SentenceMsg>,
+    pub on_request: Callback<NarrationRequest>,
 }
 
 #[component]
@@ -58,10 +56,12 @@ pub fn Narration(props: &NarrationProps) -> Html {
         undo,
         safeguard,
         on,
+        on_sentence,
+        on_request,
     } = props;
     let says = |sentence: &crate::text::Sentence| {
         html! {
-            { says(sentence, names, on) }
+            { says(sentence, names, on_sentence) }
         }
     };
     let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
@@ -70,7 +70,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
             <p class="title">{ title.clone() }</p>
             <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
-                <p class="do"><button class="button" type="button" onclick={on.reform(move |_| RootMsg::Page(PageMsg::Time(TimeMsg::GoToStep(step))))}>{ label!("page-go-there") }</button></p>
+                <p class="do"><button class="button" type="button" onclick={on.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</button></p>
             }
             if narration.brief.is_empty() {
                 <p class="says" aria-live="polite">{ says(&narration.full) }</p>
@@ -83,46 +83,53 @@ pub fn Narration(props: &NarrationProps) -> Html {
             }
             <p class="do">
                 if *is_start {
-                    <button class="button primary" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Time(TimeMsg::PlayPause)))}>{ label!("page-run-the-election") }</button>
+                    <button class="button primary" type="button" onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-run-the-election") }</button>
                 }
                 if let Some(safeguard) = safeguard {
-                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::ReplayWithSafeguard))}>{ label!("page-replay-with", option = safeguard.name()) }</button>
+                    <button class="button" type="button" onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>{ label!("page-replay-with", option = safeguard.name()) }</button>
                 }
                 if *has_past && !*is_going {
-                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Why(WhyMsg::Open)))}>{ label!("page-why") }</button>
+                    <button class="button" type="button" onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</button>
                 }
                 if let Some(undo) = undo {
-                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::Futures(FuturesMsg::Undo)))}>{ undo.clone() }</button>
+                    <button class="button" type="button" onclick={on.reform(|_| Effect::Branches(FuturesMsg::Undo))}>{ undo.clone() }</button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
-                    <a class="button quiet" href={format!("?lesson={name}")}>{ label!("lessons-related-lesson") }</a>
+                    <a class="button quiet" href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</a>
                 }
                 if *has_lesson {
-                    <button class="button" type="button" onclick={on.reform(|_| RootMsg::Page(PageMsg::School(SchoolMsg::Resume)))}>{ label!("lessons-back-to-the-lesson") }</button>
+                    <button class="button" type="button" onclick={on.reform(|_| Effect::Lesson(SchoolMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</button>
                 }
             </p>
         </>
     }
 }
 
-/// The default content of the sidebar: the current chapter, or else the narration.
-pub fn panel(context: &PanelContext<'_>) -> Html {
-    let PanelContext { page, session, narration, on, .. } = *context;
-    let explained = page.look.explained.map(|term| language().art(wording::words(session), term).1);
-    if let Some(card) = card(page, narration) {
-        return show_card(&card, explained, context);
-    }
-    let undo = page.to_undo().map(|edit| match edit {
+/// The buttons of the narration that lead to other features.
+#[derive(Clone, Copy)]
+pub enum NarrationRequest {
+    Why,
+    ReplayWithSafeguard,
+}
+
+/// `explained` defines the term that the user selected. `has_lesson` offers the way back to a paused lesson.
+pub fn panel(
+    &PanelContext { run, session, send, on_sentence }: &PanelContext<'_>,
+    title: String,
+    narration: &Rc<Data>,
+    explained: Option<String>,
+    has_lesson: bool,
+    on_request: &Callback<NarrationRequest>,
+) -> Html {
+    let undo = run.to_undo().map(|edit| match edit {
         Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
-    // Elsewhere, the header leads back to the lesson.
-    let has_lesson = (browser::is_embedded() || page.choices.is_projector)
-        && page.school.has_left()
-        && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
+
     html! {
-        <Narration title={title(page, session)} narration={narration.clone()} names={Rc::from(session.names())}
-            is_going={page.time.is_going()} {explained} is_start={page.is_at_start()} has_past={session.position() > 0} {undo} {has_lesson}
-            safeguard={page.offered_safeguard()} on={on.clone()} />
+        <Narration {title} narration={narration.clone()} names={Rc::from(session.names())}
+            is_going={run.time.is_going()} {explained} is_start={run.is_at_start()} has_past={session.position() > 0} {undo} {has_lesson}
+            safeguard={offered_safeguard(run)}
+            on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
     }
 }

@@ -2,12 +2,12 @@
 
 use super::legend::{appearance, mark_class, mark_name};
 use crate::app::common::ui::controls::send;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::svg::hue;
 use crate::app::stage::node_table::view::columns::State;
 use crate::app::stage::node_table::view::table::{Cell, Mark, Row};
 use crate::app::stage::node_table::view::variables::StateCell;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::label;
 use crate::raft::ReplicaId;
@@ -36,11 +36,11 @@ pub struct RowProps {
     /// The number of empty columns after the last entry.
     pub spare: usize,
     /// Without it, nothing can be selected.
-    pub on: Option<Callback<PageMsg>>,
+    pub on: Option<Callback<Effect>>,
 }
 
-fn details(chosen: Chosen, on: &Callback<PageMsg>) -> Callback<MouseEvent> {
-    send(PageMsg::Look(LookMsg::Show(Panel::Details(chosen))), on)
+fn details(chosen: Chosen, on: &Callback<Effect>) -> Callback<MouseEvent> {
+    send(Effect::Look(LookMsg::Show(Panel::Details(chosen))), on)
 }
 
 fn variable(cell: &StateCell, class: &'static str) -> Html {
@@ -61,7 +61,7 @@ struct CellProps {
     /// Each row has one tab stop. The arrow keys reach its other entries.
     is_tab_stop: bool,
     style: Style,
-    on: Option<Callback<PageMsg>>,
+    on: Option<Callback<Effect>>,
 }
 
 #[component]

@@ -3,9 +3,9 @@
 use super::row::{NodeRow, Style};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{reveal, send};
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::node_table::view::columns::Column;
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::label;
 use crate::raft::ReplicaSet;
@@ -34,7 +34,7 @@ pub struct TableProps {
     pub is_playing: bool,
     /// Without it, nothing can be selected or unfolded.
     #[prop_or_default]
-    pub on: Option<Callback<PageMsg>>,
+    pub on: Option<Callback<Effect>>,
 }
 
 /// Moves the focus to the neighbouring entry in a row.
@@ -65,7 +65,7 @@ fn position(column: Column, props: &TableProps) -> Html {
         <th key={column.first} scope="col" data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
             if let Some(on) = props.on.as_ref().filter(|_| column.is_fold) {
                 <button type="button" title={label!("table-unfold")}
-                    onclick={send(PageMsg::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</button>
+                    onclick={send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</button>
             } else {
                 { text }
             }

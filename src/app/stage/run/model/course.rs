@@ -61,11 +61,6 @@ impl School {
         self.course.as_ref().or(self.left.as_ref())
     }
 
-    /// Notes that the run on the page is the learner's own, not the lesson's.
-    pub(crate) fn adopt_run(&mut self) {
-        self.run.clear();
-    }
-
     /// The current course if it is a lesson, which has an id and stored progress, unlike a walkthrough.
     #[doc(hidden)]
     #[must_use]
@@ -151,4 +146,14 @@ impl School {
 #[must_use]
 pub fn finished(outside: &dyn Outside) -> Vec<String> {
     outside.read(Slot::Lessons).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChallengeMsg {
+    /// Shows the next hint, or hides the last one.
+    Hint,
+    /// Starts again with another seed.
+    Retry,
+    /// Starts again with this setting.
+    Choose(usize),
 }

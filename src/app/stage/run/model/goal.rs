@@ -1,21 +1,15 @@
 //! The goal that a link to a run can carry. It is played as a lesson with one task, and has no solution to show.
 
-use crate::app::Page;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::lesson::Course;
 use crate::raft::RoleKind;
 use crate::session::{Condition, Jump, Session};
-use crate::text::{Failure, Notice};
-
-/// The URL parameter.
-pub const PARAMETER: &str = "goal";
 
 pub struct Goal {
     /// The value of the URL parameter.
     pub name: String,
     pub text: String,
-    condition: Condition,
+    pub(super) condition: Condition,
 }
 
 /// The goals that are not met at the current moment.
@@ -37,24 +31,4 @@ pub fn goals(session: &Session) -> Vec<Goal> {
     }
     all.retain(|goal| !session.holds(goal.condition, session.position()));
     all
-}
-
-/// Adds a goal to the link to a run.
-pub fn with_goal(link: &str, goal: &str) -> String {
-    let separator = if link.contains('?') { '&' } else { '?' };
-    link.replacen('#', &format!("{separator}{PARAMETER}={goal}#"), 1)
-}
-
-impl Page {
-    pub(crate) fn set_goal(&mut self, name: &str) {
-        let Some(session) = self.runs.session_mut() else { return };
-        let Some(goal) = goals(session).into_iter().find(|goal| goal.name == name) else {
-            return self.notice = Some(Notice::Failed(Failure::IgnoredParameters(PARAMETER.into())));
-        };
-        // The sender's own solution may follow this moment.
-        session.forget_ahead();
-        if let Some(course) = Course::of_goal(session, goal.condition, label!("goal"), goal.text) {
-            self.school.start(course);
-        }
-    }
 }

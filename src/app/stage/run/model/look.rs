@@ -1,16 +1,10 @@
 //! The open panel, the selection, and whether the simple or the protocol view is shown.
 
-use crate::app::common::view::message_filter::Kinds;
-use crate::app::panels::events::view::history::Sieve;
+use crate::app::common::model::route::Screen;
+use crate::app::common::view::message_filter::{Kinds, Sieve};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::raft::ReplicaId;
 use crate::text::Art;
-
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Visibility {
-    /// Whether the browser tab is hidden.
-    pub is_hidden: bool,
-}
 
 /// The content of the sidebar, or a screen that covers the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -46,26 +40,54 @@ pub enum Panel {
     Membership,
 }
 
-/// The registered ids of the panels that [`Panel`] can name. A new panel needs no entry here.
-const RELEASED_PANELS: [(Panel, &str); 15] = [
-    (Panel::Narration, "narration"),
-    (Panel::Menu, "menu"),
-    (Panel::Share, "share"),
-    (Panel::NewCluster, "new_cluster"),
-    (Panel::Situation, "state_editor"),
-    (Panel::Network, "network"),
-    (Panel::Futures, "branches"),
-    (Panel::Safety, "safety"),
-    (Panel::Costs, "statistics"),
-    (Panel::Hunt, "what_if"),
-    (Panel::Trace, "import_logs"),
-    (Panel::Marks, "help"),
-    (Panel::Lessons, "lessons"),
-    (Panel::Walkthrough, "walkthrough"),
-    (Panel::Membership, "membership"),
+/// What is open beside the run or covers it. It succeeds [`Panel`], which cannot grow.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Overlay {
+    #[default]
+    None,
+    Share,
+    Details(Chosen),
+    NewCluster,
+    Network,
+    Disks,
+    Membership,
+    Branches,
+    SavedRuns,
+    Safety,
+    Statistics,
+    Walkthrough,
+    Why,
+    Screen(Screen),
+}
+
+/// The overlays that [`Panel`] can name. It calls the others [`Panel::Menu`].
+const RELEASED_PANELS: [(Panel, Overlay); 14] = [
+    (Panel::Narration, Overlay::None),
+    (Panel::Share, Overlay::Share),
+    (Panel::NewCluster, Overlay::NewCluster),
+    (Panel::Situation, Overlay::STATE_EDITOR),
+    (Panel::Network, Overlay::Network),
+    (Panel::Futures, Overlay::Branches),
+    (Panel::Safety, Overlay::Safety),
+    (Panel::Costs, Overlay::Statistics),
+    (Panel::Hunt, Overlay::Screen(Screen::WhatIf)),
+    (Panel::Trace, Overlay::Screen(Screen::CheckLogs)),
+    (Panel::Marks, Overlay::Screen(Screen::Help)),
+    (Panel::Lessons, Overlay::Screen(Screen::Lessons)),
+    (Panel::Walkthrough, Overlay::Walkthrough),
+    (Panel::Membership, Overlay::Membership),
 ];
 
+impl Overlay {
+    pub const STATE_EDITOR: Self = Self::Screen(Screen::StateEditor);
+}
+
 impl Panel {
+    /// Whether it is a place of the header, below which the run's panel stays open.
+    const fn is_place(self) -> bool {
+        matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
+    }
+
     /// Whether the panel sets up a new run.
     #[must_use]
     pub const fn is_new(self) -> bool {
@@ -143,36 +165,56 @@ pub struct Look {
     pub(crate) disk: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.
     holds: bool,
-    /// The id of an open panel that [`Panel`] cannot name. `panel` is then [`Panel::Menu`].
-    other_panel: Option<&'static str>,
+    /// What is open while `panel` is [`Panel::Menu`].
+    unnamed: Overlay,
+    /// The panel that another place covers.
+    covered: Overlay,
 }
 
 impl Look {
-    /// The registered id of the open panel.
-    pub(crate) fn panel_id(&self) -> &'static str {
-        let released = RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel).map_or("details", |(_, id)| id);
-        self.other_panel.filter(|_| self.panel == Panel::Menu).unwrap_or(released)
+    /// What is open. Programs can assign `panel`, so that field decides.
+    pub(crate) fn overlay(&self) -> Overlay {
+        if let Panel::Details(subject) = self.panel {
+            return Overlay::Details(subject);
+        }
+        RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel).map_or(self.unnamed, |&(_, overlay)| overlay)
     }
 
-    /// Opens a panel by its registered id.
-    pub(crate) fn show(&mut self, id: &'static str) {
-        let released = RELEASED_PANELS.iter().find(|(_, other)| *other == id).map(|(panel, _)| *panel);
+    /// The run's panel, even while another place covers it.
+    pub(crate) fn run_panel(&self) -> Overlay {
+        if self.panel.is_place() || self.panel == Panel::Narration { self.covered } else { self.overlay() }
+    }
+
+    pub(crate) fn show(&mut self, overlay: Overlay) {
+        let released = RELEASED_PANELS.iter().find(|(_, other)| *other == overlay).map_or(Panel::Menu, |it| it.0);
+        self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { released });
+        self.unnamed = overlay;
+    }
+
+    /// Hides the run's panel until [`uncover`](Self::uncover), for a place that is not an overlay.
+    pub(crate) fn cover(&mut self) {
+        let covered = self.run_panel();
         self.close();
-        self.update(LookMsg::Show(released.unwrap_or(Panel::Menu)));
-        self.other_panel = released.is_none().then_some(id);
+        self.covered = covered;
+    }
+
+    pub(crate) fn uncover(&mut self) {
+        self.show(self.run_panel());
+    }
+
+    fn set_panel(&mut self, panel: Panel) {
+        self.covered = if panel.is_place() { self.run_panel() } else { Overlay::None };
+        (self.asks_why, self.found_term, self.chosen) = (false, None, None);
+        (self.panel, self.unnamed, self.holds) = (panel, Overlay::None, panel != Panel::Narration);
     }
 
     pub fn update(&mut self, msg: LookMsg) {
         match msg {
             LookMsg::Choose(chosen) => self.chosen = chosen.filter(|_| self.chosen != chosen),
             LookMsg::AskWhy => self.asks_why = true,
-            LookMsg::Show(panel) => {
-                (self.asks_why, self.found_term) = (false, None);
-                self.chosen = None;
-                let is_open = self.other_panel.take().is_none_or(|_| panel != Panel::Menu) && self.panel == panel;
-                self.panel = if is_open { Panel::Narration } else { panel };
-                self.holds = self.panel != Panel::Narration;
-            }
+            LookMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
+            LookMsg::Show(panel) if panel.is_place() => self.uncover(),
+            LookMsg::Show(_) => self.set_panel(Panel::Narration),
             LookMsg::Closer => {
                 self.chosen = None;
                 self.is_close = !self.is_close;
@@ -196,6 +238,7 @@ impl Look {
     pub const fn move_on(&mut self) {
         self.chosen = None;
         self.holds = false;
+        self.covered = Overlay::None;
         if !matches!(
             self.panel,
             Panel::Details(_) | Panel::Network | Panel::Membership | Panel::Futures | Panel::Safety | Panel::Costs
@@ -208,6 +251,7 @@ impl Look {
     pub const fn close(&mut self) {
         self.chosen = None;
         self.holds = false;
+        self.covered = Overlay::None;
         self.panel = Panel::Narration;
     }
 }
@@ -219,14 +263,14 @@ mod tests {
     #[test]
     fn a_panel_needs_no_variant() {
         let mut look = Look::default();
-        look.show("added");
-        assert_eq!((look.panel_id(), look.holds_time()), ("added", true));
+        look.show(Overlay::Disks);
+        assert_eq!((look.overlay(), look.holds_time()), (Overlay::Disks, true));
         look.update(LookMsg::Show(Panel::Menu));
-        assert_eq!(look.panel_id(), "menu");
-        look.show("added");
+        assert_eq!(look.overlay(), Overlay::None);
+        look.show(Overlay::Disks);
         look.move_on();
-        assert_eq!(look.panel_id(), "narration");
-        look.show("branches");
-        assert_eq!((look.panel, look.panel_id()), (Panel::Futures, "branches"));
+        assert_eq!(look.overlay(), Overlay::None);
+        look.show(Overlay::Branches);
+        assert_eq!((look.panel, look.overlay()), (Panel::Futures, Overlay::Branches));
     }
 }

@@ -1,16 +1,16 @@
 //! Adapts a subject's menu to the open challenge.
 
-use crate::app::Page;
-use crate::app::shell::model::message::PageMsg;
+use super::context::RunContext;
+use super::effect::Effect;
 use crate::app::stage::cluster::model::actions::{self, Chosen, Menu};
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::sim::Command;
 
-impl Page {
+impl RunContext<'_> {
     /// The menu of a subject, without the actions that an open challenge does not allow.
     pub(crate) fn menu(&self, chosen: Chosen) -> Option<Menu> {
-        let session = self.session()?;
+        let session = self.session?;
         let mut menu = actions::menu(session, chosen)?;
         if let Some(attempt) = self.attempt() {
             let is_allowed =
@@ -21,8 +21,8 @@ impl Page {
     }
 
     /// Further rows of a node's menu: *Disks*, and the actions of *All details* that an open challenge allows.
-    pub(crate) fn extra_rows(&self, chosen: Chosen) -> Vec<(String, char, PageMsg)> {
-        let (Chosen::Node(replica), Some(session)) = (chosen, self.session()) else { return Vec::new() };
+    pub(crate) fn extra_rows(&self, chosen: Chosen) -> Vec<(String, char, Effect)> {
+        let (Chosen::Node(replica), Some(session)) = (chosen, self.session) else { return Vec::new() };
         let mut rows = Vec::new();
         if let Some(attempt) = self.attempt().filter(|_| session.sim().replica(replica).is_some()) {
             let clock = |percent: u32, key| {
@@ -39,10 +39,10 @@ impl Page {
                 clock(400, 'F'),
             ];
             let allowed = all.into_iter().filter(|&(.., command)| attempt.challenge.allows(command.into()));
-            rows.extend(allowed.map(|(text, key, command)| (text, key, PageMsg::Do(vec![command.into()]))));
+            rows.extend(allowed.map(|(text, key, command)| (text, key, Effect::Perform(vec![command.into()]))));
         }
         if self.offers_actions() && self.allows_any(&[Tool::Durations, Tool::SyncInterval, Tool::Backup]) {
-            rows.push((label!("disks-menu"), 'K', PageMsg::ShowDisk(Some(replica))));
+            rows.push((label!("disks-menu"), 'K', Effect::ShowDisk(Some(replica))));
         }
         rows
     }

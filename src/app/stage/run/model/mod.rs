@@ -3,8 +3,10 @@
 pub mod addition;
 pub mod branch_message;
 pub mod comparison;
+pub mod context;
 pub mod control;
 pub mod course;
+pub mod effect;
 pub mod frames;
 pub mod goal;
 pub mod look;

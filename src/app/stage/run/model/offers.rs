@@ -1,13 +1,12 @@
 //! What the toolbar offers at the moment, and the hint that goes with it.
 
 use super::addition::Addition;
-use super::tools::{Tool, ToolbarMsg};
-use crate::app::Page;
+use super::context::RunContext;
+use super::tools::Tool;
 use crate::app::common::view::wording;
-use crate::app::shell::model::shortcuts::Shortcut;
 use crate::label;
 
-impl Page {
+impl<'a> RunContext<'a> {
     /// Whether playback waits for the user, who is reading a panel or a menu, or choosing a target.
     pub(crate) const fn holds_time(&self) -> bool {
         self.look.holds_time() || self.toolbar.tool.is_some()
@@ -15,23 +14,23 @@ impl Page {
 
     /// Whether the toolbar offers actions. A lesson allows them only during a task.
     pub(crate) fn offers_actions(&self) -> bool {
-        self.is_sandbox() || self.session().is_some() && !self.look.panel.is_new() && self.school.has_task()
+        self.is_sandbox() || self.session.is_some() && !self.look.panel.is_new() && self.school.has_task()
     }
 
     /// Whether a run is shown outside a lesson.
     pub(crate) fn is_sandbox(&self) -> bool {
-        self.session().is_some() && self.school.course().is_none() && !self.look.panel.is_new()
+        self.session.is_some() && self.school.course().is_none() && !self.look.panel.is_new()
     }
 
     /// The addition of a node that is under way at the current position.
-    pub(crate) fn addition(&self) -> Option<&Addition> {
-        let ((addition, branch), session) = self.toolbar.addition.as_ref().zip(self.session())?;
+    pub(crate) fn addition(&self) -> Option<&'a Addition> {
+        let ((addition, branch), session) = self.toolbar.addition.as_ref().zip(self.session)?;
         (*branch == session.branch() && addition.phase_at(session.position()).is_some()).then_some(addition)
     }
 
     /// How to choose a target, or why an action was refused.
     pub(crate) fn toolbar_hint(&self) -> Option<String> {
-        let (toolbar, session) = (&self.toolbar, self.session().filter(|_| self.offers_actions())?);
+        let (toolbar, session) = (&self.toolbar, self.session.filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
             Tool::Write => label!("toolbar-hint-write"),
             Tool::Crash if session.sim().ids().all(|id| session.sim().replica(id).is_some()) => {
@@ -46,20 +45,9 @@ impl Page {
         toolbar.refusal.clone().or(instruction)
     }
 
-    /// The meaning of a key while the toolbar shows a hint: a digit selects that node, and Escape cancels.
-    pub(crate) fn toolbar_key(&self, key: Shortcut) -> Option<ToolbarMsg> {
-        match key {
-            Shortcut::Digit(index) => {
-                self.toolbar.tool.and(self.session()?.sim().ids().nth(index)).map(ToolbarMsg::Pick)
-            }
-            Shortcut::Escape if self.look.chosen.is_none() => self.toolbar_hint().map(|_| ToolbarMsg::Dismiss),
-            Shortcut::Escape | Shortcut::Page(_) => None,
-        }
-    }
-
     /// Whether the selected nodes are some of the nodes, but not all.
     pub(crate) fn can_split(&self) -> bool {
-        let nodes = self.session().map_or(0, |session| session.sim().replicas().into());
+        let nodes = self.session.map_or(0, |session| session.sim().replicas().into());
         (1..nodes).contains(&self.toolbar.picked.len())
     }
 }

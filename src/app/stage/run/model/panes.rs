@@ -1,14 +1,11 @@
 //! What the user has chosen to see in the protocol view.
 
 use super::frames::Frames;
-use crate::app::panels::executor::view::other_mode::Mirror;
-use crate::app::panels::executor::view::queues::Mode;
-use crate::app::panels::sequence::view::geometry::Spacing;
+use super::look::{Look, Panel};
+use crate::app::common::view::message_filter::Spacing;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::look::{Look, Panel};
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
-use crate::session::Session;
 use crate::sim::EventName;
 
 /// The width of an event in the sequence diagram at each zoom level, in rem.
@@ -55,9 +52,6 @@ pub struct ProtocolView {
     /// The rule that a search has led to, until a tab is selected.
     pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
     pub(crate) frames: Frames,
-    mirror: Option<Box<Mirror>>,
-    /// The other executor mode, and whether it has diverged.
-    pub(crate) comparison: Option<(Mode, bool)>,
 }
 
 impl Default for ProtocolView {
@@ -72,8 +66,6 @@ impl Default for ProtocolView {
             expanded: None,
             found_rule: None,
             frames: Frames::default(),
-            mirror: None,
-            comparison: None,
         }
     }
 }
@@ -103,21 +95,28 @@ impl ProtocolView {
 
     /// Forgets what belongs to the previous run.
     pub(crate) fn reset(&mut self) {
-        (self.first_entry, self.expanded, self.found_rule, self.mirror) = (None, None, None, None);
+        (self.first_entry, self.expanded, self.found_rule) = (None, None, None);
     }
 
-    /// Keeps the selection and the comparison of modes up to date.
-    pub(crate) fn follow(&mut self, session: &Session, look: &Look, lesson: Option<Pane>) {
+    /// Keeps the selection up to date.
+    pub(crate) fn follow(&mut self, look: &Look) {
         self.selection = match (look.chosen, look.panel) {
             (Some(chosen), _) => Some((chosen, false)),
             (None, Panel::Details(chosen)) => Some((chosen, true)),
             (None, Panel::Share) => self.selection,
             (None, _) => None,
         };
-        if (if look.is_close { Some(self.pane) } else { lesson }) == Some(Pane::Modes) {
-            self.comparison = self.mirror.get_or_insert_with(|| Box::new(Mirror::new(session))).other_mode(session);
-        } else {
-            (self.mirror, self.comparison) = (None, None);
-        }
     }
 }
+
+/// The names of the panes in URLs and walkthroughs.
+pub const PANE_NAMES: [(Pane, &str); 8] = [
+    (Pane::State, "state"),
+    (Pane::Sequence, "sequence"),
+    (Pane::Rules, "rules"),
+    (Pane::AllRules, "all-rules"),
+    (Pane::Election, "election"),
+    (Pane::Entries, "entries"),
+    (Pane::Executor, "executor"),
+    (Pane::Modes, "modes"),
+];

@@ -1,8 +1,8 @@
 //! The things that the text of each chapter refers to, from `references.json`. They decide which panel a
 //! lesson shows, and what is highlighted.
 
-use crate::app::Page;
-use crate::app::stage::run::model::panes::Pane;
+use super::context::RunContext;
+use super::panes::Pane;
 use crate::raft::{ReplicaId, ReplicaSet};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -62,7 +62,7 @@ impl References {
     }
 }
 
-impl Page {
+impl RunContext<'_> {
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
         let course = self.school.lesson()?;

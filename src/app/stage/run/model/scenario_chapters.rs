@@ -1,14 +1,14 @@
 //! The chapters of a scenario, and the question that a link can carry.
 
-use crate::app::Page;
+use super::context::RunContext;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::scenario::Chapter;
 
-impl Page {
+impl<'a> RunContext<'a> {
     /// The current chapter, from 0, if the run has several. A single chapter is a question that came with a link.
     #[must_use]
     pub fn chapter(&self) -> Option<usize> {
-        let session = self.session()?;
+        let session = self.session?;
         let chapters = &session.base().chapters;
         let begun = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
         (chapters.len() > 1).then(|| begun.saturating_sub(1))
@@ -16,8 +16,8 @@ impl Page {
 
     /// The question that came with a link, while it is unanswered.
     #[must_use]
-    pub fn question(&self) -> Option<&Chapter> {
-        let session = self.session()?;
+    pub fn question(&self) -> Option<&'a Chapter> {
+        let session = self.session?;
         let [asked] = session.base().chapters.as_slice() else { return None };
         let is_open = self.school.answer().is_none() && session.begun() == asked.position && !self.time.is_going();
         is_open.then_some(asked)
@@ -28,7 +28,7 @@ impl Page {
     pub fn turn_chapter(&self, is_next: bool) -> Option<TimeMsg> {
         let here = self.chapter()?;
         let there = if is_next { here + 1 } else { here.checked_sub(1)? };
-        let position = self.session()?.base().chapters.get(there)?.position;
+        let position = self.session?.base().chapters.get(there)?.position;
         Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
     }
 
@@ -42,7 +42,7 @@ impl Page {
     #[must_use]
     pub fn is_at_start(&self) -> bool {
         !self.look.is_close
-            && self.session().is_some_and(|session| session.begun() == 0)
+            && self.session.is_some_and(|session| session.begun() == 0)
             && self.chapter().is_none()
             && !self.time.is_going()
     }

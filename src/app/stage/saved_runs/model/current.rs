@@ -70,6 +70,8 @@ pub enum RunsMsg {
 pub struct Runs {
     run: Run,
     is_guest: bool,
+    /// Whether the guest is an attempt at a task, which is stored with that task.
+    is_attempt: bool,
     /// What is being opened, and where it comes from.
     pending: Option<(Replay, Source, Identity)>,
     /// The visitor's own run, while a guest is on the page.
@@ -87,6 +89,7 @@ impl Default for Runs {
         Self {
             run: Run::Opening,
             is_guest: false,
+            is_attempt: false,
             pending: None,
             own: None,
             previous: Vec::new(),
@@ -231,32 +234,30 @@ impl Runs {
         }
     }
 
-    /// Reopens a saved run without changing the URL. Returns false if it is missing or unreadable.
-    pub(crate) fn resume(&mut self, id: &str, outside: &mut dyn Outside) -> bool {
-        let Some(saved) = store::load(id, outside).filter(|(run, _)| run.branches().is_ok()) else { return false };
-        self.own = None;
-        self.open_saved(saved, Source::Kept, outside).is_none()
+    /// The run on the page, if the user has worked on a task in it.
+    pub(crate) fn attempt(&self) -> Option<&Session> {
+        self.session().filter(|_| self.is_attempt)
     }
 
-    /// The id of the user's own run, which may be waiting behind a guest.
-    pub(crate) fn own_id(&self) -> Option<&str> {
-        if self.is_guest { self.own.as_ref()?.identity.id() } else { self.id() }
+    pub(crate) const fn mark_attempt(&mut self) {
+        self.is_attempt = self.is_guest;
     }
 
-    /// Shows the user's own run with this id, or the one that has none yet. Without such a run, a new one starts.
-    pub(crate) fn switch_to(&mut self, id: Option<&str>, outside: &mut dyn Outside) {
+    /// Returns from a lesson to a shared run, whose link is in the URL, or else to the user's own run.
+    pub(crate) fn return_to_sandbox(&mut self, shared: Option<Session>, outside: &mut dyn Outside) -> Option<Notice> {
+        (self.pending, self.is_from_address) = (None, shared.is_some());
+        let notice = match shared {
+            Some(session) => {
+                self.visit(session);
+                None
+            }
+            None => {
+                self.lay_aside();
+                self.open_own(outside)
+            }
+        };
         self.keep(outside);
-        self.pending = None;
-        let mut held: Vec<_> = [self.own.take(), self.take()].into_iter().flatten().filter(|it| !it.is_guest).collect();
-        let is_wanted = |run: &mut Previous| !run.is_guest && run.identity.id() == id;
-        let wanted = held.extract_if(.., is_wanted).next().or_else(|| self.previous.extract_if(.., is_wanted).next());
-        held.into_iter().for_each(|run| self.remember(run));
-        match wanted {
-            Some(run) => self.put(run),
-            None if id.is_some_and(|id| self.resume(id, outside)) => {}
-            None => self.show_newcomer(false),
-        }
-        self.keep(outside);
+        notice
     }
 
     fn open_address(&mut self, fragment: &str, outside: &mut dyn Outside) -> Option<Notice> {
@@ -324,6 +325,7 @@ impl Runs {
 
     fn put(&mut self, Previous { session, is_guest, identity }: Previous) {
         self.generation += 1;
+        self.is_attempt = false;
         (self.run, self.is_guest, self.identity) = (Run::Shown(session), is_guest, identity);
     }
 
@@ -410,8 +412,7 @@ impl Runs {
     pub fn visit(&mut self, session: Session) {
         self.pending = None;
         self.lay_aside();
-        self.run = Run::Shown(Box::new(session));
-        self.is_guest = true;
+        self.put(Previous { session: Box::new(session), is_guest: true, identity: Identity::default() });
     }
 
     /// Replaces a guest with the visitor's own run, if that run contains the moment shown.
@@ -473,6 +474,7 @@ impl Runs {
 
     /// Saves the run after an edit; a guest becomes the visitor's own. Returns false if the edit could not be saved.
     pub fn acted(&mut self, outside: &mut dyn Outside) -> bool {
+        self.is_attempt = false;
         if std::mem::take(&mut self.is_guest)
             && let Some(own) = self.own.take()
         {

@@ -1,6 +1,7 @@
 //! Opens a run by replaying a few thousand events per frame, so that the page stays responsive. A long replay asks for
 //! confirmation.
 
+use super::store::Snapshot;
 use crate::scenario::InputError;
 use crate::session::{Opening, SavedBranch, Session};
 
@@ -98,4 +99,11 @@ impl Replay {
         }
         Ok(session)
     }
+}
+
+/// Replays a stored run at once. `None` if it is invalid, or so long that opening it would need confirmation.
+pub(crate) fn open_now(run: &Snapshot) -> Option<Session> {
+    let mut replay = Replay::new(run.branches().ok()?).ok().filter(Replay::is_going)?;
+    while !replay.go_on(0.0).ok()? {}
+    replay.finish().ok()
 }

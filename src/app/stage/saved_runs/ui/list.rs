@@ -1,12 +1,10 @@
 //! The list of saved runs.
 
+use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::view::wording::language;
-use crate::app::panels::share::model::export::file_name;
-use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::speed::float;
-use crate::app::stage::run::ui::{PanelContext, back};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store::{self, SavedRun};
 use crate::label;
@@ -19,16 +17,15 @@ pub fn saved_runs(runs: &[SavedRun], on: &Callback<RunsMsg>) -> Html {
     html! { <ul class="rows saved-runs" tabindex="-1">{ for runs.iter().map(row) }</ul> }
 }
 
-pub fn panel(&PanelContext { page, on, send, .. }: &PanelContext<'_>) -> Html {
-    let saved = page.runs.saved(&Browser);
+pub fn panel(saved: &[SavedRun], close: Html, on: &Callback<RunsMsg>) -> Html {
     html! {
         <section aria-label={label!("toolbar-saved-runs")}>
-            { back(on) }
+            { close }
             <h1 class="headline" tabindex="-1">{ label!("toolbar-saved-runs") }</h1>
             if saved.is_empty() {
                 <p class="note">{ label!("saved-none") }</p>
             }
-            { saved_runs(&saved, &send.reform(PageMsg::Runs)) }
+            { saved_runs(saved, on) }
         </section>
     }
 }

@@ -1,12 +1,12 @@
 //! The row of buttons. Where it is narrow, the styles hide some of them and show their entries in the menu instead.
 
 use super::hint::Hint;
-use super::setup::setup;
-use crate::app::Page;
+use super::setup::{SwitchOption, setup};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::view::wording::language;
-use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
@@ -15,15 +15,15 @@ use crate::raft::Family;
 use crate::session::Session;
 use yew::prelude::*;
 
-fn actions(page: &Page, session: &Session, on: &Callback<PageMsg>) -> Html {
+fn actions(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> Html {
     let button = |name: &'static str, text: String, msg: ToolbarMsg, kinds: &[Allowed]| {
-        let is_active = page.toolbar.tool().is_some_and(|tool| msg == ToolbarMsg::Use(tool));
+        let is_active = run.toolbar.tool().is_some_and(|tool| msg == ToolbarMsg::Use(tool));
         // As on the stage, a click leaves no focus behind, so that Space still plays.
         let onmousedown = |event: MouseEvent| browser::leave_focus(&event);
         html! {
             <button class="button" type="button" data-action={name} aria-pressed={is_active.then_some("true")} {onmousedown}
-                disabled={!page.allows_any(kinds)}
-                onclick={send(PageMsg::Toolbar(msg), on)}>
+                disabled={!run.allows_any(kinds)}
+                onclick={send(Effect::Toolbar(msg), on)}>
                 if msg == ToolbarMsg::AddNode { <span aria-hidden="true">{ "+" }</span> }
                 { text }
             </button>
@@ -46,34 +46,36 @@ fn actions(page: &Page, session: &Session, on: &Callback<PageMsg>) -> Html {
 }
 
 /// The options of the switch for the protocol, which only the sandbox has.
-fn protocols(page: &Page) -> Vec<(String, bool, PageMsg)> {
-    let Some(session) = page.session().filter(|_| page.is_sandbox()) else { return Vec::new() };
+fn protocols(run: RunContext<'_>, on: &Callback<Family>) -> Vec<SwitchOption> {
+    let Some(session) = run.session.filter(|_| run.is_sandbox()) else { return Vec::new() };
     let option = |family| {
         let is_on = session.base().protocol.family() == family;
-        (language().words(family).protocol.to_owned(), is_on, PageMsg::SwitchProtocol(family))
+        (language().words(family).protocol.to_owned(), is_on, on.reform(move |()| family))
     };
     Family::ALL.map(option).into()
 }
 
-fn views(page: &Page) -> Vec<(String, bool, PageMsg)> {
-    let option = |text, is_protocol| (text, page.look.is_close == is_protocol, PageMsg::Look(LookMsg::Closer));
+fn views(run: RunContext<'_>, on: &Callback<Effect>) -> Vec<SwitchOption> {
+    let option =
+        |text, is_protocol| (text, run.look.is_close == is_protocol, on.reform(|()| Effect::Look(LookMsg::Closer)));
     vec![option(label!("view-simple"), false), option(label!("view-protocol"), true)]
 }
 
-pub fn toolbar(page: &Page, on: &Callback<PageMsg>) -> Html {
-    let session = page.session().filter(|_| page.offers_actions());
-    let has_switches = !browser::is_embedded() && page.scene.is_some() && !page.look.panel.is_new();
-    let switches = [(label!("switch-protocol"), protocols(page)), (label!("switch-view"), views(page))];
+pub fn toolbar(run: RunContext<'_>, has_scene: bool, on: &Callback<Effect>, on_protocol: &Callback<Family>) -> Html {
+    let session = run.session.filter(|_| run.offers_actions());
+    let has_switches = !browser::is_embedded() && has_scene && !run.look.panel.is_new();
+    let switches = [(label!("switch-protocol"), protocols(run, on_protocol)), (label!("switch-view"), views(run, on))];
     let switches: Vec<_> = switches.into_iter().filter(|(_, options)| has_switches && !options.is_empty()).collect();
-    let (hint, tool) = (page.toolbar_hint(), page.toolbar.tool());
+    let select = Callback::from(|option: Callback<()>| option.emit(()));
+    let (hint, tool) = (run.toolbar_hint(), run.toolbar.tool());
     html! {
         <div class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"))}>
             if let Some(session) = session {
-                { actions(page, session, on) }
-                { setup(page, session, &switches, on) }
-                <Hint text={hint} {tool} can_split={page.can_split()} on={on.reform(PageMsg::Toolbar)} />
+                { actions(run, session, on) }
+                { setup(run, session, &switches, on) }
+                <Hint text={hint} {tool} can_split={run.can_split()} on={on.reform(Effect::Toolbar)} />
             }
-            <div class="views">{ for switches.into_iter().map(|(name, options)| switch(name, options, on)) }</div>
+            <div class="views">{ for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }</div>
         </div>
     }
 }

@@ -1,17 +1,18 @@
 //! Challenges in an assignment, from the lesson to the lecturer's table.
 
-use super::super::assignment::{Assignment, challenge_key};
-use super::super::challenges::{claim, is_solved};
-use super::super::collection::{Collection, Content};
-use super::super::report::Report;
-use super::super::review;
-use super::super::table::{Cell, Table};
-use super::super::work::Work;
 use super::{Storage, id};
-use crate::app::Page;
+use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
+use crate::app::places::assignments::model::challenges::{claim, is_solved};
+use crate::app::places::assignments::model::collection::{Collection, Content};
+use crate::app::places::assignments::model::report::Report;
+use crate::app::places::assignments::model::review;
+use crate::app::places::assignments::model::table::{Cell, Table};
+use crate::app::places::assignments::model::work::Work;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
 use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::LessonStart;
 use crate::practice::Kind;
 use crate::raft::ReplicaId;
@@ -26,7 +27,7 @@ fn solve_first_challenge(storage: &mut Storage) -> Option<Notice> {
     page.handle(PageMsg::BeginLesson(Box::new(unit("who-leads").clone()), start), 0, storage);
     let restart = |node| Act::Start { node: ReplicaId(node), is_wiped: false };
     for act in [restart(3), restart(4), Act::TimeOut(ReplicaId(3))] {
-        page.handle(PageMsg::Act(act), 0, storage);
+        page.handle(Effect::Act(act).into(), 0, storage);
     }
     while page.time.is_going() {
         page.handle(PageMsg::Tick(250.0), 0, storage);

@@ -1,20 +1,21 @@
 //! Applies or schedules the commands of a manual action.
 
-use crate::app::Page;
+use super::RunControl;
 use crate::app::common::model::environment::Outside;
 use crate::app::stage::cluster::model::actions;
 use crate::app::stage::run::model::tools::Toolbar;
+use crate::label;
 use crate::sim::{Action, Plan};
 use crate::text::Notice;
 
-impl Page {
+impl RunControl<'_> {
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
     pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn Outside) {
         let all: Vec<Action> = all.into_iter().map(Into::into).collect();
         self.look.chosen = None;
         self.toolbar.cancel();
-        if let Some(reason) = self.challenge_refusal(&all) {
-            self.later_us = None;
+        if let Some(reason) = self.context().challenge_refusal(&all) {
+            *self.later_us = None;
             return self.refuse(reason);
         }
         self.skip_to_challenge_start();
@@ -29,7 +30,7 @@ impl Page {
             }
         };
         if let Err(error) = done {
-            self.notice = Some(Notice::Cannot(error));
+            *self.notice = Some(Notice::Cannot(error));
             return;
         }
         self.finish_action(before, later_us, outside);
@@ -38,29 +39,42 @@ impl Page {
     /// Reports and saves an action that was taken in the branch `before`, or scheduled for `later_us`.
     pub(crate) fn finish_action(&mut self, before: u32, later_us: Option<u64>, outside: &mut dyn Outside) {
         let Some(session) = self.runs.session() else { return };
-        self.toolbar = Toolbar::default();
-        self.documents.run_has_keys = true;
+        *self.toolbar = Toolbar::default();
+
         let (is_lesson, has_task) = (self.school.lesson().is_some(), self.school.has_task());
         if !has_task {
             self.school.leave();
         }
         let is_other = before != session.branch();
-        self.notice = later_us.map(Notice::Planned).or(is_other.then_some(Notice::OtherFuture(before)));
-        if let Some(beside) = &mut self.beside {
+        *self.notice = later_us.map(Notice::Planned).or(is_other.then_some(Notice::OtherFuture(before)));
+        if let Some(beside) = self.beside {
             beside.renew(session);
         }
         if is_lesson {
             // The lesson no longer drives playback, so the effect of the action must play by itself.
-            self.notice = (!has_task).then_some(Notice::LeftLesson);
-            if self.attempt().is_some() {
+            *self.notice = (!has_task).then_some(Notice::LeftLesson);
+            if self.context().attempt().is_some() {
                 // An open panel would suspend the turn, and cover the cluster on a phone.
                 self.look.close();
             }
             self.play_turn();
         }
         self.time.look_first();
-        if !self.runs.acted(outside) {
-            self.notice = Some(Notice::NotKept);
+        if has_task {
+            self.runs.mark_attempt();
+            self.keep(outside);
+        } else if !self.runs.acted(outside) {
+            *self.notice = Some(Notice::NotKept);
         }
+    }
+
+    pub fn unschedule(&mut self, plan: Plan<Action>, outside: &mut dyn Outside) {
+        if self.context().attempt().is_some() {
+            return self.refuse(label!("challenge-not-allowed"));
+        }
+        if let Some(session) = self.runs.session_mut() {
+            session.unschedule(plan);
+        }
+        self.keep_edit(outside);
     }
 }

@@ -1,15 +1,17 @@
 //! Handles undo, redo and the actions on branches.
 
-use crate::app::Page;
+use super::RunControl;
 use crate::app::common::model::environment::Outside;
+use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::comparison::Beside;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::session::Session;
+use crate::text::Notice;
 
-impl Page {
+impl RunControl<'_> {
     pub(crate) fn update_branches(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {
         self.look.chosen = None;
-        self.notice = None;
+        *self.notice = None;
         self.toolbar.cancel();
         // A target position belongs to the branch that is being left.
         if !self.time.is_playing() && matches!(msg, FuturesMsg::Undo | FuturesMsg::Switch(_)) {
@@ -19,9 +21,6 @@ impl Page {
         match msg {
             FuturesMsg::Undo => {
                 if !session.undo() {
-                    if self.school.course().is_none() && self.runs.has_back(outside) {
-                        self.open(RunsMsg::Back, outside);
-                    }
                     return;
                 }
             }
@@ -30,7 +29,7 @@ impl Page {
             }
             FuturesMsg::Switch(id) => {
                 session.switch(id);
-                self.beside = None;
+                *self.beside = None;
             }
             FuturesMsg::Name(id, name) => {
                 session.name(id, &name);
@@ -38,10 +37,10 @@ impl Page {
             }
             FuturesMsg::Remove(id) => {
                 session.remove(id);
-                self.beside = None;
+                *self.beside = None;
             }
             FuturesMsg::Compare(which) => {
-                self.beside = which.and_then(|which| Beside::new(session, which));
+                *self.beside = which.and_then(|which| Beside::new(session, which));
                 // An open panel would cover the second run.
                 if self.beside.is_some() {
                     self.look.close();
@@ -50,5 +49,30 @@ impl Page {
         }
         self.time.look_first();
         self.keep(outside);
+    }
+
+    /// Plays a continuation of the position `from`, or else of the present moment, in a new branch.
+    pub(crate) fn play_branch(&mut self, from: Option<u64>, run: Session, name: String, outside: &mut dyn Outside) {
+        let Some(session) = self.runs.session_mut() else { return };
+        if let Some(position) = from {
+            session.seek(position);
+        }
+        let (origin, end) = (session.branch(), run.position());
+        if let Err(error) = session.graft(run, name) {
+            *self.notice = Some(Notice::Cannot(error));
+            return;
+        }
+        self.time.update(TimeMsg::PlayTo(end), session);
+        self.look.close();
+        self.school.leave();
+        *self.beside = None;
+        *self.notice = Some(if self.runs.acted(outside) { Notice::OtherFuture(origin) } else { Notice::NotKept });
+    }
+
+    pub fn rename(&mut self, title: String, outside: &mut dyn Outside) {
+        if let Some(session) = self.runs.session_mut() {
+            session.set_title(title);
+        }
+        self.keep_edit(outside);
     }
 }

@@ -1,6 +1,6 @@
 //! Moves through the chapters of a lesson, and plays the run to each one.
 
-use crate::app::Page;
+use super::RunControl;
 use crate::app::common::view::rpc::carried;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -10,12 +10,12 @@ use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart, Stage};
 use crate::text::Notice;
 
-impl Page {
+impl RunControl<'_> {
     /// Starts a lesson without its stored progress.
     pub(crate) fn begin_unit(&mut self, unit: Unit, start: LessonStart) {
         self.look.close();
         let course = Course::of_unit(unit, start);
-        self.notice = course.is_none().then_some(Notice::NoLesson);
+        *self.notice = course.is_none().then_some(Notice::NoLesson);
         if let Some(course) = course {
             self.school.start(course);
             self.show_chapter(false);
@@ -23,11 +23,11 @@ impl Page {
     }
 
     pub(crate) fn learn(&mut self, msg: SchoolMsg) {
-        self.notice = None;
+        *self.notice = None;
         self.look.close();
         match msg {
             SchoolMsg::Begin(files, start) => self.begin_unit((*files).into(), start),
-            SchoolMsg::Missing => self.notice = Some(Notice::NoLesson),
+            SchoolMsg::Missing => *self.notice = Some(Notice::NoLesson),
             SchoolMsg::Guess(guess) => {
                 let Some(course) = &mut self.school.course else { return };
                 course.guess(guess);
@@ -54,7 +54,7 @@ impl Page {
                     self.play_freely();
                 } else {
                     self.play_freely();
-                    self.notice = Some(Notice::LessonOver);
+                    *self.notice = Some(Notice::LessonOver);
                     self.time.play();
                 }
             }
@@ -78,7 +78,7 @@ impl Page {
     }
 
     fn guess_for(&self, chosen: Chosen) -> Option<Guess> {
-        let (course, sim) = (self.school.course()?, self.session()?.sim());
+        let (course, sim) = (self.school.course()?, self.runs.session()?.sim());
         match chosen {
             Chosen::Node(id) => course.guess_for_node(id),
             Chosen::EntryOn(id, offset) => entry_on(sim, id, offset)
@@ -109,7 +109,7 @@ impl Page {
     /// Time goes on in a lesson: to the chapter that is read, if it was stopped on the way there, and otherwise to the next one.
     pub(crate) fn play_lesson(&mut self) {
         if self.is_before_chapter() {
-            self.notice = None;
+            *self.notice = None;
             self.show_chapter(true);
         } else {
             self.learn(SchoolMsg::Next);
@@ -139,13 +139,13 @@ impl Page {
         } else if run != self.school.run {
             // Another run is shown from where the chapter begins.
             let Some(session) = course.open() else {
-                self.school = School::default();
-                self.notice = Some(Notice::NoLesson);
+                *self.school = School::default();
+                *self.notice = Some(Notice::NoLesson);
                 return;
             };
             self.runs.visit(session);
             self.school.run = run;
-            self.beside = None;
+            *self.beside = None;
         }
         self.go_to_target(plays);
     }

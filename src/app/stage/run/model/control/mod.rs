@@ -1,8 +1,78 @@
-//! Changes the run on screen.
+//! Changes the run on screen. Playback, actions and the chapters of a course constrain each other, so they share one
+//! type. Only the shell creates it; features return effects.
 
-pub mod actions;
-pub mod branches;
-pub mod challenge;
-pub mod chapters;
-pub mod playback;
-pub mod tools;
+mod actions;
+mod branches;
+mod challenge;
+mod chapters;
+mod playback;
+mod steps;
+mod tools;
+
+use super::comparison::Beside;
+use super::context::RunContext;
+use super::course::School;
+use super::look::Look;
+use super::panes::{Pane, ProtocolMsg, ProtocolView};
+use super::tools::Toolbar;
+use crate::app::common::model::environment::Outside;
+use crate::app::stage::playback::model::player::Time;
+use crate::app::stage::saved_runs::model::current::Runs;
+use crate::text::Notice;
+
+/// It borrows its parts, because they are released fields of the page.
+pub struct RunControl<'a> {
+    pub runs: &'a mut Runs,
+    pub time: &'a mut Time,
+    pub look: &'a mut Look,
+    pub protocol: &'a mut ProtocolView,
+    pub school: &'a mut School,
+    pub toolbar: &'a mut Toolbar,
+    pub beside: &'a mut Option<Beside>,
+    pub later_us: &'a mut Option<u64>,
+    pub notice: &'a mut Option<Notice>,
+}
+
+impl RunControl<'_> {
+    fn context(&self) -> RunContext<'_> {
+        let Self { time, look, protocol, school, toolbar, .. } = self;
+        let (session, beside, later_us) = (self.runs.session(), self.beside.as_ref(), *self.later_us);
+        RunContext { session, time, look, protocol, school, toolbar, beside, later_us, is_moving: time.is_going() }
+    }
+
+    /// Shows the protocol view with this pane, or else the simple view.
+    pub fn show_pane(&mut self, pane: Option<Pane>) {
+        self.look.is_close = pane.is_some();
+        if let Some(pane) = pane {
+            self.protocol.update(ProtocolMsg::Show(pane));
+        }
+    }
+
+    /// Forgets everything that belongs to the previous run.
+    pub(crate) fn reset_view(&mut self) {
+        *self.time = Time::default();
+        self.look.close();
+        *self.beside = None;
+        *self.later_us = None;
+        *self.toolbar = Toolbar::default();
+        self.protocol.reset();
+
+        self.school.go_away();
+    }
+
+    /// Saves an edit that is not a command. It makes a shared run the visitor's own, but does not end a lesson.
+    pub(crate) fn keep_edit(&mut self, outside: &mut dyn Outside) {
+        if self.school.course().is_some() {
+            self.keep(outside);
+        } else if !self.runs.acted(outside) {
+            *self.notice = Some(Notice::NotKept);
+        }
+    }
+
+    /// Keeps the run for the next visit.
+    pub(crate) fn keep(&mut self, outside: &mut dyn Outside) {
+        if !self.runs.keep(outside) {
+            *self.notice = Some(Notice::NotKept);
+        }
+    }
+}

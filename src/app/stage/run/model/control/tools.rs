@@ -1,12 +1,12 @@
 //! Turns the toolbar's buttons and the selected nodes into actions.
 
-use crate::app::Page;
+use super::RunControl;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::{Act, commands};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::addition::Addition;
-use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
@@ -24,10 +24,10 @@ fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
     near.max_by_key(|&(term, id)| (id == node, term)).map(|(_, id)| id)
 }
 
-impl Page {
+impl RunControl<'_> {
     pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, outside: &mut dyn Outside) {
-        let Some(session) = self.runs.session().filter(|_| self.offers_actions()) else { return };
-        let (sim, can_split) = (session.sim(), self.can_split());
+        let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
+        let (sim, can_split) = (session.sim(), self.context().can_split());
         self.look.chosen = None;
         let act = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
@@ -43,15 +43,14 @@ impl Page {
             (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => Act::Read,
             (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
             (ToolbarMsg::Heal, _) => Act::Mend,
-            (ToolbarMsg::AddNode, _) if self.attempt().is_some() => {
+            (ToolbarMsg::AddNode, _) if self.context().attempt().is_some() => {
                 return self.refuse(label!("challenge-not-allowed"));
             }
             (ToolbarMsg::AddNode, _) => return self.add_node(outside),
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(outside),
             (ToolbarMsg::ShowExecutor, _) => {
                 self.look.close();
-                self.look.is_close = true;
-                return self.protocol.update(ProtocolMsg::Show(Pane::Executor));
+                return self.show_pane(Some(Pane::Executor));
             }
             (ToolbarMsg::Pick(node), Some(Tool::Write)) => match leader_for(sim, node) {
                 Some(leader) => Act::WriteHere(leader),
@@ -70,7 +69,7 @@ impl Page {
     }
 
     pub(crate) fn refuse(&mut self, reason: String) {
-        if self.attempt().is_some() {
+        if self.context().attempt().is_some() {
             // On a phone, the panel that offered the action would cover the reason.
             self.look.close();
         }
@@ -79,7 +78,7 @@ impl Page {
     }
 
     fn time_out_all(&mut self, outside: &mut dyn Outside) {
-        let Some(session) = self.session() else { return };
+        let Some(session) = self.runs.session() else { return };
         let awake = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
         let timeouts: Vec<_> = awake.flat_map(|id| commands(session, Act::TimeOut(id))).collect();
         if timeouts.len() < 2 {
@@ -89,7 +88,7 @@ impl Page {
     }
 
     fn add_node(&mut self, outside: &mut dyn Outside) {
-        let pending_end = self.addition().map(|addition| addition.end);
+        let pending_end = self.context().addition().map(|addition| addition.end);
         let Some(session) = self.runs.session_mut() else { return };
         let branch = session.branch();
         // A second request continues where the first one ends.

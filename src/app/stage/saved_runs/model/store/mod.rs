@@ -157,3 +157,13 @@ pub fn backup(session: &Session) -> Vec<String> {
     }
     session.save_branches().iter().map(|branch| branch.run.to_json()).collect()
 }
+
+/// During a lesson, version 1.3 made the attempt the tab's run, and noted the sandbox's run in another item.
+pub(crate) fn migrate_tab(outside: &mut dyn Outside) {
+    const TAB_SANDBOX: &str = "sandbox.1";
+    let Some(id) = outside.tab_item(TAB_SANDBOX).filter(|id| !id.is_empty()) else { return };
+    if outside.has_parameter("lesson") {
+        outside.set_tab_item(TAB_RUN, &id);
+    }
+    outside.set_tab_item(TAB_SANDBOX, "");
+}

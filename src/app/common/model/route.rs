@@ -1,0 +1,249 @@
+//! Where the user is. The URL, the history and every link to the page are printed from a [`Route`].
+//!
+//! Values stay text: the feature that uses a value validates it, so that its error can quote it.
+
+use crate::lesson::LessonStart;
+use crate::scenario::Run;
+
+/// The parameters that restore the view of a run.
+pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "select", "step"];
+/// The parameter that opens *Why?*. It is part of the view too.
+pub const WHY: &str = "why";
+
+/// A view that covers the run, and has an entry in the browser's history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Screen {
+    Lessons,
+    WhatIf,
+    CheckLogs,
+    LogReport,
+    LogReplay,
+    Help,
+    StateEditor,
+}
+
+impl Screen {
+    pub const ALL: [(Self, &str); 7] = [
+        (Self::Lessons, "lessons"),
+        (Self::WhatIf, "what-if"),
+        (Self::CheckLogs, "logs"),
+        (Self::LogReport, "log-report"),
+        (Self::LogReplay, "log-replay"),
+        (Self::Help, "help"),
+        (Self::StateEditor, "state-editor"),
+    ];
+
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|(_, other)| *other == name).map(|(screen, _)| screen)
+    }
+}
+
+/// Query parameters, in order. A flag has an empty value.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Parameters(Vec<(String, String)>);
+
+impl Parameters {
+    pub fn get(&self, name: &str) -> Option<String> {
+        self.0.iter().find(|(other, _)| other == name).map(|(_, value)| value.clone())
+    }
+
+    pub fn take(&mut self, name: &str) -> Option<String> {
+        self.get(name).inspect(|_| self.0.retain(|(other, _)| other != name))
+    }
+
+    /// Sets or removes a parameter.
+    pub fn set(&mut self, name: &str, value: Option<impl ToString>) {
+        self.take(name);
+        self.0.extend(value.map(|value| (name.to_owned(), value.to_string())));
+    }
+
+    fn take_all(&mut self, names: impl IntoIterator<Item = &'static str>) -> Self {
+        names.into_iter().filter_map(|name| Some((name, self.take(name)?))).collect()
+    }
+}
+
+impl<'a, T: ToString> FromIterator<(&'a str, T)> for Parameters {
+    fn from_iter<I: IntoIterator<Item = (&'a str, T)>>(pairs: I) -> Self {
+        Self(pairs.into_iter().map(|(name, value)| (name.to_owned(), value.to_string())).collect())
+    }
+}
+
+/// What a route is about.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Subject {
+    /// The run or the document in the fragment, or else the user's own run.
+    #[default]
+    Sandbox,
+    /// The run in the fragment, with a goal to reach.
+    Goal(String),
+    Lesson(LessonLink),
+    /// A problem or a worksheet, with the parameters in [`PRACTICE_PARAMETERS`].
+    Practice(Parameters),
+    /// The code is empty for *Create an assignment*.
+    Assignment {
+        code: String,
+        title: String,
+        collects: bool,
+    },
+}
+
+pub const PRACTICE_PARAMETERS: [&str; 4] = ["practice", "seed", "worksheet", "key"];
+
+/// The chapter and the variant count from 1. Without a chapter, the lesson continues where it was left.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LessonLink {
+    pub name: String,
+    pub chapter: Option<String>,
+    pub variant: Option<String>,
+    pub hides_answers: bool,
+}
+
+impl LessonLink {
+    /// `None` if the chapter or the variant is not a positive number.
+    pub fn start(&self) -> Option<LessonStart> {
+        let index =
+            |text: &Option<String>| text.as_ref().map_or(Some(0), |it| it.parse::<usize>().ok()?.checked_sub(1));
+        Some(LessonStart {
+            chapter: index(&self.chapter)?,
+            variant: index(&self.variant)?,
+            has_class: self.hides_answers,
+        })
+    }
+}
+
+impl Subject {
+    pub const NEW_ASSIGNMENT: Self = Self::Assignment { code: String::new(), title: String::new(), collects: false };
+
+    pub fn chapter(name: &str, start: LessonStart) -> Self {
+        Self::Lesson(LessonLink {
+            name: name.to_owned(),
+            chapter: Some((start.chapter + 1).to_string()),
+            variant: (start.variant > 0).then(|| (start.variant + 1).to_string()),
+            hides_answers: start.has_class,
+        })
+    }
+
+    /// Whether it belongs to the place *Practice*, which shows no run.
+    pub const fn is_practice(&self) -> bool {
+        matches!(self, Self::Practice(_) | Self::Assignment { .. })
+    }
+
+    /// Removes its parameters from a query. A run in the fragment takes precedence over practice.
+    fn take(query: &mut Parameters, fragment: &str) -> Self {
+        let (goal, lesson) = (query.take("goal"), query.take("lesson"));
+        let problem = query.get("practice").map(|_| Self::Practice(query.take_all(PRACTICE_PARAMETERS)));
+        let assignment = query.take("assignment").map(|code| Self::Assignment {
+            code,
+            title: query.take("title").unwrap_or_default(),
+            collects: query.take("collect").is_some(),
+        });
+        let lesson = lesson.map(|name| {
+            let hides_answers = query.get("answers").is_some_and(|it| it == "off") && query.take("answers").is_some();
+            Self::Lesson(LessonLink {
+                name,
+                chapter: query.take("chapter"),
+                variant: query.take("variant"),
+                hides_answers,
+            })
+        });
+        let practice = assignment.or(problem).filter(|_| matches!(Run::from_link(fragment), Ok(None)));
+        practice.or(lesson).or(goal.filter(|_| !fragment.is_empty()).map(Self::Goal)).unwrap_or_default()
+    }
+
+    /// Adds its parameters to a query, in place of any that would be mistaken for them.
+    fn put(&self, query: &mut Parameters) {
+        match self {
+            Self::Sandbox => {}
+            Self::Goal(name) => query.set("goal", Some(name)),
+            Self::Lesson(LessonLink { name, chapter, variant, hides_answers }) => {
+                query.set("lesson", Some(name));
+                query.set("chapter", chapter.as_ref());
+                query.set("variant", variant.as_ref());
+                if *hides_answers {
+                    query.set("answers", Some("off"));
+                }
+            }
+            Self::Practice(own) => PRACTICE_PARAMETERS.into_iter().for_each(|name| query.set(name, own.get(name))),
+            Self::Assignment { code, title, collects } => {
+                // The code follows the title, so that a truncated link fails the checksum.
+                query.set("title", Some(title).filter(|title| !title.is_empty()));
+                query.set("assignment", Some(code));
+                query.set("collect", collects.then_some(""));
+            }
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Route {
+    pub subject: Subject,
+    /// The link of a run or a document, without `#`.
+    pub fragment: String,
+    pub screen: Option<Screen>,
+    /// The design of an experiment on the run in the fragment, as JSON. It implies [`Screen::WhatIf`].
+    pub experiment: Option<String>,
+    pub view: Parameters,
+    /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
+    pub other: Parameters,
+}
+
+impl Route {
+    /// Reads the query and the fragment of a URL.
+    pub fn parse(url: &str) -> Self {
+        let (rest, fragment) = url.split_once('#').unwrap_or((url, ""));
+        let query = rest.split_once('?').map_or("", |(_, query)| query);
+        let mut query = Parameters(form_urlencoded::parse(query.as_bytes()).into_owned().collect());
+        let (screen, experiment) =
+            (query.take("screen").and_then(|name| Screen::named(&name)), query.take("experiment"));
+        Self {
+            subject: Subject::take(&mut query, fragment),
+            fragment: fragment.to_owned(),
+            screen: if experiment.is_some() { Some(Screen::WhatIf) } else { screen },
+            experiment,
+            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY])),
+            other: query,
+        }
+    }
+
+    pub fn query(&self) -> Parameters {
+        let mut query = self.other.clone();
+        self.subject.put(&mut query);
+        query.set("screen", self.screen.filter(|_| self.experiment.is_none()).map(|it| Screen::ALL[it as usize].1));
+        query.set("experiment", self.experiment.as_ref());
+        query.0.extend(self.view.0.iter().cloned());
+        query
+    }
+
+    /// `site` is the page's URL without a query and a fragment.
+    pub fn to_url(&self, site: &str) -> String {
+        let mut query = form_urlencoded::Serializer::new(String::new());
+        for (name, value) in self.query().0 {
+            if value.is_empty() && !name.is_empty() {
+                query.append_key_only(&name)
+            } else {
+                query.append_pair(&name, &value)
+            };
+        }
+        let part = |mark: char, text: &str| if text.is_empty() { String::new() } else { format!("{mark}{text}") };
+        format!("{site}{}{}", part('?', &query.finish()), part('#', &self.fragment))
+    }
+
+    /// The same visitor's route to another subject.
+    #[must_use]
+    pub fn to(&self, subject: Subject) -> Self {
+        Self { other: self.other.clone(), ..subject.into() }
+    }
+
+    /// The route to another lesson. A class that votes before it sees an answer keeps doing so.
+    #[must_use]
+    pub fn to_lesson(&self, name: &str) -> Self {
+        let hides_answers = matches!(&self.subject, Subject::Lesson(it) if it.hides_answers);
+        self.to(Subject::Lesson(LessonLink { name: name.to_owned(), hides_answers, ..LessonLink::default() }))
+    }
+}
+
+impl From<Subject> for Route {
+    fn from(subject: Subject) -> Self {
+        Self { subject, ..Self::default() }
+    }
+}

@@ -1,0 +1,32 @@
+//! Connects fields to the model, so that their content outlasts their components.
+
+use crate::app::common::model::fields::Fields;
+use std::str::FromStr;
+use yew::prelude::*;
+
+/// The context of the open panel's fields.
+#[derive(Clone, Default, PartialEq)]
+pub struct PanelForm {
+    pub fields: Fields,
+    /// Takes a field's name and its new text.
+    pub on_input: Callback<(String, String)>,
+}
+
+impl PanelForm {
+    /// A field's value, and the callback that changes it.
+    pub fn field<T: FromStr + ToString + 'static>(&self, name: &str, initial: T) -> (T, Callback<T>) {
+        let value = self.fields.get(name).and_then(|text| text.parse().ok());
+        let name = name.to_owned();
+        (value.unwrap_or(initial), self.on_input.reform(move |value: T| (name.clone(), value.to_string())))
+    }
+
+    /// A field that starts again whenever its initial value changes.
+    pub fn setting(&self, name: &str, initial: String) -> (String, Callback<String>) {
+        self.field(&format!("{name} {initial}"), initial)
+    }
+}
+
+#[hook]
+pub fn use_form() -> PanelForm {
+    use_context().unwrap_or_default()
+}

@@ -1,0 +1,49 @@
+//! The state of the *New cluster* form.
+
+use super::settings::Draft;
+use crate::app::stage::run::model::effect::Effect;
+use crate::scenario::Run;
+use crate::session::Session;
+
+#[derive(Clone, Debug)]
+pub enum NewClusterMsg {
+    /// Selects the cluster, and shows it on the stage.
+    Choose(Option<Box<Run>>),
+    /// Opens or edits *All settings*.
+    Settings(Box<Draft>),
+    Start,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct NewCluster {
+    pub chosen: Option<Box<Run>>,
+    /// *All settings* as typed, once they are open.
+    pub settings: Option<Box<Draft>>,
+    /// The chosen cluster, if it is valid.
+    pub preview: Option<Box<Session>>,
+}
+
+impl NewCluster {
+    /// Proposes the current cluster with another seed and the standard rules.
+    pub fn propose(&mut self, current: Run, seed: u64) {
+        let mut run = Run { seed, ..current }.into_new_run();
+        run.protocol.clear_changes();
+        self.update(NewClusterMsg::Choose(Some(Box::new(run))));
+    }
+
+    pub fn update(&mut self, msg: NewClusterMsg) -> Option<Effect> {
+        match (msg, &mut self.settings) {
+            (NewClusterMsg::Choose(run), _) => {
+                self.preview = run.clone().and_then(|run| Session::from_run(*run).ok()).map(Box::new);
+                self.chosen = run;
+            }
+            (NewClusterMsg::Settings(draft), _) => self.settings = Some(draft),
+            (NewClusterMsg::Start, None) => return self.chosen.clone().map(Effect::Begin),
+            (NewClusterMsg::Start, Some(draft)) => match draft.apply(self.chosen.as_ref()?) {
+                Ok(run) => return Some(Effect::Begin(Box::new(run))),
+                Err(error) => draft.error = Some(error),
+            },
+        }
+        None
+    }
+}

@@ -1,0 +1,4 @@
+//! State and update logic.
+
+pub mod form;
+pub mod settings;

@@ -1,0 +1,460 @@
+//! The settings form of a new cluster.
+//!
+//! Each field is identified by its path in a scenario. Values stay text until they are applied and validated, so an
+//! invalid field keeps its input.
+
+#![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the released fields are those of a record")]
+
+use crate::app::common::model::fields::{read, shown};
+use crate::app::stage::narration::view::stall::Safeguard;
+use crate::raft::classic::{Backtracking, Reads, WhenRefused};
+use crate::raft::kraft::{Bootstrap, VoterSource};
+use crate::raft::{Family, Form, ProtocolSettings, ReplicaSet};
+use crate::scenario::{Code, InputError, Record, Run, validate};
+use crate::sim::{LinkConditions, Property};
+
+/// A field of the form.
+pub struct Field {
+    /// Its path in a record, by which errors name it.
+    pub path: &'static str,
+    /// What can be put in.
+    pub kind: Kind,
+}
+
+/// What can be put into a field.
+#[derive(Clone, Copy)]
+pub enum Kind {
+    /// A number: how many of the record's units a shown one is, and how it gets there and back.
+    Number(u32, fn(&Record) -> Option<u32>, fn(&mut Record, u32)),
+    Seed,
+    /// Yes or no.
+    Tick(fn(&Record) -> Option<bool>, fn(&mut Record, bool)),
+    /// One of what the catalogue lists for the field.
+    Choice(fn(&Record) -> Option<usize>, fn(&mut Record, usize)),
+}
+
+/// How a part of a record is read and written.
+type Part<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
+
+/// A part of a protocol's settings.
+macro_rules! part {
+    ($family:ident, $settings:ident => $place:expr) => {
+        (
+            |record| match &record.protocol {
+                ProtocolSettings::$family($settings) => Some($place),
+                _ => None,
+            },
+            |record, value| {
+                if let ProtocolSettings::$family($settings) = &mut record.protocol {
+                    $place = value;
+                }
+            },
+        )
+    };
+}
+
+const fn number(path: &'static str, (get, set): Part<u32>) -> Field {
+    Field { path, kind: Kind::Number(1, get, set) }
+}
+
+const fn tick(path: &'static str, (get, set): Part<bool>) -> Field {
+    Field { path, kind: Kind::Tick(get, set) }
+}
+
+/// The fields that come first, whatever the protocol.
+const FIRST: [Field; 2] = [
+    Field {
+        path: "replicas",
+        kind: Kind::Number(
+            1,
+            |record| Some(record.replicas.into()),
+            |record, count| record.replicas = u8::try_from(count).unwrap_or(u8::MAX),
+        ),
+    },
+    Field { path: "seed", kind: Kind::Seed },
+];
+
+/// The fields that come last.
+const LAST: [Field; 5] = [
+    Field {
+        path: "links.latency_min_us",
+        kind: Kind::Number(
+            1_000,
+            |record| Some(record.links.latency_min_us),
+            |record, us| record.links.latency_min_us = us,
+        ),
+    },
+    Field {
+        path: "links.latency_max_us",
+        kind: Kind::Number(
+            1_000,
+            |record| Some(record.links.latency_max_us),
+            |record, us| record.links.latency_max_us = us,
+        ),
+    },
+    Field {
+        path: "links.loss_ppm",
+        kind: Kind::Number(10_000, |record| Some(record.links.loss_ppm), |record, ppm| record.links.loss_ppm = ppm),
+    },
+    Field {
+        path: "raft_client.poll_state_max_age_ms",
+        kind: Kind::Number(
+            1,
+            |record| Some(record.client.poll_state_max_age_ms),
+            |record, ms| record.client.poll_state_max_age_ms = ms,
+        ),
+    },
+    Field {
+        path: "raft_client.form",
+        kind: Kind::Choice(
+            |record| FORMS.iter().position(|form| *form == record.client.form),
+            |record, index| record.client.form = FORMS[index.min(1)],
+        ),
+    },
+];
+
+/// In the order of the choice.
+const VOTERS_FROM: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
+
+const KRAFT: [Field; 8] = [
+    Field {
+        path: "protocol.kraft.observers",
+        kind: Kind::Number(
+            1,
+            |record| match &record.protocol {
+                ProtocolSettings::KRaft(kraft) => Some(kraft.observers.len()),
+                ProtocolSettings::Classic(_) => None,
+            },
+            |record, count| {
+                let observers = last_of(record.replicas, count);
+                if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+                    kraft.observers = observers;
+                }
+            },
+        ),
+    },
+    number("protocol.kraft.election_timeout_ms", part!(KRaft, kraft => kraft.election_timeout_ms)),
+    number("protocol.kraft.fetch_timeout_ms", part!(KRaft, kraft => kraft.fetch_timeout_ms)),
+    number("protocol.kraft.linger_ms", part!(KRaft, kraft => kraft.linger_ms)),
+    Field {
+        path: "protocol.kraft.bootstrap",
+        kind: Kind::Tick(
+            |record| match &record.protocol {
+                ProtocolSettings::KRaft(kraft) => Some(kraft.bootstrap == Bootstrap::Voters),
+                ProtocolSettings::Classic(_) => None,
+            },
+            |record, asks| {
+                if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+                    kraft.bootstrap = if asks { Bootstrap::Voters } else { Bootstrap::Nobody };
+                }
+            },
+        ),
+    },
+    Field {
+        path: "protocol.kraft.voters_from",
+        kind: Kind::Choice(
+            |record| match &record.protocol {
+                ProtocolSettings::KRaft(kraft) => VOTERS_FROM.iter().position(|&from| from == kraft.voters_from),
+                ProtocolSettings::Classic(_) => None,
+            },
+            |record, index| {
+                if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+                    kraft.voters_from = VOTERS_FROM[index.min(2)];
+                }
+            },
+        ),
+    },
+    tick("protocol.kraft.auto_join", part!(KRaft, kraft => kraft.auto_join)),
+    number("protocol.kraft.snapshot_every", part!(KRaft, kraft => kraft.snapshot_every)),
+];
+
+const CLASSIC: [Field; 13] = [
+    number("protocol.classic.election_min_ms", part!(Classic, raft => raft.election_min_ms)),
+    number("protocol.classic.election_max_ms", part!(Classic, raft => raft.election_max_ms)),
+    number("protocol.classic.heartbeat_ms", part!(Classic, raft => raft.heartbeat_ms)),
+    Field {
+        path: "protocol.classic.batch",
+        kind: Kind::Number(
+            1,
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => Some(raft.batch.into()),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, count| {
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.batch = u8::try_from(count).unwrap_or(u8::MAX);
+                }
+            },
+        ),
+    },
+    Field {
+        path: "protocol.classic.backtracking",
+        kind: Kind::Choice(
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => BACKTRACKING.iter().position(|&how| how == raft.backtracking),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, index| {
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.backtracking = BACKTRACKING[index.min(2)];
+                }
+            },
+        ),
+    },
+    Field {
+        path: "protocol.classic.refused",
+        kind: Kind::Choice(
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => Some(usize::from(raft.refused == WhenRefused::StepsDown)),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, index| {
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.refused = if index == 0 { WhenRefused::Waits } else { WhenRefused::StepsDown };
+                }
+            },
+        ),
+    },
+    Field {
+        path: "protocol.classic.newcomers",
+        kind: Kind::Number(
+            1,
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => Some(raft.newcomers.len()),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, count| {
+                let newcomers = last_of(record.replicas, count);
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.newcomers = newcomers;
+                }
+            },
+        ),
+    },
+    number("protocol.classic.snapshot_every", part!(Classic, raft => raft.snapshot_every)),
+    Field {
+        path: "protocol.classic.reads",
+        kind: Kind::Choice(
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => READS.iter().position(|&how| how == raft.reads),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, index| {
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.reads = READS[index.min(3)];
+                }
+            },
+        ),
+    },
+    tick("protocol.classic.rules.no_op", part!(Classic, raft => raft.rules.no_op)),
+    tick("protocol.classic.rules.pre_vote", part!(Classic, raft => raft.rules.pre_vote)),
+    tick("protocol.classic.rules.check_quorum", part!(Classic, raft => raft.rules.check_quorum)),
+    Field {
+        path: "protocol.classic.pipelining",
+        kind: Kind::Tick(
+            |record| match &record.protocol {
+                ProtocolSettings::Classic(raft) => Some(raft.off.has_pipelining()),
+                ProtocolSettings::KRaft(_) => None,
+            },
+            |record, is_enabled| {
+                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+                    raft.off.set_pipelining(is_enabled);
+                }
+            },
+        ),
+    },
+];
+
+const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
+const BACKTRACKING: [Backtracking; 3] = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint];
+
+const READS: [Reads; 4] = [Reads::Log, Reads::Index, Reads::Lease, Reads::Local];
+
+/// The last `count` of so many nodes.
+fn last_of(replicas: u8, count: u32) -> ReplicaSet {
+    let replicas = replicas.min(NODES_MAX);
+    let count = u8::try_from(count).unwrap_or(u8::MAX).min(replicas);
+    ReplicaSet::first(replicas).without(ReplicaSet::first(replicas - count))
+}
+
+/// The file with the runs that show what breaks without a rule.
+#[must_use]
+pub const fn broken_runs(family: Family) -> &'static str {
+    match family {
+        Family::KRaft => "lessons/rules/kraft.json",
+        Family::Classic => "lessons/rules/raft.json",
+    }
+}
+
+/// The promise that a rule keeps, by its name in files; nothing if without it the cluster only gets less done.
+#[must_use]
+pub fn keeps(rule: &str) -> Option<Property> {
+    Some(match rule {
+        "one_vote" | "vote_on_disk" | "joint" => Property::ElectionSafety,
+        "check_prev" => Property::LogMatching,
+        "sessions_in_snapshot" => Property::StateMachineSafety,
+        "own_epoch" => Property::LeaderHighWatermark,
+        "run_once" => Property::ExactlyOnce,
+        "pre_vote_lease" | "catch_up" | "transfer_when_caught_up" => return None,
+        "round_for_reads" | "own_entry_for_reads" => Property::LinearizableReads,
+        lease if lease.starts_with("lease") => Property::LinearizableReads,
+        _ => Property::LeaderCompleteness,
+    })
+}
+
+/// The largest cluster the form offers.
+const NODES_MAX: u8 = 25;
+
+/// The fields for a protocol, in order.
+pub fn fields(family: Family) -> impl Iterator<Item = &'static Field> {
+    let own: &'static [Field] = match family {
+        Family::KRaft => &KRAFT,
+        Family::Classic => &CLASSIC,
+    };
+    FIRST.iter().chain(own).chain(&LAST)
+}
+
+/// What is typed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Draft {
+    /// For which protocol.
+    pub family: Family,
+    /// One text a field: what was typed; `true` or `false`; the place of the choice.
+    pub texts: Vec<String>,
+    /// The rules that are switched off, by their names in files.
+    pub off: Vec<&'static str>,
+    /// What is wrong.
+    pub error: Option<InputError>,
+}
+
+impl Draft {
+    /// The form for a record.
+    #[must_use]
+    pub fn of(record: &Record) -> Self {
+        let family = record.protocol.family();
+        let text = |field: &Field| match field.kind {
+            Kind::Number(scale, get, _) => get(record).map_or_else(String::new, |number| shown(number, scale)),
+            Kind::Seed => record.seed.to_string(),
+            Kind::Tick(get, _) => get(record).unwrap_or(false).to_string(),
+            Kind::Choice(get, _) => get(record).unwrap_or(0).to_string(),
+        };
+        let off = record.protocol.switched_off();
+        Self { family, texts: fields(family).map(text).collect(), off, error: None }
+    }
+
+    pub(crate) fn of_run(run: &Run) -> Self {
+        Self::of(&Record::without_extensions(run.clone()))
+    }
+
+    /// The cluster of `base` at its start, with the fields of the form. It keeps its extensions.
+    pub(crate) fn apply(&self, base: &Run) -> Result<Run, InputError> {
+        let record = self.record(&Record::without_extensions(base.at_start(base.seed)))?;
+        Ok(Run { extensions: base.extensions.clone(), ..record.into() })
+    }
+
+    /// The record that is meant: `base` with the fields of the form.
+    ///
+    /// # Errors
+    /// [`InputError`] that names the field.
+    pub fn record(&self, base: &Record) -> Result<Record, InputError> {
+        if base.protocol.family() != self.family {
+            return Err(InputError::new(Code::Contradiction, "protocol", "the run now uses a different protocol"));
+        }
+        let mut record = base.clone();
+        for (field, text) in fields(self.family).zip(&self.texts) {
+            match field.kind {
+                Kind::Number(scale, _, set) => set(&mut record, read(field.path, text, scale)?),
+                Kind::Seed => record.seed = seed(text)?,
+                Kind::Tick(_, set) => set(&mut record, text == "true"),
+                Kind::Choice(_, set) => set(&mut record, text.parse().unwrap_or(0)),
+            }
+        }
+        for rule in ProtocolSettings::rules(self.family) {
+            record.protocol.switch(rule, !self.off.contains(&rule));
+        }
+        if record.replicas != base.replicas {
+            // A smaller cluster may lack whom they are about.
+            (record.plans, record.starts, record.names) = (Vec::new(), Vec::new(), Vec::new());
+        }
+        validate(&record)?;
+        Ok(record)
+    }
+}
+
+fn seed(text: &str) -> Result<u64, InputError> {
+    let text = crate::scenario::number::ascii_number(text.trim());
+    let is_plain =
+        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
+    text.parse::<u64>().ok().filter(|_| is_plain).ok_or_else(|| {
+        InputError::new(
+            Code::Range,
+            "seed",
+            "the seed must be an integer from 0 to 18446744073709551615, without leading zeros",
+        )
+    })
+}
+
+/// What the network of a new cluster is like, in a word.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Network {
+    /// Messages take about a tenth of a second.
+    #[default]
+    Good,
+    /// They take up to a second.
+    Slow,
+    /// Every fifth one is lost.
+    Lossy,
+}
+
+impl Network {
+    /// All of them.
+    pub const ALL: [Self; 3] = [Self::Good, Self::Slow, Self::Lossy];
+
+    /// What it does to messages.
+    #[must_use]
+    pub fn links(self) -> LinkConditions {
+        let good = LinkConditions::default();
+        match self {
+            Self::Good => good,
+            Self::Slow => LinkConditions { latency_min_us: 300_000, latency_max_us: 700_000, ..good },
+            Self::Lossy => LinkConditions { loss_ppm: 200_000, ..good },
+        }
+    }
+}
+
+/// A new cluster by what matters first; everything else is as it usually is.
+#[must_use]
+pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record {
+    let newcomer = Record::newcomer();
+    let usual = if newcomer.protocol.family() == family { newcomer } else { Record::of(family) };
+    let mut record = Record { title: String::new(), replicas: nodes, links: network.links(), seed, ..usual };
+    if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+        // So that voters can be added and removed, as in clusters that people set up today.
+        kraft.voters_from = VoterSource::Log;
+    }
+    record.into_new_run()
+}
+
+/// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which no
+/// node could be added.
+pub(crate) fn switched(start: &Run, family: Family) -> Run {
+    let mut run = start.under(family).into_new_run();
+    if let ProtocolSettings::KRaft(kraft) = &mut run.protocol
+        && run.starts.is_empty()
+    {
+        (kraft.voters_from, kraft.bootstrap) = (VoterSource::Log, Bootstrap::Voters);
+    }
+    run
+}
+
+/// The run from its start with an option enabled, and its actions scheduled for their times.
+pub(crate) fn with_safeguard(run: &Run, safeguard: Safeguard) -> Run {
+    let mut run = run.under(run.protocol.family()).into_new_run();
+    match (&mut run.protocol, safeguard) {
+        (ProtocolSettings::Classic(raft), Safeguard::CheckQuorum) => raft.rules.check_quorum = true,
+        (ProtocolSettings::Classic(raft), Safeguard::PreVote) => raft.rules.pre_vote = true,
+        (ProtocolSettings::KRaft(kraft), Safeguard::CheckQuorum) => kraft.rules.check_quorum = true,
+        (ProtocolSettings::KRaft(kraft), Safeguard::PreVote) => kraft.rules.pre_vote = true,
+    }
+    run
+}

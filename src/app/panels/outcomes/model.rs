@@ -1,0 +1,76 @@
+//! *Show me*, which plays an outcome in a new branch, and the shares that the worker computes.
+
+use crate::app::common::model::environment::Outside;
+use crate::app::common::model::worker::{Job, Task};
+use crate::app::common::view::wording::{self, language};
+use crate::app::stage::run::model::effect::Effect;
+use crate::outcome::{self, Outcome, Shares};
+use crate::session::{Demonstration, Session};
+use crate::text::{Failure, Notice};
+use crate::tr;
+
+/// The worker has to replay the run, so a longer one gets no shares.
+const POSITION_MAX: u64 = 200_000;
+
+#[derive(Clone, Copy, Debug)]
+pub enum ShowMe {
+    Outcome(Outcome),
+    Forecast(Demonstration),
+}
+
+impl ShowMe {
+    pub fn play(self, session: &Session) -> Effect {
+        let name = match self {
+            Self::Outcome(Outcome::Winner(node)) => tr!("outcome-wins", node = language().who(node)),
+            Self::Outcome(Outcome::NoWinner) => tr!("outcome-no-winner"),
+            Self::Forecast(Demonstration::Election(node)) => tr!("branch-election", node = language().who(node)),
+            Self::Forecast(Demonstration::Overwrite { by, .. }) => tr!("branch-overwrite", node = language().who(by)),
+        };
+        let run = match self {
+            Self::Outcome(outcome) => outcome::play(session, outcome),
+            Self::Forecast(demonstration) => session.demonstrate(demonstration),
+        };
+        let Some(run) = run else { return Effect::Notify(Notice::Failed(Failure::NoDemonstration)) };
+        Effect::PlayBranch { from: None, name: wording::plain(&run, &name.capital()), run: Box::new(run) }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Sampling {
+    /// The state and the time for which the worker was last asked.
+    moment: Option<(u64, u64)>,
+    shares: Option<Shares>,
+    /// Whether the browser has refused to start the worker.
+    pub is_blocked: bool,
+}
+
+fn moment(session: &Session) -> (u64, u64) {
+    (session.digests().state, session.playhead_us())
+}
+
+impl Sampling {
+    /// The shares of the present moment, once they have arrived.
+    pub fn shares(&self, session: &Session) -> Option<&Shares> {
+        self.shares.as_ref().filter(|_| Some(moment(session)) == self.moment)
+    }
+
+    pub const fn is_waiting(&self) -> bool {
+        self.moment.is_some() && self.shares.is_none()
+    }
+
+    pub fn receive(&mut self, shares: Shares) {
+        self.shares = Some(shares);
+    }
+
+    /// Asks the worker for the shares of a new moment. `session` is `None` while they are not wanted.
+    pub fn request(&mut self, session: Option<&Session>, outside: &mut dyn Outside) {
+        match session.filter(|it| !self.is_blocked && it.position() <= POSITION_MAX).map(|it| (it, moment(it))) {
+            Some((session, now)) if Some(now) != self.moment => {
+                outside.hunt(&Task::new(&session.run(), Job::Shares).to_json());
+                (self.moment, self.shares) = (Some(now), None);
+            }
+            None if self.is_waiting() => self.moment = None,
+            _ => {}
+        }
+    }
+}

@@ -1,4 +1,0 @@
-//! The state of *Outcomes*.
-
-pub mod state;
-mod update;

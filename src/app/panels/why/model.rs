@@ -1,0 +1,96 @@
+//! The open explanation. It belongs to the moment at which the user asked, and stays while they visit its events.
+
+use crate::app::panels::why::view::text::{causes, numbers};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
+use crate::cause::{Chain, Inquiry, Topic};
+use crate::label;
+use crate::session::Session;
+use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WhyMsg {
+    /// Asks the most pressing question about the present moment.
+    Open,
+    /// Asks another question about the same moment.
+    Ask(Topic),
+    /// Shows all events in the diagram, or only those of the chain.
+    ShowAll(bool),
+    /// Plays the run without the cause at this index, in a new branch.
+    Replay(usize),
+}
+
+#[derive(Clone, Debug)]
+pub struct Explanation {
+    pub inquiry: Rc<Inquiry>,
+    pub topics: Vec<Topic>,
+    pub chain: Chain,
+    pub shows_all: bool,
+    /// The branch and its number of actions. The explanation ends when either changes.
+    origin: (u32, usize),
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Why {
+    pub open: Option<Explanation>,
+    /// The parameter of a link whose run is still being replayed.
+    pub requested: Option<String>,
+}
+
+fn origin(session: &Session) -> (u32, usize) {
+    (session.branch(), session.actions().len())
+}
+
+/// The topic and the position in a value of the URL parameter, such as `leader-71`.
+pub fn parse_question(text: &str) -> Option<(Topic, u64)> {
+    let (name, position) = text.rsplit_once('-')?;
+    Topic::named(name).zip(position.parse().ok())
+}
+
+impl Why {
+    /// The value of the URL parameter.
+    pub fn parameter(&self) -> Option<String> {
+        self.open.as_ref().map(|it| format!("{}-{}", it.chain.topic.name(), it.inquiry.session().position()))
+    }
+
+    fn explain(&mut self, topic: Option<Topic>, session: &Session) -> Option<()> {
+        let inquiry = Rc::new(Inquiry::new(session));
+        let topics = inquiry.topics();
+        let chain = topic.iter().chain(&topics).find_map(|&topic| inquiry.chain(topic))?;
+        self.open = Some(Explanation { inquiry, topics, chain, shows_all: false, origin: origin(session) });
+        Some(())
+    }
+
+    /// Goes to the moment that a link asks about, and explains it. Returns false if there is no such question.
+    pub fn open_requested(&mut self, session: &mut Session) -> bool {
+        let Some((topic, step)) = self.requested.take().as_deref().and_then(parse_question) else { return false };
+        let known = session.actions().last().map_or(0, |placed| placed.step).max(session.position());
+        if step != session.position() && step <= known + crate::cause::EVENTS_MAX {
+            session.seek(step);
+        }
+        self.explain(Some(topic), session).is_some()
+    }
+
+    /// Drops an explanation that no longer applies. *Share* keeps it, so that the link can carry it.
+    pub fn follow(&mut self, session: &Session, panel: Overlay) {
+        self.open.take_if(|it| !matches!(panel, Overlay::Why | Overlay::Share) || it.origin != origin(session));
+    }
+
+    pub fn update(&mut self, msg: WhyMsg, session: &Session) -> Option<Effect> {
+        match (msg, &mut self.open) {
+            (WhyMsg::Open, _) => return self.explain(None, session).map(|()| Effect::Show(Overlay::Why)),
+            (WhyMsg::Ask(topic), Some(open)) => open.chain = open.inquiry.chain(topic)?,
+            (WhyMsg::ShowAll(shows_all), Some(open)) => open.shows_all = shows_all,
+            (WhyMsg::Replay(index), Some(Explanation { inquiry, chain, .. })) => {
+                let blame = chain.blame.as_ref()?;
+                let (step, run) = inquiry.without(blame, index)?;
+                let omitted = causes(chain).enumerate().filter(|&(at, _)| blame.is_each_sufficient || at == index);
+                let name =
+                    label!("branch-without", events = numbers(omitted.map(|(_, number)| chain.links[number - 1].step)));
+                return Some(Effect::PlayBranch { from: Some(step), run: Box::new(run), name });
+            }
+            (_, None) => {}
+        }
+        None
+    }
+}

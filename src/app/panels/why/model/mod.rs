@@ -1,4 +1,0 @@
-//! The state of *Why?*.
-
-pub mod state;
-mod update;

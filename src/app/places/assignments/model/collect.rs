@@ -1,0 +1,77 @@
+//! The state of the lecturer's page.
+
+use super::assignment::Assignment;
+use super::collection::{Collection, Content};
+use super::submission::Submission;
+use crate::app::common::model::environment::Outside;
+use crate::lesson::unit::Unit;
+
+#[derive(Clone, Debug)]
+pub enum CollectMsg {
+    /// The text in the field has changed.
+    Text(String),
+    /// That text was given to the scripts, which decode mail.
+    Submitted,
+    /// The names and contents that the scripts have read, as JSON; empty while they are still reading.
+    Received(String),
+    /// Removes an entry, or all of them.
+    Remove(Option<usize>),
+    Undo,
+    /// Shows the answers of an entry.
+    Open(usize),
+    /// Grades for this many milliseconds.
+    Grade(f64),
+}
+
+pub struct Collect {
+    pub collection: Collection,
+    pub text: String,
+    /// The field's text while the scripts are reading it.
+    submitted: Option<String>,
+    pub is_reading: bool,
+    /// The result whose answers are on screen.
+    pub open: Option<Submission>,
+    /// The outcome of the last addition.
+    pub added: Option<Result<usize, String>>,
+}
+
+impl Collect {
+    pub fn new(assignment: Assignment, outside: &dyn Outside) -> Self {
+        let collection = Collection::open(assignment, outside);
+        Self { collection, text: String::new(), submitted: None, is_reading: false, open: None, added: None }
+    }
+
+    pub fn update(&mut self, msg: CollectMsg, units: &[Unit], outside: &mut dyn Outside) {
+        match msg {
+            CollectMsg::Text(text) => self.text = text,
+            CollectMsg::Submitted => self.submitted = Some(self.text.clone()),
+            CollectMsg::Received(json) if json.is_empty() => self.is_reading = true,
+            CollectMsg::Received(json) => self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default(), outside),
+            CollectMsg::Remove(index) => {
+                self.collection.remove(index, outside);
+                (self.added, self.open) = (None, None);
+            }
+            CollectMsg::Undo => {
+                self.collection.undo(outside);
+                self.added = None;
+            }
+            CollectMsg::Open(index) => {
+                self.open = self.collection.entries.get(index).and_then(|entry| entry.submission.clone())
+            }
+            CollectMsg::Grade(slice_ms) => {
+                let end_ms = outside.date_ms().map(|now_ms| now_ms + slice_ms);
+                while self.collection.step(units) && outside.date_ms() <= end_ms {}
+            }
+        }
+    }
+
+    fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn Outside) {
+        self.is_reading = false;
+        let is_added = self.added.insert(self.collection.add(sources, outside)).is_ok();
+        // Undecoded mail stays in the field for another try.
+        let is_read = matches!(sources, [(name, Content::Text(_) | Content::Mail(_))] if name.is_empty());
+        if self.submitted.take().is_some_and(|text| is_added && is_read && text == self.text) {
+            self.text.clear();
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! The pages of an assignment, and the list of a lecturer's assignments.
+
+use super::assignment::Assignment;
+use crate::app::common::model::environment::Outside;
+use crate::app::common::model::route::Subject;
+use crate::label;
+use crate::scenario::plain;
+
+pub const TITLE_MAX: usize = 80;
+const KEY: &str = "assignment.1.";
+
+/// The title is only displayed: it changes no problem and no result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AssignmentPage {
+    Create,
+    Solve(Assignment, String),
+    Collect(Assignment, String),
+}
+
+impl AssignmentPage {
+    /// `None` if the subject is not an assignment. The error is a message for the user.
+    pub fn of(subject: &Subject) -> Option<Result<Self, String>> {
+        let Subject::Assignment { code, title, collects } = subject else { return None };
+        if code.is_empty() {
+            return Some(Ok(Self::Create));
+        }
+        let title = title.replace(char::is_control, " ").chars().take(TITLE_MAX).collect();
+        let page = if *collects { Self::Collect } else { Self::Solve };
+        Some(Assignment::from_code(code).map(|assignment| page(assignment, title)))
+    }
+
+    /// The keys of the assignment's challenges.
+    pub fn challenges(&self) -> &[u32] {
+        match self {
+            Self::Create => &[],
+            Self::Solve(assignment, _) | Self::Collect(assignment, _) => assignment.challenges(),
+        }
+    }
+
+    pub fn heading(&self) -> String {
+        match self {
+            Self::Create => label!("assignment-create"),
+            Self::Solve(assignment, title) | Self::Collect(assignment, title) => heading(assignment, title),
+        }
+    }
+}
+
+impl From<AssignmentPage> for Subject {
+    fn from(page: AssignmentPage) -> Self {
+        match page {
+            AssignmentPage::Create => Self::NEW_ASSIGNMENT,
+            AssignmentPage::Solve(it, title) => Self::Assignment { code: it.code(), title, collects: false },
+            AssignmentPage::Collect(it, title) => Self::Assignment { code: it.code(), title, collects: true },
+        }
+    }
+}
+
+pub fn heading(assignment: &Assignment, title: &str) -> String {
+    Some(plain(title, TITLE_MAX)).filter(|title| !title.is_empty()).unwrap_or_else(|| untitled(assignment))
+}
+
+/// Names an assignment by its serial number.
+pub fn untitled(assignment: &Assignment) -> String {
+    label!("assignment-untitled", serial = assignment.serial())
+}
+
+/// Adds an assignment to the lecturer's list.
+pub fn remember(assignment: &Assignment, title: &str, outside: &mut dyn Outside) {
+    let key = format!("{KEY}{}", assignment.digits());
+    if !title.is_empty() || outside.item(&key).is_none() {
+        outside.set_item(&key, Some(title));
+    }
+}
+
+/// The assignments that were created or collected in this browser, with their titles.
+pub fn remembered(outside: &dyn Outside) -> Vec<(Assignment, String)> {
+    let read = |(key, title): (String, String)| Some((Assignment::from_digits(key.strip_prefix(KEY)?)?, title));
+    outside.items().into_iter().filter_map(read).collect()
+}

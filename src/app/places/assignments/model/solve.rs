@@ -1,0 +1,92 @@
+//! The state of the student's pages: the id, the problems and the result.
+
+use super::assignment::Assignment;
+use super::challenges::claim;
+use super::student_id::StudentId;
+use super::work::Work;
+use crate::app::common::model::environment::Outside;
+use crate::app::places::practice::model::state::AnswerMsg;
+use crate::label;
+
+#[derive(Clone, Debug)]
+pub enum SolveMsg {
+    /// The id as typed, and in Unicode's NFKC form, which composes the accents that keyboards enter in different ways.
+    Id {
+        typed: String,
+        normalised: String,
+    },
+    Start,
+    ChangeStudent,
+    /// Shows a problem, or the result.
+    Show(Option<usize>),
+    Answer(AnswerMsg),
+    /// The student may be about to open a challenge in another tab.
+    Claim,
+}
+
+#[derive(Default)]
+pub struct Solve {
+    pub id: String,
+    normalised_id: String,
+    shows_error: bool,
+    pub work: Option<Work>,
+    /// The problem on screen; `None` for the result.
+    pub index: Option<usize>,
+    /// Whether solved challenges will reach this work.
+    pub is_claimed: bool,
+    /// The URL to which a solved challenge leads back.
+    url: String,
+}
+
+impl Solve {
+    pub fn open(&mut self, assignment: Assignment, url: String, outside: &mut dyn Outside) {
+        self.url = url;
+        match &mut self.work {
+            Some(work) => work.synchronise(outside),
+            None => self.show_work(Work::resume(assignment, outside)),
+        }
+        self.claim(outside);
+    }
+
+    /// What is wrong with the id, once the student has tried to start.
+    pub fn error(&self) -> Option<String> {
+        StudentId::new(&self.normalised_id).err().filter(|_| self.shows_error)
+    }
+
+    fn show_work(&mut self, work: Option<Work>) {
+        self.index = work.as_ref().and_then(|work| work.unanswered(0));
+        self.work = work;
+    }
+
+    fn claim(&mut self, outside: &mut dyn Outside) {
+        self.is_claimed = self.work.as_ref().is_none_or(|work| claim(&work.assignment, &work.id, &self.url, outside));
+    }
+
+    pub fn update(&mut self, msg: SolveMsg, assignment: Assignment, outside: &mut dyn Outside) {
+        match (msg, self.work.as_mut().zip(self.index)) {
+            (SolveMsg::Id { typed, normalised }, _) => (self.id, self.normalised_id) = (typed, normalised),
+            (SolveMsg::Start, _) => {
+                self.show_work(StudentId::new(&self.normalised_id).ok().map(|id| Work::open(assignment, id, outside)));
+                self.shows_error = self.work.is_none();
+                self.claim(outside);
+            }
+            (SolveMsg::ChangeStudent, _) => {
+                if let Some(work) =
+                    self.work.take_if(|work| work.is_saved || outside.confirm(&label!("assignment-discard")))
+                {
+                    work.close(outside);
+                    (self.id, self.normalised_id) = Default::default();
+                }
+            }
+            (SolveMsg::Claim, _) => self.claim(outside),
+            (SolveMsg::Show(index), _) => self.index = index,
+            (SolveMsg::Answer(msg), Some((work, index))) => match msg {
+                AnswerMsg::Edit(input, text) => work.attempts[index].edit(input, text),
+                AnswerMsg::Select(input, value) => work.attempts[index].select(input, value),
+                AnswerMsg::Submit => work.submit(index, outside),
+                AnswerMsg::Next => self.index = work.unanswered(index + 1),
+            },
+            (SolveMsg::Answer(_), None) => {}
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! The panels of an imported log, which has only the table and the sequence diagram.
+
+use super::state::Traced;
+use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace};
+use crate::app::places::check_logs::view::panels::sequence;
+use crate::app::places::check_logs::view::table::log_table;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::panes::Pane;
+use std::rc::Rc;
+
+impl Traced {
+    pub(crate) fn arrangement(&self, view: RunContext<'_>, screen: (f64, f64), is_presenting: bool) -> Arrangement {
+        if !view.look.is_close {
+            Arrangement::Simple(self.has_logs().then_some(Pane::State))
+        } else if fits_workspace(screen) && !is_presenting {
+            Arrangement::Workspace { inspector: Pane::Sequence, has_sequence: false }
+        } else {
+            Arrangement::Tabs(if view.protocol.pane == Pane::Sequence { Pane::Sequence } else { Pane::State })
+        }
+    }
+
+    pub(crate) fn contents(&self, view: RunContext<'_>, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        let Ok(replay) = &self.read else { return Contents::default() };
+        let table = || log_table(replay, &self.state, view.look.is_close, view.protocol.first_entry, widths.table);
+        // A log has about two lines for each event of a simulation.
+        let events = 2 * view.protocol.event_count(widths.diagram);
+        Contents {
+            table: shows(Pane::State).then(|| Rc::new(table())),
+            sequence: shows(Pane::Sequence).then(|| Rc::new(sequence(replay, events))),
+            ..Contents::default()
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Stores the run in which the user works on a task. It belongs to that task, and is never among the saved runs.
+
+use crate::app::common::model::environment::Outside;
+use crate::app::panels::documents::model::storage::set_tab_item;
+use crate::app::stage::saved_runs::model::opening::open_now;
+use crate::app::stage::saved_runs::model::store::{self, Snapshot};
+use crate::lesson::Course;
+use crate::session::Session;
+
+const PREFIX: &str = "attempt.1.";
+
+/// Whose attempt it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AttemptKey {
+    /// A chapter's, and for an assigned challenge also a student's.
+    Chapter(String),
+    /// A shared goal's. Like every shared link, a goal starts from the sender's run in a new tab.
+    Goal(String),
+}
+
+impl AttemptKey {
+    /// `student` identifies an assignment and a student's id.
+    pub fn of_chapter(course: &Course, student: Option<&str>) -> Self {
+        let owner = course.attempt().and(student).map(|it| format!(".{it}")).unwrap_or_default();
+        Self::Chapter(format!("{PREFIX}{}.{}.{}{owner}", course.name(), course.variant() + 1, course.place().0 + 1))
+    }
+
+    pub fn of_goal(name: &str, course: &Course) -> Self {
+        const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISCSI);
+        Self::Goal(format!("{PREFIX}{name}.{:08x}", CRC.checksum(course.run().as_bytes())))
+    }
+
+    pub fn name(&self) -> &str {
+        let (Self::Chapter(name) | Self::Goal(name)) = self;
+        name
+    }
+
+    fn read(&self, outside: &dyn Outside) -> Option<String> {
+        match self {
+            Self::Chapter(name) => outside.item(name),
+            Self::Goal(name) => outside.tab_item(name),
+        }
+    }
+
+    pub fn load(&self, outside: &dyn Outside) -> Option<Session> {
+        open_now(&serde_json::from_str(&self.read(outside)?).ok()?)
+    }
+
+    /// Stores or removes the attempt. Returns false if the storage refuses.
+    pub fn save(&self, run: Option<&Snapshot>, outside: &mut dyn Outside) -> bool {
+        let text = run.and_then(|run| serde_json::to_string(run).ok());
+        match self {
+            Self::Chapter(name) => outside.set_item(name, text.as_deref()),
+            Self::Goal(name) => {
+                set_tab_item(name, &text.unwrap_or_default(), outside) || outside.has_parameter("embed")
+            }
+        }
+    }
+}
+
+/// An attempt that version 1.3 or earlier stored as a saved run.
+pub fn load_saved_run(id: &str, outside: &dyn Outside) -> Option<Session> {
+    open_now(&store::load(id, outside)?.0)
+}

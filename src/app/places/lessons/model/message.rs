@@ -1,0 +1,15 @@
+//! The messages of the list of lessons.
+
+use super::search::Target;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+
+#[derive(Clone, Debug)]
+pub enum ListMsg {
+    /// The text in the search field has changed.
+    Search(String),
+    /// Opens a search result that is not a link.
+    Show(Target),
+    /// Returns to the unfinished lesson.
+    Continue,
+    SavedRuns(RunsMsg),
+}

@@ -1,0 +1,52 @@
+//! A problem or a worksheet, below the switch between the kinds of problem.
+
+use super::exercise::exercise;
+use super::feedback::scores;
+use super::links::{create_assignment, link};
+use super::worksheet::worksheet;
+use crate::app::common::ui::browser;
+use crate::app::places::practice::model::state::{Practice, PracticeMsg};
+use crate::app::places::practice::model::{Request, name};
+use crate::label;
+use crate::practice::{Kind, Problem};
+use yew::prelude::*;
+
+/// The initial number of problems on a worksheet.
+const WORKSHEET_PROBLEMS: u64 = 6;
+
+/// The selector of the response to a submitted answer.
+pub const FEEDBACK: &str = ".feedback h2, .invalid input";
+
+pub fn kinds(current: Option<Kind>) -> Html {
+    let kind = |kind| link(name(kind), Request::of(kind), current == Some(kind));
+    html! {
+        if !browser::is_embedded() {
+            <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::ALL.map(kind) }</nav>
+        }
+    }
+}
+
+pub fn problem_or_worksheet(state: &Practice, request: Request, on: &Callback<PracticeMsg>) -> Html {
+    if let Some(sheet) = request.worksheet.and(state.worksheet.as_ref()) {
+        return worksheet(sheet, on);
+    }
+    let Some(attempt) = state.attempt() else { return Html::default() };
+    let Problem { kind, seed, .. } = *attempt.problem;
+    let sheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
+    let footer = html! {
+        <>
+            { for attempt.submitted().map(|_| scores(kind, &state.progress)) }
+            <p class="do note">
+                { link(label!("practice-make-worksheet"), sheet, false) }
+                if !browser::is_embedded() { { create_assignment() } }
+            </p>
+        </>
+    };
+    exercise(
+        attempt,
+        label!("practice-number", seed = seed),
+        label!("practice-next"),
+        footer,
+        &on.reform(PracticeMsg::Answer),
+    )
+}

@@ -1,0 +1,225 @@
+//! Shows what a route names. Whatever the page already has of it stays as it is.
+
+use super::history::Cause;
+use super::{App, Download, PracticePage};
+use crate::app::common::model::environment::{Outside, Slot, Units};
+use crate::app::common::model::route::{LessonLink, Route, Screen, Subject, WHY};
+use crate::app::common::view::wording::language;
+use crate::app::panels::documents::model::state::Kind as DocumentKind;
+use crate::app::panels::protocol_view::model::url::ignored_parameters;
+use crate::app::places::assignments::model::pages::AssignmentPage;
+use crate::app::places::practice::model::Request;
+use crate::app::places::what_if::model::state::WhatIfMsg;
+use crate::app::shell::model::documents::has_shown_document;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::places::{NavigationMsg, Place};
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::lesson::unit::Unit;
+use crate::practice::Kind;
+use crate::text::{Failure, Notice};
+
+/// The per-tab item that holds the query of the last page of *Practice*.
+const TAB_PRACTICE: &str = "practice.1";
+
+impl App {
+    pub(super) fn load(&mut self, route: Route) {
+        self.page.choices.is_projector = route.other.get("projector").is_some();
+        if route.subject.is_practice() {
+            self.open_practice(route.subject);
+            // A reload must show the same problem, so the URL gets the seed.
+            self.history.replace(&self.route());
+        } else {
+            // `www/early.js` makes the same decision before the first paint.
+            let is_first_visit = [Slot::Run, Slot::Lessons].into_iter().all(|slot| self.outside.read(slot).is_none())
+                && route.subject == Subject::Sandbox
+                && route.fragment.is_empty()
+                && route.other.get("embed").is_none()
+                && !has_shown_document(&self.outside);
+            self.start(is_first_visit.then(|| crate::lesson::unit::first(language().first_lesson())).flatten());
+            self.restore_view(&route);
+            let query = route.query();
+            let ignored = ignored_parameters(|name| query.get(name));
+            if !ignored.is_empty() {
+                self.page.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(ignored.join(", "))));
+            }
+            self.awaited = Some((route, Cause::Load));
+            self.finish_arrival();
+        }
+        self.request_lessons();
+    }
+
+    fn start(&mut self, lesson: Option<Unit>) {
+        if !std::mem::replace(&mut self.has_started, true) {
+            self.page.start(&self.outside.fragment(), lesson, &mut self.outside);
+        }
+    }
+
+    fn restore_view(&mut self, route: &Route) {
+        // Until its lesson has loaded, the run on the page is not the one that the question is about.
+        let applies = |name: &str| name != WHY || !matches!(route.subject, Subject::Lesson(_));
+        self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies(name)));
+        self.page.settle(&mut self.outside);
+    }
+
+    /// Goes to a place or a screen of the simulator.
+    pub(super) fn navigate(&mut self, msg: NavigationMsg) {
+        (self.awaited, self.places.practice_page) = (None, None);
+        self.start(None);
+        self.send(PageMsg::Navigate(msg));
+    }
+
+    /// Returns to the last page of *Practice*. From an assignment or an invalid link, it goes to the problems.
+    pub(super) fn go_to_practice(&mut self) {
+        let last = match self.places.practice_page {
+            Some(PracticePage::Problems(_)) => return,
+            Some(_) => None,
+            None => self.outside.tab_item(TAB_PRACTICE).map(|query| Route::parse(&query).subject),
+        };
+        self.open_practice(last.filter(Subject::is_practice).unwrap_or_else(|| Request::of(Kind::ALL[0]).into()));
+    }
+
+    pub(super) fn open_practice(&mut self, subject: Subject) {
+        self.awaited = None;
+        self.send(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
+        let (route, places, outside) = (self.outside.route.to(subject), &mut self.places, &mut self.outside);
+        let opened = match AssignmentPage::of(&route.subject) {
+            Some(page) => page
+                .inspect(|page| places.assignments.open(page, route.to_url(""), outside))
+                .map(PracticePage::Assignment),
+            None => Request::parse(|name| route.query().get(name))
+                .and_then(|it| places.practice.open(it, outside))
+                .map(PracticePage::Problems),
+        };
+        let is_valid = opened.is_ok();
+        places.practice_page = Some(opened.unwrap_or_else(|error| PracticePage::Invalid(route.subject, error)));
+        if is_valid {
+            self.outside.set_tab_item(TAB_PRACTICE, &self.route().to_url(""));
+        }
+    }
+
+    /// Follows a link or the history. The visitor's own parameters stay.
+    pub(super) fn arrive(&mut self, mut route: Route, cause: Cause) {
+        if route.subject.is_practice() {
+            return self.open_practice(route.subject);
+        }
+        route.other = self.outside.route.other.clone();
+        if matches!(route.subject, Subject::Lesson(_)) && !route.fragment.is_empty() {
+            // The user has appended a fragment to a lesson's URL.
+            route.subject = Subject::Sandbox;
+        }
+        if cause == Cause::History
+            && self.page.screen() == Some(Screen::StateEditor)
+            && self.page.has_edited(DocumentKind::Table, &route.fragment)
+        {
+            // The entry below the editor's still has the link with which the table arrived.
+            route.fragment.clear();
+        }
+        self.page.keep(&mut self.outside);
+        self.navigate(NavigationMsg::Show(None));
+        let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;
+        match &route.subject {
+            _ if is_shown && cause == Cause::History => {}
+            Subject::Lesson(link) if cause == Cause::History && self.has_lesson(link) => {
+                self.navigate(NavigationMsg::ResumeLesson)
+            }
+            Subject::Lesson(_) => {
+                self.page.look.is_close = self.page.choices.is_close;
+                self.restore_view(&route);
+                return self.awaited = Some((route, cause));
+            }
+            _ => {
+                self.open_run(&route, cause);
+                return self.awaited = Some((route, cause));
+            }
+        }
+        self.show_screen(route);
+    }
+
+    /// Whether a lesson is current or paused. It may have advanced since the history entry was made.
+    fn has_lesson(&self, link: &LessonLink) -> bool {
+        self.page
+            .school
+            .open_course()
+            .zip(link.start())
+            .is_some_and(|(course, start)| (course.name(), course.variant()) == (&link.name, start.variant))
+    }
+
+    fn open_run(&mut self, route: &Route, cause: Cause) {
+        if self.page.school.course().is_some() {
+            self.navigate(NavigationMsg::Go(Place::Sandbox));
+        }
+        let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;
+        if !is_shown || cause == Cause::Link && !route.fragment.is_empty() {
+            self.outside.route = route.clone();
+            self.send(Effect::Runs(RunsMsg::Address(self.outside.fragment())));
+            self.page.look.is_close = self.page.choices.is_close;
+            self.restore_view(route);
+        }
+    }
+
+    /// Completes the awaited route once its lesson or run is there. Returns how the user came to it.
+    pub(super) fn finish_arrival(&mut self) -> Option<Cause> {
+        let is_ready = if self.awaits_lesson() {
+            self.places.download == Download::Complete
+        } else {
+            !self.page.runs.is_replaying() && self.page.runs.progress().is_none()
+        };
+        let (route, cause) = self.awaited.take_if(|_| is_ready)?;
+        match &route.subject {
+            Subject::Lesson(link) => self.begin_lesson(link),
+            // The user has cancelled the replay.
+            _ if route.fragment != self.outside.route.fragment => return Some(Cause::History),
+            Subject::Goal(name) => self.send(PageMsg::Goal(name.clone())),
+            _ => {}
+        }
+        self.show_screen(route);
+        Some(cause)
+    }
+
+    fn begin_lesson(&mut self, link: &LessonLink) {
+        let unit = self.places.units.iter().find(|unit| unit.lesson.name == link.name).cloned();
+        self.outside.route = self.outside.route.to(Subject::Lesson(link.clone()));
+        self.send(match unit.zip(link.start()) {
+            Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
+            None => Effect::Lesson(SchoolMsg::Missing).into(),
+        });
+    }
+
+    fn show_screen(&mut self, Route { screen, experiment, .. }: Route) {
+        let is_invalid = !self.outside.route.fragment.is_empty() && self.page.session().is_none();
+        if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
+            self.send(PageMsg::WhatIf(WhatIfMsg::Link(design)));
+        } else if screen.is_some() && screen != self.page.screen() && !is_invalid {
+            let notice = self.page.notice.take();
+            self.navigate(NavigationMsg::Show(screen));
+            self.page.notice = notice;
+        }
+    }
+
+    /// Asks for the lessons if the page on screen needs them.
+    pub(super) fn request_lessons(&mut self) {
+        let is_needed = match &self.places.practice_page {
+            Some(PracticePage::Assignment(page)) => *page == AssignmentPage::Create || !page.challenges().is_empty(),
+            _ => self.awaits_lesson() || self.page.screen() == Some(Screen::Lessons),
+        };
+        if is_needed && self.places.download == Download::Absent {
+            self.places.download = Download::Wanted;
+        }
+    }
+
+    pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
+        if let Some(units) = units {
+            self.page.school.translate_units(&units);
+            return (self.places.units, self.places.download) = (units, Download::Complete);
+        }
+        self.places.download = Download::Absent;
+        if self.awaits_lesson() {
+            self.awaited = None;
+        }
+        if self.places.practice_page.is_none() {
+            self.send(Effect::Lesson(SchoolMsg::Missing));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! Derives the route, and the links for others, from the state.
+
+use super::{App, PracticePage};
+use crate::app::common::model::environment::Outside;
+use crate::app::common::model::route::{Parameters, Route, Screen, Subject, WHY};
+
+impl App {
+    /// Where the user is. Loading this route in the same tab leads to the same place.
+    pub fn route(&self) -> Route {
+        let (page, address) = (&self.page, &self.outside.route);
+        match (&self.awaited, self.places.practice_page.clone()) {
+            (Some((route, _)), _) => route.clone(),
+            (_, Some(PracticePage::Problems(request))) => address.to(request.into()),
+            (_, Some(PracticePage::Assignment(assignment))) => address.to(assignment.into()),
+            (_, Some(PracticePage::Invalid(subject, _))) => address.to(subject),
+            (None, None) => Route {
+                fragment: address.fragment.clone(),
+                screen: page.screen(),
+                experiment: self.linked_experiment().filter(|_| page.screen() == Some(Screen::WhatIf)).cloned(),
+                view: self.view(),
+                ..address.to(self.subject_on_stage())
+            },
+        }
+    }
+
+    pub(super) fn subject_on_stage(&self) -> Subject {
+        let address = &self.outside.route;
+        match (self.page.school.course(), &address.subject) {
+            (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
+            (Some(course), _) if course.is_goal() && !address.fragment.is_empty() => {
+                Subject::Goal(self.page.lessons.goal.clone())
+            }
+            // A lesson that is missing, or whose run the user is exploring.
+            (None, lesson @ Subject::Lesson(_)) => lesson.clone(),
+            _ => Subject::Sandbox,
+        }
+    }
+
+    /// The design of the experiment that came with the run in the fragment.
+    pub(super) fn linked_experiment(&self) -> Option<&String> {
+        let (design, fragment) = self.page.what_if.link.as_ref()?;
+        (*fragment == self.outside.fragment()).then_some(design)
+    }
+
+    fn view(&self) -> Parameters {
+        let page = &self.page;
+        let mut view: Parameters = page.view_parameters().into_iter().collect();
+        if page.choices.is_close && !page.look.is_close {
+            view.set("view", Some("simple"));
+        }
+        let step = page.walkthrough().and(page.school.course()).map(|course| course.place().0 + 1);
+        view.set("step", step.filter(|&step| step > 1));
+        view.set(WHY, page.panels.why.parameter());
+        view
+    }
+
+    /// Whether the lesson of the route is still loading.
+    pub const fn awaits_lesson(&self) -> bool {
+        matches!(self.awaited, Some((Route { subject: Subject::Lesson(_), .. }, _)))
+    }
+
+    /// The link that *Share* offers. `None` beside a run or a document, for which it opens a panel.
+    pub fn shared_route(&self) -> Option<Route> {
+        let Route { subject, screen, .. } = self.route();
+        let of_screen = |screen| Route { screen: Some(screen), ..Route::default() };
+        Some(match (subject, screen) {
+            (Subject::Assignment { code, title, .. }, _) => Subject::Assignment { code, title, collects: false }.into(),
+            (subject @ Subject::Practice(_), _) => subject.into(),
+            (_, Some(Screen::LogReport | Screen::LogReplay)) => of_screen(Screen::CheckLogs),
+            (_, Some(Screen::WhatIf)) => {
+                self.page.what_if.experiment().map_or_else(|| of_screen(Screen::WhatIf), |it| it.route())
+            }
+            (_, Some(screen)) if screen != Screen::StateEditor => of_screen(screen),
+            _ if self.page.session().is_none() => Route::default(),
+            _ => return None,
+        })
+    }
+
+    /// The route of the full page for an embed.
+    pub fn full_page_route(&self) -> Route {
+        let mut route = Route { screen: None, ..self.route() };
+        route.other.take("embed");
+        let fragment = match self.page.walkthrough() {
+            Some(walkthrough) if route.fragment.is_empty() => walkthrough.link().ok(),
+            _ if self.page.school.course().is_some() => return route,
+            _ => self.page.session().map(|session| session.run().to_link()),
+        };
+        Route { subject: Subject::Sandbox, fragment: fragment.unwrap_or_default(), ..route }
+    }
+}

@@ -1,0 +1,145 @@
+//! The whole page without a browser: the simulator, *Practice*, and the route that says which of them shows what.
+
+mod arrival;
+pub mod history;
+mod location;
+pub mod routed;
+mod update;
+
+use super::message::PageMsg;
+use super::page::Page;
+use super::places::Place;
+use super::shortcuts::{Key, Shortcut};
+use crate::app::common::model::environment::{Outside, Units};
+use crate::app::common::model::route::{Route, Subject};
+use crate::app::places::assignments::model::pages::AssignmentPage;
+use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
+use crate::app::places::lessons::model::message::ListMsg;
+use crate::app::places::practice::model::Request;
+use crate::app::places::practice::model::state::{Practice, PracticeMsg};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
+use history::{BrowserHistory, Cause};
+use routed::Routed;
+
+#[derive(Clone, Debug)]
+pub enum AppMsg {
+    Page(PageMsg),
+    Key(Key),
+    /// The user selected a place in the header.
+    Go(Place),
+    /// The user selected a link with this URL.
+    Follow(String),
+    /// The user pasted or dropped a link with this query and fragment.
+    Received(String),
+    /// The browser has moved to this URL.
+    Moved(String),
+    Lessons(ListMsg),
+    /// The lessons in the current language; `None` if the download failed.
+    LessonsLoaded(Option<Units>),
+    Practice(PracticeMsg),
+    Assignment(AssignmentMsg),
+    /// The language has changed to the one with this code.
+    Language(&'static str),
+}
+
+impl AppMsg {
+    /// Whether the user asks to close the open panel or screen.
+    pub const fn is_closing(&self) -> bool {
+        matches!(
+            self,
+            Self::Key(Key::Shortcut(Shortcut::Escape)) | Self::Page(PageMsg::Effect(Effect::Show(Overlay::None)))
+        )
+    }
+}
+
+impl<T: Into<PageMsg>> From<T> for AppMsg {
+    fn from(msg: T) -> Self {
+        Self::Page(msg.into())
+    }
+}
+
+/// What the place *Practice* shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PracticePage {
+    Problems(Request),
+    Assignment(AssignmentPage),
+    /// The subject of an invalid link, and what is wrong with it.
+    Invalid(Subject, String),
+}
+
+/// The download of the lessons in the current language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Download {
+    Absent,
+    Wanted,
+    Complete,
+}
+
+/// Components can read it, but can change it only with a message.
+pub struct App {
+    page: Page,
+    places: Places,
+    outside: Routed,
+    history: BrowserHistory,
+    /// The route whose lesson or run is still loading, and how the user came to it.
+    awaited: Option<(Route, Cause)>,
+    /// Whether the simulator has opened a run. A visit to *Practice* alone never touches the user's runs.
+    has_started: bool,
+}
+
+/// The state of the places that need no run.
+pub struct Places {
+    pub units: Units,
+    pub download: Download,
+    /// The text in the search field of *Lessons*.
+    pub search: String,
+    pub practice: Practice,
+    pub assignments: Assignments,
+    /// `None` while the user is elsewhere.
+    pub practice_page: Option<PracticePage>,
+}
+
+impl App {
+    /// `is_framed` says that the page is in a frame of another page.
+    pub fn new(route: Route, is_framed: bool, browser: Box<dyn Outside>) -> Self {
+        let outside = Routed {
+            route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
+            browser,
+        };
+        let places = Places {
+            units: Units::default(),
+            download: Download::Absent,
+            search: String::new(),
+            practice: Practice::default(),
+            assignments: Assignments::default(),
+            practice_page: None,
+        };
+        let history = BrowserHistory::new(route.clone(), is_framed);
+        let mut app = Self { page: Page::empty(&outside), places, outside, history, awaited: None, has_started: false };
+        app.load(route);
+        app
+    }
+
+    pub const fn page(&self) -> &Page {
+        &self.page
+    }
+
+    pub const fn places(&self) -> &Places {
+        &self.places
+    }
+
+    /// Whether closing the tab would lose work, because the storage rejected it.
+    pub fn has_unsaved_work(&self) -> bool {
+        self.page.has_unsaved_draft() || self.places.assignments.has_unsaved_work()
+    }
+
+    /// The changes of the history that the browser has yet to perform.
+    pub fn take_history_changes(&mut self) -> Vec<history::HistoryChange> {
+        self.history.take_changes()
+    }
+
+    fn send(&mut self, msg: impl Into<PageMsg>) {
+        self.page.handle(msg.into(), 0, &mut self.outside);
+    }
+}

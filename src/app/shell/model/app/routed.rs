@@ -1,0 +1,94 @@
+//! Lets the simulator, whose released interface edits the URL directly, edit a [`Route`] instead.
+
+use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::log_import::{Imported, LogRequest};
+use crate::app::common::model::route::{Route, Subject};
+use crate::lesson::LessonStart;
+
+pub struct Routed {
+    /// The simulator's lesson and fragment, and the visitor's parameters.
+    pub route: Route,
+    pub browser: Box<dyn Outside>,
+}
+
+#[warn(clippy::missing_trait_methods, reason = "a default would bypass the browser")]
+impl Outside for Routed {
+    fn clear_address(&mut self) {
+        self.route = self.route.to(Subject::Sandbox);
+    }
+
+    fn has_parameter(&self, name: &str) -> bool {
+        self.route.query().get(name).is_some()
+    }
+
+    fn fragment(&self) -> String {
+        if self.route.fragment.is_empty() { String::new() } else { format!("#{}", self.route.fragment) }
+    }
+
+    fn set_fragment(&mut self, fragment: &str) {
+        fragment.trim_start_matches('#').clone_into(&mut self.route.fragment);
+    }
+
+    fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
+        match lesson {
+            Some((name, start)) => self.route = self.route.to(Subject::chapter(name, start)),
+            None => self.route.subject = Subject::Sandbox,
+        }
+    }
+
+    fn read(&self, slot: Slot) -> Option<String> {
+        self.browser.read(slot)
+    }
+
+    fn write(&mut self, slot: Slot, text: &str) -> bool {
+        self.browser.write(slot, text)
+    }
+
+    fn hunt(&mut self, task: &str) {
+        self.browser.hunt(task);
+    }
+
+    fn import_logs(&mut self, request: LogRequest<'_>) -> Option<Imported> {
+        self.browser.import_logs(request)
+    }
+
+    fn hand_over(&mut self, fragment: &str) {
+        self.browser.hand_over(fragment);
+    }
+
+    fn items(&self) -> Vec<(String, String)> {
+        self.browser.items()
+    }
+
+    fn item(&self, key: &str) -> Option<String> {
+        self.browser.item(key)
+    }
+
+    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        self.browser.set_item(key, value)
+    }
+
+    fn tab_item(&self, key: &str) -> Option<String> {
+        self.browser.tab_item(key)
+    }
+
+    fn set_tab_item(&mut self, key: &str, value: &str) {
+        self.browser.set_tab_item(key, value);
+    }
+
+    fn date_ms(&self) -> Option<f64> {
+        self.browser.date_ms()
+    }
+
+    fn random_seed(&mut self) -> u64 {
+        self.browser.random_seed()
+    }
+
+    fn confirm(&mut self, question: &str) -> bool {
+        self.browser.confirm(question)
+    }
+
+    fn answer_host(&mut self, answer: &str) {
+        self.browser.answer_host(answer);
+    }
+}

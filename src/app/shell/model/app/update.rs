@@ -1,0 +1,128 @@
+//! Handles a message, and lets the history follow the route.
+
+use super::history::Cause;
+use super::{App, AppMsg, Download, Places, PracticePage};
+use crate::app::common::model::route::Route;
+use crate::app::places::lessons::model::message::ListMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::places::{NavigationMsg, Place};
+use crate::app::shell::model::shortcuts::key_message;
+use crate::app::stage::run::model::effect::{Draws, Effect};
+use crate::app::stage::saved_runs::model::content;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+
+impl App {
+    /// `words` is the length of the current narration.
+    pub fn update(&mut self, msg: AppMsg, words: usize) -> Draws {
+        // Playback does not change the route.
+        if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.awaited) {
+            return self.page.handle(PageMsg::Tick(elapsed_ms), words, &mut self.outside);
+        }
+        let (from, address, selection) = (self.route(), self.outside.route.clone(), self.page.protocol.selected());
+        let was_arriving = self.awaited.is_some();
+        let Some(mut cause) = self.dispatch(msg, &from, words) else { return Draws::Nothing };
+        if let Some(arrival) = self.finish_arrival().filter(|_| was_arriving && cause == Cause::Other) {
+            // A link got its entry when it was selected.
+            cause = if arrival == Cause::Load { Cause::Load } else { Cause::History };
+        }
+        let to = self.route();
+        self.history.record(&from, &to, cause);
+        // The URL with which the page loaded may lack the chapter, or have a selection.
+        if cause != Cause::Load && (address != self.outside.route || selection != self.page.protocol.selected()) {
+            self.history.replace(&to);
+        }
+        if from != to || self.awaits_lesson() {
+            self.request_lessons();
+        }
+        Draws::All
+    }
+
+    /// `None` if nothing on screen has changed.
+    fn dispatch(&mut self, msg: AppMsg, from: &Route, words: usize) -> Option<Cause> {
+        let cause = match &msg {
+            AppMsg::Moved(_) => Cause::History,
+            AppMsg::Follow(_) | AppMsg::Received(_) | AppMsg::Practice(_) | AppMsg::Assignment(_) => Cause::Link,
+            AppMsg::Go(_)
+            | AppMsg::Page(PageMsg::Navigate(_))
+            | AppMsg::Lessons(ListMsg::Continue | ListMsg::Show(_)) => Cause::Navigation,
+            _ if msg.is_closing() => Cause::Closing,
+            _ => Cause::Other,
+        };
+        match msg {
+            AppMsg::Page(msg) => return self.update_page(msg, cause, words),
+            AppMsg::Key(_) if self.awaits_lesson() => return None,
+            AppMsg::Key(key) => return self.update_page(key_message(&self.page, key)?, cause, words),
+            AppMsg::Go(Place::Practice) => self.go_to_practice(),
+            AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
+            // A link without parameters opens in place, and a damaged one is rejected without a change.
+            AppMsg::Received(link)
+                if !from.subject.is_practice()
+                    && (link.starts_with('#') || link.contains('#') && content::read(&link).is_err()) =>
+            {
+                return self.update_page(Effect::Runs(RunsMsg::Given(link)).into(), Cause::Other, words);
+            }
+            AppMsg::Follow(url) | AppMsg::Received(url) => self.arrive(Route::parse(&url), cause),
+            AppMsg::Moved(url) => {
+                let entry = Route::parse(&url);
+                if !self.history.moved(&entry, from) {
+                    return None;
+                }
+                self.arrive(entry, cause);
+            }
+            AppMsg::Lessons(ListMsg::Search(text)) => self.places.search = text,
+            AppMsg::Lessons(ListMsg::Show(target)) => self.send(PageMsg::ShowSearchTarget(target)),
+            AppMsg::Lessons(ListMsg::Continue) => self.navigate(NavigationMsg::ResumeLesson),
+            AppMsg::Lessons(ListMsg::SavedRuns(msg)) => self.send(Effect::Runs(msg)),
+            AppMsg::LessonsLoaded(units) => self.receive_lessons(units),
+            AppMsg::Practice(msg) => {
+                if let Some(request) = self.places.practice.update(msg, &mut self.outside) {
+                    self.open_practice(request.into());
+                }
+            }
+            AppMsg::Assignment(msg) => {
+                let Places { practice_page: Some(PracticePage::Assignment(page)), assignments, units, .. } =
+                    &mut self.places
+                else {
+                    return None;
+                };
+                if let Some(next) = assignments.update(msg, page, units, &mut self.outside) {
+                    self.open_practice(next.into());
+                }
+            }
+            AppMsg::Language(code) => self.change_language(code),
+        }
+        Some(cause)
+    }
+
+    fn update_page(&mut self, msg: PageMsg, mut cause: Cause, words: usize) -> Option<Cause> {
+        if self.places.practice_page.is_some() {
+            match &msg {
+                PageMsg::Host(_) => return None,
+                PageMsg::Effect(Effect::Runs(RunsMsg::Given(text))) if is_stray(text) => return None,
+                // Dropped files, and their errors, belong to the simulator.
+                PageMsg::Effect(_) | PageMsg::CheckLogs(_) => {
+                    self.navigate(NavigationMsg::Go(Place::Sandbox));
+                    cause = Cause::Navigation;
+                }
+                _ => {}
+            }
+        }
+        (self.page.handle(msg, words, &mut self.outside) == Draws::All).then_some(cause)
+    }
+
+    fn change_language(&mut self, code: &str) {
+        self.outside.route.other.set("lang", Some(code));
+        self.places.download =
+            if self.page.school.open_course().is_some() { Download::Wanted } else { Download::Absent };
+        self.request_lessons();
+        self.page.refresh_text();
+        if self.places.practice_page.is_some() {
+            self.open_practice(self.route().subject);
+        }
+    }
+}
+
+/// A few words that are pasted beside a field are no reason to leave a problem.
+fn is_stray(text: &str) -> bool {
+    text.len() < 100 && !text.trim().contains('\n') && content::read(text).is_err()
+}

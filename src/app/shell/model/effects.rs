@@ -1,0 +1,101 @@
+//! Applies the effects that features return.
+
+use super::lessons;
+use super::page::Page;
+use super::worker::jobs;
+use crate::app::common::model::environment::Outside;
+use crate::app::common::model::fields::Fields;
+use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::stage::cluster::model::actions::commands;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::lesson::Course;
+use crate::text::{Failure, Notice};
+
+/// In the protocol view, every step is a single event.
+const fn step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
+    match msg {
+        TimeMsg::Step { .. } if is_protocol_view => TimeMsg::Step { is_event: true },
+        TimeMsg::Back { .. } if is_protocol_view => TimeMsg::Back { is_event: true },
+        other => other,
+    }
+}
+
+impl Page {
+    pub(super) fn apply_all(&mut self, effects: impl IntoIterator<Item = Effect>, outside: &mut dyn Outside) {
+        effects.into_iter().for_each(|effect| self.apply(effect, outside));
+    }
+
+    pub(super) fn apply(&mut self, effect: Effect, outside: &mut dyn Outside) {
+        self.documents.run_has_keys |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
+        match effect {
+            Effect::Time(msg) => match (step_size(msg, self.look.is_close), &mut self.traced) {
+                (msg, None) => self.control().move_time(msg, outside),
+                (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
+                (msg, Some(log)) => log.move_time(msg),
+            },
+            Effect::Runs(msg) => self.open(msg, outside),
+            Effect::Begin(run) => self.begin_run(*run, outside),
+            Effect::ShowStep(step) => self.control().show_step(&step, outside),
+            Effect::PlayWalkthrough(walkthrough) => {
+                self.keep(outside);
+                self.control().play_walkthrough(*walkthrough, 0);
+            }
+            Effect::EndWalkthrough => self.control().end_walkthrough(),
+            Effect::PlayBranch { from, run, name } => self.control().play_branch(from, *run, name, outside),
+            Effect::Act(act) => self.apply_all(self.session().map(|it| Effect::perform(commands(it, act))), outside),
+            Effect::Toolbar(msg) => self.control().update_toolbar(msg, outside),
+            Effect::Perform(actions) => self.control().act(actions, outside),
+            Effect::Schedule(at_us) => self.later_us = at_us,
+            Effect::Unschedule(plan) => self.control().unschedule(plan, outside),
+            // With no edit left, *Undo* returns to the previous run.
+            Effect::Branches(FuturesMsg::Undo)
+                if self.session().is_some_and(|it| it.to_undo().is_none())
+                    && self.school.course().is_none()
+                    && self.runs.has_back(outside) =>
+            {
+                self.open(RunsMsg::Back, outside)
+            }
+            Effect::Branches(msg) => self.control().update_branches(msg, outside),
+            Effect::Rename(title) => self.control().rename(title, outside),
+            Effect::Lesson(SchoolMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, outside),
+            Effect::Lesson(msg) => {
+                self.look.explained = None;
+                self.control().learn(msg);
+                // An attempt at a goal has no lesson to return to, so it continues as the user's own run.
+                if self.runs.attempt().is_some() && self.school.latest().is_some_and(Course::is_goal) {
+                    self.control().keep_edit(outside);
+                }
+            }
+            Effect::Challenge(msg) => self.control().update_challenge(msg),
+            Effect::Look(LookMsg::Choose(Some(chosen))) if self.control().answer_by_selecting(chosen) => {}
+            Effect::Look(msg) => {
+                // Saving the choices also supersedes the message filter of the preview release.
+                let is_choice = matches!(msg, LookMsg::Closer | LookMsg::Kind(_)) && self.traced.is_none();
+                self.look.update(msg);
+                if is_choice {
+                    self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
+                }
+            }
+            Effect::Show(overlay) => self.look.show(overlay),
+            Effect::ShowDisk(node) => {
+                self.look.show(Overlay::Disks);
+                (self.look.disk, self.panels.fields) = (node, Fields::default());
+            }
+            Effect::ShowPane(pane) => self.control().show_pane(pane),
+            Effect::Protocol(msg) => self.protocol.update(msg),
+            Effect::Frames(msg) => self.protocol.frames.update(msg),
+            Effect::Expand(event) => self.protocol.expanded = event,
+            Effect::Notify(notice) => {
+                if matches!(notice, Notice::Failed(Failure::WorkerBlocked(_))) {
+                    jobs::abandon(self);
+                }
+                self.notice = Some(notice);
+            }
+        }
+    }
+}

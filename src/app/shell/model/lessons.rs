@@ -1,0 +1,74 @@
+//! Connects the lesson on the stage to its stored progress.
+
+use super::page::Page;
+use crate::app::common::model::environment::Outside;
+use crate::app::places::lessons::model::bookmark::{Resumption, resumes};
+use crate::app::places::lessons::model::progress::LessonProgress;
+use crate::app::places::lessons::model::record::{hand_in, update_record};
+use crate::lesson::unit::Unit;
+use crate::lesson::{Course, Guess, LessonStart};
+use crate::text::{Failure, Notice};
+
+/// Starts a lesson with its stored answers and attempt.
+pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut dyn Outside) {
+    page.make_room_for_course();
+    let stored = LessonProgress::load(&unit.lesson.name, start.variant, outside).unwrap_or_default();
+    let resumed = Some(&stored).filter(|it| resumes(it, &unit, start, outside));
+    start.chapter = resumed.map_or(start.chapter, |it| it.chapter);
+    page.control().begin_unit(unit, start);
+    if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
+        course.restore_answers(|chapter| stored.guess(chapter));
+        let Resumption { attempt, answer } = page.lessons.resume(course, resumed, outside);
+        match (attempt, answer) {
+            (_, Some(guess)) if guess != Guess::Did => {
+                course.guess(guess);
+                page.control().show_chapter(false);
+            }
+            (Some(attempt), _) => {
+                if answer.is_some() {
+                    course.solve();
+                }
+                page.control().continue_attempt(attempt);
+            }
+            (None, _) => {}
+        }
+        page.lessons.start(stored, &page.school, &page.runs);
+    }
+    page.return_to_document(outside);
+}
+
+pub fn start_goal(page: &mut Page, name: String, outside: &dyn Outside) {
+    page.control().set_goal(&name);
+    if page.school.course().is_some_and(Course::is_goal) {
+        page.lessons.goal = name;
+        load_attempt(page, outside);
+    }
+}
+
+fn load_attempt(page: &mut Page, outside: &dyn Outside) {
+    if let Some(attempt) = page.school.course().and_then(|course| page.lessons.attempt_key(course).load(outside)) {
+        page.control().continue_attempt(attempt);
+    }
+}
+
+/// Gives an open challenge the attempt of the student to whom it is assigned now.
+pub fn follow_student(page: &mut Page, outside: &dyn Outside) {
+    if page.school.lesson().is_some_and(|it| page.lessons.follow_student(it, outside) && it.attempt().is_some()) {
+        page.control().reset_challenge();
+        load_attempt(page, outside);
+    }
+}
+
+pub fn save(page: &mut Page, outside: &mut dyn Outside) {
+    let Page { lessons, school, runs, notice, .. } = page;
+    if let Some((course, session)) = school.lesson().zip(runs.session()) {
+        update_record(course, outside);
+        if let Err(failure) = hand_in(course, session, lessons.student(), outside) {
+            *notice = Some(Notice::Failed(failure));
+        }
+    }
+    let has_attempt = lessons.save_attempt(school, runs, outside);
+    if !(lessons.save_progress(school, runs, outside) && has_attempt) {
+        notice.get_or_insert(Notice::Failed(Failure::AnswersNotSaved));
+    }
+}

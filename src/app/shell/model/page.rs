@@ -1,0 +1,148 @@
+//! Holds the state of the features, and lends it to them.
+
+use super::places::{Navigation, PanelState};
+use crate::app::common::model::environment::Outside;
+use crate::app::common::model::preferences::{self, Choices};
+use crate::app::panels::documents::model::state::Documents;
+use crate::app::panels::executor::model::ModeComparison;
+use crate::app::panels::outcomes::model::Sampling;
+use crate::app::panels::share::model::video::Recording;
+use crate::app::panels::state_editor::model::draft::Editor;
+use crate::app::panels::state_editor::model::state::StateEditor;
+use crate::app::panels::walkthrough::model::editor::Author;
+use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::lessons::model::bookmark::Bookmark;
+use crate::app::places::what_if::model::find_violation::Hunting;
+use crate::app::places::what_if::model::state::WhatIf;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::playback::model::player::Time;
+use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::control::RunControl;
+use crate::app::stage::run::model::course::School;
+use crate::app::stage::run::model::look::Look;
+use crate::app::stage::run::model::panes::ProtocolView;
+use crate::app::stage::run::model::tools::Toolbar;
+use crate::app::stage::saved_runs::model::current::Runs;
+use crate::session::Session;
+use crate::text::Notice;
+
+/// The simulator: the run on screen, and the state of every feature that works with it.
+#[derive(Clone, Debug)]
+pub struct Page {
+    /// The current run and the previous ones.
+    pub runs: Runs,
+    /// The playback state.
+    pub time: Time,
+    /// The open panel, the selection and the view.
+    pub look: Look,
+    #[doc(hidden)]
+    pub protocol: ProtocolView,
+    #[doc(hidden)]
+    pub editor: Option<Editor>,
+    #[doc(hidden)]
+    pub author: Author,
+    /// The display preferences.
+    pub choices: Choices,
+    /// The status message below the narration.
+    pub notice: Option<Notice>,
+    /// The content of the cluster view.
+    pub scene: Option<Scene>,
+    /// The current lesson or walkthrough.
+    pub school: School,
+    /// The state of *Find a violation*.
+    pub hunting: Hunting,
+    /// The imported log, which hides the run while it is open.
+    pub traced: Option<Box<Traced>>,
+    /// The progress of a log import.
+    pub import_percent: Option<u8>,
+    /// The run that is shown side by side.
+    pub beside: Option<Beside>,
+    /// The virtual time for which the next action is scheduled.
+    pub later_us: Option<u64>,
+    pub(in crate::app::shell) documents: Documents,
+    pub(in crate::app::shell) executor: ModeComparison,
+    pub(in crate::app::shell) lessons: Bookmark,
+    pub(in crate::app::shell) navigation: Navigation,
+    pub(in crate::app::shell) outcomes: Sampling,
+    pub(in crate::app::shell) panels: PanelState,
+    pub(in crate::app::shell) share: Recording,
+    pub(in crate::app::shell) state_editor: StateEditor,
+    pub(in crate::app::shell) toolbar: Toolbar,
+    pub(in crate::app::shell) what_if: WhatIf,
+}
+
+impl Page {
+    /// A page with its stored state, but no run yet.
+    pub(super) fn empty(outside: &dyn Outside) -> Self {
+        let mut page = Self {
+            runs: Runs::default(),
+            time: Time::default(),
+            look: Look::default(),
+            protocol: ProtocolView::default(),
+            editor: None,
+            author: Author::restore(outside),
+            choices: Choices::kept(outside),
+            notice: None,
+            scene: None,
+            school: School::default(),
+            hunting: Hunting::default(),
+            traced: None,
+            import_percent: None,
+            beside: None,
+            later_us: None,
+            documents: Documents::default(),
+            executor: ModeComparison::default(),
+            lessons: Bookmark::default(),
+            navigation: Navigation::default(),
+            outcomes: Sampling::default(),
+            panels: PanelState::default(),
+            share: Recording::default(),
+            state_editor: StateEditor::restore(outside),
+            toolbar: Toolbar::default(),
+            what_if: WhatIf::restore(outside),
+        };
+        page.look.is_close = page.choices.is_close;
+        page.look.hidden = preferences::preview(outside).unwrap_or_default().1;
+        page.recall_document(outside);
+        page
+    }
+
+    pub(crate) fn context(&self) -> RunContext<'_> {
+        let Self { time, look, protocol, school, toolbar, .. } = self;
+        let (session, beside, later_us) = (self.session(), self.beside.as_ref(), self.later_us);
+        RunContext { session, time, look, protocol, school, toolbar, beside, later_us, is_moving: self.is_moving() }
+    }
+
+    pub(super) const fn control(&mut self) -> RunControl<'_> {
+        let Self { runs, time, look, protocol, school, toolbar, beside, later_us, notice, .. } = self;
+        RunControl { runs, time, look, protocol, school, toolbar, beside, later_us, notice }
+    }
+
+    /// The current run; `None` while an imported log is open.
+    #[must_use]
+    pub fn session(&self) -> Option<&Session> {
+        self.runs.session().filter(|_| self.traced.is_none())
+    }
+
+    /// The current time of the run or the imported log.
+    #[must_use]
+    pub fn playhead_us(&self) -> Option<u64> {
+        match &self.traced {
+            Some(traced) => traced.read.as_ref().ok().map(|replay| replay.now_us()),
+            None => self.session().map(Session::playhead_us),
+        }
+    }
+
+    /// Whether playback is advancing. An open menu or panel, or a hidden tab, suspends it.
+    #[must_use]
+    pub fn is_moving(&self) -> bool {
+        let is_hidden = self.navigation.is_hidden || self.navigation.is_in_practice;
+        if let Some(traced) = &self.traced {
+            return traced.is_going() && !is_hidden;
+        }
+        let is_held = is_hidden || self.look.holds_time() || self.toolbar.tool().is_some();
+        let is_catching_up = self.beside.as_ref().is_some_and(Beside::is_behind);
+        self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_held
+    }
+}

@@ -1,0 +1,156 @@
+//! An attempt belongs to its lesson, to its goal, or to its assignment and student.
+
+use super::lessons::{restart, time_out};
+use super::tab::BrowserTab;
+use crate::app::panels::share::model::links::links;
+use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
+use crate::app::places::assignments::model::solve::SolveMsg;
+use crate::app::places::assignments::model::state::AssignmentMsg;
+use crate::app::places::lessons::model::message::ListMsg;
+use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::places::Place;
+use crate::app::stage::chapter::model::card::card;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Asks;
+use crate::app::stage::saved_runs::model::store;
+
+const CHALLENGE: &str = "?lesson=who-leads&chapter=6";
+
+impl BrowserTab {
+    fn open_assignment(&mut self, serial: u64) {
+        let assignment = Assignment::new(&Default::default(), &[challenge_key("who-leads")], serial).unwrap();
+        self.follow(&format!("?assignment={}", assignment.code()));
+    }
+
+    fn sign_in(&mut self, serial: u64, id: &str) {
+        self.open_assignment(serial);
+        for msg in [SolveMsg::ChangeStudent, SolveMsg::Id { typed: id.into(), normalised: id.into() }, SolveMsg::Start]
+        {
+            self.send(AppMsg::Assignment(AssignmentMsg::Solve(msg)));
+        }
+    }
+
+    fn solve(&mut self) {
+        [restart(4), restart(5), time_out(4)].into_iter().for_each(|msg| self.play(msg));
+    }
+
+    fn credited_solutions(&self) -> usize {
+        self.storage.local.borrow().keys().filter(|key| key.starts_with("assignment-run.")).count()
+    }
+}
+
+#[test]
+fn a_solution_counts_for_no_other_student_or_assignment_however_they_reach_the_challenge() {
+    let ways: [fn(&mut BrowserTab); 5] = [
+        |tab| tab.follow(CHALLENGE),
+        BrowserTab::back,
+        |tab| tab.send(AppMsg::Lessons(ListMsg::Continue)),
+        |tab| {
+            tab.reload();
+            tab.back();
+        },
+        |tab| *tab = tab.beside(CHALLENGE),
+    ];
+    for (number, open) in ways.into_iter().enumerate() {
+        for (serial, id) in [(7, "1005"), (8, "1001")] {
+            let mut tab = BrowserTab::sandbox();
+            tab.sign_in(7, "1001");
+            tab.follow(CHALLENGE);
+            let start = tab.moment();
+            tab.solve();
+            tab.sign_in(serial, id);
+            open(&mut tab);
+            assert_eq!((tab.credited_solutions(), tab.moment()), (1, start), "way {number}");
+            tab.solve();
+            assert_eq!(tab.credited_solutions(), 2, "way {number}");
+        }
+    }
+}
+
+#[test]
+fn students_who_share_a_browser_each_continue_their_own_attempt() {
+    let mut tab = BrowserTab::sandbox();
+    let attempts = [("ada", 4), ("bo", 5)].map(|(id, node)| {
+        tab.sign_in(7, id);
+        tab.follow(CHALLENGE);
+        tab.play(restart(node));
+        (id, tab.moment())
+    });
+    for (id, attempt) in attempts {
+        tab.sign_in(7, id);
+        assert_eq!(tab.beside(CHALLENGE).moment(), attempt, "{id}");
+        tab.follow(CHALLENGE);
+        assert_eq!(tab.moment(), attempt, "{id}");
+    }
+}
+
+#[test]
+fn an_attempt_and_the_sandbox_stay_apart_after_a_reload_and_in_a_new_tab() {
+    for lesson in [CHALLENGE, "?lesson=who-leads&chapter=5"] {
+        let mut tab = BrowserTab::sandbox();
+        tab.crash(4);
+        let own = tab.moment();
+        tab.follow(lesson);
+        let start = tab.moment();
+        if lesson == CHALLENGE {
+            tab.play(restart(4))
+        } else {
+            tab.crash(3)
+        }
+        let attempt = tab.moment();
+        assert_ne!(attempt, start);
+        assert_eq!((tab.beside("").moment(), store::list(&tab.storage).len()), (own.clone(), 1));
+        assert_eq!(tab.beside("?lesson=who-leads").moment(), attempt);
+        for _ in 0..2 {
+            tab.go(Place::Sandbox);
+            assert_eq!(tab.moment(), own);
+            tab.go(Place::Lessons);
+            assert_eq!(tab.moment(), attempt);
+            tab.reload();
+            assert_eq!(tab.moment(), attempt);
+        }
+    }
+}
+
+#[test]
+fn retrying_discards_the_stored_attempt() {
+    let mut tab = BrowserTab::sandbox();
+    tab.sign_in(7, "ada");
+    tab.follow(CHALLENGE);
+    tab.play(restart(4));
+    tab.send(Effect::Challenge(ChallengeMsg::Retry));
+    tab.reload();
+    assert!(tab.page().runs.attempt().is_none());
+}
+
+#[test]
+fn a_goal_keeps_its_note_and_its_attempt() {
+    let note = Asks { text: "Use at most three crashes".into(), ..Asks::default() };
+    let [link, _] = links(BrowserTab::sandbox().page().session().unwrap(), "?goal=no-majority", &note);
+    let mut tab = BrowserTab::open(&link);
+    tab.crash(1);
+    let attempt = tab.moment();
+    let returns: [fn(&mut BrowserTab); 3] = [
+        BrowserTab::reload,
+        |tab| {
+            tab.go(Place::Sandbox);
+            tab.back();
+        },
+        |tab| {
+            tab.go(Place::Sandbox);
+            tab.go(Place::Lessons);
+            tab.reload();
+        },
+    ];
+    for leave_and_return in returns {
+        leave_and_return(&mut tab);
+        let card = card(tab.page().context(), &tab.page().narration().unwrap()).unwrap();
+        assert_eq!((card.note.as_ref(), card.question.is_some()), (Some(&note.text), true));
+        assert_eq!((tab.url(), &tab.moment()), (link.as_str(), &attempt));
+    }
+    // *Explore* makes it the user's own run.
+    tab.send(Effect::Lesson(SchoolMsg::Next));
+    tab.reload();
+    assert_eq!((tab.url(), tab.moment()), ("", attempt));
+}

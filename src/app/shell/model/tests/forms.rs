@@ -1,0 +1,209 @@
+//! Leaving a form and returning to it loses nothing.
+
+use super::tab::{BrowserTab, PLACES, Random, run_link};
+use crate::app::common::model::route::Screen;
+use crate::app::common::view::message_filter::Sieve;
+use crate::app::panels::new_cluster::model::form::NewClusterMsg;
+use crate::app::panels::new_cluster::model::settings::Draft;
+use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::state_editor::model::update::StateEditorMsg;
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
+use crate::app::panels::why::model::WhyMsg;
+use crate::app::places::assignments::model::assignment::Assignment;
+use crate::app::places::assignments::model::collect::CollectMsg;
+use crate::app::places::assignments::model::create::CreateMsg;
+use crate::app::places::assignments::model::solve::SolveMsg;
+use crate::app::places::assignments::model::state::AssignmentMsg;
+use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
+use crate::app::places::lessons::model::message::ListMsg;
+use crate::app::places::practice::model::state::{AnswerMsg, PracticeMsg};
+use crate::app::places::what_if::model::find_violation::{HuntMsg, Wish};
+use crate::app::places::what_if::model::form::Form;
+use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
+use crate::app::shell::model::app::{App, AppMsg};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::places::Place;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::scenario::Run;
+
+/// How to open a form, the message that types a text into it, and the state from which it is drawn.
+type Case = (Vec<AppMsg>, fn(String) -> AppMsg, fn(&App) -> String);
+
+fn forms() -> Vec<Case> {
+    let code = Assignment::new(&["1"; 5].map(String::from), &[], 7).unwrap().code();
+    let (show, link) = (|overlay| AppMsg::from(Effect::Show(overlay)), |url: &str| AppMsg::Follow(url.into()));
+    let student = link(&format!("?assignment={code}"));
+    fn solve(msg: SolveMsg) -> AppMsg {
+        AppMsg::Assignment(AssignmentMsg::Solve(msg))
+    }
+    let id = |text: String| solve(SolveMsg::Id { typed: text.clone(), normalised: text });
+    let mut all: Vec<Case> = vec![
+        (
+            vec![show(Overlay::NewCluster)],
+            |text| {
+                PageMsg::NewCluster(NewClusterMsg::Settings(Box::new(Draft::of_run(&Run {
+                    seed: text.parse().unwrap(),
+                    ..Run::newcomer()
+                }))))
+                .into()
+            },
+            |app| format!("{:?}", app.page().panels.new_cluster.settings),
+        ),
+        (
+            vec![show(Overlay::NewCluster)],
+            |title| PageMsg::NewCluster(NewClusterMsg::Choose(Some(Box::new(Run { title, ..Run::newcomer() })))).into(),
+            |app| format!("{:?}", app.page().panels.new_cluster.chosen),
+        ),
+        (
+            vec![show(Overlay::STATE_EDITOR)],
+            |text| PageMsg::StateEditor(StateEditorMsg::Edit(EditorMsg::Paste(text))).into(),
+            |app| format!("{:?}", app.page().editor),
+        ),
+        (
+            vec![PageMsg::Walkthrough(AuthorMsg::Open).into()],
+            |text| PageMsg::Walkthrough(AuthorMsg::Title(text)).into(),
+            |app| app.page().author.draft.title.clone(),
+        ),
+        (
+            vec![show(Overlay::Share)],
+            |text| Effect::Look(LookMsg::Ask(Asks { text, ..Asks::default() })).into(),
+            |app| app.page().look.asks.text.clone(),
+        ),
+        (
+            vec![Effect::Look(LookMsg::Closer).into()],
+            |search| Effect::Look(LookMsg::Sieve(Sieve { search, ..Sieve::default() })).into(),
+            |app| app.page().look.sieve.search.clone(),
+        ),
+        (
+            vec![show(Overlay::Screen(Screen::Lessons))],
+            |text| AppMsg::Lessons(ListMsg::Search(text)),
+            |app| app.places().search.clone(),
+        ),
+        (
+            vec![PageMsg::WhatIf(WhatIfMsg::Show(Tab::Experiment)).into()],
+            |trials| PageMsg::WhatIf(WhatIfMsg::Edit(Form { trials, ..Form::default() })).into(),
+            |app| format!("{:?}", (app.page().what_if.tab, &app.page().what_if.form)),
+        ),
+        (
+            vec![PageMsg::WhatIf(WhatIfMsg::Show(Tab::Search)).into()],
+            |text| PageMsg::FindViolation(HuntMsg::Wish(Wish { aim: text.parse().unwrap(), ..Wish::default() })).into(),
+            |app| format!("{:?}", (app.page().what_if.tab, app.page().hunting.wish)),
+        ),
+        (
+            vec![Effect::Runs(RunsMsg::Given(EXAMPLE.into())).into()],
+            |text| PageMsg::CheckLogs(TraceMsg::Find(text)).into(),
+            |app| app.page().traced.as_ref().unwrap().wanted.clone(),
+        ),
+        (
+            vec![link("?practice=vote")],
+            |text| AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Edit(0, text))),
+            |app| app.places().practice.attempt().unwrap().draft(0).into(),
+        ),
+        (
+            vec![link("?practice=vote&worksheet=2")],
+            |text| AppMsg::Practice(PracticeMsg::Seed(text)),
+            |app| app.places().practice.worksheet.as_ref().unwrap().seed.clone(),
+        ),
+        (
+            vec![link("?assignment")],
+            |text| AppMsg::Assignment(AssignmentMsg::Create(CreateMsg::Title(text))),
+            |app| app.places().assignments.create.title.clone(),
+        ),
+        (vec![student.clone()], id, |app| app.places().assignments.solving.values().map(|it| it.id.as_str()).collect()),
+        (
+            vec![student, id("ada".into()), solve(SolveMsg::Start), solve(SolveMsg::Show(Some(2)))],
+            |text| solve(SolveMsg::Answer(AnswerMsg::Edit(0, text))),
+            |app| {
+                let state = app.places().assignments.solving.values().next().unwrap();
+                state.work.as_ref().unwrap().attempts[state.index.unwrap()].draft(0).into()
+            },
+        ),
+        (
+            vec![link(&format!("?assignment={code}&collect"))],
+            |text| AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Text(text))),
+            |app| app.places().assignments.collecting.values().map(|it| it.text.as_str()).collect(),
+        ),
+    ];
+    let details = Overlay::Details(Chosen::Node(crate::raft::ReplicaId(0)));
+    let panels =
+        [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Share, details].map(|it| vec![show(it)]);
+    for open in
+        panels.into_iter().chain([vec![PageMsg::Why(WhyMsg::Open).into()], vec![link("?lesson=timing"), show(details)]])
+    {
+        all.push((
+            open,
+            |text| PageMsg::Field("field".into(), text).into(),
+            |app| format!("{:?}", app.page().panels.fields),
+        ));
+    }
+    all
+}
+
+#[test]
+fn every_form_keeps_its_content_when_the_user_returns_by_the_header_or_by_back() {
+    for (number, (open, type_text, read)) in forms().into_iter().enumerate() {
+        for seed in 0..4 {
+            let (mut tab, random) = (BrowserTab::sandbox(), &mut Random::new(100 * number as u64 + seed));
+            // The sandbox has a shared run or the user's own, and *Lessons* has a lesson to return to.
+            tab.follow(&format!("#{}", run_link(1)));
+            if seed % 2 == 1 {
+                tab.crash(1);
+            }
+            open.iter().for_each(|msg| tab.send(msg.clone()));
+            for round in 0..6 {
+                let text = (987_650 + round).to_string();
+                tab.send(type_text(text.clone()));
+                let state = |tab: &BrowserTab| {
+                    (
+                        tab.page().place(),
+                        tab.page().look.overlay(),
+                        tab.app.places().practice_page.clone(),
+                        read(&tab.app),
+                    )
+                };
+                let (before, index) = (state(&tab), tab.index);
+                assert!(before.3.contains(&text), "form {number}");
+                let mut path: Vec<_> = (0..4).map(|_| random.pick(&PLACES)).filter(|&it| it != before.0).collect();
+                path.push(Place::Help);
+                path.truncate(random.pick(&[1, 2, 4]));
+                path.iter().for_each(|&place| tab.go(place));
+                if round % 2 == 0 {
+                    tab.go(before.0);
+                } else {
+                    while tab.index > index {
+                        tab.back();
+                    }
+                }
+                assert_eq!(state(&tab), before, "form {number}, seed {seed}, round {round}: {path:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn closing_a_panel_resets_its_fields() {
+    let mut tab = BrowserTab::sandbox();
+    tab.send(Effect::Show(Overlay::Network));
+    tab.send(PageMsg::Field("field".into(), "1".into()));
+    tab.send(Effect::Show(Overlay::None));
+    assert_eq!(tab.page().panels.fields.get("field"), None);
+}
+
+#[test]
+fn back_returns_from_every_kind_of_result_to_the_search() {
+    use crate::app::places::lessons::model::search::Target;
+    let buttons = [Target::Term(1), Target::Panel(Overlay::Disks), Target::WhatIf(Tab::Search)]
+        .map(|it| AppMsg::Lessons(ListMsg::Show(it)));
+    let links = ["?lesson=timing".into(), "?practice=vote".into(), format!("#{}", run_link(1))].map(AppMsg::Follow);
+    let mut tab = BrowserTab::open("");
+    tab.go(Place::Lessons);
+    tab.send(AppMsg::Lessons(ListMsg::Search("vote".into())));
+    for result in buttons.into_iter().chain(links) {
+        tab.send(result);
+        tab.back();
+        assert_eq!((tab.page().screen(), tab.app.places().search.as_str()), (Some(Screen::Lessons), "vote"));
+    }
+}

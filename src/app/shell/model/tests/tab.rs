@@ -1,0 +1,203 @@
+//! A browser tab with its history and storage.
+
+use super::lessons::UNITS;
+use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::route::Route;
+use crate::app::shell::model::app::history::HistoryChange;
+use crate::app::shell::model::app::{App, AppMsg, Download};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::page::Page;
+use crate::app::shell::model::places::Place;
+use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::run::model::effect::Effect;
+use crate::raft::ReplicaId;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+type Items = Rc<RefCell<BTreeMap<String, String>>>;
+
+#[derive(Clone, Default)]
+pub struct Storage {
+    pub local: Items,
+    pub session: Items,
+    pub task: Rc<RefCell<String>>,
+}
+
+impl Outside for Storage {
+    fn read(&self, slot: Slot) -> Option<String> {
+        self.item(&format!("{slot:?}.1").to_lowercase())
+    }
+
+    fn write(&mut self, slot: Slot, text: &str) -> bool {
+        self.set_item(&format!("{slot:?}.1").to_lowercase(), Some(text))
+    }
+
+    fn items(&self) -> Vec<(String, String)> {
+        self.local.borrow().clone().into_iter().collect()
+    }
+
+    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        self.local.borrow_mut().remove(key);
+        self.local.borrow_mut().extend(value.map(|value| (key.into(), value.into())));
+        true
+    }
+
+    fn tab_item(&self, key: &str) -> Option<String> {
+        self.session.borrow().get(key).cloned()
+    }
+
+    fn set_tab_item(&mut self, key: &str, value: &str) {
+        self.session.borrow_mut().insert(key.into(), value.into());
+    }
+
+    fn hunt(&mut self, task: &str) {
+        self.task.replace(task.into());
+    }
+
+    fn clear_address(&mut self) {}
+
+    fn hand_over(&mut self, _: &str) {}
+}
+
+pub struct BrowserTab {
+    pub app: App,
+    pub storage: Storage,
+    entries: Vec<String>,
+    pub index: usize,
+}
+
+impl BrowserTab {
+    /// A first visit.
+    pub fn open(url: &str) -> Self {
+        Self::with(Storage::default(), url)
+    }
+
+    /// A first visit that has left its lesson for the sandbox.
+    pub fn sandbox() -> Self {
+        let mut tab = Self::open("");
+        tab.go(Place::Sandbox);
+        tab
+    }
+
+    pub fn with(storage: Storage, url: &str) -> Self {
+        let app = App::new(Route::parse(url), false, Box::new(storage.clone()));
+        let mut tab = Self { app, storage, entries: vec![url.into()], index: 0 };
+        tab.serve();
+        tab
+    }
+
+    /// Another tab of the same browser.
+    pub fn beside(&self, url: &str) -> Self {
+        Self::with(Storage { local: self.storage.local.clone(), ..Storage::default() }, url)
+    }
+
+    pub fn url(&self) -> &str {
+        &self.entries[self.index]
+    }
+
+    pub fn page(&self) -> &Page {
+        self.app.page()
+    }
+
+    /// The link to the moment on the stage.
+    pub fn moment(&self) -> String {
+        self.page().session().unwrap().run().to_link()
+    }
+
+    pub fn shared(&self) -> String {
+        self.app.shared_route().unwrap().to_url("")
+    }
+
+    pub fn send(&mut self, msg: impl Into<AppMsg>) {
+        self.app.update(msg.into(), 0);
+        self.serve();
+    }
+
+    fn serve(&mut self) {
+        for change in self.app.take_history_changes() {
+            match change {
+                HistoryChange::Push(route) => {
+                    self.index += 1;
+                    self.entries.splice(self.index.., [route.to_url("")]);
+                }
+                HistoryChange::Replace(route) => self.entries[self.index] = route.to_url(""),
+                HistoryChange::Back => self.back(),
+            }
+        }
+        if self.app.places().download == Download::Wanted {
+            self.send(AppMsg::LessonsLoaded(Some(UNITS.as_slice().into())));
+        }
+    }
+
+    pub fn go(&mut self, place: Place) {
+        self.send(AppMsg::Go(place));
+    }
+
+    pub fn follow(&mut self, url: &str) {
+        self.send(AppMsg::Follow(url.into()));
+    }
+
+    pub fn go_to_entry(&mut self, index: usize) {
+        self.index = index;
+        self.send(AppMsg::Moved(self.url().into()));
+    }
+
+    pub fn back(&mut self) {
+        self.go_to_entry(self.index - 1);
+    }
+
+    pub fn reload(&mut self) {
+        self.send(PageMsg::Leave);
+        self.app = App::new(Route::parse(self.url()), false, Box::new(self.storage.clone()));
+        self.serve();
+    }
+
+    /// Crashes a node, counted from 1.
+    pub fn crash(&mut self, node: u8) {
+        self.send(Effect::Act(Act::Crash(ReplicaId(node - 1))));
+    }
+
+    /// Sends a message, and plays until the run stops.
+    pub fn play(&mut self, msg: impl Into<AppMsg>) {
+        self.send(msg);
+        for _ in 0..2_000 {
+            if !self.page().is_moving() {
+                return;
+            }
+            self.send(PageMsg::Tick(250.0));
+        }
+        panic!("the run is still playing");
+    }
+}
+
+/// The link to a run with this seed, after its first election.
+pub fn run_link(seed: u64) -> String {
+    let mut session =
+        crate::session::Session::from_run(crate::scenario::Run { seed, ..crate::scenario::Run::newcomer() }).unwrap();
+    session.seek(40);
+    session.run().to_link()
+}
+
+/// Seeded choices.
+pub struct Random(crate::practice::Draws);
+
+impl Random {
+    pub fn new(seed: u64) -> Self {
+        Self(crate::practice::Draws::new(seed, 0))
+    }
+
+    pub fn pick<T: Clone>(&mut self, all: &[T]) -> T {
+        all[self.0.below(u32::try_from(all.len()).unwrap()) as usize].clone()
+    }
+
+    /// Up to five pieces, most of which have a meaning in a URL.
+    pub fn text(&mut self) -> String {
+        (0..self.pick(&[1, 2, 5]))
+            .map(|_| self.pick(&["a", "7", " ", "&", "=", "#", "?", "+", "%", "%23", "选", "\""]))
+            .collect()
+    }
+}
+
+pub const PLACES: [Place; 6] =
+    [Place::Lessons, Place::Sandbox, Place::Practice, Place::WhatIf, Place::Logs, Place::Help];

@@ -1,0 +1,75 @@
+//! The callbacks that the shell gives to features. They are created once, because a new callback makes a component
+//! render again.
+
+use super::message::RootMsg;
+use crate::app::common::ui::sentence::SentenceMsg;
+use crate::app::panels::protocol_view::ui::panels::PanelRequests;
+use crate::app::panels::why::model::WhyMsg;
+use crate::app::places::what_if::model::choice::Choice;
+use crate::app::places::what_if::model::state::WhatIfMsg;
+use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::page::Page;
+use crate::app::stage::cluster::ui::svg::Press;
+use crate::app::stage::narration::ui::notice::notice;
+use crate::app::stage::narration::ui::summary::NarrationRequest;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::ui::PanelContext;
+use crate::raft::Variant;
+use yew::prelude::*;
+
+pub struct Callbacks {
+    pub root: Callback<RootMsg>,
+    pub app: Callback<AppMsg>,
+    pub page: Callback<PageMsg>,
+    pub effect: Callback<Effect>,
+    pub time: Callback<TimeMsg>,
+    pub press: Callback<Press>,
+    pub sentence: Callback<SentenceMsg>,
+    pub narration: Callback<NarrationRequest>,
+    pub field: Callback<(String, String)>,
+    pub panels: PanelRequests,
+}
+
+impl Callbacks {
+    pub fn new(root: Callback<RootMsg>) -> Self {
+        let app = root.reform(RootMsg::App);
+        let page = app.reform(AppMsg::Page);
+        let effect = page.reform(PageMsg::Effect);
+        let choose = |variant: Variant| WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() });
+        Self {
+            time: effect.reform(Effect::Time),
+            press: root.reform(RootMsg::Press),
+            sentence: root.reform(RootMsg::Sentence),
+            narration: page.reform(|request| match request {
+                NarrationRequest::Why => PageMsg::Why(WhyMsg::Open),
+                NarrationRequest::ReplayWithSafeguard => PageMsg::ReplayWithSafeguard,
+            }),
+            field: page.reform(|(name, text)| PageMsg::Field(name, text)),
+            panels: PanelRequests {
+                bulk: page.reform(PageMsg::Bulk),
+                show_me: page.reform(PageMsg::ShowMe),
+                variant: page.reform(PageMsg::WhatIf).reform(choose),
+                resize: root.reform(|()| RootMsg::Resized),
+            },
+            root,
+            app,
+            page,
+            effect,
+        }
+    }
+
+    pub fn context<'a>(&'a self, page: &'a Page) -> Option<PanelContext<'a>> {
+        Some(PanelContext {
+            run: page.context(),
+            session: page.session()?,
+            send: &self.effect,
+            on_sentence: &self.sentence,
+        })
+    }
+
+    pub fn notice(&self, page: &Page) -> Html {
+        page.notice.as_ref().map(|it| notice(it, &self.root.reform(|()| RootMsg::FollowNotice))).unwrap_or_default()
+    }
+}

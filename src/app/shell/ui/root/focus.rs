@@ -1,0 +1,90 @@
+//! Leads the keyboard focus to what a message has opened, or back from what it has closed.
+
+use super::Root;
+use crate::app::common::ui::browser;
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
+use crate::app::places::assignments::ui::screen::focus_after;
+use crate::app::places::lessons::model::message::ListMsg;
+use crate::app::places::practice::model::state::{AnswerMsg, PracticeMsg};
+use crate::app::places::practice::ui::screen::FEEDBACK;
+use crate::app::places::what_if::model::state::WhatIfMsg;
+use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::run::model::look::{Overlay, Panel};
+use gloo_utils::window;
+
+const SEARCH_TARGET: &str = ".search-target";
+
+impl Root {
+    /// Gives the model a message of the user's, and moves the focus accordingly.
+    pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Draws {
+        let (msg, page) = (msg.into(), self.app.page());
+        let (panel, overlay, screen, practice) =
+            (page.look.panel, page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
+        let (target, is_closing, is_link) =
+            (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::Follow(_)));
+        // After a click, the focus stays nowhere, so that Space plays.
+        let chosen = page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
+        let draws = self.dispatch(msg);
+
+        let page = self.app.page();
+        if page.screen() != screen || self.app.places().practice_page != practice || is_link {
+            (self.popup, self.wants_focus) = (None, Some(".screen h1, .log-replay .headline[tabindex]"));
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
+        if ![overlay, Overlay::None].contains(&page.look.overlay()) {
+            self.wants_focus = Some(".words [tabindex='-1'], .screen h1");
+        }
+        // A search result is marked only if it is part of a larger page.
+        let has_mark = page.look.found_term.is_some() || page.protocol.found_rule.is_some() && page.screen().is_none();
+        self.wants_focus = target.filter(|&it| it != SEARCH_TARGET || has_mark).or(self.wants_focus);
+        self.closed = Some(panel).filter(|&it| is_closing && it != page.look.panel).or(self.closed);
+        self.left = chosen.filter(|_| page.look.chosen.is_none()).or(self.left);
+        draws
+    }
+
+    fn focus_after(&self, msg: &AppMsg) -> Option<&'static str> {
+        match msg {
+            AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
+            // On a narrow screen, the chosen change is shown below all the cards.
+            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(choice)))
+                if choice.name != self.app.page().what_if.choice.name =>
+            {
+                Some("#change")
+            }
+            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::FindOut)) => Some("#change"),
+            AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Add)) => Some(".step-form textarea"),
+            AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit)) => Some(FEEDBACK),
+            AppMsg::Assignment(msg) => focus_after(msg),
+            AppMsg::Language(_) => Some(".languages [aria-pressed=true]"),
+            _ => None,
+        }
+    }
+
+    /// The focus goes back to the thing whose menu has closed, unless it went elsewhere.
+    pub(super) fn focus_back(&self, chosen: Chosen) {
+        if browser::has_focus() {
+            return;
+        }
+        if let (Chosen::Node(id), Some(scene)) = (chosen, &self.app.page().scene)
+            && let Some(place) = scene.nodes.iter().position(|node| node.id == id)
+            && let Some(node) = self.main.motion.node(place).node.cast::<web_sys::Element>()
+        {
+            browser::focus(&node);
+        }
+    }
+
+    /// Moves the focus to the header after a panel was closed, unless it went elsewhere.
+    pub(super) fn focus_opener(panel: Panel) {
+        if !browser::has_focus() {
+            browser::focus_first(match panel {
+                Panel::Share => ".header .share",
+                Panel::Lessons => ".places > :first-child, .places-toggle",
+                Panel::Marks => ".places > .help, .places-toggle",
+                _ => ".header [aria-current], .header .places-toggle",
+            });
+        }
+    }
+}

@@ -1,0 +1,150 @@
+//! Recomputes what the components show, and requests frames while something moves.
+
+use super::Root;
+use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::browser;
+use crate::app::common::view::wording::{PRODUCT, language};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::message::RootMsg;
+use crate::app::shell::ui::settings;
+use crate::app::shell::ui::sizes::Sizes;
+use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::cargo::cargoes;
+use crate::app::stage::playback::model::player::Pace;
+use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::timeline;
+use crate::raft::ReplicaSet;
+use crate::scenario::plain;
+use gloo_render::request_animation_frame;
+use gloo_utils::document;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// While a large cluster plays, or in fast forward, the panels are refreshed at most once in this many milliseconds for each node.
+const PANEL_MS_PER_NODE: f64 = 20.0;
+
+impl Root {
+    pub(super) fn redraw(&mut self) -> Draws {
+        self.refresh();
+        Draws::All
+    }
+
+    /// Brings the panels up to date, unless a large cluster is playing and they are recent. Returns true if it did.
+    fn refresh_panels(&mut self) -> bool {
+        let nodes = self.app.page().session().map_or(0, |session| session.sim().replicas());
+        let is_busy = nodes > 9 || self.app.page().time.pace() == Pace::Fast;
+        let is_recent = || is_busy && browser::now_ms() - self.panels_ms < PANEL_MS_PER_NODE * f64::from(nodes);
+        if !self.has_stale_panels || self.is_tick && self.app.page().is_moving() && is_recent() {
+            return false;
+        }
+        self.arrangement = self.app.page().arrangement(self.sizes.screen_rem());
+        self.contents = self.app.page().contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
+        (self.panels_ms, self.has_stale_panels) = (browser::now_ms(), false);
+        true
+    }
+
+    /// Recomputes the data that the components show.
+    pub(super) fn refresh(&mut self) {
+        settings::apply(self.app.page().choices);
+        self.leave_guard = self.app.has_unsaved_work().then(browser::ask_before_leaving);
+        if let Some(page) = &self.app.places().practice_page {
+            return document().set_title(&super::practice::title(page));
+        }
+        self.has_stale_panels = true;
+        self.refresh_panels();
+        let Some(scene) = &self.app.page().scene else { return };
+        let is_animated = !self.is_tick && !self.is_still();
+        let delivered = if is_animated { self.app.page().delivered_since(self.position) } else { Vec::new() };
+        self.position = self.app.page().session().map_or(0, |session| session.begun());
+        let at_us = self.app.page().playhead_us().unwrap_or(0);
+        let run = self
+            .app
+            .page()
+            .session()
+            .filter(|_| self.app.page().time.pace() != Pace::Fast || !self.app.page().is_moving());
+        self.main.motion.load(run.map(cargoes).unwrap_or_default());
+        let keeps_tally = self.app.page().context().references().is_some_and(|references| references.has_votes);
+        let session = self.app.page().session().filter(|_| !self.app.page().look.panel.is_new());
+        self.badges = session.map(|session| badges(session, keeps_tally)).unwrap_or_default().into();
+        let badged =
+            (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some() || badges.work.is_some());
+        self.main.badged = badged.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
+        self.main.motion.load_work(self.badges.iter().map(|badges| badges.work_us).collect());
+        self.main.show(scene, at_us, &delivered);
+        if let Some(beside) = &self.app.page().beside {
+            self.beside.show(beside.scene(), at_us, &[]);
+        }
+        let narration = self.app.page().narration().unwrap_or_default();
+        if *self.narration != narration {
+            // The names under the pointer are others now.
+            self.pointed = ReplicaSet::default();
+            self.narration = Rc::new(narration);
+        }
+        self.timeline = self.app.page().timeline().unwrap_or_default();
+        let Some(session) = self.app.page().session() else { return };
+        let lesson = self.app.page().school.course().map(|course| course.title().to_owned());
+        let title = lesson.unwrap_or_else(|| plain(&session.base().title, 80));
+        document().set_title(&if title.is_empty() { PRODUCT.to_owned() } else { format!("{title} · {PRODUCT}") });
+    }
+
+    fn is_still(&self) -> bool {
+        self.app.page().choices.is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
+    }
+
+    /// Reads the sizes of what is drawn by size. True if one has changed.
+    pub(super) fn measure(&mut self) -> bool {
+        let has_changed = std::mem::replace(&mut self.sizes, Sizes::measure()) != self.sizes;
+        let has_main = self.main.measure();
+        let has_beside = self.app.page().beside.is_some() && self.beside.measure();
+        has_changed || has_main || has_beside
+    }
+
+    pub(super) fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
+        self.frame = None;
+        // The first frame after a rest has no time behind it.
+        let elapsed_ms = self.frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
+        self.frame_ms = Some(now_ms);
+        let has_other_size = self.measure();
+        let mut draws =
+            if self.app.page().is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Draws::Motion };
+        if has_other_size {
+            draws = self.redraw();
+        }
+        if self.refresh_panels() {
+            draws = Draws::All;
+        }
+        if draws != Draws::All {
+            self.animate(ctx, now_ms);
+        }
+        draws == Draws::All
+    }
+
+    /// Moves the arrows, timers and clock, and requests another frame if they are still moving.
+    pub(super) fn animate(&mut self, ctx: &Context<Self>, now_ms: f64) {
+        let mut goes_on = self.app.page().is_moving();
+        let is_still = self.is_still();
+        if let (Some(at_us), Some(scene), Some(floor)) =
+            (self.app.page().playhead_us(), &self.app.page().scene, &self.main.floor)
+        {
+            let shown_us = self.main.motion.glide(at_us, now_ms, !is_still && !goes_on);
+            goes_on |= self.main.motion.draw(scene, floor, shown_us, now_ms, is_still) || shown_us != at_us;
+            let now = self.app.page().traced.as_ref().map_or_else(|| language().time(at_us), |traced| traced.now());
+            self.main
+                .motion
+                .draw_time(&now, timeline::ui::at(&self.timeline, self.sizes.timeline, self.sizes.rem, shown_us));
+        }
+        if let (Some(beside), Some(floor)) = (&self.app.page().beside, &self.beside.floor) {
+            goes_on |= self.beside.motion.draw(beside.scene(), floor, beside.session().playhead_us(), now_ms, is_still);
+        }
+        if !goes_on {
+            self.frame_ms = None;
+            if self.app.page().share.is_active {
+                self.dispatch(PageMsg::StopRecording);
+                Bridge::FilmEnd.send("");
+            }
+        } else if self.frame.is_none() {
+            let link = ctx.link().clone();
+            self.frame = Some(request_animation_frame(move |now_ms| link.send_message(RootMsg::Frame(now_ms))));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! What a feature can read of the run on screen.
+
+use super::comparison::Beside;
+use super::course::School;
+use super::look::Look;
+use super::panes::ProtocolView;
+use super::tools::Toolbar;
+use crate::app::common::view::rpc::MessageId;
+use crate::app::common::view::wording;
+use crate::app::stage::playback::model::player::Time;
+use crate::label;
+use crate::lesson::challenge::{Attempt, Tool};
+use crate::lesson::walkthrough::Walkthrough;
+use crate::scenario::Run;
+use crate::session::{Edit, Session};
+use crate::sim::{Action, What};
+
+#[derive(Clone, Copy)]
+pub struct RunContext<'a> {
+    /// `None` while a run is opening, or an imported log hides it.
+    pub session: Option<&'a Session>,
+    pub time: &'a Time,
+    pub look: &'a Look,
+    pub protocol: &'a ProtocolView,
+    pub school: &'a School,
+    pub toolbar: &'a Toolbar,
+    /// The run that is shown side by side.
+    pub beside: Option<&'a Beside>,
+    /// The virtual time for which the next action is scheduled.
+    pub later_us: Option<u64>,
+    /// Whether playback is advancing.
+    pub is_moving: bool,
+}
+
+impl<'a> RunContext<'a> {
+    /// The edit that *Undo* would revert.
+    #[must_use]
+    pub fn to_undo(&self) -> Option<&'a Edit> {
+        self.session?.to_undo()
+    }
+
+    /// The settings of the current run, without its actions.
+    pub(crate) fn run_at_start(&self) -> Run {
+        let record = self.session.map_or_else(Run::newcomer, |session| session.base().clone());
+        record.at_start(record.seed)
+    }
+
+    /// The attempt at a challenge that is still open.
+    pub(crate) fn attempt(&self) -> Option<&'a Attempt> {
+        self.school.course().filter(|course| course.is_open())?.attempt()
+    }
+
+    /// Whether an open challenge, if there is one, allows any of these kinds of action.
+    pub(crate) fn allows_any(&self, tools: &[Tool]) -> bool {
+        self.attempt().is_none_or(|attempt| tools.iter().any(|tool| attempt.challenge.tools.contains(tool)))
+    }
+
+    /// Why the open challenge rejects these actions now.
+    pub(crate) fn challenge_refusal(&self, actions: &[Action]) -> Option<String> {
+        let (attempt, session) = self.attempt().zip(self.session)?;
+        let challenge = &attempt.challenge;
+        Some(if self.later_us.is_some() || !actions.iter().all(|&action| challenge.allows(action)) {
+            label!("challenge-not-allowed")
+        } else if attempt.failure().is_some() || challenge.actions_left(session) == Some(0) {
+            label!("challenge-is-over")
+        } else if session.playhead_us() < challenge.start_us() && session.next_due_us() <= challenge.start_us() {
+            label!("challenge-before-start")
+        } else {
+            return None;
+        })
+    }
+
+    /// Whether an open question hides everything that predicts the run.
+    pub(crate) fn is_asking(&self) -> bool {
+        self.question().is_some()
+            || self.school.course().is_some_and(|course| course.has_question() || course.waits_for_class())
+    }
+
+    /// The walkthrough that is being played.
+    #[must_use]
+    pub fn walkthrough(&self) -> Option<&'a Walkthrough> {
+        self.school.course()?.walkthrough()
+    }
+
+    /// The offsets of the entries that the current chapter of a lesson names.
+    pub(crate) fn referenced_offsets(&self) -> Vec<u64> {
+        let Some((references, session)) = self.references().zip(self.session) else { return Vec::new() };
+        references.entries.iter().filter_map(|number| number.checked_sub(wording::words(session).first)).collect()
+    }
+
+    /// How many messages in flight the user's filter leaves out of the scene.
+    #[must_use]
+    pub fn filtered_messages(&self) -> usize {
+        let flights = self.session.into_iter().flat_map(|session| session.sim().flights());
+        flights.filter(|(_, flight)| self.look.hidden.has(flight.message.summary().traffic() as usize)).count()
+    }
+
+    /// The messages that were delivered after a position, up to now.
+    #[must_use]
+    pub fn delivered_since(&self, position: u64) -> Vec<MessageId> {
+        let Some(session) = self.session else { return Vec::new() };
+        let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
+        let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
+            What::Delivered { from, number, .. } => Some((from, event.replica, number)),
+            _ => None,
+        });
+        delivered.collect()
+    }
+}

@@ -1,0 +1,87 @@
+//! What a feature can ask of the run on screen. Components emit effects, updates return them, and the shell applies them.
+
+use super::branch_message::FuturesMsg;
+use super::course::{ChallengeMsg, SchoolMsg};
+use super::frames::FrameMsg;
+use super::look::{LookMsg, Overlay};
+use super::panes::{Pane, ProtocolMsg};
+use super::tools::ToolbarMsg;
+use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::lesson::walkthrough::{Step, Walkthrough};
+use crate::raft::ReplicaId;
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Action, EventName, Plan};
+use crate::text::{Failure, Notice};
+
+/// The part of the page that must be redrawn after a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Draws {
+    Nothing,
+    /// Only the animated parts: message arrows, election timers and the clock.
+    Motion,
+    /// The components must render again.
+    All,
+}
+
+#[derive(Clone, Debug)]
+pub enum Effect {
+    /// Plays, steps or seeks.
+    Time(TimeMsg),
+    /// Opens a link, a file or a saved run, or deletes a saved run.
+    Runs(RunsMsg),
+    /// Starts a new run.
+    Begin(Box<Run>),
+    /// Shows the moment of a walkthrough's step, in the user's own run if that contains it.
+    ShowStep(Box<Step>),
+    PlayWalkthrough(Box<Walkthrough>),
+    /// Pauses the run, and ends a walkthrough that is being played.
+    EndWalkthrough,
+    /// Plays `run` as a new branch that starts at the position `from`, or else at the present moment.
+    PlayBranch {
+        from: Option<u64>,
+        run: Box<Session>,
+        name: String,
+    },
+    /// An action on a node, message, client or partition.
+    Act(Act),
+    Toolbar(ToolbarMsg),
+    /// Performs actions as one undoable edit.
+    Perform(Vec<Action>),
+    /// Schedules the next action for this virtual time, in microseconds.
+    Schedule(Option<u64>),
+    Unschedule(Plan<Action>),
+    /// Undo, redo, or an action on a branch.
+    Branches(FuturesMsg),
+    Rename(String),
+    /// Navigates or answers in a lesson.
+    Lesson(SchoolMsg),
+    Challenge(ChallengeMsg),
+    /// Changes the selection, a filter or the view.
+    Look(LookMsg),
+    Show(Overlay),
+    /// Opens *Disks* for a node, or for all nodes.
+    ShowDisk(Option<ReplicaId>),
+    /// Shows the protocol view with this pane, or else the simple view.
+    ShowPane(Option<Pane>),
+    /// Changes an option of the protocol view.
+    Protocol(ProtocolMsg),
+    /// Collapses or maximises a frame of the workspace.
+    Frames(FrameMsg),
+    /// Shows the arguments and actions of a next event, or of none.
+    Expand(Option<EventName>),
+    Notify(Notice),
+}
+
+impl Effect {
+    pub fn perform(actions: impl IntoIterator<Item = impl Into<Action>>) -> Self {
+        Self::Perform(actions.into_iter().map(Into::into).collect())
+    }
+
+    /// Reports why an edit of a document was rejected.
+    pub const fn rejection(reason: String) -> Self {
+        Self::Notify(Notice::Failed(Failure::Walkthrough(reason)))
+    }
+}

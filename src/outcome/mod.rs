@@ -1,12 +1,12 @@
 //! How an election can end: who can win it, whether it can end without a winner, and how often each happens.
 //!
-//! With a candidate, the question is how its term ends. Each outcome then has a script that produces it, and a node is
+//! With a candidate, the question is how its term ends. Each outcome then has a strategy that produces it, and a node is
 //! excluded only by an argument that holds for every order of messages and timeouts. Without a candidate, the question
 //! is who can win the next election, which `explain` answers.
 
 mod obstacle;
-mod script;
 mod shares;
+mod strategy;
 
 pub use obstacle::Obstacle;
 pub use shares::{Outcome, RUNS, Shares, shares};
@@ -14,7 +14,7 @@ pub use shares::{Outcome, RUNS, Shares, shares};
 use crate::explain::{Because, is_timer_cancelled, prospect};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
-use script::{Script, open_term};
+use strategy::open_term;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcomes {
@@ -55,7 +55,7 @@ pub fn outcomes(session: &Session) -> Outcomes {
             None => next_winner(session, id),
             Some(term) => match obstacle::proven(sim, id, term) {
                 Some(obstacle) => Err(obstacle),
-                None => Script::new(session).win(id, term).map(|(_, voters)| voters).ok_or(Obstacle::NotFound),
+                None => strategy::win(session, id, term).map(|(_, voters)| voters).ok_or(Obstacle::NotFound),
             },
         };
         match verdict {
@@ -63,23 +63,22 @@ pub fn outcomes(session: &Session) -> Outcomes {
             Err(obstacle) => excluded.push((id, obstacle)),
         }
     }
-    let no_winner = Script::new(session).no_winner().map(|(_, candidates)| candidates);
+    let no_winner = strategy::no_winner(session).map(|(_, candidates)| candidates);
     let is_exhaustive = excluded.iter().all(|(_, it)| !matches!(it, Obstacle::NotFound | Obstacle::Now(_)))
         && (no_winner.is_some() || sim.replicas() == 1)
         && session.scheduled().is_empty();
     Outcomes { term, winners, no_winner, excluded, is_exhaustive }
 }
 
-/// The run, continued until it has an outcome. If no script produces that, the first of the random runs that does.
+/// The run, continued until it has an outcome. If no strategy produces that, the first of the random runs that does.
 #[must_use]
 pub fn play(session: &Session, outcome: Outcome) -> Option<Session> {
-    let script = Script::new(session);
     let scripted = match (outcome, open_term(session.sim())) {
-        (Outcome::Winner(id), Some(term)) => script.win(id, term).and_then(|(script, _)| script.apply(session)),
+        (Outcome::Winner(id), Some(term)) => strategy::win(session, id, term).and_then(|(run, _)| run.replay(session)),
         (Outcome::Winner(id), None) => {
             next_winner(session, id).ok().and_then(|_| session.demonstrate(Demonstration::Election(id)))
         }
-        (Outcome::NoWinner, _) => script.no_winner().and_then(|(script, _)| script.apply(session)),
+        (Outcome::NoWinner, _) => strategy::no_winner(session).and_then(|(run, _)| run.replay(session)),
     };
     scripted.or_else(|| shares::example(session, outcome))
 }

@@ -1,8 +1,8 @@
 //! How often each outcome happens when the run continues with other random numbers.
 
-use super::script::{candidates, elected, open_term};
+use super::strategy::{candidates, open_term};
 use crate::raft::ReplicaId;
-use crate::session::Session;
+use crate::session::{Session, elected};
 use crate::sim::{Action, Placed, Sim};
 use serde::{Deserialize, Serialize};
 

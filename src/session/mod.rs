@@ -10,6 +10,8 @@
 //! | `preview` | migrating a run of the preview release |
 //! | `branches` | acting in the past, undo and redo, switching |
 //! | `saved` | branches as records, for storage |
+//! | `driver` | the moves of a scripted run |
+//! | `dry_run` | trying such moves on a copy of the cluster |
 //! | `demonstration` | branches in which a node is elected or an entry is overwritten |
 //! | `moment` | finding the moment of another record in this run |
 //! | `condition` | what can be true at a moment |
@@ -21,6 +23,8 @@ mod branch;
 mod branches;
 mod condition;
 mod demonstration;
+mod driver;
+mod dry_run;
 mod moment;
 mod opening;
 mod preview;
@@ -34,6 +38,8 @@ pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
 pub use condition::Condition;
 #[doc(hidden)]
 pub use demonstration::Demonstration;
+pub(crate) use driver::{Budget, Driver};
+pub(crate) use dry_run::{DryRun, elected};
 pub use opening::{Difference, Opening};
 pub(crate) use saved::SavedBranch;
 pub use until::{Jump, Search};

@@ -1,13 +1,13 @@
 //! Finds a history of plain Raft that leads from empty nodes to the state in a table.
 //!
-//! `plan` searches term by term for leaders and replicated prefixes that give the logs, terms and votes. `script` plays
+//! `plan` searches term by term for leaders and replicated prefixes that give the logs, terms and votes. `strategy` plays
 //! a plan in the simulator, and also steers the commit indexes. Only a run that ends in the state is an answer.
 
 mod goal;
 mod plan;
-mod script;
+mod strategy;
 
-pub use script::{History, Stage};
+pub use strategy::{History, Stage};
 
 use super::finding::{Finding, Problem};
 use super::invariants::check;
@@ -66,7 +66,7 @@ pub fn find(table: &Table, progress: &mut dyn FnMut(u32)) -> Answer {
         let mut planner = Planner::new(goals, STATES_MAX / share);
         for attempt in 0..ATTEMPTS_MAX / share {
             let Some(plan) = planner.plan(attempt / 2) else { break };
-            if let Some(history) = script::play(table, &state, goals, &plan, attempt) {
+            if let Some(history) = strategy::play(table, &state, goals, &plan, attempt) {
                 return Answer::Found(Box::new(history));
             }
             played += 1;

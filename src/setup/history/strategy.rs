@@ -5,16 +5,16 @@
 
 use super::goal::{Goal, Vote};
 use super::plan::{Term, common_prefix};
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Status, TimerKind};
+use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Status, TimerKind};
 use crate::scenario::Run;
-use crate::session::Session;
+use crate::session::{Budget, Driver, DryRun, Session};
 use crate::setup::build::faults;
 use crate::setup::parse::State;
 use crate::setup::table::{Column, Role, Table};
-use crate::sim::{Command, EventName, FlightName, LinkConditions, Placed, Sim, Stream, scale};
+use crate::sim::{Command, EventName, FlightName, LinkConditions, Sim, Stream, scale};
 
-/// A script that takes more events has lost its way.
-const EVENTS_MAX: u64 = 20_000;
+/// For the whole history.
+const BUDGET: Budget = Budget(20_000);
 /// How often a leader repeats its requests before a follower is given up.
 const HEARTBEATS_MAX: u32 = 2;
 /// The most entries per AppendEntries in each attempt. Large batches need no acknowledgements, so they leave the commit
@@ -43,9 +43,9 @@ pub struct History {
     pub stages: Vec<Stage>,
 }
 
-struct Script<'a> {
-    sim: Sim,
-    run: Run,
+struct Strategy<'a> {
+    run: DryRun,
+    protocol: &'a ProtocolSettings,
     goals: &'a [Goal<'a>],
     /// The highest commit index that the leader may reach for now.
     allowed: usize,
@@ -62,16 +62,17 @@ fn commit(sim: &Sim, id: ReplicaId) -> usize {
     sim.status(id).and_then(|status| status.committed?.try_into().ok()).unwrap_or(0)
 }
 
-impl Script<'_> {
+impl Strategy<'_> {
+    fn sim(&self) -> &Sim {
+        self.run.sim()
+    }
+
     fn status(&self, id: ReplicaId) -> Status {
-        self.sim.status(id).expect("the node exists")
+        self.sim().status(id).expect("the node exists")
     }
 
     fn act(&mut self, command: Command) -> Option<()> {
-        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
-        self.sim.apply(placed).ok().filter(|()| self.sim.steps() < EVENTS_MAX)?;
-        self.run.commands.push(placed.into());
-        Some(())
+        (self.run.apply(command) && BUDGET.has_room_after(self.sim().steps())).then_some(())
     }
 
     fn restart(&mut self, replica: ReplicaId) -> Option<()> {
@@ -81,7 +82,7 @@ impl Script<'_> {
 
     fn heartbeat(&mut self, leader: ReplicaId) -> Option<()> {
         let is_heartbeat = |event: &EventName| matches!(event, EventName::Timer { replica, timer, .. } if *replica == leader && timer.kind == TimerKind::Heartbeat);
-        let event = self.sim.pending().into_iter().map(|next| next.name).find(is_heartbeat)?;
+        let event = self.sim().pending().into_iter().map(|next| next.name).find(is_heartbeat)?;
         self.act(Command::RunNow { event })
     }
 
@@ -89,14 +90,14 @@ impl Script<'_> {
     fn is_within(&self, term: &Term<'_>, after: &Sim, id: ReplicaId) -> bool {
         let (goal, before) = (&self.goals[id.index()], self.status(id));
         let Some(status) = after.status(id) else { return false };
-        let (old, new) = (log(&self.sim, id), log(after, id));
+        let (old, new) = (log(self.sim(), id), log(after, id));
         let is_last_term = status.epoch == goal.term;
         let is_vote_right = status.voted.is_none_or(|it| goal.may_vote(status.epoch, it));
         let keeps_role = !is_last_term || goal.role != Role::Candidate || status.role == RoleKind::Candidate;
         // A restart can reset a commit index of 0 later.
         let is_commit_right = term.leader == Some(id)
             || old != new
-            || commit(after, id) <= goal.commit.filter(|&it| it > 0).unwrap_or(usize::MAX).max(commit(&self.sim, id));
+            || commit(after, id) <= goal.commit.filter(|&it| it > 0).unwrap_or(usize::MAX).max(commit(self.sim(), id));
         status.epoch <= goal.term
             && is_vote_right
             && keeps_role
@@ -107,28 +108,28 @@ impl Script<'_> {
 
     /// Runs until no message is in flight. `is_open` selects the links that may deliver.
     fn settle(&mut self, term: &Term<'_>, is_open: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
-        while self.sim.flights().any(|(_, flight)| flight.held.is_none()) && self.sim.steps() < EVENTS_MAX {
-            let event = self.sim.next_event()?.name;
+        while self.sim().flights().any(|(_, flight)| flight.held.is_none()) && BUDGET.has_room_after(self.sim().steps())
+        {
+            let event = self.sim().next_event()?.name;
             let EventName::Delivery { from, to, number, is_copy } = event else {
                 let EventName::Timer { timer, .. } = event else {
-                    self.sim.step();
+                    self.run.step();
                     continue;
                 };
-                let protocol = &self.run.protocol;
                 let ms = match timer.kind {
-                    TimerKind::Heartbeat => protocol.timing().idle_interval_ms,
-                    _ => u32::try_from(protocol.longest_timeout_us() / 1_000).ok()?,
+                    TimerKind::Heartbeat => self.protocol.timing().idle_interval_ms,
+                    _ => u32::try_from(self.protocol.longest_timeout_us() / 1_000).ok()?,
                 };
                 self.act(Command::PushBack { event, by_us: ms.saturating_mul(1_000) })?;
                 continue;
             };
-            let mut after = self.sim.clone();
+            let mut after = self.sim().clone();
             let is_wanted = is_open(from, to) && after.step() && self.is_within(term, &after, to);
             let reached = commit(&after, to);
-            let is_early = term.leader == Some(to) && reached > commit(&self.sim, to).max(self.allowed);
+            let is_early = term.leader == Some(to) && reached > commit(self.sim(), to).max(self.allowed);
             let is_needed = self.goals.iter().any(|goal| goal.commit == Some(reached));
             if is_wanted && !is_early {
-                self.sim = after;
+                self.run.step();
             } else if is_wanted && is_needed && self.held.iter().all(|&(index, _)| index != reached) {
                 self.held.push((reached, (from, to, number, is_copy)));
                 self.act(Command::SetHeld { from, to, number, is_copy, is_held: true })?;
@@ -150,7 +151,7 @@ impl Script<'_> {
         }
         while self.status(id).epoch < target {
             self.settle(term, &|_, _| false)?;
-            self.act(Command::RunNow { event: self.sim.campaign(id)? })?;
+            self.act(Command::RunNow { event: self.sim().campaign(id)? })?;
         }
         Some(())
     }
@@ -167,7 +168,7 @@ impl Script<'_> {
     /// Repeats heartbeats until a condition holds.
     fn repeat(&mut self, term: &Term<'_>, leader: ReplicaId, is_done: &dyn Fn(&Sim) -> bool) -> Option<()> {
         for _ in 0..HEARTBEATS_MAX {
-            if !is_done(&self.sim) {
+            if !is_done(self.sim()) {
                 self.heartbeat(leader)?;
                 self.exchange(term, leader)?;
             }
@@ -177,7 +178,7 @@ impl Script<'_> {
 
     /// Grows the leader's log in steps, and stops wherever a follower's log or commit index must end.
     fn replicate(&mut self, term: &Term<'_>, leader: ReplicaId) -> Option<()> {
-        let (goals, source, first) = (self.goals, term.logs[leader.index()], log(&self.sim, leader).len());
+        let (goals, source, first) = (self.goals, term.logs[leader.index()], log(self.sim(), leader).len());
         let shared = |goal: &Goal<'_>| common_prefix(term.logs[goal.id.index()], source);
         let followers = || goals.iter().filter(|goal| goal.id != leader && goal.term >= term.term);
         let own = &goals[leader.index()];
@@ -186,7 +187,7 @@ impl Script<'_> {
             if length > first && !goals.iter().any(|goal| shared(goal) == length || goal.commit == Some(length)) {
                 continue;
             }
-            if let Ok(count @ 1..) = u8::try_from(length - log(&self.sim, leader).len()) {
+            if let Ok(count @ 1..) = u8::try_from(length - log(self.sim(), leader).len()) {
                 self.act(Command::Append { replica: leader, key: 0, value: self.values + 1, count })?;
                 self.values += u64::from(count);
                 self.exchange(term, leader)?;
@@ -201,7 +202,7 @@ impl Script<'_> {
                 if followers().any(is_too_high) {
                     break;
                 }
-                if followers().filter(learns).any(|goal| commit(&self.sim, goal.id) < index)
+                if followers().filter(learns).any(|goal| commit(self.sim(), goal.id) < index)
                     || length == source.len() && own.commit == Some(index)
                 {
                     self.allow_commit(term, leader, index)?;
@@ -221,7 +222,7 @@ impl Script<'_> {
     /// Brings a node that has heard nothing of its last term into it.
     fn catch_up(&mut self, term: &Term<'_>, goal: &Goal<'_>) -> Option<()> {
         let (id, status) = (goal.id, self.status(goal.id));
-        let informed = self.sim.ids().find(|&other| self.status(other).epoch == term.term);
+        let informed = self.sim().ids().find(|&other| self.status(other).epoch == term.term);
         match informed {
             // A request of an earlier term is answered with the current one.
             Some(other) if status.role == RoleKind::Leader || status.epoch + 1 < term.term => {
@@ -243,7 +244,7 @@ impl Script<'_> {
     /// Restarts the followers whose commit index has gone too far.
     fn reset_commits(&mut self, from_term: u32) -> Option<()> {
         for goal in self.goals.iter().filter(|goal| goal.term >= from_term) {
-            if goal.commit.is_some_and(|it| it < commit(&self.sim, goal.id)) {
+            if goal.commit.is_some_and(|it| it < commit(self.sim(), goal.id)) {
                 self.restart(goal.id)?;
             }
         }
@@ -252,12 +253,12 @@ impl Script<'_> {
 
     /// `None` if the term fails, and no stage if nothing happens in it.
     fn play_term(&mut self, term: &Term<'_>, is_eager: bool) -> Option<Vec<Stage>> {
-        let (goals, number, event) = (self.goals, term.term, self.sim.steps());
+        let (goals, number, event) = (self.goals, term.term, self.sim().steps());
         let ending = || goals.iter().filter(|goal| goal.term == number);
         if term.leader.is_none() && ending().next().is_none() {
             return Some(Vec::new());
         }
-        let logs: Vec<Vec<u32>> = self.sim.ids().map(|id| log(&self.sim, id)).collect();
+        let logs: Vec<Vec<u32>> = self.sim().ids().map(|id| log(self.sim(), id)).collect();
         self.reset_commits(number)?;
         let mut candidates = term.candidates;
         if term.leader.is_none() && candidates.is_empty() {
@@ -284,17 +285,17 @@ impl Script<'_> {
             self.exchange(term, leader)?;
             self.replicate(term, leader)?;
             let has_voted = |&id: &ReplicaId| (self.status(id).epoch, self.status(id).voted) == (number, Some(leader));
-            stage.voters = self.sim.ids().filter(has_voted).collect();
+            stage.voters = self.sim().ids().filter(has_voted).collect();
             stage.appended = term.logs[leader.index()].len() - logs[leader.index()].len();
             stage.receivers =
-                self.sim.ids().filter(|&id| id != leader && logs[id.index()] != term.logs[id.index()]).collect();
+                self.sim().ids().filter(|&id| id != leader && logs[id.index()] != term.logs[id.index()]).collect();
         }
         for goal in ending() {
             if self.status(goal.id).epoch < number {
                 self.catch_up(term, goal)?;
             }
         }
-        self.sim.ids().all(|id| log(&self.sim, id) == term.logs[id.index()]).then(|| vec![stage])
+        self.sim().ids().all(|id| log(self.sim(), id) == term.logs[id.index()]).then(|| vec![stage])
     }
 
     fn is_reached(&self, goal: &Goal<'_>) -> bool {
@@ -306,9 +307,9 @@ impl Script<'_> {
             Role::Crashed => status.role,
         };
         (status.role, status.epoch) == (role, goal.term)
-            && log(&self.sim, goal.id) == goal.log
+            && log(self.sim(), goal.id) == goal.log
             && [Vote::Any, status.voted.map_or(Vote::None, Vote::For)].contains(&goal.vote)
-            && goal.commit.is_none_or(|index| index == commit(&self.sim, goal.id))
+            && goal.commit.is_none_or(|index| index == commit(self.sim(), goal.id))
     }
 }
 
@@ -335,28 +336,30 @@ pub(super) fn play(
 ) -> Option<History> {
     let batch = BATCHES[attempt as usize % BATCHES.len()];
     let mut random = Stream::of_link(attempt.into(), ReplicaId(0), ReplicaId(1));
-    let run = start(table, batch)?;
-    let sim = Session::from_run(run.clone()).ok()?.sim().clone();
-    let mut script = Script { sim, run, goals, allowed: 0, held: Vec::new(), values: 0 };
+    let base = start(table, batch)?;
+    let run = DryRun::new(&Session::from_run(base.clone()).ok()?);
+    let mut strategy = Strategy { run, protocol: &base.protocol, goals, allowed: 0, held: Vec::new(), values: 0 };
     let mut stages = Vec::new();
     for term in plan {
         let is_eager = if attempt < 2 { batch == 1 } else { scale(random.draw(), 2) == 0 };
-        stages.extend(script.play_term(term, is_eager)?);
+        stages.extend(strategy.play_term(term, is_eager)?);
     }
-    script.reset_commits(0)?;
+    strategy.reset_commits(0)?;
     for goal in goals.iter().filter(|goal| goal.role == Role::Follower) {
-        if script.status(goal.id).role != RoleKind::Follower {
-            script.restart(goal.id)?;
+        if strategy.status(goal.id).role != RoleKind::Follower {
+            strategy.restart(goal.id)?;
         }
     }
-    goals.iter().all(|goal| script.is_reached(goal)).then_some(())?;
-    let longest_us = u32::try_from(script.run.protocol.longest_timeout_us()).ok()?;
+    goals.iter().all(|goal| strategy.is_reached(goal)).then_some(())?;
+    let longest_us = u32::try_from(base.protocol.longest_timeout_us()).ok()?;
     for node in state.nodes.iter().filter(|node| matches!(node.role, Role::Follower | Role::Candidate)) {
         // The timers were postponed, so those that are not typed start again, well apart.
         let after_us = node.timeout_us.unwrap_or(longest_us - longest_us / 20 * u32::from(node.id.0));
-        script.act(Command::SetTimeout { replica: node.id, after_us })?;
+        strategy.act(Command::SetTimeout { replica: node.id, after_us })?;
     }
-    faults(state, script.run.links).into_iter().try_for_each(|command| script.act(command))?;
-    let run = Run { position: script.sim.steps(), playhead_us: script.sim.now_us(), ..script.run };
+    faults(state, base.links).into_iter().try_for_each(|command| strategy.act(command))?;
+    let sim = strategy.sim();
+    let commands = strategy.run.commands().map(Into::into).collect();
+    let run = Run { commands, position: sim.steps(), playhead_us: sim.now_us(), ..base };
     Some(History { run, stages })
 }

@@ -1,0 +1,76 @@
+//! Tries moves on a copy of a session's cluster. It has no history and no scheduled actions, so it is cheap to discard.
+
+use super::Session;
+use super::driver::Driver;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::sim::{Command, Placed, Sim, What};
+
+#[derive(Clone)]
+pub(crate) struct DryRun {
+    sim: Sim,
+    now_us: u64,
+    /// `None` lets the next event happen.
+    moves: Vec<Option<Placed>>,
+    elected: Option<(ReplicaId, u32)>,
+}
+
+/// The node that the last event has elected, and its term.
+pub(crate) fn elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
+    sim.last_step().iter().find_map(|event| match event.what {
+        What::Note(note) => {
+            note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica, it.epoch))
+        }
+        _ => None,
+    })
+}
+
+impl DryRun {
+    pub fn new(session: &Session) -> Self {
+        Self { sim: session.sim().clone(), now_us: session.playhead_us(), moves: Vec::new(), elected: None }
+    }
+
+    /// The last node that a move has elected, and its term.
+    pub const fn elected(&self) -> Option<(ReplicaId, u32)> {
+        self.elected
+    }
+
+    pub fn commands(&self) -> impl Iterator<Item = Placed> {
+        self.moves.iter().flatten().copied()
+    }
+
+    /// The session from which this started, continued by the same moves.
+    pub fn replay(&self, session: &Session) -> Option<Session> {
+        let mut run = session.ending_at(session.position());
+        let is_replayed = self.moves.iter().all(|placed| match placed {
+            Some(placed) => run.apply(placed.command),
+            None => run.step(),
+        });
+        is_replayed.then_some(run)
+    }
+
+    fn advance(&mut self, placed: Option<Placed>) -> bool {
+        let has_moved = match placed {
+            Some(placed) => self.sim.apply(placed).is_ok(),
+            None => self.sim.step(),
+        };
+        if has_moved {
+            self.moves.push(placed);
+            (self.now_us, self.elected) = (self.sim.now_us(), elected(&self.sim).or(self.elected));
+        }
+        has_moved
+    }
+}
+
+impl Driver for DryRun {
+    fn sim(&self) -> &Sim {
+        &self.sim
+    }
+
+    fn apply(&mut self, command: Command) -> bool {
+        self.advance(Some(Placed::by_hand(self.sim.steps(), self.now_us, command)))
+    }
+
+    fn step(&mut self) -> bool {
+        self.advance(None)
+    }
+}

@@ -101,14 +101,18 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// The run of a chapter, after so many steps. `None` if the file is damaged.
+    /// The run of a chapter at a position. `None` if the file is damaged.
     #[must_use]
     pub fn at(&self, chapter: &Chapter, position: u64) -> Option<Session> {
-        let record = Run::from_link(self.runs.get(chapter.run)?).ok()??;
-        let mut session = Session::from_run(record.rewound()).ok()?;
-        while session.position() < position && session.step() {}
-        Some(session)
+        replay(self.runs.get(chapter.run)?, position)
     }
+}
+
+/// Plays the run of a link from its start to a position.
+fn replay(link: &str, position: u64) -> Option<Session> {
+    let mut session = Session::from_run(Run::from_link(link).ok()??.rewound()).ok()?;
+    while session.position() < position && session.step() {}
+    Some(session)
 }
 
 /// Where a lesson begins, and how it is taken.

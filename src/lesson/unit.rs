@@ -1,7 +1,7 @@
 //! A lesson with the parts that the released [`Lesson`] and [`Words`] cannot hold. Both are read from the same files.
 
 use super::challenge::Challenge;
-use super::{Lesson, Words};
+use super::{ChapterWords, Lesson, Words};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -11,23 +11,18 @@ pub struct Unit {
     pub words: Words,
     pub challenge: Option<Challenge>,
     pub notes: Notes,
+    /// For each chapter, why each choice is wrong; empty for the correct one. A question for a node has one text, with
+    /// `{node}`.
+    pub corrections: Vec<Vec<String>>,
 }
 
-/// The text of a lesson beyond its [`Words`].
+/// The text of a lesson that belongs to no chapter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub struct Notes {
-    pub chapters: Vec<ChapterNotes>,
     pub challenge: ChallengeWords,
     /// The name and the URL of the report that the lesson retells.
     pub source: Vec<String>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(default)]
-pub struct ChapterNotes {
-    /// Why each choice is wrong; empty for the correct one. A question for a node has one text, with `{node}`.
-    pub wrong: Vec<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -43,32 +38,55 @@ pub struct ChallengeWords {
     pub settings: Vec<String>,
 }
 
+/// An entry of `lessons/all.json`.
 #[derive(Deserialize)]
-struct Ending {
+struct LessonEntry {
+    #[serde(flatten)]
+    lesson: Lesson,
     challenge: Option<Challenge>,
+}
+
+/// An entry of a language's file.
+#[derive(Deserialize)]
+struct TextEntry {
+    title: String,
+    found_by: String,
+    #[serde(default)]
+    chapters: Vec<ChapterEntry>,
+    #[serde(flatten)]
+    notes: Notes,
+}
+
+#[derive(Deserialize)]
+struct ChapterEntry {
+    #[serde(flatten)]
+    words: ChapterWords,
+    #[serde(default)]
+    wrong: Vec<String>,
+}
+
+fn join(LessonEntry { lesson, challenge }: LessonEntry, text: TextEntry) -> Unit {
+    let TextEntry { title, found_by, chapters, notes } = text;
+    let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
+    Unit { lesson, words: Words { title, found_by, chapters }, challenge, notes, corrections }
 }
 
 impl From<(Lesson, Words)> for Unit {
     fn from((lesson, words): (Lesson, Words)) -> Self {
-        Self { lesson, words, challenge: None, notes: Notes::default() }
+        Self { lesson, words, challenge: None, notes: Notes::default(), corrections: Vec::new() }
     }
 }
 
 /// All lessons. `None` if a file is damaged or lacks a lesson.
 #[must_use]
 pub fn all(lessons: &str, words: &str) -> Option<Vec<Unit>> {
-    let endings: Vec<Ending> = serde_json::from_str(lessons).ok()?;
-    let notes: BTreeMap<String, Notes> = serde_json::from_str(words).ok()?;
-    let mut units = Vec::new();
-    for ((lesson, words), Ending { challenge }) in super::all(lessons, words)?.into_iter().zip(endings) {
-        units.push(Unit { notes: notes.get(&lesson.name)?.clone(), lesson, words, challenge });
-    }
-    Some(units)
+    let lessons: Vec<LessonEntry> = serde_json::from_str(lessons).ok()?;
+    let mut texts: BTreeMap<String, TextEntry> = serde_json::from_str(words).ok()?;
+    lessons.into_iter().map(|entry| texts.remove(&entry.lesson.name).map(|text| join(entry, text))).collect()
 }
 
 /// The lesson of a first visit, which is part of the page.
 #[must_use]
 pub fn first(words: &str) -> Option<Unit> {
-    let Ending { challenge } = serde_json::from_str(super::FIRST).ok()?;
-    Some(Unit { challenge, notes: serde_json::from_str(words).ok()?, ..super::first(words)?.into() })
+    Some(join(serde_json::from_str(super::FIRST).ok()?, serde_json::from_str(words).ok()?))
 }

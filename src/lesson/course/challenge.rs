@@ -1,33 +1,27 @@
-//! The challenge as the last chapter of a course.
+//! The steps of a course that are challenges.
 
-use super::{Course, Stage};
+use super::Course;
+use super::step::{Prompt, Step};
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::session::Session;
 
 impl Course {
-    /// The number of chapters before the challenge.
-    const fn story_length(&self) -> usize {
-        self.lesson.chapters.len() - self.attempt.is_some() as usize
-    }
-
-    /// The attempt, if the current chapter is the challenge.
+    /// The attempt, if the current step is a challenge.
     pub(crate) fn attempt(&self) -> Option<&Attempt> {
-        self.attempt.as_ref().filter(|_| self.chapter == self.story_length())
+        if let Prompt::Challenge(attempt) = &self.current().prompt { Some(attempt) } else { None }
     }
 
     pub(crate) fn attempt_mut(&mut self) -> Option<&mut Attempt> {
-        let is_current = self.chapter == self.story_length();
-        self.attempt.as_mut().filter(|_| is_current)
+        if let Prompt::Challenge(attempt) = &mut self.steps[self.index].prompt { Some(attempt) } else { None }
     }
 
-    pub(crate) const fn precedes_challenge(&self) -> bool {
-        self.attempt.is_some() && self.chapter + 1 == self.story_length()
+    pub(crate) fn precedes_challenge(&self) -> bool {
+        self.steps.get(self.index + 1).is_some_and(Step::is_challenge)
     }
 
-    /// Whether the last chapter before the challenge has been read.
+    /// Whether the current step is finished, and only challenges follow it.
     pub(crate) fn is_read(&self) -> bool {
-        self.chapter + 1 == self.story_length() && !self.is_open() && !matches!(self.stage, Stage::Guessed(_))
-            || self.is_over()
+        self.is_step_finished() && self.steps[self.index + 1..].iter().all(Step::is_challenge)
     }
 
     /// Judges the open challenge. Returns true if the attempt has just ended.

@@ -1,7 +1,7 @@
 //! Answers that the student gives by selecting something in the picture.
 
+use super::step::Prompt;
 use super::{Course, Guess};
-use crate::lesson::Question;
 use crate::raft::ReplicaId;
 use crate::session::Condition;
 use crate::sim::Sim;
@@ -17,8 +17,8 @@ fn node(condition: &Condition) -> Option<ReplicaId> {
 impl Course {
     /// The choices of the open question, if they are different nodes or the entries of different nodes.
     pub(crate) fn selectable_choices(&self) -> Option<&[Condition]> {
-        match self.shape().asks.as_ref().filter(|_| self.is_open())? {
-            Question::Choices(all) if all.len() > 1 && node(&all[0]) != node(&all[1]) => Some(all),
+        match self.open_prompt()? {
+            Prompt::Choices(all) if all.len() > 1 && node(&all[0]) != node(&all[1]) => Some(all),
             _ => None,
         }
     }

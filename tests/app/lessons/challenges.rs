@@ -64,8 +64,7 @@ fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
                     None => Vec::new(),
                 };
                 for units in &languages {
-                    let found: Vec<_> =
-                        units[index].notes.chapters[chapter].wrong.iter().map(|it| !it.is_empty()).collect();
+                    let found: Vec<_> = units[index].corrections[chapter].iter().map(|it| !it.is_empty()).collect();
                     assert_eq!(found, expected, "{}, chapter {}, variant {}", lesson.name, chapter + 1, variant + 1);
                 }
             }

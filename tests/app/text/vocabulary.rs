@@ -33,9 +33,9 @@ fn no_text_uses_a_nonstandard_phrase() {
     for language in &TONGUES {
         texts.extend(messages(&format!("locales/{}", language.code)).into_values());
         texts.extend(lessons(language.code).values().flat_map(visible).map(str::to_owned));
-        for Unit { notes, .. } in units(language.code) {
+        for Unit { notes, corrections, .. } in units(language.code) {
             let words = notes.challenge;
-            texts.extend(notes.chapters.into_iter().flat_map(|chapter| chapter.wrong));
+            texts.extend(corrections.concat());
             texts.extend(
                 [vec![words.says, words.asks, words.then], words.hints, words.failures, words.settings].concat(),
             );

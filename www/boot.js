@@ -9,6 +9,10 @@ const SAYS = {
     again: "Start again",
     figure: "This is an interactive Raftwerk figure. Open it at",
     link: "Link to this run",
+    newer: "A newer version of this page is available.",
+    update: "Update and start again",
+    untranslated: "The language could not be loaded. Check your connection, and reload or update the page.",
+    close: "Close",
     broken: ["Raftwerk stopped because of an internal error", "Your run is saved up to your last action."],
     missing: ["Raftwerk did not load", "A file failed to load. Check your connection and reload the page."],
     policy: ["This site blocks Raftwerk", "Its Content Security Policy forbids WebAssembly. The site’s administrator must add 'wasm-unsafe-eval' to script-src."],
@@ -18,6 +22,10 @@ const SAYS = {
     again: "重新开始",
     figure: "这是 Raftwerk 交互图，可在此打开：",
     link: "这次模拟的链接",
+    newer: "本页面有新版本可用。",
+    update: "更新并重新开始",
+    untranslated: "无法加载该语言。请检查网络，然后刷新或更新页面。",
+    close: "关闭",
     broken: ["Raftwerk 因内部错误而停止", "模拟已保存到你的最后一次操作。"],
     missing: ["Raftwerk 没有加载成功", "文件加载失败。请检查网络后刷新页面。"],
     policy: ["本站禁止运行 Raftwerk", "本站的内容安全策略（CSP）禁止了 WebAssembly。网站管理员需要在 script-src 中加入 'wasm-unsafe-eval'。"],
@@ -29,15 +37,12 @@ const SAYS = {
 const supported = (tag) => Object.keys(SAYS).find((code) => code === tag?.toLowerCase().split(/[-_]/)[0]);
 const isTraditionalChinese = (tag) => /^zh-(hant|tw|hk|mo)\b/i.test(tag);
 const parameters = new URLSearchParams(location.search);
+const asked = supported(parameters.get("lang"));
 
 /** Selects the language by the rule in docs/translating.md. */
 function language() {
-  const asked = supported(parameters.get("lang"));
   let kept;
-  try {
-    if (asked && window === top && !parameters.has("embed")) localStorage.setItem("raftwerk.language", asked);
-    kept = localStorage.getItem("raftwerk.language");
-  } catch { /* It keeps nothing. */ }
+  try { kept = localStorage.getItem("raftwerk.language"); } catch { /* Storage is unavailable. */ }
   const preferred = navigator.languages.filter((tag) => !isTraditionalChinese(tag));
   return [asked, kept, ...preferred, ...navigator.languages].map(supported).find(Boolean) ?? "en";
 }
@@ -58,6 +63,9 @@ const here = (name) => new URL(tag.dataset[name], document.baseURI).href;
 
 let fragment = "";
 let message = "";
+let isConnected = false;
+
+const updateReady = new Promise((done) => document.addEventListener("raftwerk:newer", done));
 
 document.addEventListener("raftwerk:record", (event) => { fragment = event.detail; });
 document.addEventListener("raftwerk:panic", (event) => { message = event.detail; });
@@ -112,6 +120,37 @@ function isForbidden() {
   } catch { return true; }
 }
 
+/**
+ * Loads a language, and only then stores it if the URL has asked for it. Selects English if the download fails.
+ * @param {{ loadLanguage(code: string): Promise<void> }} glue
+ * @param {string} code
+ */
+async function loadLanguage(glue, code) {
+  try {
+    await glue.loadLanguage(code);
+  } catch (error) {
+    if (isTrap(error)) throw error;
+    document.documentElement.lang = "en";
+    return;
+  }
+  try {
+    if (asked && window === top && !parameters.has("embed")) localStorage.setItem("raftwerk.language", code);
+  } catch { /* Storage is unavailable. */ }
+}
+
+/**
+ * Says, in that language and in English, that a language did not load.
+ * @param {string} lang
+ */
+function reportMissingLanguage(lang) {
+  const notice = make("p", "");
+  const close = () => notice.remove();
+  const button = makeButton(`${SAYS[lang].close} / ${SAYS.en.close}`, close);
+  notice.append(Object.assign(make("span", SAYS[lang].untranslated), { lang }), make("span", SAYS.en.untranslated), button);
+  document.getElementById("update").append(notice);
+  document.addEventListener("raftwerk:language", close);
+}
+
 async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
   // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
@@ -119,7 +158,9 @@ async function start() {
   const [program, glue, bridge] = await Promise.all([compile(response), import(here("js")), import("./bridge/index.js")]);
   await pause();
   await glue.default({ module_or_path: program });
-  await Promise.all([pause(), glue.loadLanguage(document.documentElement.lang)]);
+  globalThis.fetchAsset = bridge.fetchAsset;
+  const wanted = document.documentElement.lang;
+  await Promise.all([pause(), loadLanguage(glue, wanted)]);
   glue.begin();
   await pause();
   glue.show();
@@ -128,6 +169,8 @@ async function start() {
   // The page looks like the first picture that it replaces, so nothing on it fades in.
   for (const animation of document.getAnimations()) animation.finish();
   bridge.connect({ js: here("js"), wasm: here("wasm") });
+  isConnected = true;
+  if (document.documentElement.lang !== wanted) reportMissingLanguage(wanted);
   catchUp();
 }
 
@@ -135,13 +178,24 @@ function make(name, text) {
   return Object.assign(document.createElement(name), { textContent: text });
 }
 
-/** Says what happened, and how to go on. */
+/**
+ * @param {string} text
+ * @param {() => void} onclick
+ */
+function makeButton(text, onclick) {
+  return Object.assign(make("button", text), { type: "button", className: "button", onclick });
+}
+
+/** Replaces the page with the error screen. */
 function show(heading, text, detail) {
   const box = document.getElementById("panic");
   if (!box.hidden) return;
   document.getElementById("page").replaceChildren();
-  const button = Object.assign(make("button", says().again), { type: "button" });
-  button.addEventListener("click", again);
+  document.getElementById("update").remove();
+  const button = makeButton(says().again, () => {
+    preserveRun();
+    location.reload();
+  });
   box.replaceChildren(make("h1", heading), make("p", text));
   if (fragment) {
     const link = Object.assign(make("a", says().link), { href: `#${fragment}` });
@@ -152,14 +206,28 @@ function show(heading, text, detail) {
   box.append(button, make("pre", detail));
   box.hidden = false;
   button.focus();
+  // This fails if the script is missing too, or if a sandbox forbids service workers.
+  offerUpdate(button).catch(() => {});
 }
 
-/** Loads the page anew. A run that the browser does not keep comes back by the address. */
-function again() {
+/**
+ * Offers a new version on the error screen, because a reload alone opens the cached version again.
+ * @param {Element} previous The element that precedes the offer.
+ */
+async function offerUpdate(previous) {
+  if (!isConnected && navigator.serviceWorker?.controller) await (await import("./bridge/updates.js")).connectUpdates();
+  await updateReady;
+  previous.after(make("p", says().newer), makeButton(says().update, () => {
+    preserveRun();
+    document.dispatchEvent(new CustomEvent("raftwerk:renew"));
+  }));
+}
+
+/** Puts the run into the URL before a reload, unless it is stored. */
+function preserveRun() {
   let kept = "";
   try { kept = localStorage.getItem("raftwerk.run.1"); } catch { /* It keeps nothing. */ }
   if (fragment && kept !== fragment) history.replaceState(null, "", `#${fragment}`);
-  location.reload();
 }
 
 const isTrap = (error) => error instanceof WebAssembly.RuntimeError;

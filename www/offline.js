@@ -14,7 +14,14 @@ const isHashed = (name) => /-[0-9a-f]{8,16}(_bg)?\.\w+$/.test(name);
  * The language that a file belongs to. English is part of the page.
  * @param {string} name
  */
-const languageOf = (name) => name.match(/^(?:locales|lessons)\/([a-z]{2})[./]/)?.[1] ?? "en";
+const languageOf = (name) => name.match(/^(?:locales|lessons)\/([a-z]{2})[-/]/)?.[1] ?? "en";
+
+/** The languages that any version of this copy has cached. */
+async function cachedLanguages() {
+  const names = (await caches.keys()).filter((name) => name.startsWith(ours));
+  const requests = await Promise.all(names.map(async (name) => (await caches.open(name)).keys()));
+  return requests.flat().map(({ url }) => languageOf(url.slice(scope.length)));
+}
 
 /**
  * Caches what is missing of the page and of the languages in use. Anything on the origin may have deleted the cache.
@@ -23,11 +30,7 @@ const languageOf = (name) => name.match(/^(?:locales|lessons)\/([a-z]{2})[./]/)?
 async function keep(language = "en") {
   if (files.length < 2) return;
   const cache = await caches.open(ours + version);
-  const used = new Set(["en", language]);
-  // A language stays in use across versions.
-  for (const name of files.filter((it) => it.endsWith("/first-lesson.json"))) {
-    if (await caches.match(name)) used.add(languageOf(name));
-  }
+  const used = new Set(["en", language, ...await cachedLanguages()]);
   const kept = new Set((await cache.keys()).map(({ url }) => url));
   const missing = files.filter((name) => used.has(languageOf(name)) && !kept.has(new URL(name, scope).href));
   const request = (name) => new Request(name, { cache: isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache" });
@@ -53,7 +56,7 @@ async function forgetOthers() {
 async function answer(request) {
   // The page is kept under its short address.
   const short = request.url.replace(/index\.html(?=[?#]|$)/, "");
-  // A tab that runs an older version finds its program in that version's cache.
+  // A tab that runs an older version finds its hashed files in that version's cache.
   const where = isHashed(short) ? {} : { cacheName: ours + version };
   return (await caches.match(short, { ...where, ignoreSearch: true }).catch(() => undefined)) ?? fetchMissing(request);
 }
@@ -61,7 +64,7 @@ async function answer(request) {
 // The log and mail readers and the recorder are not part of a first visit. They are cached when they are first used.
 async function fetchMissing(request) {
   const response = await fetch(request);
-  if (response.ok && files.length > 1 && /\/(raftwerk-logs-\w+\.(js|wasm)|recorder\.go)$/.test(request.url)) {
+  if (response.ok && files.length > 1 && /\/(raftwerk-logs-\w+\.(js|wasm)|recorder-\w+\.go)$/.test(request.url)) {
     await caches.open(ours + version).then((cache) => cache.put(request, response.clone())).catch(() => {});
   }
   return response;

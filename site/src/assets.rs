@@ -15,7 +15,7 @@ pub const SOURCES: [&str; 9] =
 /// Builds the site of the repository at `root`. `compile` supplies the files of each wasm binary.
 pub fn assemble(root: &Path, compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {
     let mut site = expand(&fs_err::read_to_string(root.join("index.html"))?, root, compile)?;
-    site.hash_reader()?;
+    site.hash_on_demand_files()?;
     Ok(site)
 }
 

@@ -9,14 +9,26 @@ use std::path::Path;
 use walkdir::WalkDir;
 
 /// Files that the service worker does not cache by name. `index.html` is cached as `./`.
-const ONLINE_ONLY: [&str; 5] = ["recorder.go", "offline.js", "embed.html", "picture.png", "index.html"];
+const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "index.html"];
 /// The program that reads logs and mail. It is cached when it is first used.
-const READER: &str = "raftwerk-logs";
+pub(crate) const READER: &str = "raftwerk-logs";
+
+/// The group of a file that gets a hashed copy. A group shares one hash, so a host has all of a language or none of it.
+pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
+    match name.split('/').collect::<Vec<_>>()[..] {
+        ["locales", language, _] => Some(language),
+        ["lessons", file] => file.strip_suffix(".json"),
+        ["recorder.go" | "hunter.js" | "log-worker.js"] => Some(name),
+        _ => None,
+    }
+}
 
 /// The page does not load type declarations, and it embeds the runs of the changed rules.
 fn is_cached(name: &str) -> bool {
     !ONLINE_ONLY.contains(&name)
+        && (is_hashed(name) || on_demand_group(name).is_none())
         && !name.starts_with(READER)
+        && !name.starts_with("recorder-")
         && !name.ends_with(".d.ts")
         && !name.starts_with("lessons/rules/")
 }
@@ -36,7 +48,6 @@ pub(crate) fn hash(content: &impl Hash) -> String {
 }
 
 /// Whether a file name has a content hash, by the same rule as in `www/offline.js`. Trunk omits leading zeros.
-#[cfg(feature = "serve")]
 pub(crate) fn is_hashed(name: &str) -> bool {
     let stem = name.rsplit_once('.').map_or("", |(stem, _)| stem.trim_end_matches("_bg"));
     let hash = stem.rsplit_once('-').map_or("", |(_, hash)| hash);
@@ -103,18 +114,6 @@ impl Site {
         others.iter().try_for_each(|(line, _)| self.replace("index.html", line, ""))
     }
 
-    /// Adds a content hash to the names of the reader's files, which Trunk does not do for a worker.
-    pub fn hash_reader(&mut self) -> Result<()> {
-        let mut files = Vec::new();
-        for suffix in [".js", "_bg.wasm"] {
-            let name = format!("{READER}{suffix}");
-            files.push((suffix, self.files.remove(&name).with_context(|| format!("the site has no {name}"))?));
-        }
-        let stem = format!("{READER}-{}", hash(&files));
-        self.files.extend(files.into_iter().map(|(suffix, content)| (format!("{stem}{suffix}"), content)));
-        self.replace("bridge/reader.js", READER, &stem)
-    }
-
     /// Writes the site's version and file list into the service worker. Without them it caches nothing.
     pub fn enable_offline(&mut self) -> Result<()> {
         let names = self.files.keys().map(String::as_str).filter(|name| is_cached(name));
@@ -177,13 +176,13 @@ mod tests {
 
     #[test]
     fn the_service_worker_lists_the_files_and_changes_with_them() {
-        let worker = |lesson: &str| {
-            let files = [("offline.js", r#"VERSION ["FILES"]"#), ("index.html", ""), ("lessons/en.json", lesson)];
+        let worker = |script: &str| {
+            let files = [("offline.js", r#"VERSION ["FILES"]"#), ("index.html", ""), ("boot.js", script)];
             let mut site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
             site.enable_offline().unwrap();
             String::from_utf8(site.files["offline.js"].clone()).unwrap()
         };
-        assert!(worker("a").ends_with(r#" ["./","lessons/en.json"]"#));
+        assert!(worker("a").ends_with(r#" ["./","boot.js"]"#));
         assert_ne!(worker("a"), worker("b"));
     }
 }

@@ -5,6 +5,7 @@
 #[cfg(feature = "build")]
 mod assets;
 mod files;
+mod on_demand;
 #[cfg(feature = "serve")]
 mod server;
 #[cfg(feature = "build")]

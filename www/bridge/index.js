@@ -11,6 +11,8 @@ import { tolerateTranslation } from "./translation.js";
 import { connectUpdates } from "./updates.js";
 import { connectWorker } from "./worker.js";
 
+export { fetchAsset } from "./assets.js";
+
 /** @param {{ js: string, wasm: string }} program The URLs of the page's program. */
 export function connect(program) {
   const root = /** @type {Element} */ (document.getElementById("page"));

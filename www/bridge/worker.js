@@ -1,10 +1,11 @@
 // Runs searches and experiments in a worker. Stopping one terminates the worker; an idle worker takes the next task.
 
+import { assets, assetUrl } from "./assets.js";
 import { onText, send } from "./events.js";
 
 /** @param {{ js: string, wasm: string }} program The URLs of the page's own program, which the worker loads again. */
 export function connectWorker(program) {
-  const url = new URL("hunter.js", document.baseURI).href;
+  const url = assetUrl("hunter.js");
   /** @type {Worker | undefined} */
   let worker;
   let isIdle = false;
@@ -17,7 +18,7 @@ export function connectWorker(program) {
   onText("hunt", (task) => {
     if (isIdle) {
       isIdle = !task;
-      if (task) worker?.postMessage({ ...program, task });
+      if (task) worker?.postMessage({ ...program, assets, task });
       return;
     }
     worker?.terminate();
@@ -33,6 +34,6 @@ export function connectWorker(program) {
       else send("hunted", data);
     });
     worker.addEventListener("error", () => send("hunted", ""));
-    worker.postMessage({ ...program, task });
+    worker.postMessage({ ...program, assets, task });
   });
 }

@@ -78,7 +78,7 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
         if let Some(base) = base_url {
             site.set_base_url(base)?;
         }
-        site.hash_reader()?;
+        site.hash_on_demand_files()?;
         site.join_stylesheets()?;
         site.enable_offline()?;
         site.compress()?;

@@ -1,0 +1,84 @@
+//! Adds content hashes to the files that the page loads on demand, so that a tab never receives those of another version.
+
+use crate::files::{READER, Site, hash, on_demand_group};
+use anyhow::{Context, Result};
+use std::collections::BTreeMap;
+
+impl Site {
+    /// Adds the hashed names, and writes them into the scripts that load the files.
+    pub fn hash_on_demand_files(&mut self) -> Result<()> {
+        self.hash_reader()?;
+        self.add_hashed_copies()
+    }
+
+    /// Trunk does not hash the program of a worker.
+    fn hash_reader(&mut self) -> Result<()> {
+        let mut files = Vec::new();
+        for suffix in [".js", "_bg.wasm"] {
+            let name = format!("{READER}{suffix}");
+            files.push((suffix, self.files.remove(&name).with_context(|| format!("the site has no {name}"))?));
+        }
+        let stem = format!("{READER}-{}", hash(&files));
+        self.files.extend(files.into_iter().map(|(suffix, content)| (format!("{stem}{suffix}"), content)));
+        self.replace("bridge/reader.js", READER, &stem)
+    }
+
+    /// The originals stay, because cached copies of version 1.3 request them.
+    fn add_hashed_copies(&mut self) -> Result<()> {
+        let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (name, content) in &self.files {
+            if let Some((group, parts)) = on_demand_group(name).zip(name.rsplit_once('.')) {
+                groups.entry(group).or_default().push((parts, content));
+            }
+        }
+        let mut copies = BTreeMap::new();
+        for files in groups.into_values() {
+            let hash = hash(&files);
+            for ((stem, extension), content) in files {
+                copies.insert(format!("{stem}-{hash}.{extension}"), content.clone());
+            }
+        }
+        let list = copies.keys().map(String::as_str).collect::<Vec<_>>().join("\",\"");
+        self.files.append(&mut copies);
+        self.replace("bridge/assets.js", "HASHED_FILES", &list)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const FILES: [&str; 4] = ["lessons/en.json", "lessons/zh.json", "locales/zh/page.ftl", "recorder.go"];
+
+    /// Builds a site in which one file has other content.
+    fn build(changed: &str) -> Site {
+        let files = FILES.map(|name| (name, if name == changed { "new" } else { "old" }));
+        let scripts = [("bridge/assets.js", "HASHED_FILES"), ("offline.js", r#"VERSION","FILES"#)];
+        let mut site =
+            Site { files: files.iter().chain(&scripts).map(|&(name, text)| (name.into(), text.into())).collect() };
+        site.add_hashed_copies().unwrap();
+        site.enable_offline().unwrap();
+        site
+    }
+
+    fn listed<'a>(site: &'a Site, script: &str) -> Vec<&'a str> {
+        str::from_utf8(&site.files[script]).unwrap().split("\",\"").collect()
+    }
+
+    #[test]
+    fn a_change_renames_all_files_of_its_language_and_no_others() {
+        let (old, new) = (build(""), build("lessons/zh.json"));
+        let kept: Vec<_> = listed(&old, "bridge/assets.js").iter().map(|&name| new.files.contains_key(name)).collect();
+        assert_eq!(kept, [true, false, false, true]);
+    }
+
+    #[test]
+    fn the_originals_stay_on_the_host_but_only_the_copies_are_cached() {
+        let site = build("lessons/zh.json");
+        let copies = listed(&site, "bridge/assets.js");
+        for (original, &copy) in FILES.into_iter().zip(&copies) {
+            assert_eq!(site.files[original], site.files[copy]);
+        }
+        assert_eq!(listed(&site, "offline.js")[1..], [&["./", "bridge/assets.js"], &copies[..3]].concat());
+    }
+}

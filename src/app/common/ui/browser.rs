@@ -265,7 +265,7 @@ pub fn press(element: &web_sys::Element) {
 
 /// Loads a file of the page as text; nothing if it cannot be had.
 pub async fn load(path: &str) -> Option<String> {
-    let answer = JsFuture::from(window().fetch_with_str(path)).await.ok()?;
+    let answer = JsFuture::from(super::languages::fetch_asset(path)).await.ok()?;
     let answer = answer.dyn_into::<web_sys::Response>().ok().filter(web_sys::Response::ok)?;
     JsFuture::from(answer.text().ok()?).await.ok()?.as_string()
 }

@@ -8,8 +8,9 @@ use web_sys::Response;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The global function, which a worker has too.
-    fn fetch(url: &str) -> Promise;
+    /// Downloads this version's copy of a file. `www/boot.js` and `www/hunter.js` define it.
+    #[wasm_bindgen(js_name = fetchAsset)]
+    pub fn fetch_asset(name: &str) -> Promise;
 }
 
 /// Makes a language available.
@@ -20,7 +21,7 @@ pub async fn load_language(code: &str) -> Result<(), JsValue> {
     if is_available(code) {
         return Ok(());
     }
-    let requests: js_sys::Array = FILES.iter().map(|file| fetch(&format!("locales/{code}/{file}"))).collect();
+    let requests: js_sys::Array = FILES.iter().map(|file| fetch_asset(&format!("locales/{code}/{file}"))).collect();
     let mut files = Vec::new();
     for response in js_sys::Array::from(&JsFuture::from(Promise::all(&requests)).await?) {
         let response: Response = response.dyn_into()?;

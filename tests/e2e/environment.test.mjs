@@ -1,12 +1,12 @@
 // Servers, policies, frames, languages, offline copies and updates.
 
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { button, go, ready, serve, setting, site, whatIf } from "./browser.mjs";
+import { act, button, go, node, ready, serve, setting, site, whatIf } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -70,7 +70,7 @@ test("W20 language tags", async (t) => {
 /** Serves copies of the site under a/ and b/, and opens a/. `publish` gives a copy a new version. */
 async function visitCopies(t) {
   const root = mkdtempSync(join(tmpdir(), "raftwerk-copies-"));
-  for (const name of ["a", "b"]) cpSync(site, join(root, name), { recursive: true, filter: (path) => !path.endsWith(".gz") });
+  for (const name of ["a", "b"]) cpSync(site, join(root, name), { recursive: true, filter: (path) => !/\.(gz|br)$/.test(path) });
   const server = await serve(root);
   const page = await visit(t, `${server.address}a/`, { real: true, serviceWorkers: "allow" });
   t.after(async () => { await server.close(); rmSync(root, { recursive: true }); });
@@ -79,7 +79,7 @@ async function visitCopies(t) {
     writeFileSync(path, readFileSync(path, "utf8").replace(/version ?= ?"/, "$&1"));
   };
   await installed(page);
-  return { page, publish };
+  return { page, publish, server, folder: join(root, "a") };
 }
 
 async function poll(page, condition) {
@@ -89,6 +89,33 @@ async function poll(page, condition) {
   }
 }
 const installed = (page) => poll(page, async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated");
+
+/** Runs in the page. */
+async function hasChinese() {
+  const requests = await (await caches.open((await caches.keys()).at(-1))).keys();
+  return requests.some(({ url }) => /(lessons|locales)\/zh/.test(url));
+}
+
+/** Changes a copy as a release with other Chinese text does: "设置" becomes "新设置", and the files get another hash. */
+function reviseChinese(folder) {
+  const edit = (name, change) => writeFileSync(join(folder, name), change(readFileSync(join(folder, name), "utf8")));
+  const rehash = (text) => text.replace(/(\/zh(?:\/[\w-]+)?)-[0-9a-f]{16}\./g, "$1-0123456789abcdef.");
+  const names = ["lessons", "locales/zh", "bridge"].flatMap((parent) => readdirSync(join(folder, parent)).map((name) => `${parent}/${name}`));
+  for (const name of ["offline.js", ...names.filter((it) => it.includes("."))]) {
+    edit(name, (text) => rehash(text).replaceAll("= 设置\n", "= 新设置\n"));
+    renameSync(join(folder, name), join(folder, rehash(name)));
+  }
+}
+
+const languageNotice = (page) => page.locator("#update p", { hasText: /无法加载该语言.*The language could not be loaded/ });
+const acceptUpdate = (page, name) => Promise.all([page.waitForEvent("load"), button(page, name).click()]);
+
+/** A further tab, in which failed requests are expected. */
+async function openTab(page, query = "") {
+  const tab = await page.context().newPage();
+  await tab.goto(new URL(`./${query}`, page.url()).href);
+  return tab;
+}
 
 test("W10 a deleted offline copy is restored, and another copy on the origin leaves it alone", async (t) => {
   const { page, publish } = await visitCopies(t);
@@ -107,9 +134,9 @@ test("W10 a deleted offline copy is restored, and another copy on the origin lea
 
 test("Chinese is downloaded when it is first selected, and then works offline", async (t) => {
   const { page } = await visitCopies(t);
-  assert.equal(await page.evaluate(async () => Boolean(await caches.match("lessons/zh.json") ?? await caches.match("locales/zh/page.ftl"))), false);
+  assert.equal(await page.evaluate(hasChinese), false);
   await setting(page, "Language", "中文");
-  await poll(page, async () => Boolean(await caches.match("lessons/zh.json")));
+  await poll(page, hasChinese);
   await page.context().setOffline(true);
   await page.goto(new URL("?lesson=two-leaders", page.url()).href);
   await page.locator(".lesson").getByText("领导者").first().waitFor();
@@ -117,7 +144,7 @@ test("Chinese is downloaded when it is first selected, and then works offline", 
 });
 
 test("a language that cannot be downloaded is reported, and can be selected again", async (t) => {
-  const page = await visit(t, "", { before: (it) => it.route("**/locales/zh/page.ftl", (route) => route.abort(), { times: 1 }), real: true });
+  const page = await visit(t, "", { before: (it) => it.route("**/locales/zh/page-*.ftl", (route) => route.abort(), { times: 1 }), real: true });
   await button(page, "Settings").click();
   await button(page, "中文").click();
   await page.getByRole("alert").getByText("The language could not be loaded.").waitFor();
@@ -164,4 +191,72 @@ test("F07 every screen offers an update, and the offer outlasts notices and a re
   await page.getByText("That lesson, chapter or variant does not exist").waitFor();
   await Promise.all([page.waitForEvent("load"), button(page, "Reload").click()]);
   assert.match(page.url(), /lesson=added-later/);
+});
+
+test("a link in a language that is unavailable opens in English with a notice, and stores no language", async (t) => {
+  const { page, server } = await visitCopies(t);
+  await server.close();
+  const tab = await openTab(page, "?lang=zh&lesson=two-leaders");
+  await button(tab, "one").waitFor();
+  await languageNotice(tab).getByRole("button").click();
+  await languageNotice(tab).waitFor({ state: "detached" });
+  assert.equal(await tab.evaluate(() => localStorage.getItem("raftwerk.language")), null);
+  await button(await openTab(page), "Settings").waitFor();
+});
+
+test("a host's fallback page is not accepted as a translation", async (t) => {
+  const fallback = (route) => route.fulfill({ path: join(site, "index.html") });
+  const page = await visit(t, "?lang=zh", { real: true, before: (it) => it.route("**/locales/zh/page*", fallback, { times: 1 }) });
+  await languageNotice(page).waitFor();
+  await setting(page, "Language", "中文");
+  await languageNotice(page).waitFor({ state: "detached" });
+});
+
+test("a cached version never uses the translation of the next one, and the update opens the same link", async (t) => {
+  const { page, publish, folder } = await visitCopies(t);
+  reviseChinese(folder);
+  publish("a");
+  const tab = await openTab(page, "?lang=zh&lesson=two-leaders");
+  await ready(tab);
+  assert.equal(await button(tab, "新设置").count(), 0);
+  await languageNotice(tab).waitFor();
+  await acceptUpdate(tab, "Reload");
+  await tab.locator(".lesson").getByText("领导者").first().waitFor();
+  await button(await openTab(page), "新设置").waitFor();
+});
+
+test("an update downloads the languages in use under their new names", async (t) => {
+  const { page, publish, server, folder } = await visitCopies(t);
+  await setting(page, "Language", "中文");
+  await poll(page, hasChinese);
+  reviseChinese(folder);
+  publish("a");
+  const tab = await openTab(page, "?lang=en");
+  await acceptUpdate(tab, "Reload");
+  await server.close();
+  await button(await openTab(page, "?lang=zh"), "新设置").waitFor();
+});
+
+test("the error screen offers an update if the cached version cannot start", async (t) => {
+  const { page, publish } = await visitCopies(t);
+  await page.evaluate(async () => (await caches.open((await caches.keys())[0])).put("bridge/index.js", new Response("", { status: 404 })));
+  publish("a");
+  const tab = await openTab(page);
+  await tab.getByText("Raftwerk did not load").waitFor();
+  await acceptUpdate(tab, "Update and start again");
+  await ready(tab);
+});
+
+test("the error screen takes over the offer of an update after a crash, and keeps the run", async (t) => {
+  const { page, publish } = await visitCopies(t);
+  publish("a");
+  const tab = await openTab(page);
+  await button(tab, "Reload").waitFor();
+  await act(tab, 2, /^Crash/);
+  await tab.evaluate(() => document.dispatchEvent(new CustomEvent("raftwerk:test-panic")));
+  await button(tab, "Reload").waitFor({ state: "detached" });
+  await acceptUpdate(tab, "Update and start again");
+  await ready(tab);
+  assert.match(await node(tab, 2).getAttribute("aria-label"), /crashed|down/);
+  assert.equal(await tab.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting)), false);
 });

@@ -18,7 +18,7 @@ async function visitOffline(serviceWorkers) {
       await visit.page.evaluate(() => navigator.serviceWorker.ready);
       await visit.page.reload();
       await ready(visit.page);
-      await visit.page.evaluate(async () => { await (await fetch("recorder.go")).text(); });
+      await visit.page.evaluate(async () => { await (await globalThis.fetchAsset("recorder.go")).text(); });
     }
   } finally {
     await server.close();

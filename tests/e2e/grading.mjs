@@ -1,4 +1,4 @@
-// Grades a generated class, and watches the page meanwhile.
+// Grades results on the lecturer's page.
 
 import { button, open, seal } from "./browser.mjs";
 
@@ -7,7 +7,7 @@ const DIGITS = "0202020202482913";
 const ANSWERS = "1A3B0A4B1A3A1123A2B0A4A112A1B135B24B3B2B1A2B3A4";
 
 /** @param {string} text */
-const checksum = (text) => Buffer.from(seal(text).slice(text.length), "base64url").toString("hex").toUpperCase();
+export const checksum = (text) => Buffer.from(seal(text).slice(text.length), "base64url").toString("hex").toUpperCase();
 
 /** @param {number} students */
 const results = (students) => Array.from({ length: students }, (_, number) => {
@@ -43,4 +43,27 @@ export async function gradeClass(browser, address, students) {
   await page.getByText(`By student (${students})`).waitFor();
   await done();
   return figures;
+}
+
+/**
+ * The number of correct answers by student id, once the lecturer's table is complete.
+ * @param {import("playwright-core").Page} page
+ * @param {number} students
+ * @returns {Promise<Record<string, number>>}
+ */
+export async function grades(page, students) {
+  await page.getByText(`By student (${students})`).waitFor({ timeout: 60_000 });
+  const rows = page.getByRole("region", { name: "By student" }).locator("tbody tr");
+  return Object.fromEntries(await rows.evaluateAll((all) => all.map(({ cells }) => [cells[0].textContent, Number(cells[1].textContent)])));
+}
+
+/**
+ * Adds one result per student on the lecturer's page, and returns the grades.
+ * @param {import("playwright-core").Page} page
+ * @param {string[]} texts
+ */
+export async function grade(page, texts) {
+  await page.getByLabel("Paste results").fill(texts.join("\n"));
+  await button(page, "Add results").click();
+  return grades(page, texts.length);
 }

@@ -1,13 +1,13 @@
 // Uses a released page as a person would, and writes its storage and the links that it offers to tests/golden.
 // See "Recorded results" in docs/promises.md.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { submit } from "./answer-form.mjs";
 import { act, ask, button, launch, menu, node, open, ready, serve, setting, whatIf } from "./browser.mjs";
+import { SITE, golden, record, storageOf } from "./recordings.mjs";
 import { download, openScenario } from "./visitor.mjs";
 
 const [directory, version] = process.argv.slice(2);
-const golden = (name) => new URL(`../golden/${name}`, import.meta.url);
 const results = readFileSync(golden("assignments.txt"), "utf8").trim().split("\n").slice(1).map((line) => line.split("\t")[3]);
 
 const [server, browser] = [await serve(directory), await launch()];
@@ -15,7 +15,7 @@ const [server, browser] = [await serve(directory), await launch()];
 const script = () => { Math.random = () => 0.4829135; };
 const { page, done } = await open(browser, server.address, { real: true, lessons: true, script, permissions: ["clipboard-read", "clipboard-write"] });
 const links = {};
-const keep = (name, url) => { links[name] = url.replace(server.address, "https://example.org/raft/"); };
+const keep = (name, url) => { links[name] = url.replace(server.address, SITE); };
 const go = async (query) => { await page.goto(server.address + query); await ready(page); };
 const field = (label) => page.getByLabel(label, { exact: true });
 const click = (name) => page.getByRole("button", { name }).first().click();
@@ -139,15 +139,10 @@ try {
   await writeWalkthroughs();
   await page.reload();
   await ready(page);
-  const storage = await page.evaluate(() => {
-    const sorted = (area) => Object.fromEntries(Object.entries(area).sort());
-    return { localStorage: sorted(localStorage), sessionStorage: sorted(sessionStorage) };
-  });
+  const storage = await storageOf(page);
   await done();
-  // `wx` refuses to replace a recording.
-  for (const [name, value] of [["storage", storage], ["page-links", links]]) {
-    writeFileSync(golden(`${name}-${version}.json`), `${JSON.stringify(value, null, 2)}\n`, { flag: "wx" });
-  }
+  record(`storage-${version}`, storage);
+  record(`page-links-${version}`, links);
 } finally {
   await browser.close();
   await server.close();

@@ -1,7 +1,7 @@
 // The package calls whose results are recorded in tests/golden. Add cases under new names; never change an existing one.
 
 import { links, read } from "./recording.mjs";
-import { VARIANTS } from "./scenarios.mjs";
+import { VARIANTS, withExtensions } from "./scenarios.mjs";
 
 export const DOUBLE_VOTE = `{"node":1,"event":"send","message":{"type":"vote_answer","to":2,"term":4,"ok":true}}
 {"node":1,"event":"send","message":{"type":"vote_answer","to":3,"term":4,"ok":true}}
@@ -137,6 +137,29 @@ async function explanations({ Simulation, experiment, history }) {
   };
 }
 
+/**
+ * Slow and faulty disks, a reserve node, and the experiment options of 1.3.
+ * @param {typeof import("../../pkg/node.js")} raftwerk
+ */
+async function extensions({ Simulation, experiment }) {
+  const all = {};
+  for (const protocol of ["classic", "kraft"]) {
+    const run = new Simulation(withExtensions(protocol));
+    const notes = Object.fromEntries(run.trace(1, run.position()).flatMap((line) => line.notes).map((note) => [note.code, note]));
+    all[`${protocol} with extensions`] = { state: run.state(), pending: run.pending(), scenario: run.scenario(), notes };
+  }
+  const designs = {
+    log_repair: { preset: "log_repair" },
+    "with a disk and a timeout": { preset: "cold_start", settings: [{ sync_ms: 20 }, { node_timeout: { node: 2, ms: 5 } }] },
+    "that keeps messages and timers": { preset: "current_moment", scenario: withExtensions("classic"), keep_messages: true, keep_timers: true },
+  };
+  for (const [name, design] of Object.entries(designs)) {
+    const report = await experiment({ trials: 2, seed: 7, ...design });
+    all[`experiment ${name}`] = { results: report.results, trial: report.open(0, 1).link() };
+  }
+  return all;
+}
+
 /** Makes all calls with the given module, and returns the results by name. */
 export async function results(raftwerk) {
   const { Simulation, judgeTrace } = raftwerk;
@@ -157,6 +180,7 @@ export async function results(raftwerk) {
     ...await experiments(raftwerk),
     ...await comparisons(raftwerk),
     ...await explanations(raftwerk),
+    ...await extensions(raftwerk),
     ...samples(Simulation),
   };
   for (const protocol of ["classic", "kraft"]) {

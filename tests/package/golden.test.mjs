@@ -40,7 +40,9 @@ async function observe() {
   return { actual: await results(exports), unused: [...unused] };
 }
 const { actual, unused } = await observe();
-const files = readdirSync(inRepository("tests/golden")).filter((name) => name.startsWith("package-"));
+/** @param {string} prefix */
+const recordings = (prefix) => readdirSync(inRepository("tests/golden")).filter((name) => name.startsWith(prefix));
+const files = recordings("package-");
 
 for (const file of files) {
   test(`results match ${file} [quick]`, () => {
@@ -49,8 +51,8 @@ for (const file of files) {
   });
 }
 
-test("the scenario files and links of 1.2 give the recorded runs [quick]", () => {
-  for (const { name, file, link, digest } of readRecording("scenarios-1.2.jsonl")) {
+test("the scenario files and links of the releases give the recorded runs [quick]", () => {
+  for (const { name, file, link, digest } of recordings("scenarios-").flatMap(readRecording)) {
     for (const run of [new Simulation(file), Simulation.fromLink(link)]) assert.deepEqual([run.digest(), run.difference()], [digest, null], name);
   }
 });

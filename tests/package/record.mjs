@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { DOUBLE_VOTE, results } from "./calls.mjs";
 import { links, read, typesOnly, withoutProse } from "./recording.mjs";
-import { scenarios } from "./scenarios.mjs";
+import { scenarios, withExtensions } from "./scenarios.mjs";
 
 const SCENARIO = '{"format":1,"protocol":{"classic":{}},"replicas":3}';
 const TWO_LEADERS = "1.AR2LsQ2AQAwDc7aIqJiAIZgSJKZhB9ahoKMl-StOlmUDLEQYTRk0GYN01VglUVlqWS0Yi_XZjuuc68D37rd_92Cikw";
@@ -41,6 +41,9 @@ const COMMANDS = [
   ["why -", TWO_LEADERS, (chain) => ({ ...chain, question: "<string>", reason: "<string>", links: typesOnly(chain.links.map(({ step, code, text }) => ({ step, code, text }))) })],
   ["outcomes - --event 1 --runs 20", SCENARIO, (list) => ({ ...list, outcomes: list.outcomes.map(({ code, node }) => ({ code, node })) })],
   ["history 1 1 1", "", typesOnly],
+  ...["classic", "kraft"].flatMap((protocol) => ["link -", "run - --events 3"].map((line) => [line, JSON.stringify(withExtensions(protocol)), withoutProse])),
+  ['experiment --preset cold_start --trials 3 --sweep {"field":"nodes","from":3,"to":5}', "", withoutProse],
+  ["experiment - --preset current_moment --trials 3 --keep-messages --keep-timers", links["changed-quorum"], withoutProse],
   ["recorder cli/recorder", "", withoutProse],
   ["serve --port 0 --no-open", "", typesOnly],
   ["site public", "", typesOnly],

@@ -15,7 +15,7 @@ const restart = (seconds, replica, fields) => [at(seconds, { crash: { replica } 
 /** Files for each behaviour that leave out the optional fields of every object. */
 function shortFiles() {
   const files = {};
-  for (const [protocol, behaviour] of [["classic", 1], ["classic", 3], ["kraft", 1], ["kraft", 2]]) {
+  for (const [protocol, behaviour] of [["classic", 1], ["classic", 3], ["kraft", 1], ["kraft", 2], ["kraft", 4]]) {
     const least = { format: 1, behaviour, protocol: { [protocol]: {} } };
     const view = { position: "600" };
     files[`${protocol}-${behaviour}-least`] = least;
@@ -26,6 +26,35 @@ function shortFiles() {
     };
   }
   return files;
+}
+
+/**
+ * A file with slow disks, every disk action and a reserve node.
+ * @param {string} protocol
+ */
+export const withExtensions = (protocol) => ({
+  format: 1, behaviour: protocol === "kraft" ? 4 : 3, protocol: { [protocol]: {} }, replicas: 3, reserve_nodes: 1, disk: { sync_us: 10_000 },
+  plans: [
+    ...CLIENT, at(3, { take_backup: { replica: 2 } }), at(3, { set_durations: { replica: 1, sync_us: 50_000, sync_mode: "background" } }),
+    at(4, { stall_disk: { replica: 3, duration_us: 500_000 } }), at(5, { crash: { replica: 2 } }), at(6, { restart_from_backup: { replica: 2 } }),
+    at(6, { set_sync_interval: { replica: 3, interval_us: 2_000_000 } }), at(7, { restart: { replica: 4 } }),
+    at(8, { crash: { replica: 3 } }), at(9, { restart_truncated: { replica: 3, offset: 1 } }),
+  ],
+  view: { position: "1000" },
+});
+
+/** Files with extensions, and files that name no behaviour and hold no recorded run. */
+function otherFiles() {
+  const plans = restart(5, 1, { is_wiped: true });
+  const upgradable = { format: 1, protocol: { kraft: { voters_from: "upgradable" } }, replicas: 3, seed: "1", plans };
+  return {
+    "classic-extensions": withExtensions("classic"),
+    "kraft-extensions": withExtensions("kraft"),
+    "kraft-4-upgradable": { ...upgradable, behaviour: 4, view: { position: "600" } },
+    "kraft-unspecified": upgradable,
+    "classic-unspecified": { format: 1, protocol: { classic: {} }, plans },
+    "classic-unspecified-disabled-rule": { format: 1, protocol: { classic: { off: ["one_vote"] } }, plans },
+  };
 }
 
 /** Runs that differ between behaviours, as files in which only the digest identifies the behaviour. */
@@ -58,7 +87,7 @@ function affectedBy(change, Simulation) {
 /** Opens all files with the given module. */
 export function scenarios({ Simulation }) {
   const changes = [...VARIANTS.map((name) => [name, { variants: [name] }]), ...[[4, 3], [3, 2]].map(([election, commit]) => [`quorum-${election}-${commit}`, { quorum: { election, commit } }])];
-  const files = [...Object.entries(shortFiles()), ...behaviours(Simulation), ...changes.map(([name, change]) => [`changed-${name}`, affectedBy(change, Simulation)])];
+  const files = [...Object.entries({ ...shortFiles(), ...otherFiles() }), ...behaviours(Simulation), ...changes.map(([name, change]) => [`changed-${name}`, affectedBy(change, Simulation)])];
   return files.map(([name, file]) => {
     const run = new Simulation(file);
     return { name, file, link: run.link(), digest: run.digest() };

@@ -4,8 +4,8 @@ use crate::process::{command, output, run, step};
 use crate::tools::semver_checks;
 use anyhow::{Result, ensure};
 
-/// The commit of release 1.2.0. Update it after each release, so that the additions are protected too.
-const BASELINE: &str = "4fbee7b8663b33af0ed4f16f330fe7c23c47d207";
+/// The commit of release 1.3.0. Update it after each release, so that the additions are protected too.
+const BASELINE: &str = "a2fa226aa11201350f45211a02350ddbcd9d4293";
 
 pub(crate) fn check() -> Result<()> {
     ensure!(

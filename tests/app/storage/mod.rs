@@ -8,7 +8,7 @@ mod lessons;
 mod migration;
 mod pasted_logs;
 mod release_1_1;
-mod release_1_2;
+mod releases;
 mod runs;
 pub mod tab;
 mod table_edits;

@@ -6,13 +6,13 @@
 //! | `golden` | `tests/golden/links.txt`: every option and every command has a link that must give the same run for ever |
 //! | `extensions` | runs that use what version 1.2 does not have |
 //! | `behaviour` | scenario files that omit `behaviour` |
-//! | `release_1_2` | `tests/golden/scenarios-1.2.jsonl`: short files, and runs in which a variant has an effect |
+//! | `releases` | `tests/golden/scenarios-1.2.jsonl`: short files, and runs in which a variant has an effect |
 //! | `round` | encode and decode are each other's inverse; how long links are |
 
 mod behaviour;
 mod described;
 mod extensions;
 mod golden;
-mod release_1_2;
+mod releases;
 mod round;
 mod schema;

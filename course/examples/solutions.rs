@@ -1,0 +1,15 @@
+//! Prints the solution of each challenge for every seed, and one run without actions, as `lesson/case link`.
+//! `tests/e2e/record-challenges.mjs` records the grades of these runs.
+
+use raftwerk::lesson::unit;
+use raftwerk_course::files;
+
+fn main() {
+    for unit in unit::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).expect("valid lessons") {
+        let (name, Some(challenge)) = (unit.lesson.name, unit.challenge) else { continue };
+        for &seed in &challenge.seeds {
+            println!("{name}/seed-{seed} {}", challenge.solve(seed).expect(&name).0.run().to_link());
+        }
+        println!("{name}/untouched {}", challenge.start(0, challenge.seeds[0]).expect(&name).run().to_link());
+    }
+}

@@ -1,0 +1,144 @@
+// Records how a released page grades challenges, what it stores during attempts, and its links with goals.
+// Reads the output of course/examples/solutions.rs. See "Recorded results" in docs/promises.md.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { text } from "node:stream/consumers";
+import { act, button, launch, moment, node, open, serve } from "./browser.mjs";
+import { checksum, grade } from "./grading.mjs";
+import { SITE, record, storageOf } from "./recordings.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const CHALLENGES_MAX = 10;
+const [directory, version] = process.argv.slice(2);
+const runs = (await text(process.stdin)).trim().split("\n").map((line) => {
+  const [id, link] = line.split(" ");
+  return { id, link, lesson: id.split("/")[0] };
+});
+const lessons = [...new Set(runs.map(({ lesson }) => lesson))];
+const words = JSON.parse(readFileSync(`${directory}/lessons/en.json`, "utf8"));
+const [server, browser] = [await serve(directory), await launch()];
+
+/** @param {string} value */
+const hex = (value) => Buffer.from(value).toString("hex").toUpperCase();
+
+/**
+ * Does some work in a new browser profile.
+ * @template T
+ * @param {string} url
+ * @param {(page: Page) => Promise<T>} work
+ */
+async function visit(url, work) {
+  const { page, done } = await open(browser, new URL(url, server.address).href, { real: true });
+  const result = await work(page);
+  await done();
+  return result;
+}
+
+/**
+ * Returns the link for students.
+ * @param {Page} page
+ * @param {string[]} names
+ */
+async function createAssignment(page, names) {
+  await page.getByLabel("Title").fill("Challenges 挑战");
+  await page.getByText("Challenges (0)").click();
+  for (const name of names) await page.getByRole("checkbox").nth(lessons.indexOf(name)).check();
+  await button(page, "Create link").click();
+  return page.getByRole("textbox", { name: "Link for students" }).inputValue();
+}
+
+/**
+ * Hands in each run under its own id, with the ten problems unanswered.
+ * @param {string[]} names
+ */
+const gradeRuns = (names) => visit("?assignment", async (page) => {
+  const link = await createAssignment(page, names);
+  const digits = new URL(link).searchParams.get("assignment").split("-").slice(1, 3).join("");
+  const results = runs.filter(({ lesson }) => names.includes(lesson)).map((run) => {
+    const body = [hex(run.id), digits, "B".repeat(9), ...names.map((name) => (name === run.lesson ? hex(run.link) : ""))].join("X");
+    return `RWRESULT2-${body}-${checksum(`2${body}`)}-RWCLOSE`;
+  });
+  const grades = await grade(page, results);
+  for (const [id, correct] of Object.entries(grades)) assert.equal(correct, id.endsWith("/untouched") ? 0 : 1, id);
+  return { link, results, grades };
+});
+
+/**
+ * Takes two of the three actions that solve the challenge of `who-leads`, and returns what a reload then finds.
+ * @param {Page} page
+ */
+async function beginAttempt(page) {
+  for (const id of [4, 5]) await act(page, id, /^Restart/);
+  await page.getByText("1 action and").waitFor();
+  await button(page, "Play").waitFor({ timeout: 60_000 });
+  await page.reload();
+  await page.getByText("1 action and").waitFor();
+  return { url: page.url(), moment: await moment(page), storage: await storageOf(page) };
+}
+
+/** @param {Page} page */
+async function solveFigure16(page) {
+  await button(page, "150–300 ms").click();
+  await page.getByText("You did it.").first().waitFor({ timeout: 60_000 });
+}
+
+/** @param {Page} page */
+async function studyAlone(page) {
+  await page.getByText("Select that node.").waitFor();
+  await node(page, 2).click();
+  await page.getByText("You said node 2. The answer is node 1.").first().waitFor();
+  await page.goto(`${server.address}?lesson=figure-16&chapter=4`);
+  await solveFigure16(page);
+  await page.goto(`${server.address}?lesson=who-leads&chapter=6`);
+  return beginAttempt(page);
+}
+
+/** @param {Page} page */
+async function doHomework(page) {
+  const link = page.url();
+  await page.locator("main input").fill("Ada 007");
+  await page.keyboard.press("Enter");
+  await button(page, "Your result").click();
+  await page.getByRole("link", { name: words["figure-16"].challenge.asks }).click();
+  await solveFigure16(page);
+  await page.getByRole("link", { name: "Back to the assignment" }).click();
+  await button(page, "Your result").click();
+  const result = await page.getByRole("textbox", { name: "Result text" }).inputValue();
+  await page.getByRole("link", { name: words["who-leads"].challenge.asks }).click();
+  await page.getByText("3 actions and").waitFor();
+  return { link, result, ...await beginAttempt(page) };
+}
+
+/** @param {Page} page */
+async function shareGoals(page) {
+  await button(page, "Share").click();
+  await page.getByText("a task for the reader").click();
+  const links = {};
+  // Five general goals, then one for each node.
+  for (let index = 1; index <= 8; index += 1) {
+    await page.getByRole("combobox", { name: "Goal" }).selectOption({ index });
+    const link = await page.getByLabel("Link to this moment").inputValue();
+    links[new URL(link).searchParams.get("goal")] = link;
+  }
+  return links;
+}
+
+try {
+  const goals = await visit("", shareGoals);
+  const learner = await visit("?lesson=who-leads", studyAlone);
+  const homework = await visit("?assignment", async (page) => {
+    const student = await visit(await createAssignment(page, ["who-leads", "figure-16"]), doHomework);
+    await grade(page, [student.result]);
+    return { student, lecturer: { url: page.url(), storage: await storageOf(page) } };
+  });
+  const assignments = [];
+  for (let first = 0; first < lessons.length; first += CHALLENGES_MAX) assignments.push(await gradeRuns(lessons.slice(first, first + CHALLENGES_MAX)));
+  for (const [name, value] of [["challenges", { goals, learner, ...homework }], ["grades", assignments]]) {
+    record(`${name}-${version}`, JSON.parse(JSON.stringify(value).replaceAll(server.address, SITE)));
+  }
+} finally {
+  await browser.close();
+  await server.close();
+}

@@ -14,7 +14,7 @@ pub enum Revision {
     Original,
     /// Behaviour 3: a leader resends the entries that a follower has lost.
     Repairing,
-    /// The file names no behaviour. The run follows the latest rules, and is stored under the oldest revision that
+    /// The file names no behaviour. The run follows behaviour 3, and is stored under the oldest revision that
     /// reproduces it.
     Unspecified,
 }

@@ -40,7 +40,7 @@ pub enum Behaviour {
     #[default]
     V4 = 4,
     /// The revision of a recorded run whose file names none. Opening the run replaces it with a revision that
-    /// reproduces the recording. A replica treats it as the current rules, and it is stored as `V2`.
+    /// reproduces the recording. A replica treats it as `V4`, and it is stored as `V2`.
     Unspecified = 255,
 }
 

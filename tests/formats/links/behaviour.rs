@@ -1,4 +1,4 @@
-//! A KRaft file without `behaviour` opens under the newest rules that reproduce it.
+//! A KRaft file without `behaviour` opens under the first of behaviours 2, 4 and 1 that reproduces it.
 
 use raftwerk::scenario::{Code, InputError, from_json, link, to_json, to_wire};
 use raftwerk::session::{Difference, Opening, Session};
@@ -76,7 +76,7 @@ fn a_digest_alone_selects_the_behaviour() {
 }
 
 #[test]
-fn a_file_that_fits_every_behaviour_gets_the_newest_only_without_a_recorded_run() {
+fn a_file_that_fits_every_behaviour_gets_the_fourth_only_without_a_recorded_run() {
     let plans = json!([{ "at_us": "1000000", "command": { "crash": { "replica": 1 } } }]);
     for (view, behaviour) in [(json!({}), 4), (json!({ "position": "1000" }), 2)] {
         let file = with(with(without_commands(1), "view", view), "plans", plans.clone());

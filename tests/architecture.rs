@@ -364,13 +364,14 @@ fn files() -> BTreeMap<Vec<String>, String> {
     assert!(all.len() > 30, "the sources are found");
     let file = |path: PathBuf| {
         let inside = path.strip_prefix(&src).expect("below src").with_extension("");
+        let inside = inside.strip_prefix("engine/src").unwrap_or(&inside);
         let mut parts: Vec<String> = inside.iter().map(|part| part.to_string_lossy().into_owned()).collect();
         if parts.last().is_some_and(|last| last == "mod") {
             parts.pop();
         }
         (parts, fs::read_to_string(&path).expect("a source"))
     };
-    all.into_iter().map(file).filter(|(parts, _)| parts != &["lib"] && parts[0] != "engine").collect()
+    all.into_iter().map(file).filter(|(parts, _)| parts != &["lib"]).collect()
 }
 
 #[test]

@@ -84,17 +84,13 @@ pub(crate) fn build_packages() -> Result<()> {
     })
 }
 
-/// The tracked files, rearranged so that each crate's directory is self-contained, as `cargo package` requires.
+/// The tracked files, with the built page inside the command's crate and the licences inside each crate.
 fn publishable_workspace(dist: &Path) -> Result<Site> {
     let tracked = output(command("git").args(["ls-files", "-z"])).context("a release needs a Git checkout")?;
     let mut workspace = Site::default();
     for name in tracked.split_terminator('\0') {
-        let is_engine =
-            ["src/engine.rs", "src/executor/", "src/raft/", "src/sim/"].iter().any(|it| name.starts_with(it));
-        let destination = if is_engine { name.replacen("src/", "src/engine/src/", 1) } else { name.into() };
-        workspace.files.insert(destination, fs_err::read(root().join(name))?);
+        workspace.files.insert(name.into(), fs_err::read(root().join(name))?);
     }
-    workspace.replace("src/engine/Cargo.toml", "\"../engine.rs\"", "\"src/engine.rs\"")?;
 
     let page = Site::read(dist)?.files.into_iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br"));
     workspace.files.extend(page.map(|(name, content)| (format!("cli/page/{name}"), content)));

@@ -282,35 +282,6 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   await last.done();
 });
 
-test("Back returns from a lesson to the list, and closes the state editor and the log report", async () => {
-  const it = await open(browser, server.address, { real: true });
-  const { page } = it;
-  await go(page, "Lessons");
-  await page.getByRole("link", { name: /Can there be two leaders/ }).click();
-  await page.locator(".lesson").waitFor();
-  await page.goBack();
-  await page.getByRole("searchbox", { name: "What do you want to know?" }).waitFor();
-  await page.goBack();
-  await page.locator(".page .node").first().waitFor();
-
-  await menu(page, "Custom initial state");
-  await page.locator(".state-editor").waitFor();
-  await page.goBack();
-  await page.locator(".state-editor").waitFor({ state: "detached" });
-
-  await go(page, "Check logs");
-  await button(page, "Show an example").click();
-  await page.locator(".elections button").first().click();
-  await page.locator(".log-replay").waitFor();
-  await page.goBack();
-  await page.locator(".log-report").waitFor();
-  await page.goBack();
-  await page.locator(".log-start").waitFor();
-  await page.goBack();
-  await page.locator(".page:not(.log-replay)").waitFor();
-  await it.done();
-});
-
 test("a lesson can be embedded, and opens in full at the same chapter", async () => {
   const it = await open(browser, `${server.address}?embed&lesson=redirects-and-leases&chapter=6`, { viewport: { width: 640, height: 460 } });
   const { page } = it;

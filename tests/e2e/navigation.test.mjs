@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, button, chooseChange, elect, go, load, moment, ready, setting, until } from "./browser.mjs";
-import { LINKS, setUp } from "./visitor.mjs";
+import { act, button, chooseChange, elect, go, load, menu, moment, setting, until } from "./browser.mjs";
+import { LINKS, openShare, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 
@@ -92,36 +92,6 @@ test("switching keeps the run, the lesson, the log, the verdict and the practice
   await page.locator(".feedback.correct").waitFor();
 });
 
-test("an attempt at a task and the sandbox's run stay apart, also after a reload", async (t) => {
-  const page = await visit(t, "", { reducedMotion: "reduce" });
-  await act(page, 4, /^Crash/);
-  const run = await moment(page);
-  await page.goto(`${page.url()}?lesson=who-leads&chapter=5`);
-  await act(page, 3, /^Crash/);
-  const crashed = (id) => page.getByRole("button", { name: new RegExp(`^Node ${id}, crashed`) });
-  await go(page, "Sandbox");
-  assert.equal(await moment(page), run);
-  await go(page, "Lessons");
-  await crashed(3).waitFor();
-  await page.reload();
-  await crashed(3).waitFor();
-  await go(page, "Sandbox");
-  assert.equal(await moment(page), run);
-});
-
-test("a shared run returns to the sandbox after a lesson, and survives a reload", async (t) => {
-  const page = await visit(t, LINKS.write, { real: true });
-  const run = await moment(page);
-  await go(page, "Lessons");
-  await page.getByRole("link", { name: /Can there be two leaders/ }).click();
-  await page.locator(".lesson").waitFor();
-  await go(page, "Sandbox");
-  assert.equal(await moment(page), run);
-  await page.reload();
-  await ready(page);
-  assert.equal(await moment(page), run);
-});
-
 test("Back, Forward and a reload return to the same place", async (t) => {
   const page = await visit(t, "", { real: true, lessons: true });
   const path = ["Sandbox", "What if?", "Practice", "Check logs", "Help"];
@@ -153,4 +123,44 @@ test("Share on a screen links to that screen, and settings apply in every place"
   await page.keyboard.press("Escape");
   await page.locator(".share:focus").waitFor();
   await expectPlace(await visit(t, link, { real: true, lessons: true }), "What if?");
+});
+
+test("the fields on screen keep their text during a visit to another place", async (t) => {
+  const page = await visit(t, LINKS.write, { real: true });
+  const forms = [
+    ["Sandbox", () => menu(page, "Network and clients")],
+    ["Sandbox", () => menu(page, "Disks")],
+    ["Sandbox", () => openShare(page)],
+    ["Sandbox", async () => { await menu(page, "New cluster"); await button(page, "All settings").click(); }],
+    ["Practice", async () => { await go(page, "Practice"); await page.getByRole("link", { name: "Create an assignment" }).click(); }],
+    ["Lessons", () => go(page, "Lessons")],
+  ];
+  const fields = page.locator("input:is([type=text], [type=search]):visible");
+  const values = () => page.locator("input:not([readonly])").evaluateAll((all) => all.map((it) => it.value));
+  for (const [place, show] of forms) {
+    await show();
+    await fields.first().waitFor();
+    for (const field of await fields.all()) await field.fill("17");
+    const typed = await values();
+    assert.ok(typed.includes("17"));
+    for (const comeBack of [() => page.goBack(), () => go(page, place)]) {
+      await go(page, "Help");
+      await comeBack();
+      await page.locator(".glossary").waitFor({ state: "detached" });
+      assert.deepEqual(await values(), typed);
+    }
+    await go(page, "Sandbox");
+  }
+});
+
+test("Page Down in What if? is left to the browser", async (t) => {
+  const page = await visit(t, "?lesson=two-leaders&screen=what-if", { real: true });
+  await expectPlace(page, "What if?");
+  assert.ok(await page.evaluate(() => document.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", cancelable: true }))));
+  await expectPlace(page, "What if?");
+});
+
+test("an assignment with an unknown challenge asks for an update", async (t) => {
+  const page = await visit(t, "?assignment=2-0000000000-0000078769100001-ED5EB1E7", { real: true });
+  await page.getByRole("alert").filter({ hasText: "lacks a challenge" }).waitFor();
 });

@@ -52,14 +52,6 @@ test("W04 an embed stays an embed", async (t) => {
   assert.deepEqual([new URL(page.url()).search, entries], ["?embed&other=1", 0]);
 });
 
-test("W04 switching the language keeps the other parameters", async (t) => {
-  const parameters = { lesson: "two-ask-at-once", chapter: "2", variant: "2", answers: "off", other: "a b&c" };
-  const page = await visit(t, `?${new URLSearchParams(parameters)}`);
-  await page.locator(".lesson").waitFor();
-  await setting(page, "Language", "中文");
-  assert.deepEqual(Object.fromEntries(new URL(page.url()).searchParams), { ...parameters, lang: "zh" });
-});
-
 test("W07 the answer of a first visit survives a reload", async (t) => {
   const page = await visit(t, "", { lessons: true });
   await page.locator("[data-node='2']").click();

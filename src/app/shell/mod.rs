@@ -1,4 +1,5 @@
-//! The frame of the page. It routes input to the features and arranges their components.
+//! The only part that knows all features. It follows the route, passes on messages, applies effects and arranges the
+//! components.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

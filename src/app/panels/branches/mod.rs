@@ -1,4 +1,4 @@
-//! *Branches*: alternative continuations of a run, undo, and side-by-side comparison, including *Replay in*.
+//! *Branches*: the alternative continuations of a run, and two runs side by side.
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub mod ui;

@@ -1,4 +1,4 @@
-//! *Next events*: delivering messages and firing timers by hand.
+//! *Next events*, which delivers messages and fires timers by hand, and *History*.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

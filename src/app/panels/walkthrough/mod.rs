@@ -1,4 +1,4 @@
-//! *Walkthrough*: writing and opening a sequence of annotated moments.
+//! *Walkthrough*: writing a sequence of annotated moments.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

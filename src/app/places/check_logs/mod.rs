@@ -1,4 +1,4 @@
-//! *Import logs*: the report on a real cluster's logs, and their replay.
+//! *Check logs*: the report on a real cluster's logs, and their replay.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -1,4 +1,4 @@
-//! *Lessons*: their list, chapters, questions and progress.
+//! *Lessons*: their list, the search, and the stored progress.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

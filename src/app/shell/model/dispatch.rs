@@ -6,7 +6,7 @@ use super::worker::jobs;
 use super::{embed, lessons};
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::fields::Fields;
-use crate::app::panels::disks;
+use crate::app::panels::disks::model::actions as disk_actions;
 use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::new_cluster::model::settings::{switched, with_safeguard};
 use crate::app::stage::narration::model::offered_safeguard;
@@ -28,7 +28,7 @@ impl Page {
             PageMsg::Navigate(msg) => self.navigate(msg, outside),
             PageMsg::Field(name, text) => self.panels.fields.set(name, text),
             PageMsg::Disk(node, act) => {
-                self.apply_all(session.map(|it| Effect::Perform(disks::model::actions(it.sim(), node, act))), outside)
+                self.apply_all(session.map(|it| Effect::Perform(disk_actions(it.sim(), node, act))), outside)
             }
             PageMsg::Bulk(bulk) => match session.map(|session| bulk.commands(session)) {
                 Some(all) if !all.is_empty() => self.apply(Effect::perform(all), outside),

@@ -43,6 +43,7 @@ impl Page {
             Effect::ShowStep(step) => self.control().show_step(&step, outside),
             Effect::PlayWalkthrough(walkthrough) => {
                 self.keep(outside);
+                self.make_room_for_course();
                 self.control().play_walkthrough(*walkthrough, 0);
             }
             Effect::EndWalkthrough => self.control().end_walkthrough(),
@@ -63,6 +64,7 @@ impl Page {
             Effect::Branches(msg) => self.control().update_branches(msg, outside),
             Effect::Rename(title) => self.control().rename(title, outside),
             Effect::Lesson(SchoolMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, outside),
+            Effect::Lesson(SchoolMsg::Resume) => self.resume_lesson(outside),
             Effect::Lesson(msg) => {
                 self.look.explained = None;
                 self.control().learn(msg);

@@ -188,7 +188,7 @@ impl Page {
         self.bring_back(sandbox, outside);
     }
 
-    fn resume_lesson(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn resume_lesson(&mut self, outside: &mut dyn Outside) {
         if self.school.course().is_some() || !self.school.has_left() {
             return;
         }

@@ -60,16 +60,16 @@ pub struct Page {
     pub beside: Option<Beside>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
-    pub(in crate::app::shell) documents: Documents,
-    pub(in crate::app::shell) executor: ModeComparison,
-    pub(in crate::app::shell) lessons: Bookmark,
-    pub(in crate::app::shell) navigation: Navigation,
-    pub(in crate::app::shell) outcomes: Sampling,
-    pub(in crate::app::shell) panels: PanelState,
-    pub(in crate::app::shell) share: Recording,
-    pub(in crate::app::shell) state_editor: StateEditor,
-    pub(in crate::app::shell) toolbar: Toolbar,
-    pub(in crate::app::shell) what_if: WhatIf,
+    pub(crate) documents: Documents,
+    pub(crate) executor: ModeComparison,
+    pub(crate) lessons: Bookmark,
+    pub(crate) navigation: Navigation,
+    pub(crate) outcomes: Sampling,
+    pub(crate) panels: PanelState,
+    pub(crate) share: Recording,
+    pub(crate) state_editor: StateEditor,
+    pub(crate) toolbar: Toolbar,
+    pub(crate) what_if: WhatIf,
 }
 
 impl Page {

@@ -30,7 +30,7 @@ pub fn perform(change: HistoryChange) {
 /// Stops the browser from following a link within the page, and returns its URL. Modified clicks are left alone.
 pub fn intercept(event: &web_sys::MouseEvent) -> Option<String> {
     let link =
-        event.target()?.dyn_into::<web_sys::Element>().ok()?.closest("a[href]:not([target], [download])").ok()??;
+        event.target()?.dyn_into::<web_sys::Element>().ok()?.closest("#page a[href]:not([target], [download])").ok()??;
     let url = web_sys::Url::new_with_base(&link.get_attribute("href")?, &browser::address()).ok()?.href();
     let is_modified = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
     if is_modified || event.default_prevented() || url.split(['?', '#']).next()? != browser::address() {

@@ -1,5 +1,4 @@
-//! The model of the practice page. That page replaces the simulator, so no panel, narration or notice can reveal an
-//! answer, and the visitor's own run is never touched.
+//! The model of *Practice*. It hides the simulator, so no panel, narration or notice can reveal an answer.
 
 mod attempt;
 mod explanation;

@@ -3,6 +3,8 @@
 use super::history::Cause;
 use super::{App, AppMsg, Download, Places, PracticePage};
 use crate::app::common::model::route::Route;
+use crate::app::places::assignments::model::solve::SolveMsg;
+use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
@@ -85,9 +87,11 @@ impl App {
                 else {
                     return None;
                 };
+                let is_visible = !matches!(msg, AssignmentMsg::Solve(SolveMsg::Claim));
                 if let Some(next) = assignments.update(msg, page, units, &mut self.outside) {
                     self.open_practice(next.into());
                 }
+                return is_visible.then_some(cause);
             }
             AppMsg::Language(code) => self.change_language(code),
         }

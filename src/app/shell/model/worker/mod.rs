@@ -1,4 +1,4 @@
-//! The protocol, and the work on both of its ends.
+//! The worker that runs searches and experiments.
 
 pub mod jobs;
 pub mod released;

@@ -30,7 +30,7 @@ impl Root {
         let draws = self.dispatch(msg);
 
         let page = self.app.page();
-        if page.screen() != screen || self.app.places().practice_page != practice || is_link {
+        if page.screen() != screen || self.app.places().practice_page != practice || is_link || target == Some("h1") {
             (self.popup, self.wants_focus) = (None, Some(".screen h1, .log-replay .headline[tabindex]"));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }

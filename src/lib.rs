@@ -31,11 +31,19 @@ pub mod setup;
 pub mod text;
 pub mod trace;
 
-/// The answers that the command and the package share, as JSON. The Rust calls are not a stable interface.
+/// The views of the page that the command and the package use. They are not a stable interface.
 #[doc(hidden)]
 pub mod reports {
+    pub use crate::app::common::view::{codes::reason, wording};
+    pub use crate::app::details::view::fields;
+    pub use crate::app::find_violation::view::needs;
     pub use crate::app::forecast::view::report::outcomes;
+    pub use crate::app::import_logs::view::report::{CitedInterval, ElectionRow, SectionReport, report as log_report};
+    pub use crate::app::import_logs::view::{citation::Citation, findings::Finding, hints::HintRow};
+    pub use crate::app::next_events::view::pending::pending;
+    pub use crate::app::share::view as export;
     pub use crate::app::state_editor::view::history::report as history;
+    pub use crate::app::statistics::view::costs;
     pub use crate::app::why::view::report::causes;
 }
 

@@ -37,25 +37,27 @@ pub struct Compiler {
 impl Compiler {
     /// Builds a binary; returns `NAME.js` and `NAME_bg.wasm`.
     pub fn binary(&self, binary: &Binary) -> Result<Site> {
-        self.compile(&["build", "--bin", binary.name, "--features", binary.features])?;
-        self.bind(binary.name, false)
+        self.compile(binary)?;
+        self.bind(binary.name, binary.name, false)
     }
 
-    /// Builds the `raftwerk` library; returns its module, wasm and TypeScript declarations.
-    pub fn library(&self, features: &str) -> Result<Site> {
-        self.compile(&["rustc", "--package", "raftwerk", "--lib", "--crate-type", "cdylib", "--features", features])?;
-        self.bind("raftwerk", true)
+    /// Builds the npm package's binary; returns `raftwerk.js`, its wasm and its TypeScript declarations.
+    pub fn package(&self) -> Result<Site> {
+        let binary = Binary { name: "raftwerk-package", features: "page" };
+        self.compile(&binary)?;
+        self.bind(binary.name, "raftwerk", true)
     }
 
-    fn compile(&self, args: &[&str]) -> Result<()> {
+    fn compile(&self, binary: &Binary) -> Result<()> {
         let mut cargo = (self.cargo)();
-        cargo.args(args).args(["--target", TARGET, "--profile", self.profile, "--target-dir"]).arg(&self.target_dir);
+        cargo.args(["build", "--bin", binary.name, "--features", binary.features]);
+        cargo.args(["--target", TARGET, "--profile", self.profile, "--target-dir"]).arg(&self.target_dir);
         ensure!(cargo.status().context("cannot start Cargo")?.success(), "compilation failed; see Cargo's output");
         Ok(())
     }
 
     /// Binding takes seconds, so its output is reused until Cargo writes a new wasm file.
-    fn bind(&self, name: &str, typescript: bool) -> Result<Site> {
+    fn bind(&self, name: &str, module: &str, typescript: bool) -> Result<Site> {
         let wasm = self.target_dir.join(TARGET).join(self.profile).join(name).with_extension("wasm");
         let (output, stamp) = (wasm.with_extension("bindings"), wasm.with_extension("stamp"));
         let modified = format!("{:?}", fs_err::metadata(&wasm)?.modified()?);
@@ -66,6 +68,7 @@ impl Compiler {
             }
             Bindgen::new()
                 .input_path(&wasm)
+                .out_name(module)
                 .web(true)?
                 .typescript(typescript)
                 .omit_default_module_path(false)

@@ -34,7 +34,7 @@ impl Simulation {
         let name = about.map(|about| read::<String>("about", &about)).transpose()?;
         let unknown = |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
         let topic = name.map(|name| Topic::named(&name).ok_or_else(|| unknown(&name))).transpose()?;
-        write(&crate::app::why::view::report::causes(&self.0, topic))
+        write(&crate::reports::causes(&self.0, topic))
     }
 
     /// How the election in progress, or the next one, can end. The counts come from `runs` continuations, 1,000 by default.
@@ -46,7 +46,7 @@ impl Simulation {
         if runs > RUNS_MAX {
             return Err(error(Code::Range.name(), "runs", &format!("{runs} is not between 0 and {RUNS_MAX}")));
         }
-        write(&crate::app::forecast::view::report::outcomes(&self.0, runs))
+        write(&crate::reports::outcomes(&self.0, runs))
     }
 }
 
@@ -88,5 +88,5 @@ pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
     };
     let mut table = Table::empty(&Run::of(Family::PAPER));
     table.rows = nodes.into_iter().map(row).collect();
-    write(&crate::app::state_editor::view::history::report(&table, &mut |_| ()))
+    write(&crate::reports::history(&table, &mut |_| ()))
 }

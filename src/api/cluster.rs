@@ -2,9 +2,8 @@
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
-use crate::app::common::view::wording;
-use crate::app::details::view::fields;
 use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
+use crate::reports::{fields, wording};
 use crate::scenario::{Code, v1};
 use crate::session::{ActError, Session};
 use crate::sim::{ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};

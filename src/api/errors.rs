@@ -1,6 +1,6 @@
 //! What the package throws: an `Error` with the name `RaftwerkError`, a code, and the path of the field.
 
-use crate::app::common::view::wording;
+use crate::reports::wording;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError};
 use crate::session::{ActError, Session};

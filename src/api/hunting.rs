@@ -2,11 +2,10 @@
 
 use super::shapes::{Need, Wanted};
 use super::{Simulation, error, input_error, no_entry, read, write};
-use crate::app::common::view::wording::language;
-use crate::app::find_violation::view::needs;
 use crate::hunt;
 use crate::hunt::{FoundRun, Hunt, Shown, Shrink};
 use crate::raft::{Family, ProtocolSettings};
+use crate::reports::{needs, wording::language};
 use crate::scenario::{Code, from_current, v1};
 use crate::session::{Condition, Session};
 use wasm_bindgen::prelude::*;

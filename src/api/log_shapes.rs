@@ -1,9 +1,6 @@
 //! The result of `judgeTrace`.
 
-use crate::app::import_logs::view::citation::Citation;
-use crate::app::import_logs::view::findings::Finding;
-use crate::app::import_logs::view::hints::HintRow;
-use crate::app::import_logs::view::report::{CitedInterval, ElectionRow, SectionReport};
+use crate::reports::{Citation, CitedInterval, ElectionRow, Finding, HintRow, SectionReport};
 use serde::Serialize;
 use tsify::Tsify;
 

@@ -14,14 +14,10 @@ mod reasons;
 mod shapes;
 mod tracing;
 
-use crate::app::common::view::codes::reason;
-use crate::app::common::view::wording;
-use crate::app::next_events::view::pending::pending;
-use crate::app::share::view as export;
-use crate::app::statistics::view::costs;
 use crate::executor::NEVER;
 use crate::explain::{Question, explain_step};
 use crate::raft::ReplicaId;
+use crate::reports::{costs, export, pending, reason, wording};
 use crate::scenario::{Code, Run, action_from_wire, action_to_wire, link, read_json, to_current, v1};
 use crate::session::{Condition, Difference, Search, Session};
 use crate::sim::{Action, Command, EventName};

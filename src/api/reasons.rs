@@ -1,9 +1,11 @@
 //! Why something happened, as codes and numbers: sentences may be worded anew, these stay.
 
 use super::shapes::Noted;
-use crate::app::common::view::codes::reason;
-use crate::app::common::view::wording::{self, language};
 use crate::raft::{ReplicaId, RequestError};
+use crate::reports::{
+    reason,
+    wording::{self, language},
+};
 use crate::session::Session;
 use crate::sim::{StepTrace, TraceEvent, What};
 use serde::Serialize;

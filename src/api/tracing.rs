@@ -2,7 +2,7 @@
 
 use super::log_shapes::{Judgement, Unread};
 use super::{error, write};
-use crate::app::import_logs::view::report::report;
+use crate::reports::log_report;
 use crate::scenario::Code;
 use crate::text::stable_section_title;
 use crate::trace::{FileProblem, Importer, ReadError};
@@ -98,7 +98,7 @@ pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Resu
         rejected: count(import.rejected),
         unread: unread.collect(),
     };
-    for (index, mut section) in report(&import).into_iter().enumerate() {
+    for (index, mut section) in log_report(&import).into_iter().enumerate() {
         section.title = stable_section_title(&import, index);
         judgement.add(section);
     }

@@ -96,7 +96,8 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
 }
 
 /// Like [`explain`], for a complete trace. [`Trigger`] cannot hold an extended action, so one counts as a task of its node.
-pub(crate) fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
+#[doc(hidden)]
+pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let trace = step.events;
     let trigger = trace
         .iter()

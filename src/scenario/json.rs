@@ -27,7 +27,8 @@ impl Run {
     }
 
     /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `what`.
-    pub(crate) fn read(what: &str, text: &str) -> Result<Self, InputError> {
+    #[doc(hidden)]
+    pub fn read(what: &str, text: &str) -> Result<Self, InputError> {
         let run = from_current(
             read_json(what, text)
                 .or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
@@ -94,22 +95,26 @@ fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> O
     rest.trim_start().starts_with(':').then_some(name)
 }
 
-pub(crate) fn from_current(wire: v1::CurrentScenario) -> Result<Run, InputError> {
+#[doc(hidden)]
+pub fn from_current(wire: v1::CurrentScenario) -> Result<Run, InputError> {
     let run = v1::into_run(wire)?;
     run.validate()?;
     Ok(run)
 }
 
-pub(crate) fn to_current(run: &Run) -> v1::CurrentScenario {
+#[doc(hidden)]
+pub fn to_current(run: &Run) -> v1::CurrentScenario {
     v1::out(run)
 }
 
 /// Reads an action. Whether its nodes exist is checked when it is performed.
-pub(crate) fn action_from_wire(wire: &v1::CurrentCommand) -> Result<Action, InputError> {
+#[doc(hidden)]
+pub fn action_from_wire(wire: &v1::CurrentCommand) -> Result<Action, InputError> {
     v1::action_in("command", wire)
 }
 
-pub(crate) fn action_to_wire(action: Action) -> v1::CurrentCommand {
+#[doc(hidden)]
+pub fn action_to_wire(action: Action) -> v1::CurrentCommand {
     v1::action_out(action)
 }
 

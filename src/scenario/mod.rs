@@ -17,9 +17,8 @@ pub mod v1;
 mod validate;
 
 pub use json::read_json;
-pub(crate) use json::{action_from_wire, action_to_wire};
-#[cfg(all(feature = "api", target_arch = "wasm32"))]
-pub(crate) use json::{from_current, to_current};
+#[doc(hidden)]
+pub use json::{action_from_wire, action_to_wire, from_current, to_current};
 pub use plain::{plain, plain_names};
 #[expect(clippy::disallowed_types, reason = "a released path")]
 pub use released::Record;

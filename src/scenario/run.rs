@@ -137,7 +137,8 @@ impl Run {
 
     /// Leaves the revision of the rules to the replay. A Raft run with disabled rules keeps the original one.
     /// The choice is frozen as in version 1.3: a file gets a later revision only by naming it.
-    pub(crate) fn with_unspecified_behaviour(self) -> Self {
+    #[doc(hidden)]
+    pub fn with_unspecified_behaviour(self) -> Self {
         let kraft = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
         let raft = if self.protocol.switched_off().is_empty() { Revision::Unspecified } else { Revision::Original };
         self.with_behaviour(kraft, raft)

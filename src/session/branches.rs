@@ -87,7 +87,8 @@ impl Session {
 
     /// Runs a validated command at the playhead and discards the known future. It does not copy the history, so its cost does
     /// not grow with the number of commands.
-    pub(crate) fn act_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
+    #[doc(hidden)]
+    pub fn act_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
         self.check_capacity("command")?;
         let (step, tasks) = (self.position(), self.sim().tasks_into());
         self.history.perform(Placed { tasks, ..Placed::manual(step, self.playhead_us, command.into()) })?;
@@ -149,7 +150,8 @@ impl Session {
     }
 
     /// Applies `change` to a copy of the session, and keeps the copy only if it succeeds.
-    pub(crate) fn transaction<T, E>(&mut self, change: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
+    #[doc(hidden)]
+    pub fn transaction<T, E>(&mut self, change: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
         let mut copy = self.clone();
         let result = change(&mut copy)?;
         *self = copy;

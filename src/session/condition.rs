@@ -10,7 +10,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 /// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "api", derive(tsify::Tsify))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Condition {
     /// A node has a role.
@@ -18,7 +18,7 @@ pub enum Condition {
         #[serde(default, deserialize_with = "node_or_null")]
         node: u8,
         #[serde(with = "RoleWord")]
-        #[cfg_attr(feature = "api", tsify(type = "RoleWord"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "RoleWord"))]
         role: RoleKind,
     },
     /// Exactly so many nodes lead, perhaps in different terms.
@@ -37,13 +37,13 @@ pub enum Condition {
         #[serde(default)]
         node: u8,
         #[serde(deserialize_with = "whole")]
-        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         offset: u64,
     },
     /// Exactly so many logs have an entry at an offset.
     Copies {
         #[serde(deserialize_with = "whole")]
-        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         offset: u64,
         count: u32,
     },
@@ -52,7 +52,7 @@ pub enum Condition {
         #[serde(default)]
         node: u8,
         #[serde(deserialize_with = "whole")]
-        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         count: u64,
     },
     /// The entry of a node at an offset is from a term.
@@ -60,7 +60,7 @@ pub enum Condition {
         #[serde(default)]
         node: u8,
         #[serde(deserialize_with = "whole")]
-        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         offset: u64,
         term: u32,
     },
@@ -71,7 +71,7 @@ pub enum Condition {
         #[serde(default)]
         node: u8,
         #[serde(deserialize_with = "whole")]
-        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         x: u64,
     },
     /// The term of a node is at least `from`.
@@ -85,7 +85,7 @@ pub enum Condition {
     Gap {
         /// The shortest time for which this holds, in milliseconds.
         #[serde(deserialize_with = "whole")]
-        #[cfg_attr(feature = "api", tsify(type = "Whole"))]
+        #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         from_ms: u64,
     },
     /// A safety property is broken.
@@ -120,7 +120,7 @@ fn node_or_null<'de, D: Deserializer<'de>>(source: D) -> Result<u8, D::Error> {
 
 /// The names of roles in files and in the package.
 #[derive(Serialize, Deserialize)]
-#[cfg_attr(feature = "api", derive(tsify::Tsify))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(remote = "RoleKind", rename_all = "snake_case")]
 enum RoleWord {
     Unattached,

@@ -329,7 +329,8 @@ impl Session {
     }
 
     /// Like [`visit`](Self::visit), with the extended events.
-    pub(crate) fn visit_traces(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, StepTrace<'_>)) {
+    #[doc(hidden)]
+    pub fn visit_traces(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, StepTrace<'_>)) {
         let last = last.min(self.length());
         self.history.visit(first.max(1), last, |sim, _| each(sim.steps(), sim.last_trace()));
     }

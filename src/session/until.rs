@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 /// A kind of event that a run can go on to, or back to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "api", derive(tsify::Tsify))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "snake_case")]
 pub enum Jump {
     /// A node's role or epoch changes.

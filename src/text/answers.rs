@@ -8,7 +8,7 @@ use crate::{label, tr};
 
 /// A language together with the vocabulary of a protocol.
 #[derive(Clone, Copy)]
-pub(crate) struct Phrases<'a>(pub &'a dyn Language, pub &'a Words);
+pub struct Phrases<'a>(pub &'a dyn Language, pub &'a Words);
 
 impl Phrases<'_> {
     pub fn nodes(self, set: ReplicaSet) -> Sentence {

@@ -67,7 +67,7 @@ files!(
     "why"
 );
 
-/// A language other than the fallback. The library and the package embed it, but the page does not.
+/// A language other than the fallback. The library embeds it, but the page and the package do not.
 macro_rules! language {
     ($code:literal, $name:literal) => {
         Source {

@@ -93,7 +93,7 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
 pub(crate) fn package(quick: bool) -> Result<()> {
     let compiler = compiler(if quick { "quick" } else { "web" })?;
     step(&format!("building the npm package ({})", compiler.profile), || {
-        let mut package = compiler.library("api,page-dependencies")?;
+        let mut package = compiler.package()?;
         for (name, content) in Site::read(&root().join("package"))?.files {
             package.files.insert(name, String::from_utf8(content)?.replace("VERSION", VERSION).into_bytes());
         }

@@ -165,7 +165,8 @@ pub fn kind(trace: &[TraceEvent]) -> &'static str {
     step_kind(StepTrace::new(trace, &[]))
 }
 
-pub(crate) fn step_kind(trace: StepTrace<'_>) -> &'static str {
+#[doc(hidden)]
+pub fn step_kind(trace: StepTrace<'_>) -> &'static str {
     use crate::explain::Trigger;
     match explain_step(trace, false).trigger {
         _ if trace.action().is_some() => "command",

@@ -244,7 +244,8 @@ const fn sync_mode_in(mode: wire::SyncMode) -> SyncMode {
     }
 }
 
-pub(crate) fn disk_out(disk: DiskSettings) -> wire::Disk {
+#[doc(hidden)]
+pub fn disk_out(disk: DiskSettings) -> wire::Disk {
     let DiskSettings { sync_interval_us, durations, .. } = disk;
     let Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } = durations;
     wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode: sync_mode_out(sync_mode) }

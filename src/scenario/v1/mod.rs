@@ -26,8 +26,8 @@ mod wire;
 
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
-#[cfg(all(feature = "api", target_arch = "wasm32"))]
-pub(crate) use convert::disk_out;
+#[doc(hidden)]
+pub use convert::disk_out;
 pub use convert::shown;
 pub(super) use convert::{action_in, action_out, into_run, out};
 pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};
@@ -35,4 +35,5 @@ pub(super) use preview::upgrade_file;
 pub use released::{Classic, Protocol, Scenario};
 pub use released_commands::{Command, Placed, Plan};
 pub use wire::*;
-pub(crate) use wire::{Command as CurrentCommand, Scenario as CurrentScenario};
+#[doc(hidden)]
+pub use wire::{Command as CurrentCommand, Scenario as CurrentScenario};

@@ -36,7 +36,7 @@ impl<'de> Deserialize<'de> for Big {
 /// A link's latency and fault rates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct Links {
     /// The minimum latency, in microseconds.
@@ -54,7 +54,7 @@ pub struct Links {
 /// The bootstrap servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Bootstrap {
     /// The static voters.
@@ -66,7 +66,7 @@ pub enum Bootstrap {
 /// KRaft rules that can be disabled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct KRaftRules {
     /// A node requests pre-votes before it increments the epoch (KIP-996).
@@ -92,7 +92,7 @@ pub struct KRaftRules {
 /// KRaft's settings, under Kafka's names. Times are in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct KRaft {
     /// `election.timeout.ms`.
@@ -134,7 +134,7 @@ pub struct KRaft {
 /// The quorum type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum VoterSource {
     /// Static: kraft.version 0.
@@ -148,7 +148,7 @@ pub enum VoterSource {
 /// How nextIndex backtracks after a rejection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Backtracking {
     /// One entry per rejection.
@@ -162,7 +162,7 @@ pub enum Backtracking {
 /// The behaviour of a candidate that a majority has rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Refused {
     /// It waits for its timeout.
@@ -174,7 +174,7 @@ pub enum Refused {
 /// Optional extensions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct ClassicRules {
     /// PreVote, with the lease rule.
@@ -188,7 +188,7 @@ pub struct ClassicRules {
 /// The settings of the paper's Raft. Times are in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct Classic {
     /// The shortest election timeout.
@@ -249,7 +249,7 @@ const fn is_true(value: &bool) -> bool {
 /// A changed rule of the paper's Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Variant {
@@ -302,7 +302,7 @@ pub enum Variant {
 /// The numbers of nodes that elect a leader and that commit an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Quorum {
@@ -315,7 +315,7 @@ pub struct Quorum {
 /// The read mode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
     /// Through the log.
@@ -331,7 +331,7 @@ pub enum Reads {
 /// A Raft rule that can be disabled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum ClassicSwitch {
     /// A node votes at most once per term (§5.2).
@@ -393,7 +393,7 @@ pub enum ClassicSwitch {
 /// The protocol and its settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Protocol {
     /// KRaft.
@@ -405,7 +405,7 @@ pub enum Protocol {
 /// The timers of a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum TimerKind {
     /// The election timeout.
@@ -441,7 +441,7 @@ pub enum TimerKind {
 /// The executor mode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
     /// A task for each kind of work.
@@ -453,7 +453,7 @@ pub enum Form {
 /// The executor settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct RaftClient {
     /// The executor mode.
@@ -465,7 +465,7 @@ pub struct RaftClient {
 /// An action on the cluster. Nodes are numbered from 1, and clients from 101.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
     /// Crashes a node.
@@ -843,7 +843,7 @@ pub enum Command {
 /// What a node does during a sync.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SyncMode {
@@ -857,7 +857,7 @@ pub enum SyncMode {
 /// The settings of a disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Disk {
@@ -891,7 +891,7 @@ impl Disk {
 /// The type of a client's writes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Writes {
     /// They set a key.
@@ -905,7 +905,7 @@ pub enum Writes {
 /// The type of membership change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum MemberChange {
     /// Adds voters.
@@ -921,7 +921,7 @@ pub enum MemberChange {
 /// A message in flight, by its name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Flight {
     /// Its sender.
@@ -938,7 +938,7 @@ pub struct Flight {
 /// A client's timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
 pub enum Alarm {
     /// The request timeout.
@@ -952,7 +952,7 @@ pub enum Alarm {
 /// A node's initial state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct Start {
     /// Its log, as runs: an epoch or term, and how many records have it.
@@ -972,7 +972,7 @@ pub struct Start {
 /// A command and its position in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Placed {
     /// The number of preceding steps.
@@ -995,7 +995,7 @@ pub struct Placed {
 /// A scheduled command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
     /// The time, in microseconds.
@@ -1007,7 +1007,7 @@ pub struct Plan {
 /// An annotated position in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Chapter {
     /// The number of preceding steps.
@@ -1027,7 +1027,7 @@ pub struct Chapter {
 /// The moment at which the run opens.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
 pub struct View {
     /// The number of preceding steps.
@@ -1043,7 +1043,7 @@ pub struct View {
 /// A whole scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
     /// The format version: 1.
@@ -1202,7 +1202,7 @@ impl Default for RaftClient {
 
 /// A protocol without its settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(all(feature = "api", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "snake_case")]
 pub enum ProtocolName {
     Classic,

@@ -87,7 +87,8 @@ pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
 }
 
 /// The sentences about a step, including its extended action and notes.
-pub(crate) fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
+#[doc(hidden)]
+pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
     let explanation = explain_step(trace, is_open);
     if let Trigger::Command(command) = explanation.trigger
         && let Some(sentence) = increment(session, &command.into())
@@ -116,13 +117,15 @@ pub fn violation(session: &Session, violation: &Violation) -> Sentence {
 }
 
 /// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has none.
-pub(crate) fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
+#[doc(hidden)]
+pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
     let protocol = &session.base().protocol;
     let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
     language().rule(&explain_step(trace, false)).filter(|_| is_standard)
 }
 
-pub(crate) fn phrases(session: &Session) -> Phrases<'static> {
+#[doc(hidden)]
+pub fn phrases(session: &Session) -> Phrases<'static> {
     Phrases(language(), words(session))
 }
 

@@ -27,10 +27,19 @@ pub(crate) fn check(part: Option<Part>) -> Result<()> {
     match part {
         Some(Part::Js) => javascript(),
         Some(Part::Go) => go::check_format(),
-        Some(Part::Rust) => rust(),
+        Some(Part::Rust) => all([rust(), architecture()]),
         Some(Part::Api) => api::check(),
-        None => all([go::check_format(), javascript(), rust(), api::check()]),
+        None => all([without_architecture(), architecture()]),
     }
+}
+
+/// For a caller that runs the native tests, which include the architecture test.
+pub(crate) fn without_architecture() -> Result<()> {
+    all([go::check_format(), javascript(), rust(), api::check()])
+}
+
+fn architecture() -> Result<()> {
+    step("architecture", || run(cargo_test().args(["--test", "architecture"])))
 }
 
 fn javascript() -> Result<()> {
@@ -55,7 +64,6 @@ fn rust() -> Result<()> {
         step("docs", || run(cargo().args(["doc", "--quiet", "--no-deps", "--lib"]).env("RUSTDOCFLAGS", "-D warnings"))),
         separate_workspace("fuzz"),
         separate_workspace("tests/openraft"),
-        step("architecture", || run(cargo_test().args(["--test", "architecture"]))),
     ])
 }
 

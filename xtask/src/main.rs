@@ -47,6 +47,8 @@ enum Task {
         /// Run one group of checks only
         part: Option<check::Part>,
     },
+    /// Run the checks, both tiers of tests and the release checks, sharing their builds
+    Ci,
     /// Format the code and regenerate generated files
     Fix {
         /// Regenerate something else instead
@@ -112,6 +114,7 @@ fn execute(task: Task) -> Result<ExitCode> {
         Task::Serve { port, no_open, dir: Some(dir) } => serve::serve_built(&dir, port, !no_open)?,
         Task::Test(options) => test::test(&options)?,
         Task::Check { part } => check::check(part)?,
+        Task::Ci => test::ci(check::without_architecture)?,
         Task::Fix { part: None, .. } => test::regenerate()?,
         Task::Fix { part: Some(Fix::Lessons), .. } => test::regenerate_lessons()?,
         Task::Fix { part: Some(Fix::Pictures), quick } => test::regenerate_pictures(quick)?,

@@ -21,7 +21,7 @@ const QUICK_TESTS: &str = r"\[quick\]";
 /// See `tests/common/seeds.rs`.
 const SEEDS: &str = "RAFTWERK_SEEDS";
 
-#[derive(Args)]
+#[derive(Args, Default)]
 pub(crate) struct Options {
     /// Run this instead of the quick tier
     part: Option<Part>,
@@ -104,30 +104,52 @@ fn quick_tier(options: &Options) -> Result<()> {
 
 /// Everything that the quick tier leaves out.
 fn full_tier(options: &Options) -> Result<()> {
-    set_up_other_engines()?;
     // Node.js also tries the pattern on a test's root, as `<root>` and as an empty name. A match would select every test.
     let others = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
-    let mut node = browser_tests(Some(&others), !options.release)?;
+    with_all_seeds(options, Some(&others))
+}
+
+/// The checks, the release checks and both tiers. The native tests run only once, with all seeds.
+pub(crate) fn ci(checks: fn() -> Result<()>) -> Result<()> {
+    Toolchain::new(&[])?;
+    // Each of these uses one core most of the time.
+    in_parallel(checks, release_builds)?;
+    // Lighthouse needs an idle machine, and the quick package then replaces the release in `pkg/`.
+    let release = release_checks(&Options { no_build: true, ..Options::default() });
+    all([release, with_all_seeds(&Options::default(), None), site_builder()])
+}
+
+/// The Node.js tests whose name matches, beside the native tests with all seeds, `recorder` and `web`.
+fn with_all_seeds(options: &Options, name: Option<&str>) -> Result<()> {
+    set_up_other_engines()?;
+    let mut node = browser_tests(name, !options.release)?;
     node.args(options.paths()?);
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    let mut sweeps = cargo_test();
+    let mut sweeps = optimised_cargo_test();
     sweeps.env(SEEDS, env::var_os(SEEDS).unwrap_or_else(|| "full".into()));
     // `web` shares the page's build directory, so the page is built first.
     let built = build(options);
     in_parallel(
-        || built.and_then(|()| step("other browser and package tests", || run(&mut node))),
+        || built.and_then(|()| step("browser and package tests", || run(&mut node))),
         || all([step("native tests, all seeds", || run(&mut sweeps)), go::test_recorder(), web()]),
     )
 }
 
-/// Builds and browser tests often leave a core idle, so the Rust tests run beside them.
-fn in_parallel(browser: impl FnOnce() -> Result<()>, rust: impl FnOnce() -> Result<()> + Send) -> Result<()> {
+/// Builds and browser tests often leave a core idle, so other work runs beside them.
+fn in_parallel(first: impl FnOnce() -> Result<()>, second: impl FnOnce() -> Result<()> + Send) -> Result<()> {
     thread::scope(|scope| {
-        let rust = scope.spawn(rust);
-        all([browser(), rust.join().expect("no step panics")])
+        let second = scope.spawn(second);
+        all([first(), second.join().expect("no step panics")])
     })
+}
+
+/// The release checks also compare the release with the quick build.
+fn release_builds() -> Result<()> {
+    quick_site()?;
+    release_site(None)?;
+    package(false)
 }
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.
@@ -135,9 +157,7 @@ fn release_checks(options: &Options) -> Result<()> {
     let mut node = browser_tests(options.name.as_deref(), false)?;
     node.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
     if !options.no_build {
-        quick_site()?;
-        release_site(None)?;
-        package(false)?;
+        release_builds()?;
     }
     step("release checks", || run(&mut node))
 }
@@ -156,15 +176,22 @@ pub(crate) fn cargo_test() -> Command {
     cargo
 }
 
+/// Takes longer to build and less time to run, which pays off with many seeds.
+fn optimised_cargo_test() -> Command {
+    let mut cargo = cargo_test();
+    cargo.args(["--config", "profile.dev.package.raftwerk.opt-level=1"]);
+    cargo
+}
+
 fn native() -> Result<()> {
-    let built = step("building the native tests", || run(cargo_test().arg("--no-run")));
-    all([
-        built.and_then(|()| step("native tests", || run(&mut cargo_test()))),
-        // Selected together, these two reuse the dependencies of the running xtask.
-        step("site builder tests", || {
-            run(cargo().args(["test", "--quiet", "--lib", "-p", "xtask", "-p", "raftwerk-site"]))
-        }),
-    ])
+    let tests = if env::var_os(SEEDS).is_some() { optimised_cargo_test } else { cargo_test };
+    let built = step("building the native tests", || run(tests().arg("--no-run")));
+    all([built.and_then(|()| step("native tests", || run(&mut tests()))), site_builder()])
+}
+
+fn site_builder() -> Result<()> {
+    // Selected together, these two reuse the dependencies of the running xtask.
+    step("site builder tests", || run(cargo().args(["test", "--quiet", "--lib", "-p", "xtask", "-p", "raftwerk-site"])))
 }
 
 fn web() -> Result<()> {

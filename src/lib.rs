@@ -31,12 +31,22 @@ pub mod setup;
 pub mod text;
 pub mod trace;
 
-/// The answers that the command and the package share, as JSON. The Rust calls are not a stable interface.
+/// The views of the page that the command and the package use. They are not a stable interface.
 #[doc(hidden)]
 pub mod reports {
+    pub use crate::app::common::view::{codes::reason, wording};
+    pub use crate::app::panels::analysis::view::costs;
+    pub use crate::app::panels::details::view::fields;
+    pub use crate::app::panels::events::view::pending::pending;
     pub use crate::app::panels::outcomes::view::report::outcomes;
+    pub use crate::app::panels::share::view as export;
     pub use crate::app::panels::state_editor::view::history::report as history;
     pub use crate::app::panels::why::view::report::causes;
+    pub use crate::app::places::check_logs::view::report::{
+        CitedInterval, ElectionRow, SectionReport, report as log_report,
+    };
+    pub use crate::app::places::check_logs::view::{citation::Citation, findings::Finding, hints::HintRow};
+    pub use crate::app::places::what_if::view::needs::needs;
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.

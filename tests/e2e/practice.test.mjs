@@ -70,6 +70,7 @@ test("the Lessons page offers practice and shows the progress of all tabs", asyn
   const [simulator] = await Promise.all([context.waitForEvent("page"), link(page, "Open this run").click()]);
   await simulator.locator(".node-table").waitFor();
   await go(page, "Lessons");
+  await page.getByRole("searchbox").clear();
   await sees(page, "Commitment · 1 of 2 correct");
   await done();
 });

@@ -3,6 +3,12 @@
 import { assets, assetUrl } from "./assets.js";
 import { onText, send } from "./events.js";
 
+/** The link to an experiment starts its task while the page is being created, before the worker is connected. */
+let earlyTask = "";
+/** @param {string} task */
+let start = (task) => { earlyTask = task; };
+onText("hunt", (task) => start(task));
+
 /** @param {{ js: string, wasm: string }} program The URLs of the page's own program, which the worker loads again. */
 export function connectWorker(program) {
   const url = assetUrl("hunter.js");
@@ -15,7 +21,7 @@ export function connectWorker(program) {
   document.addEventListener("securitypolicyviolation", ({ blockedURI, disposition, effectiveDirective }) => {
     if (blockedURI === url && disposition === "enforce") reportBlocked(effectiveDirective);
   });
-  onText("hunt", (task) => {
+  start = (task) => {
     if (isIdle) {
       isIdle = !task;
       if (task) worker?.postMessage({ ...program, assets, task });
@@ -35,5 +41,6 @@ export function connectWorker(program) {
     });
     worker.addEventListener("error", () => send("hunted", ""));
     worker.postMessage({ ...program, assets, task });
-  });
+  };
+  start(earlyTask);
 }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, ask, button, go, moment, ready, setting, until } from "./browser.mjs";
+import { act, ask, button, go, moment, ready, until } from "./browser.mjs";
 import { download, dropFile, openScenario, scenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();

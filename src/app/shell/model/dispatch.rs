@@ -28,7 +28,7 @@ impl Page {
             PageMsg::Navigate(msg) => self.navigate(msg, outside),
             PageMsg::Field(name, text) => self.panels.fields.set(name, text),
             PageMsg::Disk(node, act) => {
-                self.apply_all(session.map(|it| Effect::Perform(disk_actions(it.sim(), node, act))), outside)
+                self.apply_all(session.map(|it| Effect::Perform(disk_actions(it.sim(), node, act))), outside);
             }
             PageMsg::Bulk(bulk) => match session.map(|session| bulk.commands(session)) {
                 Some(all) if !all.is_empty() => self.apply(Effect::perform(all), outside),
@@ -58,7 +58,7 @@ impl Page {
             }
             PageMsg::StateEditor(msg) => self.edit_table(msg, outside),
             PageMsg::Walkthrough(msg) => {
-                self.edit_walkthrough(|author, run, outside| author.update(msg, run, outside), outside)
+                self.edit_walkthrough(|author, run, outside| author.update(msg, run, outside), outside);
             }
             PageMsg::Document(msg) => self.update_document(msg, outside),
             PageMsg::HistoryKey(direction, is_in_editor) => self.undo_or_redo(direction, is_in_editor, outside),
@@ -88,7 +88,7 @@ impl Page {
                 }
             }
             PageMsg::Host(request) => {
-                embed::serve(self, &request, outside).iter().for_each(|answer| outside.answer_host(answer))
+                embed::serve(self, &request, outside).iter().for_each(|answer| outside.answer_host(answer));
             }
             PageMsg::Hidden(is_hidden) => {
                 if std::mem::replace(&mut self.navigation.is_hidden, is_hidden) && !is_hidden && self.time.is_going() {

@@ -75,7 +75,7 @@ impl Page {
     pub(super) fn update_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
         match self.open_editor() {
             Some(Kind::Walkthrough) => {
-                self.edit_walkthrough(|author, run, outside| author.edit_document(&msg, run, outside), outside)
+                self.edit_walkthrough(|author, run, outside| author.edit_document(&msg, run, outside), outside);
             }
             Some(Kind::Table) => self.edit_table(StateEditorMsg::Document(msg), outside),
             None => {}

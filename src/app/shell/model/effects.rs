@@ -59,7 +59,7 @@ impl Page {
                     && self.school.course().is_none()
                     && self.runs.has_back(outside) =>
             {
-                self.open(RunsMsg::Back, outside)
+                self.open(RunsMsg::Back, outside);
             }
             Effect::Branches(msg) => self.control().update_branches(msg, outside),
             Effect::Rename(title) => self.control().rename(title, outside),

@@ -58,7 +58,7 @@ impl Page {
             NavigationMsg::Go(Place::Lessons)
                 if from == Place::Lessons || !is_unfinished || self.navigation.shows_list =>
             {
-                self.show_screen(Screen::Lessons, outside)
+                self.show_screen(Screen::Lessons, outside);
             }
             NavigationMsg::Go(Place::Lessons) | NavigationMsg::ResumeLesson => {
                 self.resume_lesson(outside);
@@ -126,7 +126,7 @@ impl Page {
             Target::Panel(overlay) => self.look.show(overlay),
             Target::WhatIf(tab) => jobs::update_what_if(self, WhatIfMsg::Show(tab), outside),
             Target::Variant(name) => {
-                jobs::update_what_if(self, WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside)
+                jobs::update_what_if(self, WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside);
             }
         }
     }

@@ -35,7 +35,7 @@ impl Author {
                 draft.title = title;
             }
             AuthorMsg::Add if count >= STEPS_MAX => {
-                effects.push(Effect::rejection(label!("author-too-many-steps", limit = STEPS_MAX)))
+                effects.push(Effect::rejection(label!("author-too-many-steps", limit = STEPS_MAX)));
             }
             AuthorMsg::Add => {
                 effects = self.show(run);
@@ -63,7 +63,7 @@ impl Author {
             AuthorMsg::DeleteDraft => draft = Walkthrough::default(),
             AuthorMsg::Undo => return self.edit_document(&DocumentMsg::Travel(Direction::Undo), run, outside),
             AuthorMsg::Preview if draft.link().is_ok() => {
-                effects.push(Effect::PlayWalkthrough(Box::new(draft.clone())))
+                effects.push(Effect::PlayWalkthrough(Box::new(draft.clone())));
             }
             _ => {}
         }

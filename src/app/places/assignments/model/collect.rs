@@ -56,7 +56,7 @@ impl Collect {
                 self.added = None;
             }
             CollectMsg::Open(index) => {
-                self.open = self.collection.entries.get(index).and_then(|entry| entry.submission.clone())
+                self.open = self.collection.entries.get(index).and_then(|entry| entry.submission.clone());
             }
             CollectMsg::Grade(slice_ms) => {
                 let end_ms = outside.date_ms().map(|now_ms| now_ms + slice_ms);

@@ -31,7 +31,7 @@ impl Assignments {
         match page {
             AssignmentPage::Create => {}
             AssignmentPage::Solve(assignment, _) => {
-                self.solving.entry(assignment.digits()).or_default().open(*assignment, url, outside)
+                self.solving.entry(assignment.digits()).or_default().open(*assignment, url, outside);
             }
             AssignmentPage::Collect(assignment, title) => {
                 remember(assignment, title, outside);
@@ -54,13 +54,13 @@ impl Assignments {
         match (msg, page) {
             (AssignmentMsg::Create(msg), _) => return self.create.update(msg, outside),
             (AssignmentMsg::Solve(msg), AssignmentPage::Solve(it, _)) => {
-                self.solving.get_mut(&it.digits())?.update(msg, *it, outside)
+                self.solving.get_mut(&it.digits())?.update(msg, *it, outside);
             }
             (AssignmentMsg::Collect(msg), AssignmentPage::Collect(it, _)) => {
-                self.collecting.get_mut(&it.digits())?.update(msg, units, outside)
+                self.collecting.get_mut(&it.digits())?.update(msg, units, outside);
             }
             (AssignmentMsg::StorageChanged, AssignmentPage::Solve(it, _)) => {
-                self.solving.get_mut(&it.digits())?.work.as_mut()?.synchronise(outside)
+                self.solving.get_mut(&it.digits())?.work.as_mut()?.synchronise(outside);
             }
             (AssignmentMsg::StorageChanged, AssignmentPage::Collect(it, _)) => {
                 self.collecting.get_mut(&it.digits())?.collection.refresh(outside);

@@ -122,7 +122,7 @@ impl App {
         match &route.subject {
             _ if is_shown && cause == Cause::History => {}
             Subject::Lesson(link) if cause == Cause::History && self.has_lesson(link) => {
-                self.navigate(NavigationMsg::ResumeLesson)
+                self.navigate(NavigationMsg::ResumeLesson);
             }
             Subject::Lesson(_) => {
                 self.page.look.is_close = self.page.choices.is_close;

@@ -13,6 +13,7 @@ use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Asks;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
 
 const CHALLENGE: &str = "?lesson=who-leads&chapter=6";
@@ -153,4 +154,21 @@ fn a_goal_keeps_its_note_and_its_attempt() {
     tab.send(Effect::Lesson(SchoolMsg::Next));
     tab.reload();
     assert_eq!((tab.url(), tab.moment()), ("", attempt));
+}
+
+#[test]
+fn a_solved_attempt_that_is_a_saved_run_opens_in_its_lesson_but_counts_for_no_new_student() {
+    let mut solver = BrowserTab::open(CHALLENGE);
+    solver.solve();
+    for is_assigned in [false, true] {
+        let mut tab = BrowserTab::sandbox();
+        tab.send(Effect::Runs(RunsMsg::Given(solver.moment())));
+        let progress = serde_json::json!({ "chapter": 5, "is_answered": true, "is_finished": true, "attempt": tab.page().runs.id(), "answers": { "5": "solved" } });
+        tab.storage.local.borrow_mut().insert("lesson.1.who-leads.1".into(), progress.to_string());
+        if is_assigned {
+            tab.sign_in(7, "1005");
+        }
+        tab.follow(CHALLENGE);
+        assert_eq!((tab.moment() == solver.moment(), tab.credited_solutions()), (!is_assigned, 0));
+    }
 }

@@ -57,7 +57,7 @@ pub fn receive(page: &mut Page, json: &str, now_ms: f64, outside: &mut dyn Outsi
     match Report::parse(json) {
         Some(Report::Shares(shares)) => page.outcomes.receive(shares),
         Some(Report::Planning { attempts }) if is_searching => {
-            page.state_editor.history = HistorySearch::Running(attempts)
+            page.state_editor.history = HistorySearch::Running(attempts);
         }
         Some(Report::History(result)) if is_searching => page.edit_table(StateEditorMsg::History(result), outside),
         None if is_searching => page.edit_table(StateEditorMsg::History(Err(label!("search-failed"))), outside),

@@ -63,7 +63,7 @@ impl Root {
         }
     }
 
-    /// The focus goes back to the thing whose menu has closed, unless it went elsewhere.
+    /// Returns the focus to the node whose menu has closed, unless it went elsewhere.
     pub(super) fn focus_back(&self, chosen: Chosen) {
         if browser::has_focus() {
             return;

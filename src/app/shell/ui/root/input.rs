@@ -48,7 +48,7 @@ impl Root {
                 }
             }
             Key::Shortcut(Shortcut::Digit(index)) => {
-                self.main.motion.node(index).node.cast::<web_sys::Element>().iter().for_each(browser::focus)
+                self.main.motion.node(index).node.cast::<web_sys::Element>().iter().for_each(browser::focus);
             }
             _ => {}
         }

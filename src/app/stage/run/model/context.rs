@@ -35,7 +35,7 @@ pub struct RunContext<'a> {
 impl<'a> RunContext<'a> {
     /// The edit that *Undo* would revert.
     #[must_use]
-    pub fn to_undo(&self) -> Option<&'a Edit> {
+    pub fn to_undo(self) -> Option<&'a Edit> {
         self.session?.to_undo()
     }
 

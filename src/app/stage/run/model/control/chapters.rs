@@ -106,7 +106,7 @@ impl RunControl<'_> {
         !self.school.run.is_empty() && both.is_some_and(|(session, course)| session.position() < course.target(session))
     }
 
-    /// Time goes on in a lesson: to the chapter that is read, if it was stopped on the way there, and otherwise to the next one.
+    /// Plays to the current chapter if playback was stopped on the way there, and otherwise to the next one.
     pub(crate) fn play_lesson(&mut self) {
         if self.is_before_chapter() {
             *self.notice = None;
@@ -116,7 +116,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// The run is the visitor's own from here on: nothing of what the lesson would have done happens by itself.
+    /// Leaves the lesson, and discards the actions that it would have performed next.
     fn play_freely(&mut self) {
         self.school.leave();
         if let Some(session) = self.runs.session_mut() {

@@ -69,7 +69,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Keeps the run for the next visit.
+    /// Saves the run for the next visit.
     pub(crate) fn keep(&mut self, outside: &mut dyn Outside) {
         if !self.runs.keep(outside) {
             *self.notice = Some(Notice::NotKept);

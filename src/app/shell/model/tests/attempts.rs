@@ -95,9 +95,9 @@ fn an_attempt_and_the_sandbox_stay_apart_after_a_reload_and_in_a_new_tab() {
         tab.follow(lesson);
         let start = tab.moment();
         if lesson == CHALLENGE {
-            tab.play(restart(4))
+            tab.play(restart(4));
         } else {
-            tab.crash(3)
+            tab.crash(3);
         }
         let attempt = tab.moment();
         assert_ne!(attempt, start);

@@ -197,7 +197,7 @@ fn an_experiment_continues_in_every_place_and_share_links_to_it() {
         tab.go(place);
         let task = tab.storage.task.take();
         work(&serde_json::from_str(&task).unwrap(), &mut |report| {
-            tab.send(PageMsg::Worker(serde_json::to_string(&report).unwrap(), 0.0))
+            tab.send(PageMsg::Worker(serde_json::to_string(&report).unwrap(), 0.0));
         })
         .unwrap();
         tab.go(Place::WhatIf);

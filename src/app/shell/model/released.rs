@@ -29,7 +29,7 @@ use crate::scenario::Record;
 use crate::sim::{Command, Plan};
 use crate::text::Notice;
 
-/// A message to [`Page::update`].
+/// A message to [`Page::update`](crate::page::Page::update).
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// Real time has elapsed, in milliseconds.

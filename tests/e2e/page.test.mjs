@@ -90,7 +90,7 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   await until(page, "two leaders", async () => (await leaders(page)).length === 2);
   assert.match(await headline(page), /^Two leaders: node \d in term \d, node \d in term 1\.$/);
   await ask(page, "pause");
-  assert.equal(await page.getByRole("link", { name: "Related lesson" }).getAttribute("href"), "?lesson=two-leaders");
+  assert.equal(await page.getByRole("link", { name: "Related lesson" }).getAttribute("href"), `${server.address}?lesson=two-leaders`);
   await node(page, first).click();
   assert.match(await page.getByRole("menu").textContent(), /This leader/, "D19");
   await page.keyboard.press("Escape");

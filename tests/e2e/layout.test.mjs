@@ -57,7 +57,7 @@ async function figure(t, name, lang) {
   if (!figures.has(name + lang)) {
     const list = await visit(t, `?lang=${lang}`);
     await list.locator(".places button").first().click();
-    figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).getAttribute("href"));
+    figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).evaluate((link) => link.hash));
   }
   return figures.get(name + lang);
 }

@@ -112,7 +112,7 @@ fn full_tier(options: &Options) -> Result<()> {
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    let mut sweeps = optimised_cargo_test();
+    let mut sweeps = cargo_test();
     sweeps.env(SEEDS, env::var_os(SEEDS).unwrap_or_else(|| "full".into()));
     // `web` shares the page's build directory, so the page is built first.
     let built = build(options);
@@ -156,18 +156,10 @@ pub(crate) fn cargo_test() -> Command {
     cargo
 }
 
-/// Takes longer to build and less time to run, which pays off with many seeds.
-fn optimised_cargo_test() -> Command {
-    let mut cargo = cargo_test();
-    cargo.args(["--config", "profile.dev.package.raftwerk.opt-level=1"]);
-    cargo
-}
-
 fn native() -> Result<()> {
-    let tests = if env::var_os(SEEDS).is_some() { optimised_cargo_test } else { cargo_test };
-    let built = step("building the native tests", || run(tests().arg("--no-run")));
+    let built = step("building the native tests", || run(cargo_test().arg("--no-run")));
     all([
-        built.and_then(|()| step("native tests", || run(&mut tests()))),
+        built.and_then(|()| step("native tests", || run(&mut cargo_test()))),
         // Selected together, these two reuse the dependencies of the running xtask.
         step("site builder tests", || {
             run(cargo().args(["test", "--quiet", "--lib", "-p", "xtask", "-p", "raftwerk-site"]))

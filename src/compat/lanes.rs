@@ -3,7 +3,7 @@
 use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
-use crate::app::panels::details::view::causes::{Part, Thread};
+use crate::app::panels::inspector::view::causes::{Part, Thread};
 use crate::raft::{ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
 use crate::sim::{Fate, Marked, TraceEvent, What, client_id, client_number};

@@ -31,7 +31,7 @@ pub mod page {
     }
 
     pub mod details {
-        pub use crate::app::panels::details::model::{Button, Deed, Details, List, Purpose, Table, details};
+        pub use crate::app::panels::inspector::model::details::{Button, Deed, Details, List, Purpose, Table, details};
     }
 
     #[doc(hidden)]
@@ -152,9 +152,9 @@ pub mod view {
     pub use crate::app::common::view::message_filter::Kinds;
     pub use crate::app::common::view::message_filter::Sieve;
     pub use crate::app::common::view::rpc::MessageId;
-    pub use crate::app::panels::details::view::causes::{Part, Thread};
     pub use crate::app::panels::events::view::history::{EventLine, events};
     pub use crate::app::panels::events::view::pending::{PendingItem, QueuedTask, pending, tasks};
+    pub use crate::app::panels::inspector::view::causes::{Part, Thread};
     pub use crate::app::places::what_if::view::needs::needs;
     pub use crate::compat::log_table::{Cell, CellState, LogRow, LogTable, log_table};
 
@@ -183,7 +183,7 @@ pub mod view {
     }
 
     pub mod inspect {
-        pub use crate::app::panels::details::view::fields::{
+        pub use crate::app::panels::inspector::view::fields::{
             MessageView, PeerLine, Row, in_flight, in_flight_in, link, marked, message, peers, replica, replica_in,
         };
     }

@@ -2,11 +2,11 @@
 
 pub mod analysis;
 pub mod branches;
-pub mod details;
 pub mod disks;
 pub mod documents;
 pub mod events;
 pub mod executor;
+pub mod inspector;
 pub mod membership;
 pub mod network;
 pub mod new_cluster;

@@ -8,7 +8,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::ui::editor::author_bar;
 use crate::app::panels::{
-    analysis, branches, details, disks, membership, network, new_cluster, share, state_editor, walkthrough, why,
+    analysis, branches, disks, inspector, membership, network, new_cluster, share, state_editor, walkthrough, why,
 };
 use crate::app::places::assignments::model::challenges::assigned;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
@@ -86,8 +86,8 @@ fn panel(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html>
         Overlay::Safety | Overlay::Statistics => {
             analysis::ui::panel::panel(context, &on.page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)))
         }
-        Overlay::Details(subject) => match details::model::details(context.session, subject) {
-            Some(details) => details::ui::panel::panel(&details, context),
+        Overlay::Details(subject) => match inspector::model::details::details(context.session, subject) {
+            Some(details) => inspector::ui::details::panel(&details, context),
             None => text(page, narration, on)?,
         },
         Overlay::Why => why::ui::panel(page.explanation()?, context, &on.page.reform(PageMsg::Why)),

@@ -3,9 +3,9 @@
 use super::schedule::schedule;
 use crate::app::common::ui::number_form::{Field, Numbers};
 use crate::app::common::view::wording;
-use crate::app::panels::details::model::Purpose;
-use crate::app::panels::details::ui::link_conditions::conditions;
-use crate::app::panels::details::ui::panel::number;
+use crate::app::panels::inspector::model::details::Purpose;
+use crate::app::panels::inspector::ui::details::number;
+use crate::app::panels::inspector::ui::link_conditions::conditions;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};

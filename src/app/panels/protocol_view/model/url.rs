@@ -2,7 +2,7 @@
 
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
-use crate::app::panels::details::model::details;
+use crate::app::panels::inspector::model::details::details;
 use crate::app::panels::why::model::parse_question;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::context::RunContext;

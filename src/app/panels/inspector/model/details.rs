@@ -3,10 +3,10 @@
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::details::view::causes::Thread;
-use crate::app::panels::details::view::fields::{self, Row};
 use crate::app::panels::events::view::pending::tasks;
 use crate::app::panels::events::view::rows::message_actions;
+use crate::app::panels::inspector::view::causes::Thread;
+use crate::app::panels::inspector::view::fields::{self, Row};
 use crate::app::stage::cluster::model::actions::{Chosen, menu, shutdown};
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::app::stage::playback::model::player::TimeMsg;

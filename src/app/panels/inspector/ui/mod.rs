@@ -1,4 +1,4 @@
 //! Components.
 
+pub mod details;
 pub mod link_conditions;
-pub mod panel;

@@ -3,7 +3,7 @@
 use super::link_conditions::conditions;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::sentence::says;
-use crate::app::panels::details::model::{Button, Deed, Details, Purpose, Table};
+use crate::app::panels::inspector::model::details::{Button, Deed, Details, Purpose, Table};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::ui::{PanelContext, back};

@@ -1,0 +1,3 @@
+//! State and update logic.
+
+pub mod details;

@@ -40,12 +40,8 @@ panels = Panels
 tab-next = Next
 tab-rules = Rules
 tab-sequence = Sequence
-frame-inspector = Inspector
-frame-collapse = Collapse
-frame-expand = Expand
 frame-maximise = Maximise
 frame-restore = Restore
-frame-resize = Resize: { $panel }
 tab-analysis = Analysis
 speed-adaptive = Adaptive
 speed-fast = 10× speed
@@ -115,7 +111,7 @@ next-receiver-paused = receiver is paused
 next-duplicate = duplicate
 action-deliver = Deliver
 action-duplicate = Duplicate
-action-fire = Fire
+action-fire = Force timeout
 action-delay = Delay
 action-run = Run
 bulk-deliver = Deliver all
@@ -132,9 +128,8 @@ bulk-drop-to = Drop all to
 
 narration-vote = { $now } Event { $event }: { $reason }
 rules-applied = Rules applied
-rules-all = All rules
 rules-other-protocol = These are the rules of { $listed }. This run uses { $running }.
-rules-by = { $node }, event { $event }
+rules-by = { $node }: rules applied in event { $event }
 rules-none = No rule was applied during this event.
 rules-start = Select Step to see the rules that a node applies.
 rules-passed = Condition holds
@@ -220,3 +215,84 @@ task-request = request
 task-append = append request
 task-resign = resign request
 task-shutdown = shutdown request
+
+## Votes and entries in the cluster view
+
+node-voted-for = voted for { $node }
+table-log = log
+table-voted-for = voted for
+arrow-vote-for = vote for { $node }
+arrow-entries = { $count } { $count ->
+        [one] { $entry_word }
+       *[other] { $entries_word }
+    }
+
+## Inspector
+
+inspector-request-title = { $rpc } from { $from } to { $to }
+inspector-response-title = { $rpc } response from { $from } to { $to }
+inspector-client-response-title = Response from { $from } to { $to }
+inspector-request = request
+inspector-response = response
+inspector-before = { $node } before
+inspector-vote = vote
+inspector-vote-for = for { $node }
+inspector-no-vote = has not voted
+inspector-no-vote-in = none in { $term }
+inspector-granted = granted
+inspector-tally = has { $votes }, needs { $need }
+inspector-last-entry = last { $entry_word }
+inspector-previous-entry = previous { $entry_word }
+inspector-entry = { $term }, { $position }
+inspector-no-entry = none at { $position }
+inspector-empty-log = empty log
+inspector-log-end = up to { $position }
+inspector-commit = commit index
+inspector-high-watermark = high watermark
+inspector-no-match = no match at
+inspector-leader = leader
+inspector-deciding = This row decides.
+inspector-if-delivered = If delivered:
+inspector-if-run = If it happens now:
+inspector-delivered = Delivered
+inspector-event = Event { $event }
+inspector-dropped = Dropped
+inspector-effect = { $effect }.
+inspector-values = Here: { $values }.
+inspector-raft-up-to-date = The last entry’s term counts first, then its index.
+inspector-kraft-up-to-date = The last record’s epoch counts first, then its offset.
+inspector-receiver-paused = The receiver is paused, so the message waits until it resumes.
+inspector-times-out = Times out at { $time }
+inspector-show-response = Show response
+inspector-next-message = Next message
+inspector-previous-message = Previous message
+inspector-change = Rewind
+inspector-key = Key: { $key }
+inspector-drag = You can also drag a message to its receiver.
+inspector-invitation = Select an arrow, or drag it to its receiver.
+
+## The events on the timeline
+
+timeline-events = Events around this moment
+timeline-times-out = { $node } times out
+timeline-campaigns = { $node } starts an election
+timeline-votes = { $node } votes for { $other }
+timeline-pre-votes = { $node } pre-votes for { $other }
+timeline-rejects = { $node } rejects { $other }
+timeline-counts = { $node } gets { $other }’s vote
+timeline-counts-pre-vote = { $node } gets { $other }’s pre-vote
+timeline-counts-rejection = { $node } gets { $other }’s rejection
+timeline-wins = { $node } wins
+timeline-steps-down = { $node } steps down
+timeline-stops = { $node } stops
+timeline-starts = { $node } starts
+timeline-commits = { $node } commits
+timeline-appends = { $node } appends
+timeline-truncates = { $node } truncates
+timeline-network = network changes
+timeline-request = { $other }→{ $node } { $rpc }
+timeline-response = { $other }→{ $node } response
+timeline-dropped = { $other }→{ $node } dropped
+timeline-timer = { $node }: timer
+timeline-task = { $node }: task
+timeline-action = action

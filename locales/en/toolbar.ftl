@@ -71,3 +71,14 @@ disks-work-snapshot = snapshot
 disks-stalled = disk stalled
 disks-progress = { $work }: { $elapsed } of { $total }
 disks-queued = { $work }, { $count } queued
+
+## Actions on one node
+
+toolbar-hint-timeout = Select the node that times out.
+toolbar-hint-node = Select a node.
+toolbar-no-timer = { $node } has no running election timer. Select another node.
+toolbar-not-applicable = { $node } cannot do that now. Select another node.
+toolbar-no-messages = No message is in flight. Select Step or Play first.
+toolbar-messages = Select a message
+toolbar-wipe = Restart empty
+toolbar-voters = Add or remove a voter

@@ -71,3 +71,14 @@ disks-work-snapshot = 快照
 disks-stalled = 磁盘停顿
 disks-progress = { $work }：{ $elapsed } / { $total }
 disks-queued = { $work }，{ $count } 个排队
+
+## Actions on one node
+
+toolbar-hint-timeout = 请选择要超时的节点。
+toolbar-hint-node = 请选择一个节点。
+toolbar-no-timer = { $node } 没有运行中的选举计时器，请选择其他节点。
+toolbar-not-applicable = { $node } 现在无法执行此操作，请选择其他节点。
+toolbar-no-messages = 没有传输中的消息，请先单步执行或播放。
+toolbar-messages = 选择消息
+toolbar-wipe = 空盘重启
+toolbar-voters = 添加或移除投票者

@@ -203,7 +203,7 @@ pub mod view {
 
     pub mod log_panels {
         pub use crate::app::places::check_logs::view::panels::{axis, sequence, state_table};
-        pub use crate::app::stage::timeline::view::Axis;
+        pub use crate::app::stage::timeline::view::reigns::Axis;
     }
 
     pub mod log_report {
@@ -230,7 +230,7 @@ pub mod view {
 
     #[doc(hidden)]
     pub mod protocol {
-        pub use crate::app::panels::protocol_view::view::Transition;
+        pub use crate::app::panels::inspector::view::replay::Transition;
 
         pub mod diagram {
             pub use crate::app::common::view::message_filter::Spacing;
@@ -277,7 +277,7 @@ pub mod view {
     }
 
     pub mod reigns {
-        pub use crate::app::stage::timeline::view::{Campaign, Reign, Reigns, reigns};
+        pub use crate::app::stage::timeline::view::reigns::{Campaign, Reign, Reigns, reigns};
     }
 
     #[doc(hidden)]

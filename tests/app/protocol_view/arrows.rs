@@ -6,7 +6,7 @@ use raftwerk::view::arrows::{Arrow, Arrows, Label};
 use raftwerk::view::layout::Floor;
 use raftwerk::view::place::{Ground, Point};
 use raftwerk::view::scene::scene;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 fn floor(session: &Session, width: f64, height: f64) -> Floor {
     Floor::of(&scene(session), &Ground { width, height, rem: 16.0, has_nav: false, has_client: true })
@@ -30,13 +30,10 @@ fn covers(arrow: &Arrow, at: Point) -> bool {
     (x * cosine + y * sine).abs() < rect.half.0 && (y * cosine - x * sine).abs() < rect.half.1
 }
 
-fn distance_to_route(at: Point, arrow: &Arrow) -> f64 {
-    (0..=200).map(|step| distance(at, arrow.route.at(f64::from(step) / 200.0))).fold(f64::INFINITY, f64::min)
-}
-
 #[test]
-fn a_label_starts_nearest_its_own_arrow_and_never_moves() {
+fn a_label_stands_at_the_drawn_part_of_its_arrow_and_never_moves() {
     let (mut floors, mut previous, mut labels) = (BTreeMap::new(), Arrows::default(), 0);
+    let mut flickers = 0;
     random_schedules(|session, context| {
         if context.ends_with("action 0") {
             previous = Arrows::default();
@@ -48,17 +45,26 @@ fn a_label_starts_nearest_its_own_arrow_and_never_moves() {
             if let Some(before) = before.filter(|it| it.title == label.title) {
                 assert_eq!(before.rect, label.rect, "{context}");
             } else {
-                let own = distance_to_route(label.rect.centre, arrow);
-                assert!(
-                    layout.arrows.iter().all(|other| distance_to_route(label.rect.centre, other) > own - 0.5),
-                    "{context}"
-                );
+                let drawn =
+                    (0..=50).map(|step| arrow.route.at(arrow.progress(session.playhead_us()) * f64::from(step) / 50.0));
+                let gap = drawn.map(|at| label.rect.distance(at)).fold(f64::INFINITY, f64::min);
+                // Entries travel between an arrow and its label.
+                assert!(gap < if label.entries.is_empty() { 8.0 } else { 38.0 }, "{context}: {gap}");
                 labels += 1;
             }
+        }
+        for (old, new) in previous
+            .arrows
+            .iter()
+            .filter_map(|old| Some((old, layout.arrows.iter().find(|it| it.flight == old.flight)?)))
+        {
+            flickers += usize::from(old.label.is_some() && new.label.is_none());
         }
         previous = layout;
     });
     assert!(labels > 1_000, "{labels}");
+    // Only the client, when it appears, can displace a label.
+    assert!(flickers * 100 < labels, "{flickers} of {labels}");
 }
 
 fn assert_apart(layout: &Arrows, floor: &Floor, context: &str) {
@@ -121,10 +127,11 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
                 let (floor, context) =
                     (floor(&session, width, height), format!("{phase} of {one} and {other} at {width}"));
                 let layout = Arrows::new(&scene(&session), &floor, 0, &Arrows::default());
-                let labels = layout.arrows.iter().filter_map(|it| it.label.as_ref());
-                let is_named =
-                    |it: &&Label| it.title.starts_with("RequestVote") || ["✓", "✗"].contains(&it.detail.as_str());
-                assert_eq!(labels.filter(is_named).count(), if phase == "requests" { 2 } else { 8 }, "{context}");
+                let is_named = |it: &Label| it.title == "RequestVote" || ["✓", "✗"].contains(&it.detail.as_str());
+                let named = layout.arrows.iter().filter(|it| it.label.as_ref().is_some_and(is_named));
+                let groups: BTreeSet<_> =
+                    named.map(|it| (it.flight.from, (phase == "replies").then_some(it.flight.to))).collect();
+                assert_eq!(groups.len(), if phase == "requests" { 2 } else { 8 }, "{context}");
                 assert_apart(&layout, &floor, &context);
             }
             bulk(&mut session, Bulk::Deliver(Scope::All));

@@ -12,6 +12,7 @@ mod disks;
 mod facts;
 mod forecasts;
 mod headlines;
+mod inspector;
 mod losses;
 mod replicas;
 mod report;

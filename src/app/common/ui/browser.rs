@@ -112,25 +112,6 @@ pub fn address() -> String {
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// Moves the focus to the next or the previous button of a menu, and around its end. From the menu itself it goes to the first or
-/// the last.
-pub fn move_in_menu(menu: &yew::NodeRef, is_next: bool) {
-    let Some(buttons) = menu.cast::<web_sys::Element>().and_then(|menu| menu.query_selector_all("button").ok()) else {
-        return;
-    };
-    let (count, here) = (buttons.length(), document().active_element());
-    let place = (0..count).find(|&place| buttons.get(place).as_ref() == here.as_deref());
-    let there = match (place, is_next) {
-        (Some(place), true) => (place + 1) % count,
-        (None, true) => 0,
-        (Some(place), false) if place > 0 => place - 1,
-        (_, false) => count.saturating_sub(1),
-    };
-    if let Some(button) = buttons.get(there) {
-        focus(button.unchecked_ref());
-    }
-}
-
 /// The value of a parameter in the address, if it is there.
 pub fn query(word: &str) -> Option<String> {
     UrlSearchParams::new_with_str(&window().location().search().ok()?).ok()?.get(word)

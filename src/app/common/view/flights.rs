@@ -1,6 +1,6 @@
-//! Finds and duplicates a message in flight.
+//! Finds a message in flight or in a step, and duplicates it.
 
-use crate::sim::{Command, Flight, FlightName, Sim};
+use crate::sim::{Command, EventName, Flight, FlightName, Sim, TraceEvent, What};
 
 /// How long after the original a duplicate arrives, in microseconds.
 pub const DUPLICATE_US: u32 = 20_000;
@@ -14,4 +14,22 @@ pub fn find(sim: &Sim, name: FlightName) -> Option<&Flight> {
 pub fn duplicate(sim: &Sim, name @ (from, to, number, _): FlightName) -> Option<Command> {
     let is_possible = find(sim, name)?.held.is_none() && find(sim, (from, to, number, true)).is_none();
     is_possible.then_some(Command::Duplicate { from, to, number, after_us: DUPLICATE_US })
+}
+
+/// The message that an event delivers.
+pub const fn message_of(event: EventName) -> Option<FlightName> {
+    match event {
+        EventName::Delivery { from, to, number, is_copy } => Some((from, to, number, is_copy)),
+        _ => None,
+    }
+}
+
+/// The message that a step delivered or dropped, or the timer that it fired.
+pub fn subject_of(trace: &[TraceEvent]) -> Option<EventName> {
+    trace.iter().find_map(|it| match it.what {
+        What::Command(Command::RunNow { event }) | What::Fired { event } => Some(event),
+        What::Command(Command::Drop { from, to, number, is_copy }) => Some((from, to, number, is_copy).into()),
+        What::Delivered { from, number, .. } => Some((from, it.replica, number, false).into()),
+        _ => None,
+    })
 }

@@ -1,7 +1,7 @@
 //! Counts the messages sent, each node's time as leader, and the time without a leader.
 
 use crate::app::common::view::wording;
-use crate::app::stage::timeline::view::{Reign, reigns};
+use crate::app::stage::timeline::view::reigns::{Reign, reigns};
 use crate::raft::{ReplicaId, TRAFFIC_PARTS};
 use crate::session::Session;
 

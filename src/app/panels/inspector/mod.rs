@@ -1,4 +1,4 @@
-//! *All details* of a node, message, link, client or entry.
+//! The inspector: one card that describes the selected message, timer, node, entry, link or client.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

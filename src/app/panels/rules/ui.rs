@@ -1,4 +1,4 @@
-//! The rules applied in the last event, and all rules of the protocol.
+//! Lists the rules of the protocol, and marks those of the last event.
 
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::common::view::counterexample::example;
@@ -16,11 +16,11 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct RuleListProps {
     pub rules: Rc<Rules>,
-    pub shows_all: bool,
+
     pub is_playing: bool,
     /// The settings of the run, which can change rules.
     pub protocol: Option<ProtocolSettings>,
-    /// The rule that a search has led to. *All rules* then lists its protocol, which may not be the run's.
+    /// The rule that a search has led to. The panel then lists its protocol, which may not be the run's.
     pub found: Option<(Family, &'static ProtocolRule)>,
     pub on: Callback<Effect>,
     pub on_variant: Callback<Variant>,
@@ -51,8 +51,7 @@ pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled
 }
 
 fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
-    let RuleListProps { rules, on, shows_all, .. } = props;
-    let found = props.found.filter(|_| *shows_all);
+    let RuleListProps { rules, on, found, .. } = props;
     let is_found = found.is_some_and(|(_, found)| found == rule);
     let class = classes!(applied.map(outcome).map(|it| it.0), is_found.then_some("search-target"));
     if found.is_some_and(|(family, _)| family != rules.family) {
@@ -67,11 +66,11 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
         let name = label!("rules-what-if", change = change(variant.name()));
         html! { <button type="button" onclick={props.on_variant.reform(move |_| variant)}>{ name }</button> }
     };
-    let variants = Variant::ALL.iter().filter(|variant| *shows_all && variant.standard_rule() == rule).map(variant);
+    let variants = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);
     // The actions of the deciding rule are in view; those of the others are one click away.
     let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
     html! {
-        <li {class} tabindex={is_found.then_some("-1")} aria-current={(*shows_all && applied.is_some()).then_some("true")}>
+        <li {class} tabindex={is_found.then_some("-1")} aria-current={applied.is_some().then_some("true")}>
             <details open={is_deciding || is_found}>
                 <summary>{ statement(rule, applied, is_disabled) }</summary>
                 <p class="buttons small">
@@ -90,13 +89,11 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
 pub fn RuleList(props: &RuleListProps) -> Html {
     let (rules, list) = (&props.rules, use_node_ref());
     // During playback the list changes too often to follow, and scrolling it would force a layout each time.
-    use_effect_with((!props.is_playing && props.found.is_none()).then(|| (rules.caption.clone(), props.shows_all)), {
+    use_effect_with((!props.is_playing && props.found.is_none()).then(|| rules.caption.clone()), {
         let list = list.clone();
         move |shown| {
             if shown.is_some() {
-                // The list of applied rules starts at its top, unless that would hide why a request was rejected.
-                reveal(&list, ":scope > .hint:first-child");
-                reveal(&list, "[aria-current]:has([open]), ol .failed [open]");
+                reveal(&list, "[aria-current]:has([open])");
             }
         }
     });
@@ -116,17 +113,12 @@ pub fn RuleList(props: &RuleListProps) -> Html {
     let [listed, running] = [family, rules.family].map(|family| language().words(family).protocol);
     html! {
         <>
-            if props.shows_all && family != rules.family {
+            if family != rules.family {
                 <p class="hint">{ label!("rules-other-protocol", listed = listed, running = running) }</p>
             }
             <div class="rule-list scrolls" ref={list}>
-                if props.shows_all {
-                    { for family.rulebook().iter().map(topic) }
-                    <p class="hint">{ label!("rules-sources") }</p>
-                } else {
-                    <p class="hint">{ rules.caption.clone() }</p>
-                    <ol aria-label={label!("rules-applied")}>{ for rules.applied.iter().map(|it| item(it.rule, Some(it), props)) }</ol>
-                }
+                { for family.rulebook().iter().map(topic) }
+                <p class="hint">{ label!("rules-sources") }</p>
             </div>
         </>
     }

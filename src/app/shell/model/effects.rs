@@ -12,6 +12,7 @@ use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::Course;
 use crate::text::{Failure, Notice};
@@ -89,9 +90,17 @@ impl Page {
                 (self.look.disk, self.panels.fields) = (node, Fields::default());
             }
             Effect::ShowPane(pane) => self.control().show_pane(pane),
+            Effect::ShowList(list) => {
+                self.look.tab = list;
+                self.control().show_pane(Some(Pane::Next));
+            }
             Effect::Protocol(msg) => self.protocol.update(msg),
-            Effect::Frames(msg) => self.protocol.frames.update(msg),
-            Effect::Expand(event) => self.protocol.expanded = event,
+            Effect::Maximise(is_maximised) => self.protocol.is_maximised = is_maximised,
+            Effect::Inspect(event) => self.look.select_event(event),
+            Effect::InspectAt(position, event) => {
+                self.control().move_time(TimeMsg::GoToStep(position), outside);
+                self.look.select_event(event);
+            }
             Effect::Notify(notice) => {
                 if matches!(notice, Notice::Failed(Failure::WorkerBlocked(_))) {
                     jobs::abandon(self);

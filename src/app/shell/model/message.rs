@@ -83,10 +83,13 @@ impl PageMsg {
     /// Whether it applies while an imported log hides the run. By default a message does not, so that a new one cannot
     /// change the hidden run by accident.
     pub const fn applies_to_log(&self) -> bool {
-        use Effect::{Begin, Frames, Look, Notify, Protocol, Runs, Time};
+        use Effect::{Begin, Look, Maximise, Notify, Protocol, Runs, Time};
         match self {
             Self::Effect(it) => {
-                matches!(it, Time(_) | Protocol(_) | Frames(_) | Look(LookMsg::Closer) | Runs(_) | Begin(_) | Notify(_))
+                matches!(
+                    it,
+                    Time(_) | Protocol(_) | Maximise(_) | Look(LookMsg::Closer) | Runs(_) | Begin(_) | Notify(_)
+                )
             }
             Self::Tick(_)
             | Self::Navigate(_)

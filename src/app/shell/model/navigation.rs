@@ -13,7 +13,6 @@ use crate::app::places::what_if::model::choice::Choice;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::player::Time;
 use crate::app::stage::run::model::course::SchoolMsg;
-use crate::app::stage::run::model::frames::Frames;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg};
@@ -120,7 +119,7 @@ impl Page {
             }
             Target::Pane(pane) => {
                 self.control().show_pane(Some(pane));
-                self.protocol.frames = Frames::default();
+                self.protocol.is_maximised = false;
                 self.look.close();
             }
             Target::Panel(overlay) => self.look.show(overlay),

@@ -9,7 +9,8 @@ use crate::app::stage::narration::model::narrate;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
-use crate::app::stage::timeline::view::{Reigns, reigns};
+use crate::app::stage::timeline::view::events::{TimelineEvent, nearby_events};
+use crate::app::stage::timeline::view::reigns::{Reigns, reigns};
 use std::rc::Rc;
 
 impl Page {
@@ -68,8 +69,8 @@ impl Page {
     /// The arrangement of the panels on a screen of this size, in rem.
     pub(crate) fn arrangement(&self, screen: (f64, f64)) -> Arrangement {
         match &self.traced {
-            Some(log) => log.arrangement(self.context(), screen, self.choices.is_projector),
-            None => arrange_run(self.context(), screen, self.choices.is_projector),
+            Some(log) => log.arrangement(self.context(), screen),
+            None => arrange_run(self.context(), screen),
         }
     }
 
@@ -92,6 +93,14 @@ impl Page {
             Some(traced) => traced.read.as_deref().ok().map(crate::app::places::check_logs::view::replay::narration),
             None => narrate(self.context()),
         }
+    }
+
+    /// The events on the timeline; `None` where it has no row for them. The row is empty during playback.
+    pub(crate) fn timeline_events(&self) -> Option<Vec<TimelineEvent>> {
+        let run = self.context();
+        let session = run.session.filter(|_| run.is_sandbox() || run.look.is_close)?;
+        let has_future = run.is_sandbox() && !run.is_asking();
+        Some(if run.is_moving { Vec::new() } else { nearby_events(session, run.look.is_close, has_future) })
     }
 
     /// The leaders over time. A lesson shows only the past, so that it does not reveal an answer.

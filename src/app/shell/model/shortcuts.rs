@@ -42,7 +42,7 @@ fn is_covered(page: &Page) -> bool {
 /// The message that a key sends at this moment, if any.
 pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     let (screen, has_tool) = (page.screen(), page.toolbar.tool().is_some() && !is_covered(page));
-    let has_hint = !is_covered(page) && page.look.chosen.is_none() && page.context().toolbar_hint().is_some();
+    let has_hint = !is_covered(page) && !page.look.has_selection() && page.context().toolbar_hint().is_some();
     Some(match key {
         _ if page.place() == Place::Practice => return None,
         Key::Help => Effect::Look(LookMsg::Show(Panel::Marks)).into(),
@@ -85,7 +85,7 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<Msg> {
         Shortcut::Escape if page.import_percent.is_some() => Msg::Trace(TraceMsg::Cancel),
         Shortcut::Escape if page.traced.as_ref().is_some_and(|it| !it.shows_report) => Msg::Trace(TraceMsg::Report),
         Shortcut::Escape if page.traced.is_some() => Msg::Trace(TraceMsg::Close),
-        Shortcut::Escape if page.look.chosen.is_some() => Msg::Look(LookMsg::Choose(None)),
+        Shortcut::Escape if page.look.has_selection() => Msg::Look(LookMsg::Choose(None)),
         Shortcut::Escape if page.look.panel == Panel::Narration && page.choices.is_projector => {
             Msg::Choices(ChoicesMsg::Projector(false))
         }

@@ -51,7 +51,7 @@ impl Callbacks {
                 bulk: page.reform(PageMsg::Bulk),
                 show_me: page.reform(PageMsg::ShowMe),
                 variant: page.reform(PageMsg::WhatIf).reform(choose),
-                resize: root.reform(|()| RootMsg::Resized),
+                point: root.reform(|message| RootMsg::Press(Press::Point(message))),
             },
             root,
             app,

@@ -1,10 +1,11 @@
-//! The text beside the cluster view: the narration, and the drawer with the open panel.
+//! The text beside the cluster view: the narration, the inspector, and the drawer with the open panel.
 
 use super::callbacks::Callbacks;
 use super::message::RootMsg;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::form::PanelForm;
 use crate::app::common::view::wording::{self, language};
+use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::ui::editor::author_bar;
 use crate::app::panels::{
@@ -38,7 +39,7 @@ fn disabled_rules(session: &Session) -> Html {
 
 /// Whether a panel is open beside the run. The state editor and *Why?* take the whole page instead.
 pub fn has_drawer(page: &Page) -> bool {
-    !matches!(page.look.overlay(), Overlay::None | Overlay::Screen(_) | Overlay::Why)
+    !matches!(page.look.overlay(), Overlay::None | Overlay::Screen(_) | Overlay::Why | Overlay::Details(_))
         && page.session().is_some()
         && page.runs.progress().is_none()
 }
@@ -58,7 +59,7 @@ fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> 
     Some(summary::panel(&context, title(run, session), narration, definition, has_lesson, &on.narration))
 }
 
-fn panel(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> {
+fn panel(page: &Page, on: &Callbacks) -> Option<Html> {
     let (context, send) = (&on.context(page)?, &on.effect);
     let content = match page.look.overlay() {
         Overlay::NewCluster => {
@@ -86,10 +87,7 @@ fn panel(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html>
         Overlay::Safety | Overlay::Statistics => {
             analysis::ui::panel::panel(context, &on.page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)))
         }
-        Overlay::Details(subject) => match inspector::model::details::details(context.session, subject) {
-            Some(details) => inspector::ui::details::panel(&details, context),
-            None => text(page, narration, on)?,
-        },
+
         Overlay::Why => why::ui::panel(page.explanation()?, context, &on.page.reform(PageMsg::Why)),
         Overlay::Share => match page.shared_table() {
             Some(table) => share::ui::form::table_panel(table, !page.state_editor.pasted.is_pending(), send),
@@ -101,16 +99,21 @@ fn panel(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html>
                 on.root.reform(|(format, from, to)| RootMsg::Export(format, from, to)),
             ),
         },
-        Overlay::None | Overlay::Screen(_) => return None,
+        Overlay::None | Overlay::Details(_) | Overlay::Screen(_) => return None,
     };
-    let form = PanelForm { fields: page.panels.fields.clone(), on_input: on.field.clone() };
-    Some(html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> })
+    Some(with_form(page, on, content))
 }
 
-pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Html {
+/// Lets the fields in `content` keep their text in the model.
+fn with_form(page: &Page, on: &Callbacks, content: Html) -> Html {
+    let form = PanelForm { fields: page.panels.fields.clone(), on_input: on.field.clone() };
+    html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
+}
+
+pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspection>, on: &Callbacks) -> Html {
     let (key, notice, on_runs) =
         (format!("{:?}", page.look.overlay()), on.notice(page), on.effect.reform(Effect::Runs));
-    let (drawer, form, notice) = match panel(page, narration, on) {
+    let (drawer, form, notice) = match panel(page, on) {
         Some(panel) if has_drawer(page) => (
             html! { <section class="words drawer" key={key.clone()}>{ panel }{ notice }</section> },
             None,
@@ -141,6 +144,9 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Html {
                         { author_bar(&page.author, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }
+                    if let Some((card, context)) = inspection.zip(on.context(page)) {
+                        { with_form(page, on, inspector::ui::card::inspector(card, &context)) }
+                    }
                     { notice }
                 </section>
             </>

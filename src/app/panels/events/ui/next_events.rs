@@ -1,15 +1,13 @@
 //! The next events and the actions on them.
 
-use crate::app::common::ui::browser;
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::view::flights::message_of;
 use crate::app::panels::events::model::{Bulk, Scope};
 use crate::app::panels::events::view::rows::NextEvent;
-use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::label;
 use crate::raft::ReplicaId;
-use crate::sim::{Command, EventName};
+use crate::sim::{EventName, FlightName};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -58,86 +56,61 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
 pub struct NextProps {
     pub events: Rc<(Vec<NextEvent>, usize)>,
     pub previews: Rc<[String]>,
-    pub selected: Option<Chosen>,
-    pub expanded: Option<EventName>,
+    pub selected: Option<EventName>,
+    /// The message whose arrow is under the pointer.
+    pub pointed: Option<FlightName>,
+    pub on_point: Callback<Option<FlightName>>,
     pub on: Callback<Effect>,
 }
 
-const fn subject(event: EventName) -> Chosen {
-    match event {
-        EventName::Delivery { from, to, number, is_copy } => Chosen::Message((from, to, number, is_copy)),
-        EventName::Task { replica, .. } | EventName::Timer { replica, .. } => Chosen::Node(replica),
-        EventName::Client { client, .. } => Chosen::Client(client),
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct RowProps {
-    event: NextEvent,
-    preview: String,
-    is_selected: bool,
-    is_expanded: bool,
-    on: Callback<Effect>,
-}
-
-/// The event, its main action and its effect. Expanding it shows the arguments and the other actions.
-#[component]
-fn Row(RowProps { event, preview, is_selected, is_expanded, on }: &RowProps) -> Html {
-    let emit = |action: Effect| on.reform(move |_: MouseEvent| action.clone());
-    let action = |&(id, command): &(&str, Option<Command>)| {
-        let text = label!(id);
-        html! {
-            <button class="button small" type="button" aria-label={format!("{text}: {}", event.description)} disabled={command.is_none()}
-                onclick={command.map(|command| emit(Effect::perform([command])))}>{ text.clone() }</button>
-        }
-    };
-    let details = Effect::Look(LookMsg::Show(Panel::Details(subject(event.name))));
-    let is_message = matches!(event.name, EventName::Delivery { .. });
-    // The outcome of a response says more than the name of its RPC, which the expanded row adds.
+fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
+    let (message, preview) = (message_of(event.name), props.previews.get(index).cloned().unwrap_or_default());
+    // The outcome of a response says more than the name of its RPC.
     let summary = match (&event.outcome, event.title.split_once(' ')) {
         (Some(outcome), Some((link, _))) => format!("{link} {outcome}"),
         _ => event.title.clone(),
     };
     html! {
-        <li class={classes!((*is_selected || *is_expanded).then_some("chosen"))}>
-            { for event.actions.iter().take(1).map(action) }
-            <button class="what" type="button" aria-expanded={is_expanded.to_string()}
-                onclick={emit(Effect::Expand(Some(event.name).filter(|_| !is_expanded)))}>
-                <span>{ summary }if !preview.is_empty() { { " " }<small class="preview">{ preview.clone() }</small> }</span>{ " " }
-                if is_message { <small>{ event.status.clone() }</small> } else { <time>{ event.status.clone() }</time> }
-            </button>
-            if *is_expanded {
-                if is_message {
-                    <p class="arguments"><b>{ event.description.clone() }</b><br />{ event.arguments.clone() }</p>
-                }
-                <p class="buttons small">
-                    { for event.actions.iter().skip(1).map(action) }
-                    <button type="button" onclick={emit(details)}>{ label!("action-all-details") }</button>
-                </p>
-            }
+        <li id={format!("next-event-{index}")} role="option" aria-label={event.description.clone()}
+            aria-description={format!("{preview} {}", event.status)} aria-selected={(props.selected == Some(event.name)).to_string()}
+            class={classes!((message.is_some() && message == props.pointed).then_some("pointed"))}
+            onclick={send(Effect::Inspect(event.name), &props.on)} onpointerover={props.on_point.reform(move |_| message)}>
+            <span>{ summary }</span>{ " " }
+            <small class="preview">{ preview }</small>{ " " }
+            <small>{ event.status.clone() }</small>
         </li>
     }
 }
 
+/// The inspector describes the selected row. The up and down arrows move the selection.
 #[component]
-pub fn NextEvents(NextProps { events, previews, selected, expanded, on }: &NextProps) -> Html {
-    // A delivered event takes its buttons with it. Keyboard users continue at the first one that is left.
-    let had_focus = browser::has(".next-events :focus-visible");
-    use_effect(move || {
-        if had_focus && !browser::has_focus() {
-            browser::focus_first(".next-events li > :first-child:enabled");
-        }
+pub fn NextEvents(props: &NextProps) -> Html {
+    let ((events, more), list) = (&*props.events, use_node_ref());
+    let selected = events.iter().position(|event| Some(event.name) == props.selected);
+    use_effect_with(selected, {
+        let list = list.clone();
+        move |_| reveal(&list, "[aria-selected=true]")
     });
-    let (events, more) = &**events;
-    let row = |(index, event): (usize, &NextEvent)| {
-        html! {
-            <Row key={event.name.to_string()} event={event.clone()} preview={previews.get(index).cloned().unwrap_or_default()} is_selected={*selected == Some(subject(event.name))}
-                is_expanded={*expanded == Some(event.name)} on={on.clone()} />
+    let onkeydown = {
+        let (events, on) = (props.events.clone(), props.on.clone());
+        move |key: KeyboardEvent| {
+            let index = match key.key().as_str() {
+                "ArrowDown" => selected.map_or(0, |index| index + 1),
+                "ArrowUp" => selected.map_or(0, |index| index.saturating_sub(1)),
+                _ => return,
+            };
+            key.prevent_default();
+            if let Some(event) = events.0.get(index) {
+                on.emit(Effect::Inspect(event.name));
+            }
         }
     };
     html! {
-        <div class="next-events scrolls">
-            <ol>{ for events.iter().enumerate().map(row) }</ol>
+        <div class="next-events scrolls" ref={list}>
+            <ol role="listbox" tabindex="0" aria-label={label!("next-events")} {onkeydown} onpointerleave={props.on_point.reform(|_| None)}
+                aria-activedescendant={selected.map(|index| format!("next-event-{index}"))}>
+                { for events.iter().enumerate().map(|(index, event)| row(index, event, props)) }
+            </ol>
             if events.is_empty() {
                 <p class="hint">{ label!("next-empty") }</p>
             } else if *more > 0 {

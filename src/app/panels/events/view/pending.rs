@@ -39,8 +39,7 @@ fn end_of_work(session: &Session, replica: ReplicaId, task: u64) -> Option<Sente
 }
 
 /// The text of a line. For an event that is a task of an executor, it says what the task will do.
-fn event_text(session: &Session, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> String {
-    let sim = session.sim();
+pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> String {
     let text = match *name {
         EventName::Task { replica, number } => {
             let queue = tasks(sim, replica);
@@ -109,7 +108,7 @@ pub fn pending(session: &Session, most: usize) -> (Vec<PendingItem>, usize) {
             };
             let summary: Option<MessageSummary<_>> = flight.map(|flight| flight.message.summary());
             let is_held = flight.is_some_and(|flight| flight.held.is_some());
-            let text = event_text(session, &event.name, summary.as_ref());
+            let text = event_text(session, sim, &event.name, summary.as_ref());
             PendingItem {
                 name: event.name,
                 key: event.name.to_string(),

@@ -42,7 +42,7 @@ fn ballot(say: Phrases<'_>, after: &Sim, id: ReplicaId, note: AnyNote, from: Rep
 }
 
 /// The most important effect of an event on its node.
-fn effect(say: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
+pub fn effect(say: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
     let (id, trace) = (event.place(), after.last_trace());
     let (node, old) = (language().mark(id), before.replica(id)?);
     let Some(new) = after.replica(id) else { return Some(tr!("preview-stops", node = node)) };

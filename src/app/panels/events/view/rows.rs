@@ -1,7 +1,7 @@
 //! The events that can happen next, with their arguments and the commands that apply to them.
 
 use super::pending::{PendingItem, pending};
-use crate::app::common::view::flights::{duplicate, find};
+use crate::app::common::view::flights::{duplicate, find, message_of};
 use crate::app::common::view::rpc::{Namer, describe};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
@@ -49,6 +49,17 @@ pub fn message_actions(
     ]
 }
 
+/// The actions on an event that is not a delivery.
+pub fn timer_actions(event: EventName) -> Vec<(&'static str, Option<Command>)> {
+    let (run, delay) = (Command::RunNow { event }, Command::PushBack { event, by_us: DELAY_US });
+    match event {
+        EventName::Timer { .. } | EventName::Client { .. } => {
+            vec![("action-fire", Some(run)), ("action-delay", Some(delay))]
+        }
+        _ => vec![("action-run", Some(run))],
+    }
+}
+
 /// The arguments of a message in flight: `term 1, candidateId 3, …`.
 #[must_use]
 pub fn arguments(session: &Session, name: FlightName) -> String {
@@ -73,7 +84,7 @@ fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent 
         outcome: None,
         arguments: String::new(),
         status: language().time(item.at_us),
-        actions: vec![("action-run", Some(Command::RunNow { event }))],
+        actions: timer_actions(event),
     };
     if let EventName::Task { replica, .. } | EventName::Timer { replica, .. } = event
         && let Some(rest) = next.description.strip_prefix(&wording::node(session, replica))
@@ -81,29 +92,21 @@ fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent 
         // Like a message, the row starts with the bare name of its node.
         next.title = format!("{}{rest}", wording::short(session, replica));
     }
-    match event {
-        EventName::Task { .. } => {}
-        EventName::Timer { .. } | EventName::Client { .. } => {
-            next.actions[0].0 = "action-fire";
-            next.actions.push(("action-delay", Some(Command::PushBack { event, by_us: DELAY_US })));
-        }
-        EventName::Delivery { from, to, number, is_copy } => {
-            let name = (from, to, number, is_copy);
-            let Some(flight) = find(sim, name) else { return next };
-            let rpc = namer.mail((from, to, number), &flight.message);
-            next.title = format!("{}→{} {}", wording::short(session, from), wording::short(session, to), rpc.title);
-            next.description = describe(session, &rpc, from, to);
-            next.outcome = rpc.outcome;
-            next.arguments = arguments(session, name);
-            next.actions = message_actions(sim, name);
-            next.status = match flight.held {
-                Some(_) => label!("arrow-held"),
-                None if item.at_us == NEVER => label!("next-receiver-paused"),
-                None if client_number(to).is_none() && sim.replica(to).is_none() => label!("next-receiver-down"),
-                None if is_copy => label!("next-duplicate"),
-                None => String::new(),
-            };
-        }
+    if let Some(name @ (from, to, number, is_copy)) = message_of(event) {
+        let Some(flight) = find(sim, name) else { return next };
+        let rpc = namer.mail((from, to, number), &flight.message);
+        next.title = format!("{}→{} {}", wording::short(session, from), wording::short(session, to), rpc.title);
+        next.description = describe(session, &rpc, from, to);
+        next.outcome = rpc.outcome;
+        next.arguments = arguments(session, name);
+        next.actions = message_actions(sim, name);
+        next.status = match flight.held {
+            Some(_) => label!("arrow-held"),
+            None if item.at_us == NEVER => label!("next-receiver-paused"),
+            None if client_number(to).is_none() && sim.replica(to).is_none() => label!("next-receiver-down"),
+            None if is_copy => label!("next-duplicate"),
+            None => String::new(),
+        };
     }
     next
 }

@@ -1,4 +1,4 @@
-//! The content of *All details* for a node, message, link, client or entry.
+//! Everything that the inspector knows about a node, message, link, client or entry.
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 

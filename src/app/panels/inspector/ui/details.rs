@@ -1,12 +1,10 @@
-//! The *All details* panel.
+//! The part of the inspector that *More* unfolds.
 
 use super::link_conditions::conditions;
 use crate::app::common::ui::number_field::Number;
-use crate::app::common::ui::sentence::says;
 use crate::app::panels::inspector::model::details::{Button, Deed, Details, Purpose, Table};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
-use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use yew::prelude::*;
 
@@ -56,42 +54,33 @@ fn table(table: &Table) -> Html {
     }
 }
 
-pub fn panel(details: &Details, &PanelContext { session, send, on_sentence, .. }: &PanelContext<'_>) -> Html {
+pub fn details(details: &Details, send: &Callback<Effect>) -> Html {
     let rows = details.rows.iter().map(|row| {
         html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
     });
     let buttons = |all: &[Button]| html! { <p class="buttons">{ for all.iter().map(|it| button(it, send)) }</p> };
     html! {
-        <section class="details" aria-label={details.title.clone()}>
-            { back(send) }
-            <h1 class="headline" tabindex="-1">{ details.title.clone() }</h1>
-            <p class="says">
-                { says(&details.reason, session.names(), on_sentence) }
-                { " " }<span class="source">{ details.reason.reference }</span>
-            </p>
+        <div class="details">
+            { buttons(&details.acts) }
+            { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
             if !details.rows.is_empty() {
                 <dl class="inside">{ for rows }</dl>
             }
             if let Some(list) = &details.list {
-                <h2>{ list.heading }</h2>
+                <h3>{ list.heading }</h3>
                 <ol class="queue">{ for list.buttons.iter().map(|it| html! { <li>{ button(it, send) }</li> }) }</ol>
                 if !list.note.is_empty() {
                     <p class="note">{ list.note.clone() }</p>
                 }
             }
             { for details.tables.iter().map(table) }
-            if !details.acts.is_empty() || !details.numbers.is_empty() {
-                <h2>{ label!("details-actions") }</h2>
-                { buttons(&details.acts) }
-                { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
-            }
             if let Some((from, to, now)) = details.conditions {
                 { conditions(Some((from, to)), &now, &send.reform(Effect::perform)) }
             }
             if !details.links.is_empty() {
-                <h2>{ label!("details-links") }</h2>
+                <h3>{ label!("details-links") }</h3>
                 { buttons(&details.links) }
             }
-        </section>
+        </div>
     }
 }

@@ -1,4 +1,6 @@
 //! Components.
 
+pub mod card;
 pub mod details;
+pub mod event;
 pub mod link_conditions;

@@ -1,4 +1,8 @@
 //! Projections of the run.
 
 pub mod causes;
+pub mod comparison;
+pub mod decision;
+pub mod event;
 pub mod fields;
+pub mod replay;

@@ -5,10 +5,11 @@ use crate::app::panels::events::view::preview::previews;
 use crate::app::panels::events::view::rows::{NextEvent, next_events};
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::executor::view::queues::Mode;
+use crate::app::panels::inspector::model::card::Inspection;
+use crate::app::panels::inspector::view::replay::Transition;
 use crate::app::panels::outcomes::model::Sampling;
 use crate::app::panels::outcomes::view::outcomes::{Cards, cards};
 use crate::app::panels::outcomes::view::{Forecast, entries};
-use crate::app::panels::protocol_view::view::Transition;
 use crate::app::panels::rules::view::{Rules, applied_rules};
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{Sequence, sequence};
@@ -19,9 +20,10 @@ use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::panes::Pane;
 use crate::label;
+use crate::lesson::challenge::Tool;
 use crate::outcome::outcomes;
 use crate::session::Session;
-use crate::sim::{EventName, Sim};
+use crate::sim::Sim;
 use std::rc::Rc;
 
 /// How many next events are listed while paused, and while playing.
@@ -37,10 +39,11 @@ pub struct Widths {
 /// The content of each panel that is visible.
 #[derive(Clone, Debug, Default)]
 pub struct Contents {
+    pub inspection: Option<Rc<Inspection>>,
     pub table: Option<Rc<NodeTable>>,
     /// The next events, and how many more there are.
     pub next: Option<Rc<(Vec<NextEvent>, usize)>>,
-    /// What the first of those events would do. Empty if that would reveal an answer.
+    /// What the first of those events would do. Empty while the run plays, or if that would reveal an answer.
     pub previews: Rc<[String]>,
     pub rules: Option<Rc<Rules>>,
     pub sequence: Option<Rc<Sequence>>,
@@ -92,10 +95,14 @@ impl Contents {
         let sequence = shows(Pane::Sequence).then(|| Rc::new(diagram()));
         let next = shows(Pane::Next).then(|| Rc::new(next_events(session, NEXT_ROWS[usize::from(is_playing)])));
         let is_forecast = |pane| run.protocol.pane == pane && shows(pane) && !is_asking;
+        // The text of a chapter needs the column for itself, unless it asks for the rules.
+        let has_card = run.school.course().is_some() || run.chapter().is_some() || run.question().is_some();
+        let lists_rules = run.look.is_close && !is_playing && (!has_card || run.protocol.pane == Pane::Rules);
         Self {
+            inspection: Inspection::of(run, last.as_ref().filter(|_| lists_rules)).map(Rc::new),
             previews: next
                 .as_ref()
-                .filter(|_| !is_asking)
+                .filter(|_| !is_asking && !is_playing)
                 .map(|it| previews(session, &it.0))
                 .unwrap_or_default()
                 .into(),
@@ -113,10 +120,9 @@ impl Contents {
 
     fn table(run: RunContext<'_>, session: &Session, before: Option<&Sim>, room: Room) -> NodeTable {
         let references = run.references().unwrap_or_default();
-        let (message, entry) = match (run.protocol.selected(), run.protocol.expanded) {
-            (Some(Chosen::Message(name)), _) => (Some(name), None),
-            (Some(Chosen::Entry(offset) | Chosen::EntryOn(_, offset)), _) => (None, Some(offset)),
-            (_, Some(EventName::Delivery { from, to, number, is_copy })) => (Some((from, to, number, is_copy)), None),
+        let (message, entry) = match run.protocol.selected() {
+            Some(Chosen::Message(name)) => (Some(name), None),
+            Some(Chosen::Entry(offset) | Chosen::EntryOn(_, offset)) => (None, Some(offset)),
             _ => (None, None),
         };
         let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
@@ -125,6 +131,7 @@ impl Contents {
             is_large: room.is_large,
             before,
             has_all_variables: run.look.is_close,
+            has_votes: run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout]),
             variables: &references.variables,
             offsets: &offsets,
             browsed: run.protocol.first_entry,

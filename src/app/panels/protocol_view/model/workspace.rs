@@ -4,9 +4,8 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::look::{Overlay, Panel};
 use crate::app::stage::run::model::panes::Pane;
 
-/// The smallest screen that shows the panels together, and the height from which the sequence diagram has its own.
-const WORKSPACE_REM: (f64, f64) = (64.0, 35.0);
-const SEQUENCE_FROM_REM: f64 = 53.0;
+/// The smallest screen that shows the table and another panel together.
+const WORKSPACE_REM: (f64, f64) = (56.0, 30.0);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
@@ -14,8 +13,8 @@ pub enum Arrangement {
     Simple(Option<Pane>),
     /// The cluster view and the panel of the selected tab.
     Tabs(Pane),
-    /// All frames together. The inspector shows this pane.
-    Workspace { inspector: Pane, has_sequence: bool },
+    /// The cluster view, the table, and the panel of the selected tab.
+    Workspace(Pane),
 }
 
 impl Arrangement {
@@ -24,35 +23,28 @@ impl Arrangement {
             Self::Simple(only) => only == Some(pane),
             // A forecast is about the logs, so they stay beside it.
             Self::Tabs(tab) => tab == pane || pane == Pane::State && matches!(tab, Pane::Election | Pane::Entries),
-            Self::Workspace { inspector, has_sequence } => {
-                matches!(pane, Pane::Next | Pane::State) || pane == inspector || pane == Pane::Sequence && has_sequence
-            }
+            Self::Workspace(tab) => tab == pane || pane == Pane::State,
         }
     }
 }
 
 /// The arrangement of a run's panels on a screen of this size, in rem.
-pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64), is_presenting: bool) -> Arrangement {
+pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
     if run.look.panel.is_new() || run.look.overlay() == Overlay::Why {
         return Arrangement::Simple(None);
     }
     if !run.look.is_close {
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
-    let has_card = run.school.course().is_some() || run.chapter().is_some() || run.question().is_some();
-    if !fits_workspace(screen) || is_presenting || has_card || run.beside.is_some() {
-        // An exported picture has the table, whichever tab was open.
-        return Arrangement::Tabs(if run.look.panel == Panel::Share { Pane::State } else { run.protocol.pane });
+    // An exported picture has the table, whichever tab was open.
+    let pane = run.protocol.pane;
+    if fits_workspace(screen) && run.beside.is_none() && pane != Pane::State {
+        Arrangement::Workspace(pane)
+    } else {
+        Arrangement::Tabs(if run.look.panel == Panel::Share { Pane::State } else { pane })
     }
-    let has_sequence = screen.1 >= SEQUENCE_FROM_REM;
-    let inspector = match run.protocol.pane {
-        Pane::Next | Pane::State => Pane::Rules,
-        Pane::Sequence if has_sequence => Pane::Rules,
-        other => other,
-    };
-    Arrangement::Workspace { inspector, has_sequence }
 }
 
 pub fn fits_workspace((width, height): (f64, f64)) -> bool {
-    width >= WORKSPACE_REM.0 && height >= WORKSPACE_REM.1
+    width >= WORKSPACE_REM.0 && height >= WORKSPACE_REM.1 && (width > height || width >= 64.0)
 }

@@ -1,5 +1,3 @@
 //! Components.
 
-pub mod frame;
 pub mod panels;
-pub mod splitter;

@@ -1,6 +1,5 @@
-//! Draws the panels beside the cluster view: one in the dock, or all of them as a workspace.
+//! Draws the panels beside the cluster view: the table, and the panel of the selected tab.
 
-use super::frame::framed;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{send, toggle};
 use crate::app::common::view::message_filter::Spacing;
@@ -18,14 +17,15 @@ use crate::app::panels::{analysis, outcomes, sequence};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::{Highlights, Table};
+use crate::app::stage::playback::ui::transport::sign;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::frames::Frame;
 use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
 use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::app::stage::run::ui::tab;
 use crate::label;
 use crate::raft::Variant;
+use crate::sim::FlightName;
 use yew::prelude::*;
 
 /// The tabs, each with the Fluent id of its label and its panes. Selecting a tab opens its first pane.
@@ -38,13 +38,18 @@ const TABS: [(&str, &[Pane]); 6] = [
     ("tab-analysis", &[Pane::Election, Pane::Entries]),
 ];
 
+fn tab_name(pane: Pane) -> &'static str {
+    TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(name, _)| name)
+}
+
 /// The requests of the panels that are not effects.
 pub struct PanelRequests {
     pub bulk: Callback<Bulk>,
     pub show_me: Callback<ShowMe>,
     /// Opens a rule's variant in *What if?*.
     pub variant: Callback<Variant>,
-    pub resize: Callback<()>,
+    /// The pointer is on the row of this message, or has left it.
+    pub point: Callback<Option<FlightName>>,
 }
 
 #[derive(Clone, Copy)]
@@ -52,6 +57,8 @@ pub struct Panels<'a> {
     pub run: RunContext<'a>,
     pub arrangement: Arrangement,
     pub contents: &'a Contents,
+    /// The message whose arrow is under the pointer.
+    pub pointed: Option<FlightName>,
     /// The size of the sequence diagram.
     pub diagram: Point,
     pub rem: f64,
@@ -64,24 +71,20 @@ impl Panels<'_> {
         match self.arrangement {
             Arrangement::Simple(None) => Html::default(),
             Arrangement::Simple(Some(pane)) => self.dock(pane, Html::default()),
-            Arrangement::Tabs(pane) => {
-                self.dock(pane, html! { <div class="panel-bar">{ self.tabs(pane, &|_| true) }</div> })
-            }
-            Arrangement::Workspace { inspector, has_sequence } => self.workspace(inspector, has_sequence),
+            Arrangement::Tabs(pane) => self.dock(pane, html! { <div class="panel-bar">{ self.tabs(pane) }</div> }),
+            Arrangement::Workspace(pane) => self.workspace(pane),
         }
     }
 
     fn dock(self, pane: Pane, bar: Html) -> Html {
-        let table = || html! { <div class="panel-body">{ self.table() }{ self.legend() }</div> };
-        let name = TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(name, _)| name);
+        let table = || html! { <div class="panel-body">{ self.table() }<div class="table-foot">{ self.legend() }{ self.edit_button() }</div></div> };
+        let name = tab_name(pane);
         html! {
             <section class="panel dock" aria-label={label!(name)} data-tab={name}>
                 { bar }
                 <div class="dock-bodies">
                     if self.arrangement.shows(Pane::State) { { table() } }
-                    if pane == Pane::Next {
-                        <div class="panel-body">{ self.lists() }{ self.events() }</div>
-                    } else if pane != Pane::State {
+                    if pane != Pane::State {
                         <div class="panel-body">{ self.body(pane) }</div>
                     }
                 </div>
@@ -89,38 +92,39 @@ impl Panels<'_> {
         }
     }
 
-    fn workspace(self, inspector: Pane, has_sequence: bool) -> Html {
-        let frame = |frame: Frame, bar: Html, body: Html| {
-            framed(frame, &self.run.protocol.frames, bar, body, self.send, &self.on.resize)
-        };
-        let is_listed =
-            |pane: Pane| !(matches!(pane, Pane::Next | Pane::State) || has_sequence && pane == Pane::Sequence);
-        let edit = send(Effect::Look(LookMsg::Show(Panel::Situation)), self.send);
-        let table_bar = html! {
-            <>
-                { self.legend() }
-                if self.run.session.is_some() && !browser::is_embedded() {
-                    <button class="text-button" type="button" onclick={edit}>{ label!("editor-open") }</button>
-                }
-            </>
+    fn workspace(self, pane: Pane) -> Html {
+        let is_maximised = self.run.protocol.is_maximised;
+        let (name, shape) = if is_maximised {
+            (label!("frame-restore"), "M14 7H9V2M2 9H7V14")
+        } else {
+            (label!("frame-maximise"), "M9 3H13V7M7 13H3V9")
         };
         html! {
             <>
-                if self.run.session.is_some() { { frame(Frame::Events, self.lists(), self.events()) } }
-                { frame(Frame::Inspector, self.tabs(inspector, &is_listed), self.body(inspector)) }
-                if has_sequence {
-                    { frame(Frame::Sequence, html! { <p class="panel-name">{ label!("sequence") }</p> }, self.body(Pane::Sequence)) }
-                }
-                { frame(Frame::Table, table_bar, self.table()) }
+                <section class={classes!("panel", "tab-panel", is_maximised.then_some("maximised"))} aria-label={label!(tab_name(pane))}>
+                    <div class="panel-bar">
+                        { self.tabs(pane) }
+                        <button class="maximise" type="button" aria-label={name.clone()} title={name}
+                            onclick={send(Effect::Maximise(!is_maximised), self.send)}>{ sign(shape) }</button>
+                    </div>
+                    <div class="panel-body">{ self.body(pane) }</div>
+                </section>
+                { self.dock(Pane::State, Html::default()) }
             </>
         }
     }
 
-    fn tabs(self, current: Pane, is_listed: &dyn Fn(Pane) -> bool) -> Html {
-        let exists = |pane: Pane| self.run.session.is_some() || matches!(pane, Pane::State | Pane::Sequence);
-        let tabs = TABS.iter().filter(|(_, panes)| exists(panes[0]) && is_listed(panes[0]));
+    fn tabs(self, current: Pane) -> Html {
+        let has_run = self.run.session.is_some();
+        // *Next* and *History* share a pane.
+        let list = |(name, list): (&str, Tab)| {
+            toggle(label!(name), current == Pane::Next && self.run.look.tab == list, Effect::ShowList(list), self.send)
+        };
+        let lists = [("tab-next", Tab::Next), ("past-events", Tab::Events)].into_iter().filter(|_| has_run);
+        let tabs = TABS[1..].iter().filter(|(_, panes)| has_run || matches!(panes[0], Pane::State | Pane::Sequence));
         html! {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
+                { for lists.map(list) }
                 { for tabs.map(|(name, panes)| tab(label!(name), panes.contains(&current), panes[0], self.send)) }
             </p>
         }
@@ -133,6 +137,7 @@ impl Panels<'_> {
             nodes: references.nodes,
             variables: references.variables,
             offsets: self.run.referenced_offsets(),
+            cell: self.contents.inspection.as_ref().and_then(|it| it.deciding_variable()),
         };
         let (has_details, is_playing) = (self.run.session.is_some(), self.run.is_moving);
         html! { <Table table={table.clone()} {highlights} on={self.send.clone()} {has_details} {is_playing} /> }
@@ -155,11 +160,14 @@ impl Panels<'_> {
         }
     }
 
-    fn lists(self) -> Html {
-        let list = |text: String, list: Tab| {
-            toggle(text, self.run.look.tab == list, Effect::Look(LookMsg::Tab(list)), self.send)
-        };
-        html! { <p class="tabs">{ list(label!("next-events"), Tab::Next) }{ list(label!("past-events"), Tab::Events) }</p> }
+    fn edit_button(self) -> Html {
+        html! {
+            if self.run.look.is_close && self.run.is_sandbox() && !browser::is_embedded() {
+                <button class="text-button" type="button" onclick={send(Effect::Look(LookMsg::Show(Panel::Situation)), self.send)}>
+                    { label!("editor-open") }
+                </button>
+            }
+        }
     }
 
     fn events(self) -> Html {
@@ -173,12 +181,13 @@ impl Panels<'_> {
         html! {
             <>
                 <BulkActions {nodes} on={self.on.bulk.clone()} />
-                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={run.protocol.selected()} expanded={run.protocol.expanded} on={self.send.clone()} />
+                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={run.look.event()}
+                    pointed={self.pointed} on_point={self.on.point.clone()} on={self.send.clone()} />
             </>
         }
     }
 
-    /// The content of a pane of the inspector.
+    /// The content of a pane.
     fn body(self, pane: Pane) -> Html {
         let (run, contents, on) = (self.run, self.contents, self.send);
         let choice = |options: [(&str, Pane); 2]| {
@@ -186,14 +195,10 @@ impl Panels<'_> {
         };
         let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
         match (pane, contents) {
+            (Pane::Next, _) => self.events(),
             (Pane::Rules | Pane::AllRules, Contents { rules: Some(rules), .. }) => html! {
-                <>
-                    { choice([("rules-applied", Pane::Rules), ("rules-all", Pane::AllRules)]) }
-                    <RuleList rules={rules.clone()} shows_all={pane == Pane::AllRules}
-                        is_playing={run.is_moving} found={run.protocol.found_rule} on={on.clone()}
-                        protocol={run.session.map(|session| session.base().protocol.clone())}
-                        on_variant={self.on.variant.clone()} />
-                </>
+                <RuleList rules={rules.clone()} is_playing={run.is_moving} found={run.protocol.found_rule} on={on.clone()}
+                    protocol={run.session.map(|session| session.base().protocol.clone())} on_variant={self.on.variant.clone()} />
             },
             (Pane::Election | Pane::Entries, _) => html! {
                 <>

@@ -10,11 +10,11 @@ use crate::app::stage::run::model::panes::Pane;
 use std::rc::Rc;
 
 impl Traced {
-    pub(crate) fn arrangement(&self, view: RunContext<'_>, screen: (f64, f64), is_presenting: bool) -> Arrangement {
+    pub(crate) fn arrangement(&self, view: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
         if !view.look.is_close {
             Arrangement::Simple(self.has_logs().then_some(Pane::State))
-        } else if fits_workspace(screen) && !is_presenting {
-            Arrangement::Workspace { inspector: Pane::Sequence, has_sequence: false }
+        } else if fits_workspace(screen) && view.protocol.pane != Pane::State {
+            Arrangement::Workspace(Pane::Sequence)
         } else {
             Arrangement::Tabs(if view.protocol.pane == Pane::Sequence { Pane::Sequence } else { Pane::State })
         }

@@ -13,7 +13,7 @@ use crate::app::places::check_logs::view::verdict::{
 };
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::timeline::view::{Axis, Reigns};
+use crate::app::stage::timeline::view::reigns::{Axis, Reigns};
 use crate::label;
 use crate::scenario::InputError;
 use crate::session::Session;

@@ -6,7 +6,7 @@ use super::replay::{describe, ids, role_and_term, rpc, silent, stopped, words};
 use crate::app::common::view::wording::language;
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
-use crate::app::stage::timeline::view::{Axis, Reigns};
+use crate::app::stage::timeline::view::reigns::{Axis, Reigns};
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::trace::{self, Clock, Flying, Format, Kind, Mind, Note, Replay, What};

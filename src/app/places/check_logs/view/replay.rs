@@ -5,7 +5,7 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::messages::{Flight, Manner};
 use crate::app::stage::cluster::view::scene::{Node, Scene, Strip};
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::timeline::view::{Campaign, Reign, Reigns};
+use crate::app::stage::timeline::view::reigns::{Campaign, Reign, Reigns};
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
 use crate::text::{Sentence, Words, capital, fluent, log_event};

@@ -7,11 +7,14 @@ use crate::app::panels::disks::model::DiskAct;
 use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::card::{Card, Verdict, card};
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{Act, Chosen, menu};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::tools::Tool::OnNode;
+use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::toolbar::model::buttons;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::{self, Unit};
 use crate::lesson::{Guess, LessonStart, Stage};
@@ -188,8 +191,10 @@ fn every_wrong_setting_plays_until_it_fails() {
 #[test]
 fn only_the_allowed_actions_are_offered_and_accepted() {
     let mut visit = Visit::at_challenge("who-leads");
-    let rows = visit.page.context().menu(Chosen::Node(node(1))).unwrap().rows;
-    assert_eq!(rows.iter().map(|row| &row.text).collect::<Vec<_>>(), ["Force timeout", "All details"]);
+    let rows = visit.page.context().actions_on(Chosen::Node(node(1)));
+    assert_eq!(rows.iter().map(|row| &row.text).collect::<Vec<_>>(), ["Force timeout"]);
+    let toolbar = buttons(visit.page.context(), visit.page.session().unwrap().sim());
+    assert_eq!(toolbar.iter().map(|it| &it.text).collect::<Vec<_>>(), ["Restart", "Force timeout"]);
     let before = visit.page.session().unwrap().digests();
     visit.play(Effect::Act(Act::Crash(node(1))));
     assert_eq!(visit.page.context().toolbar_hint().unwrap(), "This challenge does not allow that action.");
@@ -205,18 +210,18 @@ fn only_the_allowed_actions_are_offered_and_accepted() {
 }
 
 #[test]
-fn a_node_menu_offers_what_a_challenge_needs_from_all_details() {
+fn the_inspector_offers_what_a_challenge_needs_without_unfolding() {
     for (name, expected) in [
         ("snapshots", &["Take a snapshot"][..]),
-        ("redirects-and-leases", &["Set clock rate to 25%", "Set clock rate to 400%"]),
-        ("who-leads", &[]),
+        ("redirects-and-leases", &["Write here", "Set clock rate to 25%", "Set clock rate to 400%"]),
+        ("who-leads", &["Force timeout"]),
     ] {
-        let rows = Visit::at_challenge(name).page.context().extra_rows(Chosen::Node(node(1)));
-        assert_eq!(rows.iter().map(|row| row.0.as_str()).collect::<Vec<_>>(), expected);
+        let rows = Visit::at_challenge(name).page.context().actions_on(Chosen::Node(node(1)));
+        assert_eq!(rows.iter().map(|row| row.text.as_str()).collect::<Vec<_>>(), expected);
     }
     let mut visit = Visit::at_challenge("restart");
-    let (.., shut_down) = visit.page.context().extra_rows(Chosen::Node(node(1))).remove(0);
-    visit.play(shut_down);
+    visit.send(Effect::Toolbar(ToolbarMsg::Use(OnNode(crate::lesson::challenge::Tool::Shutdown))));
+    visit.play(Effect::Toolbar(ToolbarMsg::Pick(node(1))));
     assert!(visit.is_solved());
 }
 
@@ -244,7 +249,7 @@ fn a_stall_in_a_challenge_is_reported_without_advice() {
 fn an_increment_is_not_described_as_an_assignment() {
     let visit = Visit::at_challenge("no-answer");
     let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
-    let reason = |chosen| visit.page.context().menu(chosen).unwrap().reason.plain(&[]);
+    let reason = |chosen| menu(visit.page.session().unwrap(), chosen).unwrap().reason.plain(&[]);
     assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
     assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
     let request = Command::ClientRequest { client: 0, key: 0, value: 1 };

@@ -1,5 +1,6 @@
 mod attempts;
 mod forms;
+mod inspector;
 pub mod lessons;
 mod routes;
 mod safeguards;
@@ -92,7 +93,7 @@ fn no_message_changes_the_run_behind_an_imported_log() {
         PageMsg::WhatIf(WhatIfMsg::StartUnchanged),
         Effect::Show(Overlay::STATE_EDITOR).into(),
         PageMsg::HistoryKey(Direction::Undo, false),
-        Effect::Expand(None).into(),
+        Effect::ShowDisk(None).into(),
     ] {
         assert_eq!(visit.send(msg.clone()), Draws::Nothing, "{msg:?}");
     }

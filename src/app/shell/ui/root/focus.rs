@@ -11,7 +11,7 @@ use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::run::model::effect::{Draws, Effect};
 use crate::app::stage::run::model::look::{Overlay, Panel};
 use gloo_utils::window;
 
@@ -25,8 +25,12 @@ impl Root {
             (page.look.panel, page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
         let (target, is_closing, is_link) =
             (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::Follow(_)));
+        let selection = (page.look.subject(), page.look.event());
         // After a click, the focus stays nowhere, so that Space plays.
-        let chosen = page.look.chosen.filter(|_| browser::has(".menu button:focus-visible"));
+        let is_keyboard = selection.0.is_some() && browser::has(".inspector:focus-visible, .inspector :focus-visible");
+        let was_in_tabs = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_) | Effect::ShowList(_))))
+            && browser::has(".panel-tabs :focus");
+        let is_action = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Perform(_))));
         let draws = self.dispatch(msg);
 
         let page = self.app.page();
@@ -34,14 +38,24 @@ impl Root {
             (self.popup, self.wants_focus) = (None, Some(".screen h1, .log-replay .headline[tabindex]"));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        if ![overlay, Overlay::None].contains(&page.look.overlay()) {
+        if page.look.has_selection() {
+            // A list keeps the focus while the user goes through it.
+            let is_new = selection != (page.look.subject(), page.look.event())
+                || is_action && browser::has(".inspector .actions :focus");
+            if is_new && !browser::has(".next-events :focus, .pager :focus") {
+                self.wants_focus = Some(".inspector");
+            }
+        } else if ![overlay, Overlay::None].contains(&page.look.overlay()) {
             self.wants_focus = Some(".words [tabindex='-1'], .screen h1");
+        }
+        if was_in_tabs {
+            self.wants_focus = Some(".panel-tabs [aria-pressed=true]");
         }
         // A search result is marked only if it is part of a larger page.
         let has_mark = page.look.found_term.is_some() || page.protocol.found_rule.is_some() && page.screen().is_none();
         self.wants_focus = target.filter(|&it| it != SEARCH_TARGET || has_mark).or(self.wants_focus);
         self.closed = Some(panel).filter(|&it| is_closing && it != page.look.panel).or(self.closed);
-        self.left = chosen.filter(|_| page.look.chosen.is_none()).or(self.left);
+        self.left = selection.0.filter(|_| is_keyboard && !page.look.has_selection()).or(self.left);
         draws
     }
 
@@ -63,12 +77,13 @@ impl Root {
         }
     }
 
-    /// Returns the focus to the node whose menu has closed, unless it went elsewhere.
+    /// Returns the focus to the node of an inspector that has closed, unless it went elsewhere.
     pub(super) fn focus_back(&self, chosen: Chosen) {
-        if browser::has_focus() {
+        if browser::has_focus() && !browser::has(".inspector:focus") {
             return;
         }
-        if let (Chosen::Node(id), Some(scene)) = (chosen, &self.app.page().scene)
+        if let (Chosen::Node(id) | Chosen::Message((_, id, ..)) | Chosen::EntryOn(id, _), Some(scene)) =
+            (chosen, &self.app.page().scene)
             && let Some(place) = scene.nodes.iter().position(|node| node.id == id)
             && let Some(node) = self.main.motion.node(place).node.cast::<web_sys::Element>()
         {

@@ -80,6 +80,7 @@ impl Root {
             self.pointed = ReplicaSet::default();
             self.narration = Rc::new(narration);
         }
+        self.events = self.app.page().timeline_events().map(Rc::from);
         self.timeline = self.app.page().timeline().unwrap_or_default();
         let Some(session) = self.app.page().session() else { return };
         let lesson = self.app.page().school.course().map(|course| course.title().to_owned());
@@ -126,12 +127,14 @@ impl Root {
         if let (Some(at_us), Some(scene), Some(floor)) =
             (self.app.page().playhead_us(), &self.app.page().scene, &self.main.floor)
         {
+            self.main.motion.set_playing(goes_on);
+            self.beside.motion.set_playing(goes_on);
             let shown_us = self.main.motion.glide(at_us, now_ms, !is_still && !goes_on);
             goes_on |= self.main.motion.draw(scene, floor, shown_us, now_ms, is_still) || shown_us != at_us;
             let now = self.app.page().traced.as_ref().map_or_else(|| language().time(at_us), |traced| traced.now());
             self.main
                 .motion
-                .draw_time(&now, timeline::ui::at(&self.timeline, self.sizes.timeline, self.sizes.rem, shown_us));
+                .draw_time(&now, timeline::ui::bar::at(&self.timeline, self.sizes.timeline, self.sizes.rem, shown_us));
         }
         if let (Some(beside), Some(floor)) = (&self.app.page().beside, &self.beside.floor) {
             goes_on |= self.beside.motion.draw(beside.scene(), floor, beside.session().playhead_us(), now_ms, is_still);

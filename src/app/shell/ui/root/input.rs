@@ -28,14 +28,21 @@ impl Root {
     }
 
     pub(super) fn press_on_stage(&mut self, press: Press) -> Draws {
-        self.send(match press {
+        let effect = match press {
+            Press::Point(message) if message == self.pointed_message => return Draws::Nothing,
+            Press::Point(message) => {
+                self.pointed_message = message;
+                return Draws::All;
+            }
+            Press::Grab(message) => Effect::Inspect(message.into()),
             Press::Choose(Chosen::Node(id)) if self.app.page().toolbar.tool().is_some() => {
                 Effect::Toolbar(ToolbarMsg::Pick(id))
             }
             Press::Choose(chosen) => Effect::Look(LookMsg::Choose(Some(chosen))),
             Press::Act(act) => Effect::Act(act),
             Press::Background => Effect::Look(LookMsg::Choose(None)),
-        })
+        };
+        self.send(effect)
     }
 
     pub(super) fn press(&mut self, key: Key) -> Draws {
@@ -43,7 +50,9 @@ impl Root {
             Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Draws::All,
             _ if key_message(self.app.page(), key).is_some() => return self.send(AppMsg::Key(key)),
             Key::Enter => {
-                if let Ok(Some(button)) = document().query_selector(".primary, .moves .next") {
+                let selector =
+                    if self.app.page().look.has_selection() { ".inspector .primary" } else { ".primary, .moves .next" };
+                if let Ok(Some(button)) = document().query_selector(selector) {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
                 }
             }

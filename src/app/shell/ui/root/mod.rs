@@ -31,8 +31,10 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::effect::{Draws, Effect};
 use crate::app::stage::run::model::look::{LookMsg, Panel};
-use crate::app::stage::timeline::view::Reigns;
+use crate::app::stage::timeline::view::events::TimelineEvent;
+use crate::app::stage::timeline::view::reigns::Reigns;
 use crate::raft::ReplicaSet;
+use crate::sim::FlightName;
 use crate::text::Notice;
 use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
@@ -65,6 +67,7 @@ pub struct Root {
     beside: Viewport,
     narration: Rc<Narration>,
     timeline: Rc<Reigns>,
+    events: Option<Rc<[TimelineEvent]>>,
     badges: Rc<[Badges]>,
     arrangement: Arrangement,
     contents: Contents,
@@ -76,6 +79,8 @@ pub struct Root {
     sizes: Sizes,
     /// The nodes whose names are under the pointer.
     pointed: ReplicaSet,
+    /// The message whose arrow or row is under the pointer.
+    pointed_message: Option<FlightName>,
     is_printing: bool,
     frame: Option<AnimationFrame>,
     /// The timestamp of the previous frame.
@@ -84,7 +89,7 @@ pub struct Root {
     is_tick: bool,
     /// The selector of the element to focus after the next render.
     wants_focus: Option<&'static str>,
-    /// The subject of the pop-up menu that has just closed.
+    /// The subject of the inspector that has just closed.
     left: Option<Chosen>,
     /// The panel that the user has just closed.
     closed: Option<Panel>,
@@ -110,6 +115,7 @@ impl Component for Root {
             beside: Viewport::default(),
             narration: Rc::default(),
             timeline: Rc::default(),
+            events: None,
             badges: Rc::default(),
             arrangement: Arrangement::Simple(None),
             contents: Contents::default(),
@@ -118,6 +124,7 @@ impl Component for Root {
             position: 0,
             sizes: Sizes::measure(),
             pointed: ReplicaSet::default(),
+            pointed_message: None,
             is_printing: false,
             frame: None,
             frame_ms: None,

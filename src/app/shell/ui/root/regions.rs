@@ -3,7 +3,7 @@
 use super::Root;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::local_link::local_note;
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording::language;
 use crate::app::panels::branches::ui::comparison;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::panels::protocol_view::ui::panels::Panels;
@@ -11,20 +11,17 @@ use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::footer::footer;
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::ui::context_menu::ContextMenu;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::view::arrows::CROWDED;
-use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Asks, LookMsg, Panel};
+use crate::app::stage::run::model::look::Asks;
 use crate::app::stage::run::model::panes::Pane;
-use crate::app::stage::timeline::ui::TimeLine;
-use crate::app::stage::timeline::view::other_branches;
+use crate::app::stage::timeline::ui::bar::TimeLine;
+use crate::app::stage::timeline::ui::events::EventStrip;
+use crate::app::stage::timeline::view::reigns::other_branches;
 use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::scenario::plain;
 use crate::session::Session;
@@ -51,47 +48,18 @@ impl Root {
             return html! { <svg class="stage" ref={self.main.motion.stage()} /> };
         };
         let (run, send) = (self.app.page().context(), &self.on.effect);
-        let chosen = self.app.page().look.chosen;
+
         let session = self.app.page().session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
         let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
-        let title = |chosen: Chosen| match chosen {
-            Chosen::Node(id) => session.map(|session| crate::text::capital(&wording::node(session, id))),
-            _ => None,
-        };
-        let extra = |(text, key, msg): (String, char, Effect)| (text, key, send.reform(move |()| msg.clone()));
-        let open =
-            chosen.and_then(|chosen| Some((self.app.page().context().menu(chosen)?, self.place_of(chosen)?, chosen)));
+
         html! {
             <>
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={self.app.page().filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
-                    badges={self.badges.clone()} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
-                if let Some((menu, at, chosen)) = open {
-                    <ContextMenu menu={Rc::new(menu)} title={title(chosen)} names={names.clone()} floor={floor.clone()} {at} stage={self.main.motion.stage()}
-                        extras={self.app.page().context().extra_rows(chosen).into_iter().map(extra).collect::<Vec<_>>()}
-                        on_act={send.reform(move |act: Option<_>| act.map_or(Effect::Look(LookMsg::Show(Panel::Details(chosen))), Effect::Act))} />
-                }
+                    badges={self.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 { comparison::here(run) }
                 { comparison::beside(run, &self.beside, self.pointed, table_rem, send) }
             </>
-        }
-    }
-
-    /// Where a thing is on the stage.
-    pub(super) fn place_of(&self, chosen: Chosen) -> Option<Point> {
-        let (scene, floor) = (self.app.page().scene.as_ref()?, self.main.floor.as_ref()?);
-        match chosen {
-            Chosen::Node(id) => floor.spots.get(scene.nodes.iter().position(|node| node.id == id)?).map(|spot| spot.at),
-            Chosen::Message(name) => {
-                let layout = self.main.motion.arrows();
-                let arrow = layout.arrows.iter().find(|arrow| arrow.flight.name == Some(name));
-                arrow.map(|arrow| arrow.route.at(0.4)).or_else(|| self.place_of(Chosen::Link(name.0, name.1)))
-            }
-            Chosen::Client(_) => floor.client,
-            Chosen::Water => floor.cuts.middle().or(Some((floor.ground().width / 2.0, floor.ground().height / 2.0))),
-            Chosen::Link(..) | Chosen::Entry(_) | Chosen::EntryOn(..) => {
-                Some((floor.ground().width / 2.0, floor.ground().height / 2.0))
-            }
         }
     }
 
@@ -104,6 +72,14 @@ impl Root {
                 branches={session.map(other_branches).unwrap_or_default()} width={self.sizes.timeline} rem={self.sizes.rem}
                 now={motion.now()} past={motion.past()} on_go={self.on.time.reform(TimeMsg::GoTo)} />
         };
+        let timeline = html! {
+            <div class="timeline">
+                if let Some(events) = &self.events {
+                    <EventStrip events={events.clone()} position={self.position} on={self.on.effect.clone()} />
+                }
+                { timeline }
+            </div>
+        };
         footer(self.app.page(), timeline, motion.clock(), &self.on.time, &self.on.effect)
     }
 
@@ -113,6 +89,7 @@ impl Root {
             run: self.app.page().context(),
             arrangement: *arrangement,
             contents,
+            pointed: self.pointed_message,
             diagram: sizes.diagram,
             rem: sizes.rem,
             on: &on.panels,
@@ -128,7 +105,7 @@ impl Root {
             Arrangement::Simple(Some(Pane::State)) => "docked",
             Arrangement::Simple(Some(_)) => "docked wide-dock",
             Arrangement::Tabs(_) => "protocol docked tabbed",
-            Arrangement::Workspace { .. } => "protocol workspace",
+            Arrangement::Workspace(_) => "protocol docked workspace",
         };
         classes!(arrangement, (self.rows() <= FEW_ROWS).then_some("few"), (self.rows() > CROWDED).then_some("dense"))
     }

@@ -17,7 +17,6 @@ use crate::app::shell::ui::embed::OpenInFull;
 use crate::app::shell::ui::header::{Header, Shared};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
-use crate::app::stage::cluster::ui::svg::Press;
 use crate::app::stage::run::model::look::Panel;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -30,11 +29,12 @@ impl Root {
         if let Some(screen) = self.covering_screen() {
             return screen;
         }
+        let inspection = self.contents.inspection.as_deref();
         let is_asked = self.app.page().question().is_some()
             || self.app.page().school.course().is_some() && !self.app.page().school.has_task();
         let class = classes!(
             "page",
-            self.app.page().look.chosen.is_some().then_some("acting"),
+            inspection.is_some_and(|it| it.is_selected).then_some("inspecting"),
             self.layout_classes(),
             has_drawer(self.app.page()).then_some("reading"),
             (self.app.page().look.panel == Panel::Situation).then_some("setting-up"),
@@ -43,23 +43,11 @@ impl Root {
             (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),
             self.app.page().explanation().map(|_| "explaining"),
         );
-        // A press beside everything closes an open menu.
-        let on_aside = self.app.page().look.chosen.map(|_| {
-            let on_press = self.on.press.clone();
-            Callback::from(move |event: MouseEvent| {
-                let control = event
-                    .target_dyn_into::<web_sys::Element>()
-                    .map(|it| it.closest(".stage, .menu, .call, button, a, input"));
-                if matches!(control, Some(Ok(None))) {
-                    on_press.emit(Press::Background);
-                }
-            })
-        });
         html! {
             // Components cache their text, so a new language remounts them.
-            <main key={language().code()} {class} data-rows={self.rows().to_string()} onclick={on_aside}>
+            <main key={language().code()} {class} data-rows={self.rows().to_string()}>
                 { self.header() }
-                { sidebar(self.app.page(), &self.narration, &self.on) }
+                { sidebar(self.app.page(), &self.narration, inspection, &self.on) }
                 { self.toolbar() }
                 { self.stage() }
                 if let Some((open, context)) = self.app.page().explanation().zip(self.on.context(self.app.page())) {

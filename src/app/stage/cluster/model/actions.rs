@@ -1,4 +1,4 @@
-//! The menu of a selected node, message, client or partition, and the commands that its actions produce.
+//! The actions on a selected node, message, client or partition, and the commands that they produce.
 
 use crate::app::common::view::flights::duplicate;
 use crate::app::common::view::wording::{self, language};
@@ -7,8 +7,7 @@ use crate::explain::Question;
 use crate::label;
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, SHUTDOWN_TIMEOUT_US};
 use crate::session::Session;
-use crate::sim::Action;
-use crate::sim::{ClientOptions, Command, EventName, FlightName, Groups, What, client_id, client_number};
+use crate::sim::{Action, ClientOptions, Command, EventName, FlightName, Groups, What, client_id, client_number};
 use crate::text::{Sentence, capital};
 
 /// From one steady write to the next, in microseconds.

@@ -11,8 +11,10 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, CROWDED, Key};
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{fuse, moved, on};
+use crate::sim::FlightName;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -82,6 +84,7 @@ struct Parts {
     /// The entries of the messages in the scene that is prepared next.
     cargoes: Cargoes,
     bundles: Bundles,
+    is_playing: bool,
     /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
     glide: Option<(u64, u64, f64)>,
 }
@@ -134,6 +137,26 @@ impl Motion {
 
     pub fn arriving(&self) -> Vec<(Rc<Arrow>, FlightRefs)> {
         self.parts.borrow().arriving.iter().map(|(arrow, moving)| (arrow.clone(), moving.refs.clone())).collect()
+    }
+
+    /// The messages within `reach` of a point, nearest first.
+    pub fn messages_at(&self, at: Point, reach: f64) -> Vec<FlightName> {
+        let parts = self.parts.borrow();
+        let mut near: Vec<_> = parts
+            .arrows
+            .arrows
+            .iter()
+            .filter_map(|arrow| {
+                Some((arrow.remoteness(at, parts.flights.get(&arrow.key())?.progress, reach)?, arrow.flight.name?))
+            })
+            .collect();
+        near.sort_by(|a, b| a.0.total_cmp(&b.0));
+        near.into_iter().map(|(_, name)| name).collect()
+    }
+
+    /// With reduced motion, timers and arrows advance in coarse steps during playback, and are exact otherwise.
+    pub fn set_playing(&self, is_playing: bool) {
+        self.parts.borrow_mut().is_playing = is_playing;
     }
 
     /// The elements of an arrow.
@@ -236,6 +259,7 @@ impl Motion {
     pub fn draw(&self, scene: &Scene, floor: &Floor, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let mut parts = self.parts.borrow_mut();
         let mut goes_on = false;
+        let is_coarse = is_still && parts.is_playing;
         for (node, refs) in scene.nodes.iter().zip(&parts.nodes) {
             if let Some(&Some((start_us, end_us))) = parts.work_us.get(node.id.index()) {
                 set(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
@@ -256,7 +280,7 @@ impl Motion {
             let unrolled = if is_still { 1.0 } else { ease((now_ms - burning.since_ms) / UNROLL_MS) };
             goes_on |= unrolled < 1.0;
             let left =
-                if is_still { (it.left(at_us) * 4.0).ceil() / 4.0 } else { it.left(at_us) * unrolled }.max(0.004);
+                if is_coarse { (it.left(at_us) * 4.0).ceil() / 4.0 } else { it.left(at_us) * unrolled }.max(0.004);
             let (ring, radius) = (spot.measures.ring, spot.radius);
             set(&refs.line, "d", &fuse(ring, radius, left));
             set(&refs.spark, "transform", &moved(on(ring, 1.0 - left)));
@@ -291,7 +315,8 @@ impl Parts {
                 ease((now_ms - since_ms) / GROW_MS)
             };
             goes_on |= grown < 1.0;
-            moving.progress = arrow.progress(if is_still { self.arrows.at_us } else { at_us }) * (0.25 + 0.75 * grown);
+            moving.progress = arrow.progress(if is_still && self.is_playing { self.arrows.at_us } else { at_us })
+                * (0.25 + 0.75 * grown);
             if moving.refs.trail.get().is_some() {
                 draw(arrow, &moving.refs, moving.progress);
             } else {

@@ -80,13 +80,16 @@ impl Shipment {
 
     /// Draws it behind the arrowhead, or a part of the way from there to a cell.
     fn draw(&self, cell: Option<Point>, part: f64, head_size: f64, rem: f64) {
-        let (route, half) = (&self.arrow.route, self.width(rem) / 2.0);
+        let route = &self.arrow.route;
+        let (x, y) = route.direction(self.progress);
+        // The entry stays upright, so its extent along the arrow depends on the direction.
+        let half = (self.width(rem) / 2.0 / x.abs()).min(0.7 * TEXT_REM * rem / y.abs());
         let length = route.length().max(1.0);
         let place = (self.progress - (ENTRY_WIDTH * head_size + half) / length).max(half / length - 0.1);
-        let ((x, y), at, part) = (route.direction(place), route.at(place), cell.map_or(0.0, |_| smooth(part)));
-        let (angle, scale) = ((y / x).atan().to_degrees() * (1.0 - part), 1.0 + (SCALE_AT_TABLE - 1.0) * part);
+        let (at, part) = (route.at(place), cell.map_or(0.0, |_| smooth(part)));
+        let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * part;
         let at = moved(along(at, cell.unwrap_or(at), part));
-        set(&self.element, "transform", &format!("{at} rotate({}) scale({scale:.2})", px(angle)));
+        set(&self.element, "transform", &format!("{at} scale({scale:.2})"));
     }
 }
 

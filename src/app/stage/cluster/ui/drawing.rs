@@ -2,6 +2,7 @@
 
 use super::animation::Motion;
 use super::client::Client;
+use super::drag::MessageDrag;
 use super::lasso::Lasso;
 use super::message::{MessageArrow, MessageHead, MessageLabel};
 use super::node::Node;
@@ -10,7 +11,7 @@ use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::cluster::ui::svg::{Press, px};
 use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED};
 use crate::app::stage::cluster::view::badges::Badges;
-use crate::app::stage::cluster::view::layout::{Floor, Spot};
+use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::scene::{Link, Scene};
 use crate::app::stage::cluster::view::shapes::{cross, moved, point};
 use crate::label;
@@ -18,9 +19,6 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::FlightName;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// How near to an arrow a click selects its message, in pixels.
-const REACH: f64 = 6.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
@@ -34,6 +32,9 @@ pub struct StageProps {
     pub chosen: Option<Chosen>,
     /// The nodes that a sentence speaks of, while the pointer is on their names.
     pub pointed: ReplicaSet,
+    /// The message whose arrow or row is under the pointer.
+    #[prop_or_default]
+    pub pointed_message: Option<FlightName>,
     /// Of a picture that nobody touches: the size for which it is laid out, whatever room it gets.
     #[prop_or_default]
     pub size: Option<(f64, f64)>,
@@ -64,6 +65,7 @@ pub fn Stage(props: &StageProps) -> Html {
         motion,
         chosen,
         pointed,
+        pointed_message,
         size,
         flag,
         is_asking,
@@ -73,18 +75,16 @@ pub fn Stage(props: &StageProps) -> Html {
         on_press,
     } = props;
     let is_chosen = |thing: Chosen| *chosen == Some(thing);
-    let is_upper = |place: usize| {
-        let (Spot { at: (_, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
-        y < 0.45 * ground.height && y - measures.ring >= ground.rem
-    };
+
     let node = |(place, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
         let (refs, badges) = (motion.node(place), badges.get(node.id.index()).cloned().unwrap_or_default());
         let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
+        let vote = badges.vote.as_ref().and_then(label);
         let voters: Vec<String> = badges.voters.iter().filter_map(label).collect();
         html! {
             <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
-                is_upper={is_upper(place)} side={floor.letter(place)}
-                {badges} {voters} is_referenced={referenced.contains(node.id)}
+                is_upper={floor.is_upper(place)} has_margin={floor.has_margin(place)} side={floor.letter(place)}
+                {badges} {voters} {vote} is_referenced={referenced.contains(node.id)}
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
     };
@@ -94,8 +94,9 @@ pub fn Stage(props: &StageProps) -> Html {
         u64::from(number) << 32 | u64::from(u32::from_be_bytes([from.0, to.0, is_copy.into(), is_lost.into()]))
     };
     let is_selected = |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_chosen(Chosen::Message(name)));
+    let is_pointed = |arrow: &Arrow| pointed_message.is_some() && arrow.flight.name == *pointed_message;
     let arrow = |it: &Rc<Arrow>| {
-        html! { <MessageArrow key={key(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
+        html! { <MessageArrow key={key(it)} is_pointed={is_pointed(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
     };
     let head = |it: &Rc<Arrow>| {
         html! { <MessageHead key={key(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
@@ -109,17 +110,16 @@ pub fn Stage(props: &StageProps) -> Html {
     let hidden = layout.unplaced + filtered;
     let is_crowded = scene.nodes.len() > CROWDED;
     let has_elements = |it: &&Rc<Arrow>| {
-        !is_crowded || it.label.is_some() || is_selected(it) || it.flight.is_touched || it.flight.held.is_some()
+        !is_crowded
+            || it.label.is_some()
+            || is_selected(it)
+            || is_pointed(it)
+            || it.flight.is_touched
+            || it.flight.held.is_some()
     };
-    let paper = on_press.reform({
-        let (layout, stage) = (layout.clone(), motion.stage());
-        move |event: MouseEvent| {
-            let nearest = is_crowded.then(|| nearest_message(&layout.arrows, &stage, &event)).flatten();
-            nearest.map_or(Press::Background, |name| Press::Choose(Chosen::Message(name)))
-        }
-    });
+
     html! {
-        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onclick={paper} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
+        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
             { cuts(floor, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
             { motion.bundles() }
@@ -143,18 +143,11 @@ pub fn Stage(props: &StageProps) -> Html {
                 <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
             }
             if size.is_none() {
+                <MessageDrag floor={floor.clone()} scene={scene.clone()} motion={motion.clone()} selected={*chosen} on_press={on_press.clone()} />
                 <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(Act::CutOff { nodes, with_client }))} />
             }
         </svg>
     }
-}
-
-/// The message whose arrow is under the pointer. Arrows that share their paths cannot be told apart by the browser.
-fn nearest_message(arrows: &[Rc<Arrow>], stage: &NodeRef, event: &MouseEvent) -> Option<FlightName> {
-    let origin = stage.cast::<web_sys::Element>()?.get_bounding_client_rect();
-    let at = (f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top());
-    let distances = arrows.iter().filter_map(|arrow| Some((arrow.route.distance(at), arrow.flight.name?)));
-    distances.filter(|&(distance, _)| distance <= REACH).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
 }
 
 /// The cuts of a partition. Selecting one explains it and offers to heal it.

@@ -114,7 +114,8 @@ fn stage_of(event: &Event) -> Option<Element> {
 /// Whether a line can begin here: on a stage, and on nothing that can be pressed.
 fn is_on_paper(event: &PointerEvent) -> bool {
     let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
-    let is_thing = target.is_some_and(|it| it.closest("[role=button]").is_ok_and(|thing| thing.is_some()));
+    let is_thing =
+        target.is_some_and(|it| it.closest("[role=button], .message-label").is_ok_and(|thing| thing.is_some()));
     event.is_primary() && event.button() == 0 && !is_thing && stage_of(event).is_some()
 }
 

@@ -4,14 +4,10 @@ use super::animation::FlightRefs;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::svg::{Press, hue, px};
 use crate::app::stage::cluster::view::arrows::Arrow;
-use crate::app::stage::cluster::view::arrows::labels::MARK_WIDTH;
 use crate::app::stage::cluster::view::messages::Manner;
 use crate::app::stage::cluster::view::shapes::{cross, moved};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The smallest size of the area that selects a message, in pixels. A larger one would cover the opposite arrow.
-const TARGET: f64 = 24.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MessageProps {
@@ -20,6 +16,8 @@ pub struct MessageProps {
     pub refs: FlightRefs,
     #[prop_or_default]
     pub is_chosen: bool,
+    #[prop_or_default]
+    pub is_pointed: bool,
     /// Whether the message has been delivered, and only finishes its animation.
     #[prop_or_default]
     pub is_arriving: bool,
@@ -40,16 +38,24 @@ impl MessageProps {
             manner,
             hue(flight.term),
             self.is_chosen.then_some("chosen"),
+            self.is_pointed.then_some("pointed"),
             (flight.is_touched || flight.held.is_some()).then_some("yours")
         )
     }
 
+    /// For the keyboard and assistive technology. A pointer selects in `drag`.
     fn onclick(&self) -> Option<Callback<MouseEvent>> {
-        let name = self.arrow.flight.name.filter(|_| !self.is_arriving)?;
-        Some(self.on_press.reform(move |event: MouseEvent| {
-            event.stop_propagation();
-            Press::Choose(Chosen::Message(name))
+        let (name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
+        Some(Callback::from(move |event: MouseEvent| {
+            if event.detail() == 0 {
+                on_press.emit(Press::Choose(Chosen::Message(name)));
+            }
         }))
+    }
+
+    fn point(&self, is_over: bool) -> Callback<PointerEvent> {
+        let name = self.arrow.flight.name.filter(|_| is_over);
+        self.on_press.reform(move |_| Press::Point(name))
     }
 }
 
@@ -65,7 +71,8 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
     let tabindex = onclick.as_ref().map(|_| if flight.is_quiet { "-1" } else { "0" });
     html! {
         <g class={props.classes(if props.is_arriving { "arriving" } else { "message" })} {role} {tabindex}
-            aria-label={role.map(|_| flight.label.clone())} {onclick}>
+            aria-label={role.map(|_| flight.label.clone())} {onclick}
+            onpointerover={props.point(true)} onpointerout={props.point(false)}>
             <path class="reach" d={route.path(1.0)} />
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
@@ -85,33 +92,15 @@ pub fn MessageHead(props: &MessageProps) -> Html {
     html! { <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} /> }
 }
 
-/// A label around the origin, rotated by `angle` degrees. The mark before it stays upright.
-fn label_text(text: &str, mark: &str, font_size: f64, half_width: f64, angle: f64) -> Html {
-    let mark_width = if mark.is_empty() { 0.0 } else { MARK_WIDTH * font_size };
-    html! {
-        <>
-            if !mark.is_empty() {
-                <text transform={format!("{} rotate({})", moved((mark_width / 2.0 - half_width, 0.0)), px(-angle))}
-                    y={px(0.35 * font_size)}>{ mark.to_owned() }</text>
-            }
-            if !text.is_empty() {
-                // The width of the text is an estimate, so it starts at the mark instead of being centred.
-                <text class={classes!((!mark.is_empty()).then_some("after-mark"))} x={px(if mark.is_empty() { 0.0 } else { mark_width - half_width })} y={px(0.33 * font_size)}>{ text.to_owned() }</text>
-            }
-        </>
-    }
-}
-
 #[component]
 pub fn MessageLabel(props: &MessageProps) -> Html {
     let Some(label) = &props.arrow.label else { return html! {} };
-    let (flight, angle, half) = (&props.arrow.flight, props.arrow.label_angle(), label.rect.half.0);
-    let reach = half.max(TARGET / 2.0);
+    let (flight, (x, y)) = (&props.arrow.flight, label.rect.half);
     html! {
-        <g class={props.classes("message-label")} transform={format!("{} rotate({})", moved(label.rect.centre), px(angle))}
-            font-size={px(label.font_size)} data-link={format!("{}→{}", flight.from, flight.to)} onclick={props.onclick()}>
-            <rect class="target" x={px(-reach)} y={px(-TARGET / 2.0)} width={px(2.0 * reach)} height={px(TARGET)} />
-            { label_text(&label.title, &label.detail, label.font_size, half, angle) }
+        <g class={props.classes("message-label")} transform={moved(label.rect.centre)} font-size={px(label.font_size)}
+            data-link={format!("{}→{}", flight.from, flight.to)} onpointerover={props.point(true)} onpointerout={props.point(false)}>
+            <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(y)} />
+            <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.detail, label.title).trim().to_owned() }</text>
         </g>
     }
 }

@@ -4,7 +4,7 @@ pub mod animation;
 pub mod bundles;
 pub mod cargo;
 pub mod client;
-pub mod context_menu;
+pub mod drag;
 pub mod drawing;
 pub mod frames;
 pub mod lasso;

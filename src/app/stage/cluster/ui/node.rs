@@ -25,6 +25,10 @@ pub struct NodeProps {
     pub badges: Badges,
     /// The labels of the nodes in `badges.voters`.
     pub voters: Vec<String>,
+    /// The label of the node in `badges.vote`.
+    pub vote: Option<String>,
+    /// Whether there is room for a caption outside the node.
+    pub has_margin: bool,
     pub spot: Spot,
     pub rem: f64,
     /// Whether it is in the upper half of the ring, and has room for a caption above it.
@@ -47,6 +51,8 @@ pub fn Node(props: &NodeProps) -> Html {
         name,
         badges,
         voters,
+        vote,
+        has_margin,
         spot,
         rem,
         is_upper,
@@ -77,7 +83,9 @@ pub fn Node(props: &NodeProps) -> Html {
         is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
     );
+    let voted_for = vote.clone().map(|name| label!("node-voted-for", node = name));
     let hints = [
+        voted_for.as_ref(),
         Some(&node.hint),
         Some(&badges.tally),
         badges.membership.as_ref(),
@@ -94,16 +102,22 @@ pub fn Node(props: &NodeProps) -> Html {
     let word_width = text_width(node.word) * TEXT_REM * rem;
     let word_fits = has_word && word_width <= 2.3 * radius;
     // A word that is slightly too wide is condensed.
-    let word_length = (word_width > 1.85 * radius).then(|| px(1.85 * radius));
+    let word_length = (word_width > 1.7 * radius).then(|| px(1.7 * radius));
     // The caption says what has no room inside the node.
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
     let is_implied = |it: &str| word_fits && (it == node.word || node.is_observer && it == label!("table-non-member"));
     let membership = badges.membership.as_deref().filter(|it| has_word && !is_implied(it));
     let caption = membership.or(role);
-    let caption_y = if *is_upper && plates.is_empty() && !has_tally && badges.work.is_none() {
+    // A vote is the caption, or else it takes the place that a candidate has for its tally.
+    let vote_caption = voted_for.as_deref().filter(|_| *has_margin && caption.is_none());
+    let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none() && !has_tally);
+    let vote_plate = vote_plate
+        .map(|name| if has_word { label!("inspector-vote-for", node = name.as_str()) } else { format!("→{name}") });
+    let caption = caption.or(vote_caption);
+    let caption_y = if *is_upper && plates.is_empty() && !has_tally && vote_plate.is_none() && badges.work.is_none() {
         -it.ring - 0.3 * rem
     } else {
-        tag_y + 1.35 * rem
+        tag_y + 1.4 * rem
     };
     let id_size = (radius * (0.76 - 0.13 * (long(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
@@ -143,6 +157,9 @@ pub fn Node(props: &NodeProps) -> Html {
             }
             if has_tally {
                 <g class="tally" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ tally(node, voters, rem) }</g>
+            }
+            if let Some(text) = &vote_plate {
+                <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ plate(text, rem, true) }</g>
             }
             if let Some(points_left) = *flag {
                 { flag_of(spot, rem, points_left) }

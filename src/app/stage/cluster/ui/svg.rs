@@ -2,14 +2,19 @@
 
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::raft::RoleKind;
+use crate::sim::FlightName;
 
-/// A click in the cluster view.
+/// A gesture in the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Press {
-    /// Selects a subject and opens its menu.
+    /// Selects a subject.
     Choose(Chosen),
     Act(Act),
-    /// Closes the menu.
+    /// The pointer is on this message, or has left it.
+    Point(Option<FlightName>),
+    /// The user has begun to drag a message.
+    Grab(FlightName),
+    /// Clears the selection.
     Background,
 }
 

@@ -4,7 +4,7 @@
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{LocalClock, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, What};
 use crate::text::Words;
@@ -15,6 +15,8 @@ pub struct Badges {
     pub voters: Vec<ReplicaId>,
     /// The same in words.
     pub tally: String,
+    /// The other node that it has voted for, while that term has no leader.
+    pub vote: Option<ReplicaId>,
     /// The rate of its clock, unless that is normal.
     pub clock: Option<String>,
     /// Its part in the configuration, unless it is an ordinary voter.
@@ -69,6 +71,12 @@ fn winning_votes(session: &Session, leader: ReplicaId) -> ReplicaSet {
     if is_exact { votes } else { ReplicaSet::default() }
 }
 
+fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
+    let own = sim.replica(id)?.status();
+    let knows_leader = |other| sim.status(other).is_some_and(|it| it.epoch >= own.epoch && it.leader.is_some());
+    own.voted.filter(|&other| other != id && own.leader.is_none() && !sim.ids().any(knows_leader))
+}
+
 /// The badges of each node, by id. With `keeps_tally`, a leader shows its tally after the election too.
 pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
@@ -85,6 +93,7 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
         let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
         let state = sim.node_work(id, session.playhead_us());
         Badges {
+            vote: open_vote(sim, id),
             work: work_badge(&state),
             work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
             voters: votes.iter().collect(),

@@ -2,8 +2,7 @@
 
 use super::arrows::CROWDED;
 use super::messages::Flight;
-use crate::app::common::view::rpc::MessageId;
-use crate::app::common::view::rpc::carried;
+use crate::app::common::view::rpc::{MessageId, carried};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{entry_on, is_same};
 use crate::label;
@@ -15,7 +14,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cargo {
     pub term: u32,
-    /// The command or the term, and the number of further entries.
+    /// The command or the term of a single entry, or else the number of entries.
     pub text: String,
     /// The offset at which it leaves the sender's log, if that is known.
     pub offset: Option<u64>,
@@ -41,13 +40,17 @@ pub fn cargoes(session: &Session) -> Cargoes {
     let all = sim.flights().filter_map(|(key, flight)| {
         let records = carried(&flight.message, key.from)?;
         let (first, rest) = records.entries().split_first()?;
-        let mut text = match first.payload {
+        let words = wording::words(session);
+        let text = match first.payload {
+            _ if !rest.is_empty() => {
+                label!("arrow-entries", count = rest.len() + 1, entry_word = words.entry, entries_word = words.entries)
+            }
             Payload::Set { .. } => language().short_payload(first.payload),
             Payload::NoOp => "no-op".to_owned(),
             Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
             _ => format!("{prefix}{}", first.epoch),
         };
-        text.extend((!rest.is_empty()).then(|| format!(" +{}", rest.len())));
+
         let lacks = |&(offset, entry): &(u64, _)| !entry_on(sim, key.to, offset).is_some_and(|own| is_same(own, entry));
         let first_new = (records.base()..)
             .zip(records.entries().iter().copied())

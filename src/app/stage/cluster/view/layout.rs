@@ -3,7 +3,7 @@
 use super::messages::Flight;
 use super::partitions::{Cuts, Group, Islands};
 use super::placement::{Ground, Measures, Point, SMALL, usual};
-use super::ring::arrange;
+use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange};
 use super::scene::{Link, Scene};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
@@ -147,6 +147,24 @@ impl Floor {
     /// The letter of the side that a node of the scene is on, if the partition needs letters.
     pub(crate) fn letter(&self, node: usize) -> Option<char> {
         self.cuts.letters.get(*self.plan.positions.get(node)?).copied()
+    }
+
+    /// Whether a node is in the upper half of the ring, and has room for a caption above it.
+    pub(crate) fn is_upper(&self, node: usize) -> bool {
+        let (Spot { at: (_, y), measures, .. }, ground) = (self.spots[node], self.ground());
+        y < 0.45 * ground.height && y - measures.ring >= ground.rem
+    }
+
+    /// Whether there is room for a caption outside each node.
+    pub(crate) fn has_captions(&self) -> bool {
+        self.ground().height >= CAPTIONS_FROM_REM * self.ground().rem && self.spots.len() <= 6
+    }
+
+    /// Whether there is room for a caption outside this node.
+    pub(crate) fn has_margin(&self, node: usize) -> bool {
+        let is_lowest = self.spots.iter().all(|other| other.at.1 < self.spots[node].at.1 + 1.0);
+        self.has_captions()
+            || is_lowest && self.spots.len() <= 6 && self.ground().height >= VOTES_FROM_REM * self.ground().rem
     }
 
     /// Half the size of the client's figure.

@@ -115,11 +115,6 @@ impl Cuts {
         self.lines.iter().flat_map(|it| ["M".to_owned(), line(it)]).collect()
     }
 
-    /// A point on the first cut.
-    pub fn middle(&self) -> Option<Point> {
-        self.lines.first().map(|line| line[SEGMENTS / 2])
-    }
-
     /// The parts of the way from one point to another at which it crosses a cut.
     pub fn crossings(&self, from: Point, to: Point) -> impl Iterator<Item = f64> {
         let side = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);

@@ -12,9 +12,10 @@ const RING_RADIUS_MIN: f64 = 12.0;
 const NAV_HEIGHT: f64 = 2.6;
 
 /// The least radius of a round ring, in rem.
-const ROUND_FROM_REM: f64 = 6.25;
+const ROUND_FROM_REM: f64 = 5.0;
 /// From this size of the area, in rem, there is a margin for the captions of the nodes.
-const CAPTIONS_FROM_REM: f64 = 20.0;
+pub(super) const CAPTIONS_FROM_REM: f64 = 20.0;
+pub(super) const VOTES_FROM_REM: f64 = 16.0;
 
 /// The line on which the centres of the nodes lie.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,8 +32,10 @@ impl Ring {
         let Ground { width, height, rem, .. } = *ground;
         let it = usual(radius, rem);
         let caption = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
+        // The lowest nodes keep room for a vote even in a smaller area.
+        let bottom = if height >= VOTES_FROM_REM * rem { caption.max(0.8 * rem) } else { caption };
         let (top, side) = (it.outer.max(radius + 0.8 * rem) + caption, it.outer.max(1.9 * rem) + 4.0);
-        let (wide, high) = (width - 2.0 * side, height - top - it.foot - caption);
+        let (wide, high) = (width - 2.0 * side, height - top - it.foot - bottom);
         let unit = Self { count, centre: (0.0, 0.0), half: (1.0, 1.0) };
         let points = unit.spots().into_iter().chain([unit.hub()]);
         let (right, up, down) =

@@ -31,6 +31,8 @@ pub struct NarrationProps {
     pub is_start: bool,
     /// Whether an event has happened, so that *Why?* has something to explain.
     pub has_past: bool,
+    /// Whether to say how a message is delivered by hand.
+    pub invites: bool,
     /// Whether there is a lesson to go back to.
     pub has_lesson: bool,
     /// What taking back the last act is called, if there is one.
@@ -52,6 +54,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
         explained: art,
         is_start,
         has_past,
+        invites,
         has_lesson,
         undo,
         safeguard,
@@ -101,6 +104,9 @@ pub fn Narration(props: &NarrationProps) -> Html {
                     <button class="button" type="button" onclick={on.reform(|_| Effect::Lesson(SchoolMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</button>
                 }
             </p>
+            if *invites {
+                <p class="note invitation">{ label!("inspector-invitation") }</p>
+            }
         </>
     }
 }
@@ -126,8 +132,9 @@ pub fn panel(
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 
+    let invites = !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
     html! {
-        <Narration {title} narration={narration.clone()} names={Rc::from(session.names())}
+        <Narration {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
             is_going={run.time.is_going()} {explained} is_start={run.is_at_start()} has_past={session.position() > 0} {undo} {has_lesson}
             safeguard={offered_safeguard(run)}
             on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />

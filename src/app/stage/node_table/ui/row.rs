@@ -8,7 +8,7 @@ use crate::app::stage::node_table::view::columns::State;
 use crate::app::stage::node_table::view::table::{Cell, Mark, Row};
 use crate::app::stage::node_table::view::variables::StateCell;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::LookMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
@@ -32,6 +32,8 @@ pub struct RowProps {
     pub row: Rc<Row>,
     pub is_active: bool,
     pub is_referenced: bool,
+    /// The index of the variable that decides the selected message.
+    pub deciding: Option<usize>,
     pub style: Style,
     /// The number of empty columns after the last entry.
     pub spare: usize,
@@ -39,11 +41,11 @@ pub struct RowProps {
     pub on: Option<Callback<Effect>>,
 }
 
-fn details(chosen: Chosen, on: &Callback<Effect>) -> Callback<MouseEvent> {
-    send(Effect::Look(LookMsg::Show(Panel::Details(chosen))), on)
+fn select(chosen: Chosen, on: &Callback<Effect>) -> Callback<MouseEvent> {
+    send(Effect::Look(LookMsg::Choose(Some(chosen))), on)
 }
 
-fn variable(cell: &StateCell, class: &'static str) -> Html {
+fn variable(cell: &StateCell, class: Classes) -> Html {
     let is_short = |old: &&String| old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
     match &cell.old {
         None => html! { <td {class}>{ cell.value.clone() }</td> },
@@ -84,7 +86,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
             data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())} data-term={cell.slot.term.map(|term| term.to_string())}>
             if let Some(on) = on.as_ref().filter(|_| cell.slot.term.is_some()) {
                 <button {class} type="button" tabindex={if *is_tab_stop { "0" } else { "-1" }}
-                    onclick={details(Chosen::EntryOn(*id, cell.column.first), on)}>{ content }</button>
+                    onclick={select(Chosen::EntryOn(*id, cell.column.first), on)}>{ content }</button>
             } else {
                 <span {class}>{ content }</span>
             }
@@ -99,26 +101,31 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
 }
 
 #[component]
-pub fn NodeRow(RowProps { row, is_active, is_referenced, style, spare, on }: &RowProps) -> Html {
+pub fn NodeRow(RowProps { row, is_active, is_referenced, deciding, style, spare, on }: &RowProps) -> Html {
+    let value = |(index, cell)| {
+        variable(
+            cell,
+            classes!(
+                "value",
+                (index < row.leading.len()).then_some("leading"),
+                (*deciding == Some(index)).then_some("deciding")
+            ),
+        )
+    };
     let last_entry = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
     let cell = |(index, cell): (usize, &Cell)| {
         html! { <LogCell key={cell.column.first} id={row.id} cell={cell.clone()} is_tab_stop={last_entry == Some(index)} style={*style} on={on.clone()} /> }
     };
     html! {
         <tr data-row={row.id.to_string()} class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}>
-            <th scope="row">
-                if let Some(on) = on {
-                    <button type="button" onclick={details(Chosen::Node(row.id), on)}>{ row.name.clone() }</button>
-                } else {
-                    { row.name.clone() }
-                }
-            </th>
-            { for row.role.iter().map(|cell| variable(cell, "value role")) }
-            { for row.leading.iter().map(|cell| variable(cell, "value")) }
+            // The keyboard selects a node in the cluster view.
+            <th scope="row" onclick={on.as_ref().map(|on| select(Chosen::Node(row.id), on))}><span>{ row.name.clone() }</span></th>
+            { for row.role.iter().map(|cell| variable(cell, classes!("value", "role"))) }
+            { for row.leading.iter().enumerate().map(value) }
             <>{ for row.cells.iter().enumerate().map(cell) }</>
             <>{ for (0..*spare).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
             <td class="filler" aria-hidden="true" />
-            { for row.trailing.iter().map(|cell| variable(cell, "value")) }
+            { for (row.leading.len()..).zip(&row.trailing).map(value) }
         </tr>
     }
 }

@@ -8,18 +8,20 @@ use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, headin
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::label;
-use crate::raft::ReplicaSet;
+use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
 use yew::prelude::*;
 
 const SHORT_TABLE_ROWS: usize = 5;
 
-/// The parts of a table that a lesson's text refers to.
+/// The parts of a table that a lesson's text or the inspector refers to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Highlights {
     pub nodes: ReplicaSet,
     pub variables: Vec<&'static str>,
     pub offsets: Vec<u64>,
+    /// A node, and the keys of one of its variables.
+    pub cell: Option<(ReplicaId, &'static [&'static str])>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -27,7 +29,7 @@ pub struct TableProps {
     pub table: Rc<NodeTable>,
     #[prop_or_default]
     pub highlights: Highlights,
-    /// Whether nodes and entries open their details.
+    /// Whether nodes and entries can be selected.
     #[prop_or_default]
     pub has_details: bool,
     #[prop_or_default]
@@ -55,6 +57,11 @@ fn move_focus(event: &KeyboardEvent) {
     }
 }
 
+/// Where variables separate the log from the corner, its first column names it.
+fn log_caption(table: &NodeTable, offset: u64) -> Option<String> {
+    (offset == 0 && !table.leading.is_empty()).then(|| label!("table-log"))
+}
+
 fn position(column: Column, props: &TableProps) -> Html {
     let (first, last) = (column.first + props.table.numbering.1, column.last + props.table.numbering.1);
     let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
@@ -62,7 +69,7 @@ fn position(column: Column, props: &TableProps) -> Html {
     // The fold at the start of the log opens at its end, so that selecting it again pages backwards.
     let target = if column.first == 0 { column.last } else { column.first };
     html! {
-        <th key={column.first} scope="col" data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
+        <th key={column.first} scope="col" data-caption={log_caption(&props.table, column.first)} data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
             if let Some(on) = props.on.as_ref().filter(|_| column.is_fold) {
                 <button type="button" title={label!("table-unfold")}
                     onclick={send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</button>
@@ -94,12 +101,14 @@ pub fn Table(props: &TableProps) -> Html {
         term_word: table.is_large.then_some(table.term_word),
     };
     let end = table.columns.last().map_or(0, |column| column.last + 1) + table.numbering.1;
-    let spare = |number: u64| html! { <th scope="col" class="position">{ number }</th> };
+    let spare = |number: u64| html! { <th scope="col" class="position" data-caption={log_caption(table, number - table.numbering.1)}>{ number }</th> };
     let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
+        let keys = highlights.cell.filter(|&(id, _)| id == row.id).map_or(&[][..], |(_, keys)| keys);
+        let deciding = table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
         html! {
             <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}
-                is_referenced={highlights.nodes.contains(row.id)} {style} spare={table.spare} on={on.clone().filter(|_| *has_details)} />
+                is_referenced={highlights.nodes.contains(row.id)} {deciding} {style} spare={table.spare} on={on.clone().filter(|_| *has_details)} />
         }
     };
     html! {
@@ -109,8 +118,12 @@ pub fn Table(props: &TableProps) -> Html {
                 <thead>
                     <tr>
                         <th scope="col" class="corner">
-                            <span class="spoken">{ label!("details-node") }</span>
-                            <span aria-hidden="true">{ label!("table-positions", place = table.numbering.0) }</span>
+                            if table.leading.is_empty() {
+                                <span class="spoken">{ label!("details-node") }</span>
+                                <span aria-hidden="true">{ label!("table-positions", place = table.numbering.0) }</span>
+                            } else {
+                                { label!("details-node") }
+                            }
                         </th>
                         if has_roles {
                             <th scope="col" data-variable="role"><span class="spoken">{ label!("state-role") }</span></th>

@@ -28,6 +28,8 @@ pub struct Request<'a> {
     /// The state before the last event, to mark what it changed.
     pub before: Option<&'a Sim>,
     pub has_all_variables: bool,
+    /// Whether each node's term and vote stand before its log.
+    pub has_votes: bool,
     /// The keys of the variables to show in any case.
     pub variables: &'a [&'a str],
     /// The offsets that must not be folded.
@@ -141,6 +143,14 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
     outline.roles.take_if(|_| !outline.leading.is_empty());
     outline.leading.extend(reader.snapshots(keys - 1).map(|it| ("snapshot", it)));
     outline.trailing = reader.protocol(&wanted);
+    // Snapshots and memberships need that room on a phone.
+    if request.has_votes
+        && !request.has_all_variables
+        && (outline.leading.is_empty() || request.width_rem >= NARROW_REM)
+    {
+        outline.leading.splice(..0, reader.election());
+        outline.trailing.retain(|(key, _)| outline.leading.iter().all(|(other, _)| key != other));
+    }
     // On a phone, the variables that a lesson is about take the place of the state machine.
     if wanted("machine") || outline.trailing.len() < 2 || request.width_rem >= NARROW_REM {
         outline.trailing.insert(0, ("machine", reader.machine(label!("table-machine"), keys)));
@@ -150,6 +160,7 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.retain(|&(key, _)| key != "nextIndex");
     }
     outline.may_scroll = request.has_all_variables;
+    outline.may_omit = request.variables.is_empty();
     let initial = sim.settings().protocol.voters(sim.replicas());
     let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|it| it.voters != initial);
     if request.variables.contains(&"voters") || request.has_all_variables && is_reconfigured() {

@@ -96,6 +96,8 @@ pub struct Outline {
     pub trailing: Vec<(&'static str, Variable)>,
     /// Whether all variables but the first trailing one may move out of view, to leave room for the log.
     pub may_scroll: bool,
+    /// Whether the trailing variables may be omitted, if short logs that diverge then fit whole.
+    pub may_omit: bool,
     pub marks: Vec<(ReplicaId, u64, Mark)>,
     /// The offsets that must not be folded, most important first.
     pub focus: Vec<u64>,
@@ -126,7 +128,8 @@ impl NodeTable {
         // The roles give way if that lets the whole log fit.
         let spare = free - variables - ENTRY_MIN_REM * float(end);
         let has_room = !outline.is_browsing && free - variables - ROLES_REM >= LOG_ROOMY_REM;
-        let roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));
+        let has_room = has_room && (spare >= 0.0 || outline.leading.is_empty());
+        let mut roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));
         free -= if roles.is_some() { ROLES_REM } else { 0.0 };
         let mut room = free - variables;
         if room < LOG_MIN_REM && outline.may_scroll {
@@ -138,8 +141,14 @@ impl NodeTable {
             let mut terms = (0..logs.rows()).filter_map(|row| logs.slot(row, offset).term);
             terms.next().is_some_and(|first| terms.any(|term| term != first))
         };
-        if outline.may_scroll && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
-            room = room.max((ENTRY_MIN_REM * float(end) + 0.5).min(free));
+        let whole = ENTRY_MIN_REM * float(end) + 0.5;
+        if room < whole && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
+            let without_roles = free + if roles.is_some() { ROLES_REM } else { 0.0 } - total(&outline.leading);
+            if outline.may_scroll {
+                room = room.max(whole.min(free));
+            } else if outline.may_omit && whole <= without_roles {
+                (outline.trailing, roles, room) = (Vec::new(), None, without_roles);
+            }
         }
         let room = Room { width_rem: room, is_large: outline.is_large };
         let Choice { columns, has_commands, spare } = choose(logs, end, &outline.focus, outline.is_browsing, room);

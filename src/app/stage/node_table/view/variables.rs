@@ -8,6 +8,10 @@ use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, Rol
 use crate::session::Session;
 use crate::sim::Sim;
 
+/// The keys of the term and of the vote, in Raft and in KRaft.
+pub const TERM_KEYS: [&str; 2] = ["currentTerm", "leaderEpoch"];
+pub const VOTE_KEYS: [&str; 2] = ["votedFor", "votedId"];
+
 /// Shown for a variable that does not exist, such as volatile state after a crash.
 pub const ABSENT: &str = "–";
 
@@ -112,6 +116,17 @@ impl Reader<'_> {
 
     pub fn directories(self) -> Variable {
         self.read("directoryId".to_owned(), |sim, id| Some(sim.directory(id).to_string()))
+    }
+
+    /// The term and the vote under plain names. A change is not marked, because that would widen their columns.
+    pub fn election(self) -> Vec<(&'static str, Variable)> {
+        let mut all =
+            Self { before: None, ..self }.protocol(&|key| TERM_KEYS.contains(&key) || VOTE_KEYS.contains(&key));
+        let names = [wording::words(self.session).epoch.to_owned(), label!("table-voted-for")];
+        for ((_, variable), name) in all.iter_mut().zip(names) {
+            variable.name = name;
+        }
+        all
     }
 
     /// The protocol's own variables whose key is `wanted`.

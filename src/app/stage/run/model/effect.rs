@@ -2,12 +2,12 @@
 
 use super::branch_message::FuturesMsg;
 use super::course::{ChallengeMsg, SchoolMsg};
-use super::frames::FrameMsg;
 use super::look::{LookMsg, Overlay};
 use super::panes::{Pane, ProtocolMsg};
 use super::tools::ToolbarMsg;
 use crate::app::stage::cluster::model::actions::Act;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::look::Tab;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::raft::ReplicaId;
@@ -66,12 +66,16 @@ pub enum Effect {
     ShowDisk(Option<ReplicaId>),
     /// Shows the protocol view with this pane, or else the simple view.
     ShowPane(Option<Pane>),
+    /// Shows *Next* or *History*.
+    ShowList(Tab),
     /// Changes an option of the protocol view.
     Protocol(ProtocolMsg),
-    /// Collapses or maximises a frame of the workspace.
-    Frames(FrameMsg),
-    /// Shows the arguments and actions of a next event, or of none.
-    Expand(Option<EventName>),
+    /// Maximises the panel of the protocol view, or restores it.
+    Maximise(bool),
+    /// Shows a delivery, a timer or a task in the inspector.
+    Inspect(EventName),
+    /// Goes to a position, and inspects an event there.
+    InspectAt(u64, EventName),
     Notify(Notice),
 }
 

@@ -1,9 +1,11 @@
 //! The open panel, the selection, and whether the simple or the protocol view is shown.
 
 use crate::app::common::model::route::Screen;
+use crate::app::common::view::flights::message_of;
 use crate::app::common::view::message_filter::{Kinds, Sieve};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::raft::ReplicaId;
+use crate::sim::EventName;
 use crate::text::Art;
 
 /// The content of the sidebar, or a screen that covers the page.
@@ -15,7 +17,7 @@ pub enum Panel {
     /// *Settings*, or a panel that has no variant of its own.
     Menu,
     Share,
-    /// *All details* of a subject.
+    /// The inspector of a subject, with *More* unfolded.
     Details(Chosen),
     NewCluster,
     /// The state editor.
@@ -142,7 +144,7 @@ pub struct Asks {
 /// The view state. It never affects the run.
 #[derive(Clone, Debug, Default)]
 pub struct Look {
-    /// The subject whose pop-up menu is open.
+    /// The subject of the inspector.
     pub chosen: Option<Chosen>,
     pub panel: Panel,
     /// Whether the protocol view is shown.
@@ -159,6 +161,8 @@ pub struct Look {
     pub asks: Asks,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
+    /// The timer or task in the inspector, which [`Chosen`] cannot name.
+    timer: Option<EventName>,
     /// The number of the glossary term that a search has led to.
     pub(crate) found_term: Option<usize>,
     /// The node that *Disks* is about; `None` for all nodes.
@@ -178,6 +182,44 @@ impl Look {
             return Overlay::Details(subject);
         }
         RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel).map_or(self.unnamed, |&(_, overlay)| overlay)
+    }
+
+    /// The subject of the inspector, whether or not *More* is unfolded.
+    pub(crate) const fn subject(&self) -> Option<Chosen> {
+        match (self.chosen, self.panel) {
+            (Some(subject), _) | (None, Panel::Details(subject)) => Some(subject),
+            _ => None,
+        }
+    }
+
+    /// The delivery, timer or task in the inspector.
+    pub(crate) fn event(&self) -> Option<EventName> {
+        match self.subject() {
+            Some(Chosen::Message(name)) => Some(name.into()),
+            Some(_) => None,
+            None => self.timer,
+        }
+    }
+
+    pub(crate) const fn has_selection(&self) -> bool {
+        self.subject().is_some() || self.timer.is_some()
+    }
+
+    pub(crate) fn select(&mut self, subject: Option<Chosen>) {
+        if matches!(self.panel, Panel::Details(_)) {
+            self.close();
+        }
+        (self.chosen, self.timer) = (subject, None);
+    }
+
+    pub(crate) fn select_event(&mut self, event: EventName) {
+        self.select(message_of(event).map(Chosen::Message));
+        self.timer = self.chosen.is_none().then_some(event);
+    }
+
+    /// Closes the inspector, unless *More* is unfolded.
+    pub(crate) const fn deselect(&mut self) {
+        (self.chosen, self.timer) = (None, None);
     }
 
     /// The run's panel, even while another place covers it.
@@ -204,19 +246,20 @@ impl Look {
 
     fn set_panel(&mut self, panel: Panel) {
         self.covered = if panel.is_place() { self.run_panel() } else { Overlay::None };
-        (self.asks_why, self.found_term, self.chosen) = (false, None, None);
+        (self.asks_why, self.found_term) = (false, None);
+        self.deselect();
         (self.panel, self.unnamed, self.holds) = (panel, Overlay::None, panel != Panel::Narration);
     }
 
     pub fn update(&mut self, msg: LookMsg) {
         match msg {
-            LookMsg::Choose(chosen) => self.chosen = chosen.filter(|_| self.chosen != chosen),
+            LookMsg::Choose(chosen) => self.select(chosen.filter(|_| self.chosen != chosen)),
             LookMsg::AskWhy => self.asks_why = true,
             LookMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
             LookMsg::Show(panel) if panel.is_place() => self.uncover(),
             LookMsg::Show(_) => self.set_panel(Panel::Narration),
             LookMsg::Closer => {
-                self.chosen = None;
+                self.deselect();
                 self.is_close = !self.is_close;
             }
             LookMsg::Tab(tab) => self.tab = tab,
@@ -228,15 +271,15 @@ impl Look {
         }
     }
 
-    /// Whether an open menu or panel suspends playback.
+    /// Whether the inspector or an open panel suspends playback.
     #[must_use]
     pub const fn holds_time(&self) -> bool {
-        self.chosen.is_some() || self.holds
+        self.chosen.is_some() || self.timer.is_some() || self.holds
     }
 
     /// Resumes playback. Only panels that describe the current moment stay open.
     pub const fn move_on(&mut self) {
-        self.chosen = None;
+        self.deselect();
         self.holds = false;
         self.covered = Overlay::None;
         if !matches!(
@@ -247,9 +290,9 @@ impl Look {
         }
     }
 
-    /// Closes the panel and the pop-up menu.
+    /// Closes the panel and the inspector.
     pub const fn close(&mut self) {
-        self.chosen = None;
+        self.deselect();
         self.holds = false;
         self.covered = Overlay::None;
         self.panel = Panel::Narration;

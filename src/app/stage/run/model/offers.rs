@@ -5,9 +5,10 @@ use super::context::RunContext;
 use super::tools::Tool;
 use crate::app::common::view::wording;
 use crate::label;
+use crate::lesson::challenge::Tool as Kind;
 
 impl<'a> RunContext<'a> {
-    /// Whether playback waits for the user, who is reading a panel or a menu, or choosing a target.
+    /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
     pub(crate) const fn holds_time(&self) -> bool {
         self.look.holds_time() || self.toolbar.tool.is_some()
     }
@@ -32,8 +33,13 @@ impl<'a> RunContext<'a> {
     pub(crate) fn toolbar_hint(&self) -> Option<String> {
         let (toolbar, session) = (&self.toolbar, self.session.filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
+            Tool::OnNode(Kind::Timeout) => label!("toolbar-hint-timeout"),
+            Tool::OnNode(_) => label!("toolbar-hint-node"),
             Tool::Write => label!("toolbar-hint-write"),
-            Tool::Crash if session.sim().ids().all(|id| session.sim().replica(id).is_some()) => {
+            Tool::Crash
+                if !self.allows_any(&[Kind::Restart])
+                    || session.sim().ids().all(|id| session.sim().replica(id).is_some()) =>
+            {
                 label!("toolbar-hint-crash")
             }
             Tool::Crash => label!("toolbar-hint-crash-or-restart"),

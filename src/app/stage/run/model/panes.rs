@@ -1,12 +1,10 @@
 //! What the user has chosen to see in the protocol view.
 
-use super::frames::Frames;
 use super::look::{Look, Panel};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
-use crate::sim::EventName;
 
 /// The width of an event in the sequence diagram at each zoom level, in rem.
 const EVENT_WIDTHS: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
@@ -47,11 +45,10 @@ pub struct ProtocolView {
     pub(crate) selection: Option<(Chosen, bool)>,
     /// The `select` parameter of a link whose run is still being replayed.
     pub(crate) requested: Option<String>,
-    /// The next event whose arguments and actions are shown.
-    pub(crate) expanded: Option<EventName>,
+
     /// The rule that a search has led to, until a tab is selected.
     pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
-    pub(crate) frames: Frames,
+    pub(crate) is_maximised: bool,
 }
 
 impl Default for ProtocolView {
@@ -63,9 +60,9 @@ impl Default for ProtocolView {
             first_entry: None,
             selection: None,
             requested: None,
-            expanded: None,
+
             found_rule: None,
-            frames: Frames::default(),
+            is_maximised: false,
         }
     }
 }
@@ -95,7 +92,7 @@ impl ProtocolView {
 
     /// Forgets what belongs to the previous run.
     pub(crate) fn reset(&mut self) {
-        (self.first_entry, self.expanded, self.found_rule) = (None, None, None);
+        (self.first_entry, self.found_rule) = (None, None);
     }
 
     /// Keeps the selection up to date.

@@ -1,6 +1,7 @@
 //! The action that is waiting for its target.
 
 use crate::app::stage::run::model::addition::Addition;
+use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{ReplicaId, ReplicaSet};
 
 /// An action that is applied to the nodes that the user selects next.
@@ -9,6 +10,8 @@ pub enum Tool {
     Write,
     Crash,
     Partition,
+    /// Any other kind of action on one node.
+    OnNode(Kind),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,6 +19,8 @@ pub enum ToolbarMsg {
     /// Starts an action, or cancels it if it is waiting for its target.
     Use(Tool),
     Read,
+    /// Inspects the first message in flight.
+    Messages,
     Heal,
     AddNode,
     /// Fires the election timers of all nodes at once.

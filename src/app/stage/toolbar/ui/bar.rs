@@ -8,39 +8,31 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
-use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::toolbar::model::{ToolButton, buttons};
 use crate::label;
-use crate::lesson::challenge::Tool as Allowed;
 use crate::raft::Family;
 use crate::session::Session;
 use yew::prelude::*;
 
 fn actions(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> Html {
-    let button = |name: &'static str, text: String, msg: ToolbarMsg, kinds: &[Allowed]| {
-        let is_active = run.toolbar.tool().is_some_and(|tool| msg == ToolbarMsg::Use(tool));
+    let button = |ToolButton { name, text, effect }| {
+        let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         // As on the stage, a click leaves no focus behind, so that Space still plays.
         let onmousedown = |event: MouseEvent| browser::leave_focus(&event);
         html! {
             <button class="button" type="button" data-action={name} aria-pressed={is_active.then_some("true")} {onmousedown}
-                disabled={!run.allows_any(kinds)}
-                onclick={send(Effect::Toolbar(msg), on)}>
-                if msg == ToolbarMsg::AddNode { <span aria-hidden="true">{ "+" }</span> }
+                onclick={send(effect, on)}>
+                if name == "add-node" {
+                    <span aria-hidden="true">{ "+" }</span>
+                }
                 { text }
             </button>
         }
     };
-    let (partition, msg) = if session.sim().groups().last() > 0 {
-        (label!("page-heal"), ToolbarMsg::Heal)
-    } else {
-        (label!("toolbar-partition"), ToolbarMsg::Use(Tool::Partition))
-    };
     html! {
-        <div class="tools" role="group" aria-label={label!("details-actions")}>
-            { button("write", label!("action-write"), ToolbarMsg::Use(Tool::Write), &[Allowed::Write]) }
-            { button("read", label!("action-read"), ToolbarMsg::Read, &[Allowed::Read]) }
-            { button("crash", label!("action-crash"), ToolbarMsg::Use(Tool::Crash), &[Allowed::Crash]) }
-            { button("partition", partition, msg, &[Allowed::Partition]) }
-            { button("add-node", label!("toolbar-add-node"), ToolbarMsg::AddNode, &[]) }
+        <div class={classes!("tools", run.attempt().is_none().then_some("foldable"))} role="group" aria-label={label!("details-actions")}>
+            { for buttons(run, session.sim()).into_iter().map(button) }
         </div>
     }
 }
@@ -72,7 +64,9 @@ pub fn toolbar(run: RunContext<'_>, has_scene: bool, on: &Callback<Effect>, on_p
         <div class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"))}>
             if let Some(session) = session {
                 { actions(run, session, on) }
-                { setup(run, session, &switches, on) }
+                if run.attempt().is_none() {
+                    { setup(run, session, &switches, on) }
+                }
                 <Hint text={hint} {tool} can_split={run.can_split()} on={on.reform(Effect::Toolbar)} />
             }
             <div class="views">{ for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }</div>

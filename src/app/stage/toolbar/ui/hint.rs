@@ -13,23 +13,15 @@ pub struct HintProps {
     pub on: Callback<ToolbarMsg>,
 }
 
-const fn button_of(tool: Tool) -> &'static str {
-    match tool {
-        Tool::Write => "[data-action=write]",
-        Tool::Crash => "[data-action=crash]",
-        Tool::Partition => "[data-action=partition]",
-    }
-}
-
 #[component]
 pub fn Hint(HintProps { text, tool, can_split, on }: &HintProps) -> Html {
     // An action that was started by keyboard moves the focus to the nodes, and back to its button when it ends.
     use_effect_with(*tool, |&tool| {
-        let button = tool.filter(|_| browser::has(".toolbar :focus")).map(button_of);
+        let button = tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
         if button.is_some() {
             browser::focus_first(".stage .nodes [role=button]");
         }
-        move || button.into_iter().for_each(browser::focus_first)
+        move || button.iter().for_each(browser::focus)
     });
     let dismiss = if tool.is_some() { label!("page-cancel") } else { label!("panel-close") };
     html! {

@@ -2,12 +2,12 @@
 
 use super::route::Route;
 use crate::app::stage::cluster::view::messages::Flight;
-use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::cluster::view::placement::{Point, distance};
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 
 /// The part of its route that an arrow covers when its message is sent, so that it is visible before any time passes.
-pub(super) const START: f64 = 0.4;
+pub(super) const START: f64 = 0.48;
 
 /// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
 pub const ENTRY_WIDTH: f64 = 1.1;
@@ -24,8 +24,8 @@ pub struct Arrow {
     /// `None` if there is no room along the route.
     pub label: Option<Label>,
     pub(super) lane: u8,
-    /// The part of the route beside which the label stands.
-    pub(super) label_at: f64,
+    /// Whether the previous layout had no such arrow.
+    pub(super) is_new: bool,
 }
 
 pub(super) fn key(flight: &Flight) -> Key {
@@ -38,11 +38,19 @@ impl Arrow {
         key(&self.flight)
     }
 
-    /// The rotation of the label in degrees, which never turns it upside down.
+    /// The rotation of the label in degrees. Labels are upright.
     #[must_use]
-    pub fn label_angle(&self) -> f64 {
-        let (x, y) = self.route.direction(self.label_at);
-        (y / x).atan().to_degrees()
+    pub const fn label_angle(&self) -> f64 {
+        0.0
+    }
+
+    /// Ranks the arrows at a point: labels first, then the drawn part, then the rest of the route. `None` beyond `reach`.
+    pub(crate) fn remoteness(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
+        if self.label.as_ref().is_some_and(|label| label.rect.distance(at) <= 1.0) {
+            return Some(-1.0);
+        }
+        let is_ahead = distance(self.route.from, at) > distance(self.route.from, self.route.at(progress)) + 3.0;
+        Some(self.route.distance(at)).filter(|&far| far <= reach).map(|far| if is_ahead { far + reach } else { far })
     }
 
     /// The part of the route that the arrow covers at a time.
@@ -53,17 +61,17 @@ impl Arrow {
     }
 }
 
-/// One line of text along an arrow.
+/// One upright line of text at an arrow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
     /// The RPC of a request, or the outcome of a response.
     pub title: String,
-    /// The check mark or cross before the title, which stays upright.
+    /// The check mark or cross before the title.
     pub detail: String,
     /// The terms of the entries that the message carries.
     pub entries: Vec<u32>,
     pub font_size: f64,
-    /// Its place before it is rotated around its centre.
+
     pub rect: Rect,
     /// The nearest point of the route.
     pub anchor: Point,

@@ -1,4 +1,4 @@
-//! Finds a place for each label along its own arrow. A broadcast has one label.
+//! Finds a place for each label, upright and at the part of its arrow that is already drawn.
 
 use super::arrow::{Arrow, Label, Rect};
 use super::names::{Wording, is_same_broadcast};
@@ -6,181 +6,151 @@ use super::route::Route;
 use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
-use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::cluster::view::placement::{Point, distance};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::text_width;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 /// The most labels in one scene.
 const LABELS_MAX: usize = 16;
 /// With more arrows than this, none is labelled: no label would be clearly nearer its own arrow than the others.
 const ARROWS_MAX: usize = 40;
-/// The width of a check mark or cross before a label, in units of the font size.
-pub const MARK_WIDTH: f64 = 1.1;
-/// The distance from an arrow to the middle of its label, in units of the font size.
-const ASIDE: f64 = 1.0;
-/// The same beside an arrow that carries entries.
-const ASIDE_CARGO: f64 = 1.3;
-/// The places that are tried, as parts of the route.
-const PLACES: [f64; 13] = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.14, 0.86];
+/// The width of a check mark or cross, and of the padding on both sides, in units of the font size.
+const MARK_WIDTH: f64 = 0.9;
+const PADDING: f64 = 0.8;
+/// The distance between an arrow and its label, in pixels.
+const GAP: f64 = 5.0;
+/// The places that are tried, as parts of the drawn arrow.
+const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 
-/// A rotated rectangle.
-#[derive(Clone, Copy)]
-struct Area {
-    rect: Rect,
-    /// The direction of its width, as a unit vector.
-    along: Point,
-}
-
-impl Area {
-    const fn level(centre: Point, half: Point) -> Self {
-        Self { rect: Rect { centre, half }, along: (1.0, 0.0) }
-    }
-
-    fn distance(&self, (x, y): Point) -> f64 {
-        let (dx, dy, (ax, ay)) = (x - self.rect.centre.0, y - self.rect.centre.1, self.along);
-        Rect { centre: (0.0, 0.0), half: self.rect.half }.distance((dx * ax + dy * ay, dy * ax - dx * ay))
-    }
-
-    /// Half its extent in a direction.
-    fn reach(&self, (x, y): Point) -> f64 {
-        let (ax, ay) = self.along;
-        self.rect.half.0 * (x * ax + y * ay).abs() + self.rect.half.1 * (y * ax - x * ay).abs()
-    }
-
-    fn overlaps(&self, other: &Self) -> bool {
-        let (dx, dy) = (other.rect.centre.0 - self.rect.centre.0, other.rect.centre.1 - self.rect.centre.1);
-        let mut axes = [self.along, other.along].into_iter().flat_map(|(x, y)| [(x, y), (-y, x)]);
-        axes.all(|(x, y)| (dx * x + dy * y).abs() < self.reach((x, y)) + other.reach((x, y)) + 1.0)
-    }
+/// What a label may cover.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fit {
+    /// It keeps clear of the other arrows.
+    Clear,
+    /// It may lie on its own arrow and cross others, but covers no arrowhead.
+    Tight,
 }
 
 struct Obstacles {
     size: Point,
     circles: Vec<(Point, f64)>,
-    areas: Vec<Area>,
-    routes: Vec<Route>,
+    rects: Vec<Rect>,
+    /// Each route, and the part of it that is drawn.
+    arrows: Vec<(Route, f64)>,
 }
 
 impl Obstacles {
-    fn new(arrows: &[Arrow], scene: &Scene, floor: &Floor) -> Self {
+    fn new(arrows: &[Arrow], scene: &Scene, floor: &Floor, at_us: u64) -> Self {
         let (ground, rem) = (floor.ground(), floor.ground().rem);
-        let mut areas = Vec::new();
-        for (spot, node) in floor.spots.iter().zip(&scene.nodes) {
-            areas.push(Area::level((spot.at.0, spot.at.1 + spot.radius), (1.9 * rem, 0.6 * rem)));
-            areas.extend(
-                node.votes.map(|_| Area::level((spot.at.0, spot.at.1 - spot.measures.ring), (1.9 * rem, 0.6 * rem))),
-            );
-            if floor.badged.contains(node.id) {
-                areas.push(Area::level((spot.at.0, spot.at.1 - spot.radius - 0.25 * rem), (2.4 * rem, 0.6 * rem)));
-            }
+        let line = |centre, half_rem: f64| Rect { centre, half: (half_rem * rem, 0.45 * rem) };
+        let mut rects = Vec::new();
+        // The room for a term, a tally and a vote is always kept, so that no label has to give way to them.
+        for (index, (spot, node)) in floor.spots.iter().zip(&scene.nodes).enumerate() {
+            let ((x, y), radius) = (spot.at, spot.radius);
+            rects.push(line((x, y + radius), 1.6));
+            rects.push(line((x, y - radius - 0.25 * rem), if floor.badged.contains(node.id) { 2.4 } else { 1.9 }));
+            let caption_y = if floor.is_upper(index) { -spot.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
+            rects.extend(floor.has_margin(index).then(|| line((x, y + caption_y), 2.1)));
         }
-        let client = floor.client.filter(|_| scene.client.is_some());
-        areas.extend(
-            client.map(|at| Area::level(at, (floor.client_radius() + 0.7 * rem, floor.client_radius() + 0.4 * rem))),
-        );
-        areas
-            .extend(floor.cuts.caption.map(|at| Area::level(at, (CAPTION_HALF_REM.0 * rem, CAPTION_HALF_REM.1 * rem))));
+        let half = (floor.client_radius() + 0.2 * rem, floor.client_radius() + 0.4 * rem);
+        rects.extend(floor.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half }));
+        rects.extend(floor.cuts.caption.map(|at| line(at, CAPTION_HALF_REM.0)));
         let slow = scene.links.iter().filter(|link| link.takes.is_some());
-        areas.extend(
-            slow.filter_map(|link| floor.delay_place(scene, link)).map(|at| Area::level(at, (1.3 * rem, 0.6 * rem))),
-        );
+        rects.extend(slow.filter_map(|link| floor.delay_place(scene, link)).map(|at| line(at, 1.3)));
         Self {
             size: (ground.width, ground.height),
             circles: floor.spots.iter().map(|spot| (spot.at, spot.measures.ring)).collect(),
-            areas,
-            routes: arrows.iter().map(|arrow| arrow.route).collect(),
+            rects,
+            arrows: arrows.iter().map(|arrow| (arrow.route, arrow.progress(at_us))).collect(),
         }
     }
 
-    fn is_free(&self, area: &Area) -> bool {
-        let ((x, y), width, height) = (area.rect.centre, area.reach((1.0, 0.0)), area.reach((0.0, 1.0)));
+    fn is_free(&self, rect: &Rect) -> bool {
+        let Rect { centre: (x, y), half: (width, height) } = *rect;
         (width..self.size.0 - width).contains(&x)
             && (height..self.size.1 - height).contains(&y)
-            && self.circles.iter().all(|&(centre, radius)| area.distance(centre) >= radius)
-            && !self.areas.iter().any(|other| other.overlaps(area))
+            && self.circles.iter().all(|&(centre, radius)| rect.distance(centre) >= radius)
+            && !self.rects.iter().any(|other| other.overlaps(rect))
     }
 
-    /// A free place for a label whose middle is nearer its own route than any other, as far from the others as possible.
-    fn find(&self, route: &Route, half: Point, aside: f64) -> Option<(f64, Area)> {
-        let length = route.length();
-        let places = PLACES.into_iter().filter(|part| half.0 <= length * part.min(1.0 - part) + 4.0);
-        let candidates = places.filter_map(|part| {
-            let (at, along) = (route.at(part), route.direction(part));
-            let area = Area { rect: Rect { centre: (at.0 - along.1 * aside, at.1 + along.0 * aside), half }, along };
-            if !self.is_free(&area) {
-                return None;
-            }
-            let others = self.routes.iter().filter(|&other| other != route);
-            let clearance = others.map(|other| other.distance(area.rect.centre)).fold(half.0 + aside, f64::min);
-            (clearance > aside.max(half.1 / 2.0)).then_some((clearance, part, area))
-        });
-        candidates.reduce(|best, other| if other.0 > best.0 { other } else { best }).map(|(_, part, area)| (part, area))
+    /// Whether a label leaves the arrows readable, and cannot be taken for another arrow's.
+    fn suits(&self, rect: &Rect, own: usize, fit: Fit) -> bool {
+        self.arrows.iter().enumerate().all(|(index, &(route, drawn))| {
+            let is_beyond = |least: f64, part: f64| rect.distance(route.at(part)) > least;
+            let head = drawn - 7.0 / route.length().max(14.0);
+            let is_clear = || (0..=12).all(|step| is_beyond(GAP + 1.0, drawn * f64::from(step) / 12.0));
+            is_beyond(3.0, head) && (index == own || fit == Fit::Tight || is_clear())
+        })
+    }
+
+    /// The place of a label, and the point of the arrow that it belongs to.
+    fn find(&self, own: usize, half: Point, cargo: Option<Point>, fit: Fit) -> Option<(Rect, Point)> {
+        let (route, drawn) = self.arrows[own];
+        let sides: &[f64] = if fit == Fit::Tight && cargo.is_none() { &[0.0, 1.0, -1.0] } else { &[1.0, -1.0] };
+        sides.iter().flat_map(|side| PLACES.map(|part| (side, part * drawn))).find_map(|(side, part)| {
+            let (at, (x, y)) = (route.at(part), route.direction(part));
+            let normal = (-y * side, x * side);
+            let gap = GAP + cargo.map_or(0.0, |it| it.0 * y.abs() + it.1 * x.abs());
+            // Beside a slanted arrow, the label's round end is what touches it.
+            let (aside, shift) = (half.1 + gap, (half.0 - half.1) * (4.0 * normal.0).clamp(-1.0, 1.0));
+            let rect = Rect { centre: (at.0 + normal.0 * aside + shift, at.1 + normal.1 * aside), half };
+            (self.is_free(&rect) && self.suits(&rect, own, fit)).then_some((rect, at))
+        })
+    }
+
+    /// The longest text that has room at an arrow.
+    fn label(&self, own: usize, flight: &Flight, wording: &Wording, floor: &Floor, fit: Fit) -> Option<Label> {
+        let rem = floor.ground().rem;
+        let font_size = (floor.radius * 0.33).clamp(0.75 * rem, 0.875 * rem);
+        let cargo =
+            (!flight.entries.is_empty()).then_some((if flight.entries.len() > 1 { 1.8 } else { 0.9 } * rem, 0.3 * rem));
+        wording.texts.iter().find_map(|title| {
+            let width = text_width(title) + PADDING + if wording.mark.is_empty() { 0.0 } else { MARK_WIDTH };
+            let (rect, anchor) = self.find(own, (width * font_size / 2.0, 0.78 * font_size), cargo, fit)?;
+            let (detail, entries) = (wording.mark.clone(), flight.entries.clone());
+            Some(Label { title: title.clone(), detail, entries, font_size, rect, anchor })
+        })
     }
 }
 
-/// Keeps an arrow's label if it still applies, or else finds a place for the longest text that fits.
-fn fit(
-    arrow: &mut Arrow,
-    previous: Option<Label>,
-    wording: &Wording,
-    obstacles: &Obstacles,
-    font_sizes: [f64; 2],
-) -> Option<Area> {
-    if let Some(label) = previous.filter(|it| wording.texts.contains(&it.title)) {
-        let area = Area { rect: label.rect, along: arrow.route.direction(arrow.label_at) };
-        arrow.label = Some(label).filter(|_| obstacles.is_free(&area));
-        return arrow.label.is_some().then_some(area);
+/// Labels the arrows that have room. A label then stays in place until its message arrives.
+pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
+    let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
+    let mut labelled: Vec<Rc<Flight>> = Vec::new();
+    for arrow in arrows.iter_mut() {
+        let Some(label) = arrow.label.take() else { continue };
+        // After a step back, the arrow may no longer reach its label.
+        let reach = distance(arrow.route.from, arrow.route.at(arrow.progress(at_us))) + 1.0;
+        let is_current = Wording::new(&arrow.flight, scene, &[]).texts.contains(&label.title);
+        arrow.is_new =
+            !(is_current && distance(arrow.route.from, label.anchor) <= reach && obstacles.is_free(&label.rect));
+        if !arrow.is_new {
+            obstacles.rects.push(label.rect);
+            labelled.push(arrow.flight.clone());
+            arrow.label = Some(label);
+        }
     }
-    let beside = if arrow.flight.entries.is_empty() { ASIDE } else { ASIDE_CARGO };
-    // As a last resort, the shortest text stands on the arrow.
-    let on_arrow = wording.texts.last().filter(|_| arrow.flight.entries.is_empty()).map(|text| (text, 0.0));
-    let attempts = wording.texts.iter().map(|text| (text, beside)).chain(on_arrow);
-    attempts.flat_map(|attempt| font_sizes.map(|size| (attempt, size))).find_map(|((title, aside), font_size)| {
-        let width = text_width(title) + if wording.mark.is_empty() { 0.0 } else { MARK_WIDTH };
-        let half = (width * font_size / 2.0, 0.62 * font_size);
-        let (part, area) = obstacles.find(&arrow.route, half, aside * font_size)?;
-        let (entries, anchor) = (arrow.flight.entries.clone(), arrow.route.at(part));
-        arrow.label_at = part;
-        arrow.label = Some(Label {
-            title: title.clone(),
-            detail: wording.mark.clone(),
-            entries,
-            font_size,
-            rect: area.rect,
-            anchor,
-        });
-        Some(area)
-    })
-}
-
-/// Labels the arrows that have room. A label never moves, and only those of heartbeats give way to new ones.
-pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor) {
-    let previous: Vec<Option<Label>> = arrows.iter_mut().map(|arrow| arrow.label.take()).collect();
     if arrows.len() > ARROWS_MAX {
         return;
     }
-    let mut obstacles = Obstacles::new(arrows, scene, floor);
-    let rem = floor.ground().rem;
-    let font_sizes = [(floor.radius * 0.36).clamp(0.75 * rem, 0.9375 * rem), 0.75 * rem];
-    let longest = arrows.iter().map(|arrow| arrow.route.length()).fold(0.0, f64::max);
-    // In a broadcast, a long arrow has the most room, and the one that arrives last keeps the label longest.
+    // In a broadcast, the arrow that arrives last keeps a label longest.
     let mut order: Vec<_> = (0..arrows.len()).collect();
-    order.sort_by_key(|&index: &usize| {
-        let Arrow { flight, route, .. } = &arrows[index];
-        let ranks = [flight.is_quiet, previous[index].is_none(), flight.lost.is_some(), route.length() < 0.8 * longest];
-        (ranks, std::cmp::Reverse(flight.flight_us.1))
-    });
-    let mut labelled: Vec<Rc<Flight>> = Vec::new();
-    for index in order {
-        let flight = arrows[index].flight.clone();
-        if labelled.len() == LABELS_MAX || labelled.iter().any(|other| is_same_broadcast(other, &flight)) {
-            continue;
-        }
-        let wording = Wording::new(&flight, scene, &labelled);
-        if let Some(area) = fit(&mut arrows[index], previous[index].clone(), &wording, &obstacles, font_sizes) {
-            obstacles.areas.push(area);
-            labelled.push(flight);
+    order.sort_by_key(|&index| (arrows[index].flight.lost.is_some(), Reverse(arrows[index].flight.flight_us.1)));
+    // Each broadcast gets one label before any gets a second, and heartbeats come last.
+    let passes =
+        [(false, Fit::Clear, false), (false, Fit::Tight, false), (true, Fit::Clear, false), (false, Fit::Clear, true)];
+    for ((is_quiet, fit, repeats), &index) in
+        passes.into_iter().flat_map(|pass| order.iter().map(move |index| (pass, index)))
+    {
+        let Arrow { flight, label: label @ None, is_new, .. } = &mut arrows[index] else { continue };
+        let is_named = labelled.iter().any(|other| is_same_broadcast(other, flight));
+        let is_due = if repeats { *is_new && floor.has_captions() } else { !is_named && (*is_new || !is_quiet) };
+        if is_due && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
+            *label = obstacles.label(index, flight, &Wording::new(flight, scene, &labelled), floor, fit);
+            obstacles.rects.extend(label.as_ref().map(|it| it.rect));
+            labelled.extend(label.as_ref().map(|_| flight.clone()));
         }
     }
 }

@@ -71,11 +71,11 @@ impl Arrows {
                     Some(Some(thousandths)) => START + (1.0 - START) * f64::from(thousandths) / 1_000.0,
                     Some(None) => floor.lost_at(route.from, route.to).max(0.15),
                 };
-                let (label, label_at) = before(flight).map_or((None, 0.5), |it| (it.label.clone(), it.label_at));
-                Some(Arrow { flight: flight.clone(), route, end, label, lane, label_at })
+                let (label, is_new) = before(flight).map_or((None, true), |it| (it.label.clone(), false));
+                Some(Arrow { flight: flight.clone(), route, end, label, lane, is_new })
             }));
         }
-        labels::place(&mut arrows, scene, floor);
+        labels::place(&mut arrows, scene, floor, at_us);
         layout.arrows = arrows.into_iter().map(Rc::new).collect();
         layout
     }

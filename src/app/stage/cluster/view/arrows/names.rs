@@ -20,7 +20,7 @@ pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
     matches!(one.manner, Manner::Ask | Manner::Beat) && fate(one) == fate(other) && one.says == other.says
 }
 
-/// The name of a request, with and without its term.
+/// The name of a request. Its term is added if some node is already in a later one.
 fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
     let is_named = |it: &Rc<Flight>| it.manner == Manner::Ask && it.says.starts_with(APPEND_ENTRIES);
     if flight.manner == Manner::Beat && !scene.flights.iter().any(is_named) {
@@ -30,7 +30,8 @@ fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
     let title = flight.says.split(" [").next().unwrap_or_default();
     let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|it| it.parse::<u32>().is_ok());
     let name = title.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(title, |(name, _)| name);
-    vec![title.to_owned(), name.to_owned()]
+    let is_stale = scene.nodes.iter().any(|node| node.term > flight.term);
+    is_stale.then_some(title).into_iter().chain([name]).map(str::to_owned).collect()
 }
 
 impl Wording {
@@ -40,19 +41,16 @@ impl Wording {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
             let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
             let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
+            let is_vote = !flight.is_no && ["RequestVote ", "Vote "].iter().any(|name| flight.says.starts_with(name));
+            let candidate = scene.nodes.iter().find(|node| is_vote && node.id == flight.to);
+            let text = candidate.map_or(text, |node| label!("arrow-vote-for", node = node.label.as_str()));
             // A routine response is spelled out once.
             let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
             let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
             let shorter = flight.is_no.then(|| label!("arrow-rejected"));
             ((!is_repeated).then_some(text).into_iter().chain(shorter).chain([String::new()]).collect(), mark)
         } else {
-            let mut names = request_names(flight, scene);
-            let count = scene.flights.iter().filter(|other| is_same_broadcast(flight, other)).count();
-            if count > 1 {
-                let bare = names.last().cloned();
-                names = names.iter().map(|name| format!("{name} ×{count}")).chain(bare).collect();
-            }
-            (names, "")
+            (request_names(flight, scene), "")
         };
         if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {
             texts = texts.iter().filter(|it| !it.is_empty()).map(|text| format!("{text} · {status}")).collect();

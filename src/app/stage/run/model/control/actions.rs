@@ -5,14 +5,18 @@ use crate::app::common::model::environment::Outside;
 use crate::app::stage::cluster::model::actions;
 use crate::app::stage::run::model::tools::Toolbar;
 use crate::label;
-use crate::sim::{Action, Plan};
+use crate::sim::{Action, Command, Plan};
 use crate::text::Notice;
 
 impl RunControl<'_> {
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
     pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn Outside) {
         let all: Vec<Action> = all.into_iter().map(Into::into).collect();
-        self.look.chosen = None;
+        // The inspector goes on to show what its event did. In a task, it would suspend the playback that follows.
+        let is_inspected = |event| all == [Command::RunNow { event }.into()];
+        if self.school.has_task() || !self.look.event().is_some_and(is_inspected) {
+            self.look.deselect();
+        }
         self.toolbar.cancel();
         if let Some(reason) = self.context().challenge_refusal(&all) {
             *self.later_us = None;

@@ -10,7 +10,7 @@ use crate::text::Notice;
 
 impl RunControl<'_> {
     pub(crate) fn update_branches(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {
-        self.look.chosen = None;
+        self.look.deselect();
         *self.notice = None;
         self.toolbar.cancel();
         // A target position belongs to the branch that is being left.

@@ -2,13 +2,17 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::Outside;
+use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
-use crate::app::stage::cluster::model::actions::{Act, commands};
+use crate::app::stage::cluster::model::actions::{Act, Chosen, commands};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::addition::Addition;
+use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::subject_actions::Offer;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
+use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::Sim;
 
@@ -28,7 +32,7 @@ impl RunControl<'_> {
     pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, outside: &mut dyn Outside) {
         let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
         let (sim, can_split) = (session.sim(), self.context().can_split());
-        self.look.chosen = None;
+        self.look.deselect();
         let act = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
             (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
@@ -42,6 +46,13 @@ impl RunControl<'_> {
             }
             (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => Act::Read,
             (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
+            (ToolbarMsg::Messages, _) => {
+                return match sim.pending().into_iter().find(|event| message_of(event.name).is_some()) {
+                    Some(event) => self.look.select_event(event.name),
+                    None => self.refuse(label!("toolbar-no-messages")),
+                };
+            }
+            (ToolbarMsg::Pick(node), Some(Tool::OnNode(kind))) => return self.use_on_node(kind, node, outside),
             (ToolbarMsg::Heal, _) => Act::Mend,
             (ToolbarMsg::AddNode, _) if self.context().attempt().is_some() => {
                 return self.refuse(label!("challenge-not-allowed"));
@@ -66,6 +77,24 @@ impl RunControl<'_> {
             (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
         };
         self.act(commands(session, act), outside);
+    }
+
+    /// Performs the node's action of this kind. If it has several, the inspector offers them.
+    fn use_on_node(&mut self, kind: Kind, node: ReplicaId, outside: &mut dyn Outside) {
+        let Some(session) = self.runs.session() else { return };
+        let mut offers = self.context().actions_on(Chosen::Node(node));
+        offers.retain(|offer| offer.kind() == Some(kind));
+        match offers.as_slice() {
+            [] => {
+                let id = if kind == Kind::Timeout { "toolbar-no-timer" } else { "toolbar-not-applicable" };
+                self.toolbar.refusal = Some(label!(id, node = wording::node(session, node)));
+            }
+            [Offer { effect: Effect::Perform(actions), .. }] => self.act(actions.clone(), outside),
+            _ => {
+                self.toolbar.cancel();
+                self.look.select(Some(Chosen::Node(node)));
+            }
+        }
     }
 
     pub(crate) fn refuse(&mut self, reason: String) {

@@ -4,8 +4,7 @@
 use crate::app::stage::cluster::ui::svg::{hue, px};
 use crate::app::stage::cluster::view::shapes::{long, moved, shape};
 use crate::app::stage::playback::model::speed::float;
-use crate::app::stage::timeline::view::Axis;
-use crate::app::stage::timeline::view::{Reign, Reigns};
+use crate::app::stage::timeline::view::reigns::{Axis, Reign, Reigns};
 use crate::label;
 use crate::raft::RoleKind;
 use std::rc::Rc;
@@ -15,13 +14,13 @@ use yew::prelude::*;
 
 /// The room at each end, for the playhead and the last mark.
 const MARGIN: f64 = 6.0;
-const BAR_TOP: f64 = 13.0;
-const BAR_HEIGHT: f64 = 22.0;
+const BAR_TOP: f64 = 10.0;
+const BAR_HEIGHT: f64 = 17.0;
 const BAR_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT;
 /// The height of the strip for a leader that has a successor, but has not stepped down.
 const STRIP: f64 = 4.0;
 /// The depths below the bar at which branches are drawn, in turn.
-const BRANCH_DEPTHS: [f64; 3] = [4.0, 7.5, 11.0];
+const BRANCH_DEPTHS: [f64; 3] = [2.5, 5.0, 7.5];
 /// The width of a label of the axis.
 const TICK_WIDTH: f64 = 72.0;
 
@@ -82,7 +81,7 @@ impl TimeLineProps {
         let replaced_us = |index: usize| all.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
         let bar = |(index, it): (usize, &Reign)| {
             let span = (it.span_us.0, it.span_us.1.min(replaced_us(index)));
-            let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 15.0));
+            let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 12.5));
             html! {
                 <>
                     { self.rect(classes!("reign", hue(it.term), when), span, BAR_TOP, BAR_HEIGHT) }
@@ -117,7 +116,7 @@ impl TimeLineProps {
             <>
                 { for self.reigns.campaigns.iter().map(|it| html! {
                     <path class={classes!("asked", hue(it.term), (it.at_us > self.now_us).then_some("ahead"))}
-                        transform={moved((self.x(it.at_us), self.scaled(6.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
+                        transform={moved((self.x(it.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
                 }) }
                 <path class="act" d={self.flags()} />
                 if let Some(us) = self.reigns.broken_us {
@@ -148,7 +147,7 @@ impl TimeLineProps {
                 .then(|| html! { <text class={anchor} x={px(self.x(us))} y={px(y)}>{ text.clone() }</text> })
         };
         let outage = |&(span, ref texts): &((u64, u64), [String; 2])| {
-            let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(BAR_TOP + 15.0));
+            let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(BAR_TOP + 12.5));
             Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting(texts, span)?.clone() }</text> })
         };
         (0..).zip(&axis.ticks).filter_map(tick).chain(axis.outages.iter().filter_map(outage)).collect()

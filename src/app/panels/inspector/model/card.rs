@@ -1,0 +1,177 @@
+//! The content of the inspector for the current selection.
+
+use super::details::{Deed, Details, details};
+use crate::app::common::view::flights::{find, message_of};
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::events::view::rows::timer_actions;
+use crate::app::panels::inspector::view::comparison::Topic;
+use crate::app::panels::inspector::view::event::{EventView, When, event_view};
+use crate::app::panels::inspector::view::replay::Transition;
+use crate::app::panels::rules::view::{AppliedRule, applied_rules};
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::node_table::view::variables::{TERM_KEYS, VOTE_KEYS};
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::subject_actions::Offer;
+use crate::executor::NEVER;
+use crate::raft::{ReplicaId, Traffic, Verdict};
+use crate::session::Session;
+use crate::sim::{Command, FlightName, Sim};
+use crate::text::Sentence;
+use crate::{label, tr};
+
+/// The position of a message among those in flight, and its neighbours.
+#[derive(Clone, Copy, Debug)]
+pub struct Pager {
+    pub number: usize,
+    pub count: usize,
+    pub previous: FlightName,
+    pub next: FlightName,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Inspection {
+    pub title: String,
+    /// Without a selection, the protocol view shows the rules of the last event.
+    pub is_selected: bool,
+    pub event: Option<EventView>,
+    /// The description of any other subject, or why an event cannot run.
+    pub text: Sentence,
+    /// The rules that are listed in full.
+    pub rules: Vec<AppliedRule>,
+    pub pager: Option<Pager>,
+    /// The action that Enter selects.
+    pub primary: Option<Offer>,
+    pub actions: Vec<Offer>,
+    /// A node's election timer.
+    pub timer: Option<Offer>,
+    /// What *More* does, if the card has that button.
+    pub more: Option<Effect>,
+    pub details: Option<Details>,
+}
+
+/// The messages in flight, in the order in which they are due.
+fn messages(sim: &Sim) -> Vec<FlightName> {
+    sim.pending().into_iter().filter_map(|event| message_of(event.name)).collect()
+}
+
+fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
+    let all = messages(sim);
+    let (index, count) = (all.iter().position(|&other| other == name)?, all.len());
+    (count > 1).then(|| Pager {
+        number: index + 1,
+        count,
+        previous: all[(index + count - 1) % count],
+        next: all[(index + 1) % count],
+    })
+}
+
+/// Selects the response to a delivered message, or else another message, so that Enter steps through an exchange.
+fn continuation(sim: &Sim, event: &EventView) -> Option<Offer> {
+    let (all, sender) = (messages(sim), message_of(event.name).map(|name| name.0));
+    let summary = |name: FlightName| find(sim, name).map(|flight| flight.message.summary());
+    let is_response = |name: FlightName| {
+        event.reaction.as_ref().is_some_and(|it| it.sent.contains(&name))
+            && Some(name.1) == sender
+            && summary(name).is_some_and(|it| it.verdict != Verdict::Asks)
+    };
+    let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::Quiet);
+    let next = all.into_iter().min_by_key(|&name| (!is_response(name), is_routine(name)))?;
+    let text = if is_response(next) { label!("inspector-show-response") } else { label!("inspector-next-message") };
+    Some(Offer::new(text, Effect::Inspect(next.into())))
+}
+
+fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspection {
+    let (sim, name) = (session.sim(), event.name);
+    let mut card = Inspection { title: event.title.clone(), ..Inspection::default() };
+    match (event.when, message_of(name)) {
+        (When::Past(number) | When::Dropped(number), _) => {
+            card.primary = continuation(sim, &event);
+            card.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
+        }
+        (When::Pending, Some(message)) => {
+            // Outside a challenge, holding and duplicating are under *More*.
+            let is_shown = |offer: &Offer| run.attempt().is_some() || !matches!(offer.key, Some('H' | 'U'));
+            let mut offers = run.actions_on(Chosen::Message(message)).into_iter().filter(is_shown);
+            (card.primary, card.actions, card.pager) = (offers.next(), offers.collect(), pager(sim, message));
+            if sim.is_paused(message.1) {
+                (card.primary, card.text) = (None, tr!("inspector-receiver-paused"));
+            }
+        }
+        (When::Pending, None) => {
+            let offer = |(id, command): (&str, Option<Command>)| {
+                command.filter(|&it| run.allows(&[it])).map(|it| Offer::new(label!(id), Effect::perform([it])))
+            };
+            let mut offers = timer_actions(name).into_iter().filter_map(offer);
+            (card.primary, card.actions) = (offers.next(), offers.collect());
+        }
+    }
+    if run.look.is_close || matches!(run.look.panel, Panel::Details(_)) {
+        card.rules = event.reaction.iter().flat_map(|it| it.rules.clone()).collect();
+    }
+    Inspection { event: Some(event), ..card }
+}
+
+fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Chosen) -> Option<Offer> {
+    let Chosen::Node(id) = subject else { return None };
+    let name = sim.campaign(id).filter(|_| !run.is_asking())?;
+    let due = sim.pending().into_iter().find(|event| event.name == name && event.at_us != NEVER)?;
+    Some(Offer::new(label!("inspector-times-out", time = language().time(due.at_us)), Effect::Inspect(name)))
+}
+
+impl Inspection {
+    /// Adds *More*, and the details if they are unfolded. They omit the card's own actions, and forbidden ones.
+    fn with_details(mut self, run: RunContext<'_>, subject: Chosen, mut details: Details) -> Self {
+        let is_unfolded = run.look.panel == Panel::Details(subject);
+        let is_whole = matches!(subject, Chosen::Link(..) | Chosen::Water);
+        let toggle = if is_unfolded { LookMsg::Choose(Some(subject)) } else { LookMsg::Show(Panel::Details(subject)) };
+        details.acts.retain(|button| {
+            self.primary.iter().chain(&self.actions).all(|offer| offer.text != button.text)
+                && !matches!(&button.does, Deed::Do(commands) if !run.allows(commands))
+        });
+        details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
+        details.conditions.take_if(|_| run.attempt().is_some());
+        self.more = (!is_whole).then_some(Effect::Look(toggle));
+        self.details = (is_unfolded || is_whole).then_some(details);
+        self
+    }
+
+    fn of_selection(run: RunContext<'_>, session: &Session) -> Option<Self> {
+        let event = run.look.event().and_then(|name| event_view(session, name, run.is_asking()));
+        let card = event.map(|event| event_card(run, session, event));
+        let Some((subject, details)) = run.look.subject().and_then(|it| Some((it, details(session, it)?))) else {
+            return card;
+        };
+        let card = card.unwrap_or_else(|| Self {
+            title: if subject == Chosen::Water { label!("toolbar-partition") } else { details.title.clone() },
+            text: details.reason.clone(),
+            actions: run.actions_on(subject),
+            timer: election_timer(run, session.sim(), subject),
+            ..Self::default()
+        });
+        Some(card.with_details(run, subject, details))
+    }
+
+    /// `last` is the last event, if its rules are to be shown while nothing is selected.
+    pub fn of(run: RunContext<'_>, last: Option<&Transition>) -> Option<Self> {
+        let session = run.session.filter(|_| !run.look.panel.is_new())?;
+        if let Some(card) = Self::of_selection(run, session) {
+            return Some(Self { is_selected: true, ..card });
+        }
+        let last = last.filter(|last| !last.checks.is_empty())?;
+        let title = label!("rules-by", node = wording::node(session, last.node?), event = session.begun());
+        Some(Self { title, rules: applied_rules(session, &last.checks), ..Self::default() })
+    }
+
+    /// The receiver and the keys of its variable in the node table, if that variable decides a pending delivery.
+    pub fn deciding_variable(&self) -> Option<(ReplicaId, &'static [&'static str])> {
+        let event = self.event.as_ref().filter(|event| event.when == When::Pending)?;
+        let keys: &[&str] = match event.rows.iter().find(|row| row.is_deciding)?.topic {
+            Topic::Term => &TERM_KEYS,
+            Topic::Vote => &VOTE_KEYS,
+            _ => return None,
+        };
+        Some((event.name.place(), keys))
+    }
+}

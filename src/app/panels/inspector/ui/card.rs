@@ -1,0 +1,111 @@
+//! Draws the inspector.
+
+use super::details::details;
+use super::event::{comparison, effect};
+use crate::app::common::ui::controls::send;
+use crate::app::common::ui::sentence::says;
+use crate::app::common::view::flights::message_of;
+use crate::app::panels::inspector::model::card::{Inspection, Pager};
+use crate::app::panels::inspector::view::event::When;
+use crate::app::panels::rules::ui::statement;
+use crate::app::panels::rules::view::AppliedRule;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::subject_actions::Offer;
+use crate::app::stage::run::ui::PanelContext;
+use crate::label;
+use crate::sim::FlightName;
+use yew::prelude::*;
+
+fn button(offer: &Offer, class: &'static str, on: &Callback<Effect>) -> Html {
+    let key = offer.key.map(String::from);
+    html! {
+        <button {class} type="button" title={key.clone().map(|key| label!("inspector-key", key = key))} aria-keyshortcuts={key}
+            onclick={send(offer.effect.clone(), on)}>{ offer.text.clone() }</button>
+    }
+}
+
+fn pager(pager: Pager, on: &Callback<Effect>) -> Html {
+    let turn = |sign: &'static str, name: String, message: FlightName| {
+        html! { <button class="button quiet small" type="button" aria-label={name} onclick={send(Effect::Inspect(message.into()), on)}>{ sign }</button> }
+    };
+    html! {
+        <p class="pager">
+            { turn("‹", label!("inspector-previous-message"), pager.previous) }
+            { format!("{}/{}", pager.number, pager.count) }
+            { turn("›", label!("inspector-next-message"), pager.next) }
+        </p>
+    }
+}
+
+/// Letters select the actions, and the up and down arrows go through the messages in flight.
+fn keys(card: &Inspection, on: &Callback<Effect>) -> Callback<KeyboardEvent> {
+    let letters =
+        card.primary.iter().chain(&card.actions).filter_map(|it| Some((it.key?.to_string(), it.effect.clone())));
+    let turns = card.pager.iter().flat_map(|it| [("ArrowUp", it.previous), ("ArrowDown", it.next)]);
+    let turns =
+        turns.filter(|_| card.details.is_none()).map(|(key, name)| (key.to_owned(), Effect::Inspect(name.into())));
+    let all: Vec<_> = letters.chain(turns).chain(card.more.clone().map(|more| ("A".to_owned(), more))).collect();
+    let on = on.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let is_typing = event.target_dyn_into::<web_sys::HtmlInputElement>().is_some();
+        let is_plain = !(is_typing || event.ctrl_key() || event.meta_key() || event.alt_key());
+        if let Some((_, effect)) = all.iter().find(|(key, _)| is_plain && key.eq_ignore_ascii_case(&event.key())) {
+            event.prevent_default();
+            on.emit(effect.clone());
+        }
+    })
+}
+
+pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_sentence }: &PanelContext<'_>) -> Html {
+    let disabled = session.base().protocol.switched_off();
+    let rule = |it: &AppliedRule| {
+        html! { <li>{ statement(it.rule, Some(it), it.rule.switch.is_some_and(|switch| disabled.contains(&switch))) }</li> }
+    };
+    let can_drag = card.primary.is_some()
+        && card.event.as_ref().is_some_and(|it| it.when == When::Pending && message_of(it.name).is_some());
+    html! {
+        <>
+            <section class={classes!("inspector", card.is_selected.then_some("selected"))} tabindex="0"
+                aria-labelledby="inspector-title" onkeydown={keys(card, on)}>
+                <div class="inspector-bar">
+                    <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>{ card.title.clone() }</h2>
+                    if let Some(it) = card.pager {
+                        { pager(it, on) }
+                    }
+                    if card.is_selected {
+                        <button class="button quiet small" type="button" aria-label={label!("panel-close")}
+                            onclick={send(Effect::Look(LookMsg::Choose(None)), on)}>{ "✕" }</button>
+                    }
+                </div>
+                { card.event.as_ref().map(comparison).unwrap_or_default() }
+                if card.is_selected {
+                    <p class="effect" aria-live={if run.is_moving { "off" } else { "polite" }}>
+                        { card.event.as_ref().map(|event| effect(event, session.names())).unwrap_or_default() }
+                        { says(&card.text, session.names(), on_sentence) }{ " " }<cite>{ card.text.reference }</cite>{ " " }
+                        if let Some(timer) = &card.timer {
+                            { button(timer, "text-button", on) }
+                        }
+                    </p>
+                    <p class="buttons actions">
+                        if let Some(primary) = &card.primary {
+                            { button(primary, "button primary", on) }
+                        }
+                        <>{ for card.actions.iter().map(|offer| button(offer, "button", on)) }</>
+                        if let Some(more) = &card.more {
+                            <button class="button quiet more" type="button" aria-expanded={card.details.is_some().to_string()}
+                                onclick={send(more.clone(), on)}>{ label!("toolbar-more") }</button>
+                        }
+                    </p>
+                }
+                { card.details.as_ref().map(|it| details(it, on)).unwrap_or_default() }
+                if !card.rules.is_empty() {
+                    <ol class="rule-list" aria-label={label!("rules-applied")}>{ for card.rules.iter().map(rule) }</ol>
+                }
+            </section>
+            if can_drag && card.rules.is_empty() && run.is_sandbox() {
+                <p class="note drag-hint">{ label!("inspector-drag") }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,246 @@
+//! Sets the arguments of a message beside the values that its receiver has before it arrives.
+
+use crate::app::common::view::flights::find;
+use crate::app::common::view::values::value;
+use crate::app::common::view::wording::{self, language};
+use crate::label;
+use crate::raft::{AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Status, Value, Verdict};
+use crate::session::Session;
+use crate::sim::{FlightName, Mail, Sim};
+
+/// What a row compares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topic {
+    Term,
+    /// The candidate, and the receiver's vote in the candidate's term.
+    Vote,
+    /// The ends of both logs.
+    LastEntry,
+    /// One position in both logs.
+    Consistency,
+    Entries,
+    Commit,
+    /// A vote, and those that the receiver has counted.
+    Tally,
+    /// A follower's result, and what the leader knows of that follower.
+    Progress,
+    Leader,
+    /// An argument that the receiver has no value for.
+    Other,
+}
+
+impl Topic {
+    /// The names of the rules that read these values.
+    pub const fn rules(self) -> &'static [&'static str] {
+        match self {
+            Self::Term => {
+                &["current-term", "leader-term", "current-election", "current-epoch", "higher-term", "higher-epoch"]
+            }
+            Self::Vote => &["one-vote", "grant-vote", "repeat-vote"],
+            Self::LastEntry => &["up-to-date"],
+            Self::Consistency => &["consistency", "in-log"],
+            Self::Entries => &["term-order", "keep-committed", "conflict", "truncate", "append"],
+            Self::Commit => &["follower-commit", "follower-watermark"],
+            Self::Tally => &["majority-votes", "majority-pre-votes"],
+            Self::Progress => &["match-index", "next-index", "no-progress", "commit"],
+            Self::Leader => &["follow-leader"],
+            Self::Other => &[],
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Comparison {
+    pub topic: Topic,
+    pub name: String,
+    pub sent: String,
+    pub own: String,
+    /// The result of the receiver's check, if it makes one.
+    pub passed: Option<bool>,
+    pub is_deciding: bool,
+}
+
+/// Arguments that are part of another row, or that only *More* lists.
+const OMITTED: [&str; 15] = [
+    "lastLogTerm",
+    "lastOffsetEpoch",
+    "prevLogTerm",
+    "lastFetchedEpoch",
+    "lastIncludedTerm",
+    "replicaId",
+    "preVote",
+    "success",
+    "hint: term",
+    "hint: index",
+    "round",
+    "data[]",
+    "maxWaitMs",
+    "correlation id",
+    "ackWhenCommitted",
+];
+
+/// A message between replicas, and the cluster just before its delivery.
+struct Arrival<'a> {
+    session: &'a Session,
+    sim: &'a Sim,
+    from: ReplicaId,
+    to: ReplicaId,
+    summary: MessageSummary<AnyKind>,
+    fields: Vec<(&'static str, Value)>,
+}
+
+fn row(topic: Topic, name: impl Into<String>, sent: String, own: Option<String>) -> Comparison {
+    Comparison { topic, name: name.into(), sent, own: own.unwrap_or_default(), passed: None, is_deciding: false }
+}
+
+/// Kafka sends -1 for an unknown value.
+fn number(value: &Value) -> Option<u64> {
+    match *value {
+        Value::Number(number) => Some(number),
+        Value::Signed(number) => number.try_into().ok(),
+        _ => None,
+    }
+}
+
+impl Arrival<'_> {
+    fn status(&self) -> Option<Status> {
+        self.sim.replica(self.to).map(Replica::status)
+    }
+
+    /// The position of the entry that ends at `end`.
+    fn position(&self, end: u64) -> Option<String> {
+        let words = wording::words(self.session);
+        Some(format!("{}\u{a0}{}", words.place, words.number(end.checked_sub(1)?)))
+    }
+
+    fn entry(&self, term: u64, end: u64) -> String {
+        let term = format!("{}\u{a0}{term}", wording::words(self.session).epoch);
+        self.position(end)
+            .map_or_else(|| label!("value-none"), |at| label!("inspector-entry", term = term, position = at))
+    }
+
+    /// The entry that the message identifies by a term and by `end`.
+    fn named_entry(&self, end: u64) -> String {
+        let is_term = |name: &str| name.ends_with("Term") || name.starts_with("last") && name.ends_with("Epoch");
+        self.entry(self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, it)| number(it)).unwrap_or(0), end)
+    }
+
+    fn own_entry(&self, end: u64) -> Option<String> {
+        let log = self.sim.log(self.to)?;
+        Some(match end.checked_sub(1).and_then(|offset| log.get(offset)) {
+            Some(entry) => self.entry(entry.epoch.into(), end),
+            None if end == log.start().end_offset => self.entry(log.start().epoch.into(), end),
+            None if end < log.start().end_offset => label!("table-compacted"),
+            None => label!("inspector-no-entry", position = self.position(end)?),
+        })
+    }
+
+    fn vote(&self) -> Comparison {
+        let name = |id| wording::short(self.session, id);
+        let own = self.status().map(|status| match status.voted {
+            None => label!("inspector-no-vote"),
+            Some(_) if status.epoch < self.summary.epoch => {
+                let term = wording::phrases(self.session).term(self.summary.epoch);
+                label!("inspector-no-vote-in", term = wording::plain(self.session, &term))
+            }
+            Some(id) => label!("node-voted-for", node = name(id)),
+        });
+        row(Topic::Vote, label!("inspector-vote"), label!("inspector-vote-for", node = name(self.from)), own)
+    }
+
+    fn tally(&self) -> Option<String> {
+        let (role, tally) = (self.status()?.role, self.sim.votes(self.to)?);
+        let granted = tally.granted.intersection(tally.voters.all());
+        Some(if matches!(role, RoleKind::Candidate | RoleKind::Prospective) {
+            label!("inspector-tally", votes = granted.len(), need = tally.voters.needed_with(granted))
+        } else {
+            language().condition(wording::words(self.session), Some(role), None).to_owned()
+        })
+    }
+
+    fn entries(&self, records: Option<&Records>) -> Comparison {
+        let words = wording::words(self.session);
+        let sent = match records.map_or(&[][..], Records::entries) {
+            [] => label!("value-none"),
+            [entry] if matches!(entry.payload, Payload::Set { .. } | Payload::NoOp) => {
+                language().short_payload(entry.payload)
+            }
+            all => label!("arrow-entries", count = all.len(), entry_word = words.entry, entries_word = words.entries),
+        };
+        let own = self.status().map(|status| {
+            self.position(status.end_offset)
+                .map_or_else(|| label!("inspector-empty-log"), |at| label!("inspector-log-end", position = at))
+        });
+        row(Topic::Entries, words.entries, sent, own)
+    }
+
+    fn compare(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
+        let (words, status) = (wording::words(self.session), self.status());
+        let (text, end) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
+        let peer = || self.sim.replica(self.to)?.peers()?.into_iter().find(|peer| peer.id == self.from);
+        let consistency = |id| {
+            row(Topic::Consistency, label!(id, entry_word = words.entry), self.named_entry(end), self.own_entry(end))
+        };
+        Some(match (name, sent) {
+            ("term" | "replicaEpoch" | "leaderEpoch" | "currentLeaderEpoch", _) => {
+                row(Topic::Term, words.epoch, text, status.map(|it| it.epoch.to_string()))
+            }
+            ("lastLogIndex" | "lastOffset", _) => {
+                let own = self.sim.log(self.to).map(|log| self.entry(log.last_epoch().into(), log.end_offset()));
+                row(
+                    Topic::LastEntry,
+                    label!("inspector-last-entry", entry_word = words.entry),
+                    self.named_entry(end),
+                    own,
+                )
+            }
+            ("prevLogIndex", _) => consistency("inspector-previous-entry"),
+            ("fetchOffset" | "lastIncludedIndex", _) if self.summary.verdict == Verdict::Asks => {
+                consistency("inspector-last-entry")
+            }
+            (_, Value::Records(records)) => self.entries(records.as_ref()),
+            ("leaderCommit" | "highWatermark", _) => {
+                let name = if words.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
+                row(
+                    Topic::Commit,
+                    name,
+                    language().offset(number(sent)),
+                    status.map(|it| language().offset(it.committed)),
+                )
+            }
+            ("voteGranted", &Value::Yes(is_granted)) => {
+                let sent = if is_granted { label!("inspector-granted") } else { label!("arrow-rejected") };
+                row(Topic::Tally, label!("inspector-vote"), sent, self.tally())
+            }
+            ("matches up to", _) => {
+                row(Topic::Progress, "matchIndex", text, peer().map(|it| language().offset(it.matched)))
+            }
+            ("of prevLogIndex", _) => {
+                let own = peer().and_then(|it| it.next).map(|next| format!("nextIndex {}", words.number(next)));
+                row(Topic::Progress, label!("inspector-no-match"), self.position(end)?, own)
+            }
+            ("leaderId", _) => row(
+                Topic::Leader,
+                label!("inspector-leader"),
+                text,
+                status.map(|it| value(self.session, Value::Node(it.leader))),
+            ),
+            ("errorCode", Value::Word("NONE")) => return None,
+            _ if OMITTED.contains(&name) => return None,
+            _ => row(Topic::Other, language().protocol_field(name), text, None),
+        })
+    }
+}
+
+/// The rows for a message that is in flight in `sim`, without the results of any checks.
+pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightName) -> Vec<Comparison> {
+    let Some(Mail::Peer(message)) = find(sim, name).map(|flight| &flight.message) else { return Vec::new() };
+    let mut arrival = Arrival { session, sim, from, to, summary: message.summary(), fields: Vec::new() };
+    message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
+    let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.compare(name, value)).collect();
+    if arrival.summary.verdict == Verdict::Asks && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote")) {
+        rows.push(arrival.vote());
+    }
+    rows.sort_by_key(|row| row.topic as u8);
+    rows
+}

@@ -1,0 +1,73 @@
+//! Chooses, among the checks of an event, the one that decided it.
+
+use crate::raft::ProtocolSettings;
+use crate::raft::checks::{Check, ProtocolRule};
+
+/// Conditions that a node evaluates while it waits for a quorum. Failing one is not a rejection.
+const PENDING: [&str; 11] = [
+    "majority-votes",
+    "majority-pre-votes",
+    "majority-match",
+    "majority-offset",
+    "own-term",
+    "own-epoch",
+    "only-voters",
+    "read-quorum",
+    "read-after-commit",
+    "transfer",
+    "snapshot-progress",
+];
+
+/// The rules that best explain an event without a rejection, the most significant first.
+const SIGNIFICANT: [&str; 22] = [
+    "majority-votes",
+    "majority-pre-votes",
+    "start-election",
+    "pre-vote",
+    "grant-vote",
+    "grant-pre-vote",
+    "repeat-vote",
+    "conflict",
+    "truncate",
+    "install-snapshot",
+    "higher-term",
+    "higher-epoch",
+    "append",
+    "commit",
+    "high-watermark",
+    "own-term",
+    "next-index",
+    "follower-commit",
+    "match-index",
+    "serve-fetch",
+    "long-poll",
+    "follow-leader",
+];
+
+/// The id of a rule without its protocol. A changed rule has the name of the standard one.
+pub fn rule_name(protocol: &ProtocolSettings, rule: &'static ProtocolRule) -> &'static str {
+    let mut all = protocol.family().rulebook().iter().flat_map(|(_, rules)| rules.iter().copied());
+    let standard = rule.source.is_empty().then(|| all.find(|&it| protocol.changed_rule(it) == Some(rule)));
+    standard.flatten().unwrap_or(rule).id.split_once('-').map_or("", |(_, name)| name)
+}
+
+/// A replica still evaluates a disabled rule, but ignores the result.
+fn is_enforced(protocol: &ProtocolSettings, check: &Check) -> bool {
+    check.rule.switch.is_none_or(|switch| !protocol.switched_off().contains(&switch))
+}
+
+/// Whether a check let the event continue. `None` for an action, a disabled rule or a quorum that is still incomplete.
+pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {
+    let is_pending = PENDING.contains(&rule_name(protocol, check.rule));
+    check.passed.filter(|&passed| is_enforced(protocol, check) && (passed || !is_pending))
+}
+
+pub fn deciding<'a>(protocol: &ProtocolSettings, checks: &'a [Check]) -> Option<&'a Check> {
+    checks.iter().filter(|check| is_enforced(protocol, check)).min_by_key(|check| {
+        let rank = SIGNIFICANT.iter().position(|&name| name == rule_name(protocol, check.rule));
+        match verdict(protocol, check) {
+            Some(false) => None,
+            _ => Some((rank.unwrap_or(SIGNIFICANT.len()), check.passed.is_some())),
+        }
+    })
+}

@@ -1,0 +1,150 @@
+//! Describes one delivery or timeout: what it would do now, or what it did.
+
+use super::comparison::{Comparison, comparisons};
+use super::decision::{deciding, rule_name, verdict};
+use super::replay::Replay;
+use crate::app::common::view::flights::{find, message_of, subject_of};
+use crate::app::common::view::rpc::Namer;
+use crate::app::common::view::wording::{self, language};
+use crate::app::panels::events::view::pending::event_text;
+use crate::app::panels::events::view::preview::effect;
+use crate::app::panels::rules::view::{AppliedRule, applied_rules};
+use crate::raft::checks::Check;
+use crate::session::Session;
+use crate::sim::{Command, EventName, FlightName, Sim, StepTrace, What, client_number};
+use crate::text::Sentence;
+use crate::{label, tr};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum When {
+    Pending,
+    /// It was the event with this number.
+    Past(u64),
+    Dropped(u64),
+}
+
+/// What a node does in an event, and why.
+#[derive(Clone, Debug)]
+pub struct Reaction {
+    pub effect: Sentence,
+    /// The deciding rule. It has its values only if no row shows them.
+    pub reason: Option<AppliedRule>,
+    pub rules: Vec<AppliedRule>,
+    /// The messages that it sends.
+    pub sent: Vec<FlightName>,
+}
+
+#[derive(Clone, Debug)]
+pub struct EventView {
+    pub name: EventName,
+    pub title: String,
+    pub when: When,
+    /// The headings of the message's column and of the receiver's.
+    pub headings: [String; 2],
+    pub rows: Vec<Comparison>,
+    /// `None` if a question hides it, or the event cannot run.
+    pub reaction: Option<Reaction>,
+}
+
+impl EventView {
+    fn new(session: &Session, sim: &Sim, name: EventName, when: When) -> Self {
+        let text = |sentence: Sentence| wording::plain(session, &sentence);
+        let mut view =
+            Self { name, title: String::new(), when, headings: Default::default(), rows: Vec::new(), reaction: None };
+        let Some((message @ (from, to, number, _), flight)) =
+            message_of(name).and_then(|it| Some((it, find(sim, it)?)))
+        else {
+            return Self { title: event_text(session, sim, &name, None), ..view };
+        };
+        let rpc = Namer::since(session, flight.sent_us).mail((from, to, number), &flight.message);
+        let (title, heading) = match rpc.outcome {
+            Some(_) if client_number(to).is_some() => ("inspector-client-response-title", "inspector-response"),
+            Some(_) => ("inspector-response-title", "inspector-response"),
+            None => ("inspector-request-title", "inspector-request"),
+        };
+        let end = |id| if client_number(id).is_some() { language().who(id) } else { language().mark(id) };
+        view.title = text(tr!(title, rpc = rpc.name, from = end(from), to = end(to)));
+        view.headings = [label!(heading), text(language().who(to))];
+        view.rows = comparisons(session, sim, message);
+        view
+    }
+
+    fn with_reaction(mut self, session: &Session, replay: &Replay) -> Self {
+        let (protocol, checks) = (&session.base().protocol, &replay.checks);
+        let deciding = deciding(protocol, checks);
+        for row in &mut self.rows {
+            let is_own = |check: &Check| row.topic.rules().contains(&rule_name(protocol, check.rule));
+            row.passed = checks.iter().filter(|it| is_own(it)).filter_map(|it| verdict(protocol, it)).min();
+            row.is_deciding = deciding.is_some_and(is_own);
+        }
+        let mut reason = deciding.and_then(|check| applied_rules(session, std::slice::from_ref(check)).pop());
+        if let Some(rule) =
+            reason.as_mut().filter(|it| it.passed.is_none() || self.rows.iter().any(|row| row.is_deciding))
+        {
+            rule.values.clear();
+        }
+        let sent = replay.after.last_step().iter().filter_map(|event| match event.what {
+            What::Sent { to, number, .. } => Some((event.replica, to, number, false)),
+            _ => None,
+        });
+        let (effect, rules) = (effect_sentence(session, replay, self.name), applied_rules(session, checks));
+        Self { reaction: Some(Reaction { effect, reason, rules, sent: sent.collect() }), ..self }
+    }
+}
+
+/// The preview of *Next events*, as a full sentence.
+fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, name: EventName) -> Sentence {
+    let (id, trace) = (name.place(), after.last_trace());
+    let Some(mut effect) = effect(wording::phrases(session), before, after, name) else {
+        let commands = trace.events.iter().take_while(|event| matches!(event.what, What::Command(_))).count();
+        return wording::describe(session, StepTrace::new(&trace.events[commands..], trace.extended), false);
+    };
+    let bare_name = language().mark(id).parts;
+    if effect.parts.starts_with(&bare_name) {
+        effect.parts.splice(..bare_name.len(), language().who(id).parts);
+    }
+    tr!("inspector-effect", effect = effect).capital()
+}
+
+fn is_pending(sim: &Sim, name: EventName) -> bool {
+    match message_of(name) {
+        Some(message) => find(sim, message).is_some(),
+        None => sim.campaign(name.place()) == Some(name) || sim.pending().iter().any(|event| event.name == name),
+    }
+}
+
+/// The delivery, drop or timeout that was the event with this number.
+#[must_use]
+pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
+    let replay = Replay::past(session, number)?;
+    let Replay { before, after, .. } = &replay;
+    let mut name = subject_of(after.last_step())?;
+    // A trace does not distinguish a message from its duplicate.
+    if let EventName::Delivery { from, to, number, ref mut is_copy } = name {
+        let duplicate = (from, to, number, true);
+        *is_copy = find(before, duplicate).is_some() && find(after, duplicate).is_none();
+    }
+    let is_dropped = after.last_step().iter().any(|event| matches!(event.what, What::Command(Command::Drop { .. })));
+    Some(if is_dropped {
+        EventView::new(session, before, name, When::Dropped(number))
+    } else {
+        EventView::new(session, before, name, When::Past(number)).with_reaction(session, &replay)
+    })
+}
+
+/// A pending or a recent event. With `hides_effect`, a pending one has only the values that it would compare.
+#[must_use]
+pub fn event_view(session: &Session, name: EventName, hides_effect: bool) -> Option<EventView> {
+    if is_pending(session.sim(), name) {
+        let view = EventView::new(session, session.sim(), name, When::Pending);
+        return Some(match (!hides_effect).then(|| Replay::ahead(session, name)).flatten() {
+            Some(replay) => view.with_reaction(session, &replay),
+            None => view,
+        });
+    }
+    let original = |name| message_of(name).map_or(name, |(from, to, number, _)| (from, to, number, false).into());
+    let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    past.filter(|(_, trace)| subject_of(trace).map(original) == Some(original(name)))
+        .filter_map(|(step, _)| past_event(session, step))
+        .find(|view| view.name == name)
+}

@@ -1,0 +1,158 @@
+//! Selects the message under the pointer, and delivers it when it is dragged to its receiver.
+//!
+//! Arrows overlap, so they are found by their distance instead of by the browser's hit test. Selecting the same place
+//! again selects the next arrow there.
+
+use super::animation::Motion;
+use super::svg::{Press, px};
+use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::view::arrows::Route;
+use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::placement::{Point, distance};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::sim::FlightName;
+use gloo_events::EventListener;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How near to an arrow a mouse and a finger select it, and how far they move before a press is a drag, in pixels.
+const MOUSE_REACH: f64 = 7.0;
+const FINGER_REACH: f64 = 18.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct DragProps {
+    pub floor: Rc<Floor>,
+    pub scene: Rc<Scene>,
+    pub motion: Motion,
+    pub selected: Option<Chosen>,
+    pub on_press: Callback<Press>,
+}
+
+struct Gesture {
+    start: Point,
+    reach: f64,
+    /// The messages at the start, nearest first.
+    messages: Vec<FlightName>,
+    /// A drag that starts beside the arrows draws a partition instead.
+    can_drag: bool,
+    /// Where the pointer is, once it has left the start.
+    dragged_to: Option<Point>,
+    is_down: bool,
+}
+
+pub struct MessageDrag {
+    gesture: Option<Gesture>,
+    /// The place of the last selection.
+    tapped: Option<Point>,
+    _listeners: [EventListener; 6],
+}
+
+impl DragProps {
+    fn position(&self, event: &Event) -> Option<Point> {
+        let (event, origin) =
+            (event.dyn_ref::<MouseEvent>()?, self.motion.stage().cast::<Element>()?.get_bounding_client_rect());
+        Some((f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top()))
+    }
+
+    fn begin(&self, event: &Event) -> Option<Gesture> {
+        let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.is_primary() && it.button() == 0)?;
+        let target = event.target_dyn_into::<Element>()?;
+        let within = |selector| target.closest(selector).ok().flatten();
+        if within(".stage") != self.motion.stage().cast() || within(".node, .client, .partition").is_some() {
+            return None;
+        }
+        let (start, reach) =
+            (self.position(event)?, if pointer.pointer_type() == "mouse" { MOUSE_REACH } else { FINGER_REACH });
+        let (messages, can_drag) =
+            (self.motion.messages_at(start, reach), within(".message, .message-label").is_some());
+        Some(Gesture { start, reach, messages, can_drag, dragged_to: None, is_down: true })
+    }
+
+    /// The centre and the radius of the area in which a message can be dropped.
+    fn receiver(&self, message: FlightName) -> Option<(Point, f64)> {
+        self.floor.end(&self.scene, message.1).map(|(at, _)| (at, 1.45 * self.floor.radius))
+    }
+
+    /// The dragged message whose receiver is under the pointer.
+    fn arrived(&self, gesture: &Gesture) -> Option<FlightName> {
+        let at = gesture.dragged_to.filter(|_| gesture.can_drag)?;
+        gesture
+            .messages
+            .iter()
+            .copied()
+            .find(|&it| self.receiver(it).is_some_and(|(centre, radius)| distance(at, centre) <= radius))
+    }
+}
+
+impl MessageDrag {
+    fn tap(&mut self, Gesture { start, reach, messages, .. }: &Gesture, props: &DragProps) {
+        let is_repeated = self.tapped.replace(*start).is_some_and(|last| distance(last, *start) <= *reach);
+        let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Chosen::Message(it)));
+        let next = messages.get(current.map_or(0, |index| (index + 1) % messages.len()));
+        props.on_press.emit(next.map_or(Press::Background, |&it| Press::Choose(Chosen::Message(it))));
+    }
+}
+
+impl Component for MessageDrag {
+    type Message = Event;
+    type Properties = DragProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let listen = |name: &'static str| {
+            let link = ctx.link().clone();
+            EventListener::new(&gloo_utils::document(), name, move |event| link.send_message(event.clone()))
+        };
+        let names = ["pointerdown", "pointermove", "pointerup", "click", "pointercancel", "keydown"];
+        Self { gesture: None, tapped: None, _listeners: names.map(listen) }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        let props = ctx.props();
+        match (event.type_().as_str(), &mut self.gesture) {
+            ("pointerdown", _) => self.gesture = props.begin(&event),
+            (_, None) | ("pointermove", Some(Gesture { is_down: false, .. })) => return false,
+            ("pointermove", Some(gesture)) => {
+                let was_dragging = gesture.dragged_to.is_some();
+                gesture.dragged_to =
+                    props.position(&event).filter(|&at| was_dragging || distance(at, gesture.start) > gesture.reach);
+                if let Some(&message) = gesture
+                    .messages
+                    .first()
+                    .filter(|_| gesture.can_drag && !was_dragging && gesture.dragged_to.is_some())
+                {
+                    props.on_press.emit(Press::Grab(message));
+                }
+            }
+            ("pointerup", Some(gesture)) => {
+                gesture.is_down = false;
+                if let Some(message) = props.arrived(gesture) {
+                    props.on_press.emit(Press::Grab(message));
+                    props.on_press.emit(Press::Act(Act::Deliver(message)));
+                }
+            }
+            (name, gesture) => {
+                if let Some(gesture) = gesture.take().filter(|it| name == "click" && it.dragged_to.is_none()) {
+                    self.tap(&gesture, props);
+                }
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let props = ctx.props();
+        let draw = |gesture: &Gesture| {
+            let (route, arrived) = (Route::straight(gesture.start, gesture.dragged_to?), props.arrived(gesture));
+            let (centre, radius) = props.receiver(arrived.or(gesture.messages.first().copied())?)?;
+            Some(html! {
+                <g class={classes!("dragged", arrived.map(|_| "arrived"))}>
+                    <circle cx={px(centre.0)} cy={px(centre.1)} r={px(radius)} />
+                    <path d={route.path(1.0) + &route.head(1.0, 12.0)} />
+                </g>
+            })
+        };
+        self.gesture.as_ref().filter(|it| it.is_down && it.can_drag).and_then(draw).unwrap_or_default()
+    }
+}

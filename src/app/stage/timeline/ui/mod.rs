@@ -1,0 +1,4 @@
+//! Components.
+
+pub mod bar;
+pub mod events;

@@ -1,0 +1,4 @@
+//! Projections of the run.
+
+pub mod events;
+pub mod reigns;

@@ -1,0 +1,52 @@
+//! Chooses the toolbar's actions: a fixed set in the sandbox, and exactly the allowed ones in a challenge.
+
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::label;
+use crate::lesson::challenge::Tool as Kind;
+use crate::sim::Sim;
+
+const SANDBOX: [Kind; 5] = [Kind::Timeout, Kind::Write, Kind::Read, Kind::Crash, Kind::Partition];
+
+#[derive(Clone, Debug)]
+pub struct ToolButton {
+    /// Identifies it to the styles.
+    pub name: &'static str,
+    pub text: String,
+    pub effect: Effect,
+}
+
+fn button(kind: Kind, sim: &Sim) -> ToolButton {
+    let on_node = ToolbarMsg::Use(Tool::OnNode(kind));
+    let (name, id, msg) = match kind {
+        Kind::Timeout => ("timeout", "action-force-timeout", on_node),
+        Kind::Write => ("write", "action-write", ToolbarMsg::Use(Tool::Write)),
+        Kind::Read => ("read", "action-read", ToolbarMsg::Read),
+        Kind::Crash => ("crash", "action-crash", ToolbarMsg::Use(Tool::Crash)),
+        Kind::Partition if sim.groups().last() > 0 => ("partition", "page-heal", ToolbarMsg::Heal),
+        Kind::Partition => ("partition", "toolbar-partition", ToolbarMsg::Use(Tool::Partition)),
+        Kind::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
+        Kind::Restart => ("restart", "action-restart", on_node),
+        Kind::Wipe => ("wipe", "toolbar-wipe", on_node),
+        Kind::Transfer => ("transfer", "action-transfer-leadership", on_node),
+        Kind::Voters => ("voters", "toolbar-voters", on_node),
+        Kind::Snapshot => ("snapshot", "details-take-a-snapshot", on_node),
+        Kind::Shutdown => ("shutdown", "details-shut-down", on_node),
+        Kind::Resume => ("resume", "action-resume", on_node),
+        Kind::Clock => ("clock", "details-clock-rate", on_node),
+        Kind::Durations | Kind::SyncInterval | Kind::Backup => {
+            return ToolButton { name: "disks", text: label!("disks"), effect: Effect::ShowDisk(None) };
+        }
+    };
+    ToolButton { name, text: label!(id), effect: Effect::Toolbar(msg) }
+}
+
+pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
+    if let Some(attempt) = run.attempt() {
+        return attempt.challenge.tools.iter().map(|&kind| button(kind, sim)).collect();
+    }
+    let add_node =
+        ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };
+    SANDBOX.into_iter().map(|kind| button(kind, sim)).chain([add_node]).collect()
+}

@@ -1,0 +1,188 @@
+//! Checks the inspector's card for a message against the raw state, and against what its delivery then does.
+
+use super::report::Report;
+use super::{cases, disks, runs};
+use crate::seeds::seeds;
+use raftwerk::raft::{Log, Replica, ReplicaId, RoleKind, Value, Verdict};
+use raftwerk::reports::inspector::{EventView, When, event_view};
+use raftwerk::scenario::Run;
+use raftwerk::session::Session;
+use raftwerk::sim::{Command, EventName, Mail, Sim, What};
+use std::collections::BTreeMap;
+
+fn numbers(text: &str) -> Vec<u64> {
+    text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+}
+
+fn number(id: ReplicaId) -> u64 {
+    u64::from(id.0) + 1
+}
+
+/// The numeric arguments of a message.
+fn arguments(mail: &Mail, from: ReplicaId) -> BTreeMap<&'static str, u64> {
+    let mut all = BTreeMap::new();
+    if let Mail::Peer(message) = mail {
+        message.fields(from, &mut |name, value| match value {
+            Value::Number(it) => all.extend([(name, it)]),
+            Value::Signed(it) => all.extend(u64::try_from(it).ok().map(|it| (name, it))),
+            Value::Node(it) => all.extend(it.map(|id| (name, number(id)))),
+            _ => {}
+        });
+    }
+    all
+}
+
+fn term_at(log: &Log, end: u64) -> Option<u64> {
+    let term = if end == log.start().end_offset { log.start().epoch } else { log.get(end.checked_sub(1)?)?.epoch };
+    Some(term.into())
+}
+
+/// For a row's name: the numbers of both columns, and the result that a standard check of them must have.
+fn expected(
+    name: &str,
+    sim: &Sim,
+    (from, to): (ReplicaId, ReplicaId),
+    mail: &Mail,
+) -> Option<(Vec<u64>, Vec<u64>, Option<bool>)> {
+    let (own, log, summary, sent) = (sim.status(to)?, sim.log(to)?, mail.summary(), arguments(mail, from));
+    let any = |names: &[&str]| names.iter().find_map(|name| sent.get(name).copied());
+    // Kafka counts positions from 0.
+    let entry = |term: Option<u64>, end: u64| -> Vec<u64> {
+        if end == 0 { Vec::new() } else { term.into_iter().chain([end - u64::from(name.contains("record"))]).collect() }
+    };
+    let term = any(&["lastLogTerm", "lastOffsetEpoch", "prevLogTerm", "lastFetchedEpoch", "lastIncludedTerm"]);
+    let peer = sim.replica(to)?.peers().and_then(|all| all.into_iter().find(|it| it.id == from));
+    Some(match name {
+        "term" | "epoch" => {
+            let is_current = (summary.verdict == Verdict::Asks).then_some(summary.epoch >= own.epoch);
+            (vec![summary.epoch.into()], vec![own.epoch.into()], is_current)
+        }
+        "vote" if summary.verdict == Verdict::Asks => {
+            let is_new = summary.epoch > own.epoch;
+            let shown = own.voted.map(|id| if is_new { summary.epoch.into() } else { number(id) });
+            // In KRaft, a repeated request can be from another disk.
+            let is_free = (own.voted != Some(from)).then_some(is_new || own.voted.is_none());
+            (vec![number(from)], shown.into_iter().collect(), is_free)
+        }
+        "vote" => {
+            let tally = sim.votes(to).filter(|it| it.voters.both().is_none())?;
+            let counts = [tally.granted.intersection(tally.voters.all()).len(), tally.voters.majority()];
+            let is_counting = matches!(own.role, RoleKind::Candidate | RoleKind::Prospective);
+            (Vec::new(), counts.into_iter().filter(|_| is_counting).map(u64::from).collect(), None)
+        }
+        "last entry" | "last record" if let Some(end) = any(&["lastLogIndex", "lastOffset"]) => {
+            let last = (term_at(log, own.end_offset), own.end_offset);
+            (entry(term, end), entry(last.0, last.1), Some((term, end) >= last))
+        }
+        "last entry" | "last record" | "previous entry" => {
+            let end = any(&["prevLogIndex", "fetchOffset", "lastIncludedIndex"])
+                .filter(|&it| it >= log.start().end_offset)?;
+            (entry(term, end), entry(term_at(log, end), end), (end > 0).then_some(term == term_at(log, end)))
+        }
+        "commit index" | "high watermark" => {
+            (any(&["leaderCommit", "highWatermark"]).into_iter().collect(), own.committed.into_iter().collect(), None)
+        }
+        "entries" | "records" if summary.entries > 1 => {
+            (vec![summary.entries.into()], entry(None, own.end_offset), None)
+        }
+        "matchIndex" => (vec![sent["matches up to"]], peer?.matched.into_iter().collect(), None),
+        "no match at" => (vec![sent["of prevLogIndex"]], vec![peer?.next? + 1], None),
+        "leader" => (any(&["leaderId"]).into_iter().collect(), own.leader.map(number).into_iter().collect(), None),
+        _ => return None,
+    })
+}
+
+fn content(view: &EventView) -> String {
+    format!("{} {:?} {:?}", view.title, view.rows, view.reaction)
+}
+
+/// Delivers one message on a copy of the run.
+fn audit(
+    session: &Session,
+    name: EventName,
+    link @ (from, to): (ReplicaId, ReplicaId),
+    mail: &Mail,
+    report: &mut Report,
+) {
+    let (view, sim, mut delivered) = (event_view(session, name, false).unwrap(), session.sim(), session.detached());
+    let mut faults = Vec::new();
+    for row in &view.rows {
+        let Some((sent, own, result)) = expected(&row.name, sim, link, mail) else { continue };
+        report.reach(&format!("{} {:?}", row.name, row.passed), || format!("{row:?}"));
+        let result = result.filter(|_| sim.settings().protocol.variants().next().is_none());
+        if (numbers(&row.sent), numbers(&row.own)) != (sent, own) || row.passed.zip(result).is_some_and(|(a, b)| a != b)
+        {
+            faults.push(format!("the row {}", row.name));
+        }
+    }
+    let has_run = delivered.act(Command::RunNow { event: name }).is_ok();
+    assert_eq!(has_run, view.reaction.is_some(), "{view:?}");
+    if let Some((reaction, was)) = view.reaction.as_ref().zip(sim.replica(to).map(Replica::status)) {
+        let (is, effect) = (delivered.sim().status(to).unwrap(), reaction.effect.plain(&[]));
+        report.reach(view.title.split(" from ").next().unwrap(), || format!("{effect} {:?}", reaction.reason));
+        let responds = |verdict| {
+            delivered
+                .last_step()
+                .iter()
+                .any(|it| matches!(it.what, What::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
+        };
+        let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
+        let past = event_view(&delivered, name, false).filter(|it| it.when == When::Past(delivered.position()));
+        let has_won = was.role != is.role && is.role == RoleKind::Leader;
+        let claims = [
+            ("what happened is what was predicted", past.is_some_and(|past| content(&past) == content(&view))),
+            (
+                "a failed check grants and appends nothing",
+                !has_failed
+                    || !responds(Verdict::Granted) && (is.end_offset <= was.end_offset || was.role == RoleKind::Leader),
+            ),
+            (
+                "a failed check decides",
+                !has_failed || reaction.reason.as_ref().is_some_and(|it| it.passed == Some(false)),
+            ),
+            (
+                "a rejection has a failed rule",
+                !responds(Verdict::Refused)
+                    || view.rows.is_empty()
+                    || mail.summary().verdict != Verdict::Asks
+                    || reaction.reason.as_ref().is_some_and(|it| it.passed == Some(false)),
+            ),
+            ("a victory is stated", has_won == effect.contains("becomes the leader")),
+            ("a granted vote is not called rejected", !(responds(Verdict::Granted) && effect.contains("rejects"))),
+        ];
+        faults.extend(claims.into_iter().filter(|(_, holds)| !holds).map(|(claim, _)| claim.to_owned()));
+    }
+    for fault in faults {
+        report.fault(session, format!("{fault}: {:?}", mail.summary().kind), || content(&view));
+    }
+}
+
+#[test]
+fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
+    let mut report = Report::default();
+    let random = seeds(100).map(runs::random).chain(seeds(39).map(runs::changed));
+    let all = random.chain(runs::demonstrations()).chain(cases::records()).map(Run::from);
+    for run in all.chain(seeds(20).map(|seed| disks::random(seed, false))) {
+        let end = run.commands.last().map_or(0, |placed| placed.step + 1).max(run.position);
+        let mut session = Session::from_run(Run { names: Vec::new(), ..run.rewound() }).expect("the run opens");
+        let mut counts = BTreeMap::<String, u32>::new();
+        while session.position() < end && session.step() && session.sim().violations().is_empty() {
+            for (key, flight) in session.sim().flights() {
+                // A kind of message is sampled ever more rarely, so that heartbeats do not take all the time.
+                let summary = flight.message.summary();
+                let count = counts.entry(format!("{:?} {:?}", summary.kind, summary.verdict)).or_default();
+                *count += 1;
+                if count.is_power_of_two() {
+                    let name = (key.from, key.to, key.number, key.is_copy).into();
+                    audit(&session, name, (key.from, key.to), &flight.message, &mut report);
+                }
+            }
+        }
+    }
+    let rpcs = "PreVote RequestVote AppendEntries InstallSnapshot ReadIndex Vote BeginQuorumEpoch EndQuorumEpoch Fetch \
+                FetchSnapshot AddVoter RemoveVoter UpdateVoter ApiVersions";
+    let messages = rpcs.split(' ').flat_map(|rpc| [rpc.to_owned(), format!("{rpc} response")]);
+    let checked = ["term", "epoch", "vote", "last entry", "last record", "previous entry"];
+    let rows = checked.into_iter().flat_map(|row| [true, false].map(|passed| format!("{row} Some({passed})")));
+    report.finish(messages.chain(["TimeoutNow", "TransferLeader"].map(String::from)).chain(rows));
+}

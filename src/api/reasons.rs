@@ -2,10 +2,7 @@
 
 use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
-use crate::reports::{
-    reason,
-    wording::{self, language},
-};
+use crate::reports::{reason, wording};
 use crate::session::Session;
 use crate::sim::{StepTrace, TraceEvent, What};
 use serde::Serialize;
@@ -26,10 +23,11 @@ fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::
 
 /// Everything that a step said, in order.
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
+    let phrases = wording::phrases(session);
     let note = |event: &TraceEvent| match event.what {
-        What::Note(it) => Some(noted(session, event.replica, &it, &language().note(event.replica, &it))),
+        What::Note(it) => Some(noted(session, event.replica, &it, &phrases.note(event.replica, &it))),
         _ => None,
     };
-    let extended = |(id, it)| noted(session, id, &it, &wording::phrases(session).extended_note(id, it));
+    let extended = |(id, it)| noted(session, id, &it, &phrases.extended_note(id, it));
     trace.events.iter().filter_map(note).chain(trace.notes().map(extended)).collect()
 }

@@ -1,11 +1,9 @@
 //! Chooses the wording of a run with changed rules.
 //!
 //! A standard message can be false under a changed rule. `changed_rules.ftl` then has a counterpart, whose id is that of
-//! the message with `--` and a suffix. Counterparts apply only inside [`with_changes`], because the released
-//! [`Language`](super::Language) methods have no parameter for the rules.
+//! the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection.
 
 use crate::raft::{ProtocolSettings, QUORUM};
-use std::cell::RefCell;
 
 /// Each suffix, with the changes that select it. If a message has several counterparts, the earlier one is used.
 const SUFFIXES: &[(&str, &[&str])] = &[
@@ -29,21 +27,25 @@ const SUFFIXES: &[(&str, &[&str])] = &[
     ("early-transfer", &["transfer_when_caught_up"]),
 ];
 
-thread_local! {
-    static SELECTED: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
-}
+/// The suffixes that a run selects, with one bit for each.
+#[derive(Clone, Copy, Debug)]
+pub struct Rules(u32);
 
-/// Calls `write`, whose messages then describe a run with these settings.
-pub(crate) fn with_changes<T>(protocol: &ProtocolSettings, write: impl FnOnce() -> T) -> T {
-    let changes = protocol.changes();
-    let selected = SUFFIXES.iter().filter(|(_, names)| names.iter().any(|name| changes.contains(name)));
-    let outer = SELECTED.replace(selected.map(|&(suffix, _)| suffix).collect());
-    let result = write();
-    SELECTED.set(outer);
-    result
-}
+const _: () = assert!(SUFFIXES.len() <= u32::BITS as usize);
 
-/// The id of the counterpart that replaces a message now, if one exists.
-pub(super) fn counterpart(id: &str, exists: impl Fn(&str) -> bool) -> Option<String> {
-    SELECTED.with_borrow(|suffixes| suffixes.iter().map(|suffix| format!("{id}--{suffix}")).find(|id| exists(id)))
+impl Rules {
+    pub const STANDARD: Self = Self(0);
+
+    pub fn of(protocol: &ProtocolSettings) -> Self {
+        let changes = protocol.changes();
+        let selected =
+            SUFFIXES.iter().enumerate().filter(|(_, (_, names))| changes.iter().any(|it| names.contains(it)));
+        Self(selected.map(|(bit, _)| 1 << bit).sum())
+    }
+
+    /// The id of the counterpart that replaces a message, if one exists.
+    pub fn counterpart(self, id: &str, exists: impl Fn(&str) -> bool) -> Option<String> {
+        let selected = SUFFIXES.iter().enumerate().filter(|(bit, _)| self.0 >> bit & 1 == 1);
+        selected.map(|(_, (suffix, _))| format!("{id}--{suffix}")).find(|id| exists(id))
+    }
 }

@@ -1,6 +1,6 @@
 //! Phrases about disks and about work that takes time.
 
-use super::answers::Phrases;
+use super::phrases::Phrases;
 use super::sentence::Sentence;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Durations, LossCause, Sim, SyncMode, WorkKind};
@@ -19,11 +19,11 @@ impl Phrases<'_> {
     /// What a node is doing, such as "syncing its disk". With 0 `entries`, their number is left out.
     pub fn work(self, kind: WorkKind, entries: u64) -> Sentence {
         match kind {
-            WorkKind::Sync => tr!(in self.0, "work-sync"),
-            WorkKind::Apply if entries == 0 => tr!(in self.0, "work-apply", entries_word = self.1.entries),
-            WorkKind::Apply if self.1.pulls => tr!(in self.0, "work-apply-records", count = entries),
-            WorkKind::Apply => tr!(in self.0, "work-apply-entries", count = entries),
-            WorkKind::Snapshot => tr!(in self.0, "work-snapshot"),
+            WorkKind::Sync => tr!(for self, "work-sync"),
+            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.1.entries),
+            WorkKind::Apply if self.1.pulls => tr!(for self, "work-apply-records", count = entries),
+            WorkKind::Apply => tr!(for self, "work-apply-entries", count = entries),
+            WorkKind::Snapshot => tr!(for self, "work-snapshot"),
             _ => unreachable!("{kind:?} has no phrase"),
         }
     }
@@ -44,7 +44,7 @@ impl Phrases<'_> {
             let nodes: ReplicaSet = losses().filter(|loss| loss.cause == cause).map(|loss| loss.replica).collect();
             (!nodes.is_empty()).then(|| self.about(message, nodes))
         });
-        self.join(sentences.chain([tr!(in self.0, "loss-outside-assumptions")]))
+        self.join(sentences.chain([tr!(for self, "loss-outside-assumptions")]))
     }
 
     /// At least one entry, from `offset` on.
@@ -52,7 +52,7 @@ impl Phrases<'_> {
         if count == 1 {
             return self.entry(offset);
         }
-        tr!(in self.0, "work-entry-range", first = self.entry(offset), last = self.entry(offset + count - 1))
+        tr!(for self, "work-entry-range", first = self.entry(offset), last = self.entry(offset + count - 1))
     }
 
     pub(super) fn durations(self, id: ReplicaId, durations: Durations) -> Sentence {
@@ -65,9 +65,9 @@ impl Phrases<'_> {
             ("action-snapshot-time", durations.snapshot_us),
         ];
         let describe = |(message, us): (&str, u32)| {
-            (us > 0).then(|| tr!(in self.0, message, node = node(), duration = self.duration(us.into()), entry_word = self.1.entry).capital())
+            (us > 0).then(|| tr!(for self, message, node = node(), duration = self.duration(us.into()), entry_word = self.1.entry).capital())
         };
         let all = self.join(parts.into_iter().filter_map(describe));
-        if all.is_empty() { tr!(in self.0, "action-no-durations", node = node()).capital() } else { all }
+        if all.is_empty() { tr!(for self, "action-no-durations", node = node()).capital() } else { all }
     }
 }

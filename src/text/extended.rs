@@ -1,6 +1,6 @@
 //! Sentences about actions and extended notes. The released traits of a language take only commands.
 
-use super::answers::Phrases;
+use super::phrases::Phrases;
 use super::sentence::Sentence;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
@@ -14,23 +14,23 @@ impl Phrases<'_> {
         match *action {
             Action::Command(command) => self.0.command(&command),
             Action::SetSyncInterval { interval_us: 0, .. } => {
-                tr!(in self.0, "action-sync-always", node = node).capital()
+                tr!(for self, "action-sync-always", node = node).capital()
             }
             Action::SetSyncInterval { interval_us, .. } => {
                 let interval = self.duration(interval_us.into());
-                tr!(in self.0, "action-sync-periodically", node = node, interval = interval).capital()
+                tr!(for self, "action-sync-periodically", node = node, interval = interval).capital()
             }
             Action::SetDurations { replica, durations } => self.durations(replica, durations),
-            Action::StallDisk { duration_us: 0, .. } => tr!(in self.0, "action-end-stall", node = node).capital(),
+            Action::StallDisk { duration_us: 0, .. } => tr!(for self, "action-end-stall", node = node).capital(),
             Action::StallDisk { duration_us, .. } => {
-                tr!(in self.0, "action-stall", node = node, duration = self.duration(duration_us.into())).capital()
+                tr!(for self, "action-stall", node = node, duration = self.duration(duration_us.into())).capital()
             }
-            Action::TakeBackup { .. } => tr!(in self.0, "action-take-backup", node = node).capital(),
-            Action::RestartFromBackup { .. } => tr!(in self.0, "action-restart-from-backup", node = node).capital(),
+            Action::TakeBackup { .. } => tr!(for self, "action-take-backup", node = node).capital(),
+            Action::RestartFromBackup { .. } => tr!(for self, "action-restart-from-backup", node = node).capital(),
             Action::RestartTruncated { offset, .. } => {
-                tr!(in self.0, "action-restart-truncated", node = node, entry = self.entry(offset.into())).capital()
+                tr!(for self, "action-restart-truncated", node = node, entry = self.entry(offset.into())).capital()
             }
-            Action::Reseed { seed } => tr!(in self.0, "action-reseed", seed = seed.to_string()),
+            Action::Reseed { seed } => tr!(for self, "action-reseed", seed = seed.to_string()),
             _ => unreachable!("{action:?} has no sentence"),
         }
     }
@@ -44,44 +44,44 @@ impl Phrases<'_> {
                     (_, false) => "note-lost-unsynced-entries",
                     (_, true) => "note-lost-unsynced-records",
                 };
-                tr!(in self.0, message, node = node, time = self.0.time(synced_us), count = entries)
+                tr!(for self, message, node = node, time = self.0.time(synced_us), count = entries)
             }
             ExtendedNote::WorkStarted { work, entries, duration_us, is_blocking } => {
                 let message = if is_blocking { "note-work-blocks" } else { "note-work-in-background" };
-                tr!(in self.0, message, node = node, work = self.work(work, entries), duration = self.duration(duration_us))
+                tr!(for self, message, node = node, work = self.work(work, entries), duration = self.duration(duration_us))
             }
             ExtendedNote::WorkFinished { work, duration_us } => {
                 let (work, duration) = (self.work(work, 0), self.duration(duration_us));
-                tr!(in self.0, "note-work-finished", node = node, work = work, duration = duration)
+                tr!(for self, "note-work-finished", node = node, work = work, duration = duration)
             }
             ExtendedNote::TaskQueued { work, from } => {
                 let work = self.work(work, 0);
                 match from {
-                    Some(from) => tr!(in self.0, "note-message-queued", node = node, work = work, from = self.0.who(from)),
-                    None => tr!(in self.0, "note-request-queued", node = node, work = work),
+                    Some(from) => tr!(for self, "note-message-queued", node = node, work = work, from = self.0.who(from)),
+                    None => tr!(for self, "note-request-queued", node = node, work = work),
                 }
             }
-            ExtendedNote::QueueFull { limit } => tr!(in self.0, "note-queue-full", node = node, limit = limit),
-            ExtendedNote::NodeBusy { work } => tr!(in self.0, "note-node-busy", node = node, work = self.work(work, 0)),
-            ExtendedNote::MessagesWithheld { messages } => tr!(in self.0, "note-withheld", node = node, count = messages),
-            ExtendedNote::MessagesReleased { messages } => tr!(in self.0, "note-released", node = node, count = messages),
+            ExtendedNote::QueueFull { limit } => tr!(for self, "note-queue-full", node = node, limit = limit),
+            ExtendedNote::NodeBusy { work } => tr!(for self, "note-node-busy", node = node, work = self.work(work, 0)),
+            ExtendedNote::MessagesWithheld { messages } => tr!(for self, "note-withheld", node = node, count = messages),
+            ExtendedNote::MessagesReleased { messages } => tr!(for self, "note-released", node = node, count = messages),
             ExtendedNote::AcknowledgedSynced { end_offset } => {
-                tr!(in self.0, "note-acknowledged-synced", node = node, entry = self.entry(end_offset))
+                tr!(for self, "note-acknowledged-synced", node = node, entry = self.entry(end_offset))
             }
-            ExtendedNote::SyncInterrupted { .. } => tr!(in self.0, "note-sync-interrupted", node = node),
+            ExtendedNote::SyncInterrupted { .. } => tr!(for self, "note-sync-interrupted", node = node),
             ExtendedNote::BackupRestored { taken_us, entries: 0, .. } => {
-                tr!(in self.0, "note-backup-restored", node = node, time = self.0.time(taken_us))
+                tr!(for self, "note-backup-restored", node = node, time = self.0.time(taken_us))
             }
             ExtendedNote::BackupRestored { taken_us, offset, entries } => {
                 let (time, lost) = (self.0.time(taken_us), self.entry_range(offset, entries));
-                tr!(in self.0, "note-backup-lacks", node = node, time = time, lost = lost)
+                tr!(for self, "note-backup-lacks", node = node, time = time, lost = lost)
             }
-            ExtendedNote::NoBackup => tr!(in self.0, "note-no-backup", node = node),
+            ExtendedNote::NoBackup => tr!(for self, "note-no-backup", node = node),
             ExtendedNote::LogDamaged { offset, entries } => {
-                tr!(in self.0, "note-log-damaged", node = node, lost = self.entry_range(offset, entries))
+                tr!(for self, "note-log-damaged", node = node, lost = self.entry_range(offset, entries))
             }
             ExtendedNote::EntryNotInLog { offset } => {
-                tr!(in self.0, "note-entry-not-in-log", node = node, entry = self.entry(offset))
+                tr!(for self, "note-entry-not-in-log", node = node, entry = self.entry(offset))
             }
             _ => unreachable!("{note:?} has no sentence"),
         }
@@ -90,20 +90,20 @@ impl Phrases<'_> {
 
     /// A scheduled action, and why it was skipped.
     pub fn scheduled(self, at_us: u64, action: Sentence, error: Option<&CommandError>) -> Sentence {
-        let action = tr!(in self.0, "view-scheduled", time = self.0.time(at_us), command = action);
-        let failure = error.map(|error| tr!(in self.0, "notice-action-failed", reason = self.0.cannot(error)));
+        let action = tr!(for self, "view-scheduled", time = self.0.time(at_us), command = action);
+        let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.0.cannot(error)));
         self.join([action].into_iter().chain(failure))
     }
 
     /// Where a branch of `count` events left its parent.
     pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, count: u64) -> Sentence {
         let time = self.0.time(at_us);
-        tr!(in self.0, "view-branch-origin", parent = parent, time = time, command = action, count = count)
+        tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = count)
     }
 
     /// The protocol, the position and the number of actions.
     pub fn run(self, run: &Run) -> String {
         let message = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
-        label!(in self.0, message, protocol = self.1.protocol, event = run.position, count = run.commands.len())
+        label!(for self, message, protocol = self.1.protocol, event = run.position, count = run.commands.len())
     }
 }

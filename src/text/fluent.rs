@@ -4,7 +4,7 @@
 //! strings, so every argument except a number passes through it as a private-use marker and is substituted afterwards.
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
-use super::changed_rules::counterpart;
+use super::changed_rules::Rules;
 use super::sentence::{Art, Part, Sentence, Thing};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
@@ -96,11 +96,14 @@ const MARKERS: RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
 /// Encloses the `key:text` of a glossary term.
 const GLOSSARY_MARKER: char = '\u{e100}';
 
-/// Formats a message as a [`Sentence`](crate::text::Sentence): `tr!("id", count = 3)` in the current language, or
-/// `tr!(in language, "id", count = 3)`.
+/// Formats a message as a [`Sentence`](crate::text::Sentence): `tr!("id", count = 3)` in the current language,
+/// `tr!(in language, "id", count = 3)` in another, or `tr!(for phrases, "id", count = 3)` under the rules of a run.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! tr {
+    (for $phrases:expr, $id:expr $(, $name:ident = $value:expr)* $(,)?) => {
+        $phrases.format($id, &[$((stringify!($name), $crate::text::fluent::Argument::from($value))),*])
+    };
     (in $language:expr, $id:expr $(, $name:ident = $value:expr)* $(,)?) => {
         $crate::text::fluent::format(
             $crate::text::Language::code($language),
@@ -109,7 +112,7 @@ macro_rules! tr {
         )
     };
     ($($message:tt)*) => {
-        $crate::tr!(in $crate::view::say::language(), $($message)*)
+        $crate::tr!(in $crate::text::current_language().catalogue, $($message)*)
     };
 }
 
@@ -222,10 +225,10 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     })
 }
 
-fn resolve(code: &str, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
+fn resolve(code: &str, rules: Rules, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
     let text = [index(code), 0].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
-        let counterpart = counterpart(id, |id| bundle.has_message(id));
+        let counterpart = rules.counterpart(id, |id| bundle.has_message(id));
         let text = bundle.format_pattern(
             bundle.get_message(counterpart.as_deref().unwrap_or(id))?.value()?,
             arguments,
@@ -243,7 +246,7 @@ fn resolve(code: &str, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'sta
 pub fn constant(code: &str, id: &str) -> &'static str {
     // Fluent borrows a plain message from its file. Any other message is assembled, and stored here once.
     static ASSEMBLED: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
-    match resolve(code, id, None) {
+    match resolve(code, Rules::STANDARD, id, None) {
         Cow::Borrowed(text) => text,
         Cow::Owned(text) => {
             let mut assembled = ASSEMBLED.lock().unwrap_or_else(PoisonError::into_inner);
@@ -257,6 +260,10 @@ pub fn constant(code: &str, id: &str) -> &'static str {
 /// Formats the message `id` in the language `code`.
 #[must_use]
 pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
+    format_under(code, Rules::STANDARD, id, arguments)
+}
+
+pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let mut values = FluentArgs::new();
     for ((name, argument), marker) in arguments.iter().zip(MARKERS) {
         match argument {
@@ -264,7 +271,7 @@ pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence 
             Argument::Text(_) => values.set(*name, marker.to_string()),
         }
     }
-    let text = resolve(code, id, Some(&values));
+    let text = resolve(code, rules, id, Some(&values));
     let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
         Some((key, text))
             if position % 2 == 1

@@ -1,15 +1,16 @@
-//! The available languages.
+//! The available languages, and the current one.
 
 use super::catalogue::{Locale, Localized};
-use super::fluent::{LANGUAGES, PACKAGE, Source};
+use super::fluent::{LANGUAGES, PACKAGE, Source, is_available};
 use super::language::Language;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 #[derive(Debug)]
 pub struct English;
 
 impl Localized for English {
     fn locale(&self) -> Locale {
-        Locale("en")
+        Locale::standard("en")
     }
 }
 
@@ -19,13 +20,13 @@ pub struct Chinese;
 
 impl Localized for Chinese {
     fn locale(&self) -> Locale {
-        Locale("zh")
+        Locale::standard("zh")
     }
 }
 
 /// English with frozen field keys, field values, message names and property names, for output that programs read.
 #[doc(hidden)]
-pub static STABLE: &dyn Language = &Locale(PACKAGE);
+pub static STABLE: &dyn Language = &Locale::standard(PACKAGE);
 
 /// A language of the page.
 #[derive(Debug)]
@@ -38,9 +39,9 @@ pub struct Tongue {
 }
 
 static LOCALES: [Locale; LANGUAGES.len()] = {
-    let (mut locales, mut index) = ([Locale(""); LANGUAGES.len()], 0);
+    let (mut locales, mut index) = ([Locale::standard(""); LANGUAGES.len()], 0);
     while index < locales.len() {
-        locales[index] = Locale(LANGUAGES[index].code);
+        locales[index] = Locale::standard(LANGUAGES[index].code);
         index += 1;
     }
     locales
@@ -60,3 +61,18 @@ pub static TONGUES: [Tongue; LANGUAGES.len()] = {
     }
     tongues
 };
+
+/// The index of the current language in [`TONGUES`].
+static CURRENT: AtomicUsize = AtomicUsize::new(0);
+
+/// Does nothing if the code is unknown or its wording has not been downloaded.
+pub(crate) fn select_language(code: &str) {
+    if let Some(index) = TONGUES.iter().position(|it| it.code == code && is_available(code)) {
+        CURRENT.store(index, Ordering::Relaxed);
+    }
+}
+
+#[must_use]
+pub fn current_language() -> &'static Tongue {
+    &TONGUES[CURRENT.load(Ordering::Relaxed)]
+}

@@ -2,7 +2,7 @@
 //!
 //! Every sentence and name that the page, the tests and exports show for something in a run comes from here.
 
-mod answers;
+#[expect(clippy::disallowed_methods, reason = "a `Locale` carries the rules")]
 mod catalogue;
 mod changed_rules;
 mod disks;
@@ -18,20 +18,24 @@ pub(crate) mod log_event;
 mod marks;
 mod notice;
 mod page;
+mod phrases;
 mod released_labels;
+mod run;
 mod sentence;
 mod stable;
 mod traces;
 mod words;
 
 pub use self::page::{Around, PageTexts};
-pub(crate) use answers::Phrases;
-pub(crate) use changed_rules::with_changes;
 pub use failure::Failure;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};
+#[doc(hidden)]
+pub use languages::current_language;
+pub(crate) use languages::select_language;
 pub use languages::{Chinese, English, STABLE, TONGUES, Tongue};
 pub use marks::{Marks, Sign, Signs};
 pub use notice::Notice;
+pub(crate) use phrases::Phrases;
 pub use released_labels::{
     ActLabel, ActLabels, CostLabels, DetailLabels, HuntLabels, PageLabels, PanelLabels, SchoolLabels, TraceLabels,
 };

@@ -15,7 +15,7 @@ impl<L: Localized> Answers for L {
         };
         let cite = |kip, paper| if words.pulls { kip } else { paper };
         let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
-        let phrases = Phrases(self, words);
+        let phrases = Phrases(self, words, self.locale().1);
         match *because {
             Because::IsCommitted { holders } => {
                 say!(self, "because-is-committed", entry = self.locale().entry(words, entry), holders).by(words.source)

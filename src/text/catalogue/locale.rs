@@ -2,13 +2,14 @@
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
+use crate::text::changed_rules::Rules;
 use crate::text::fluent::{self, Argument};
 use crate::text::{Part, Sentence, Thing, Words};
 use std::fmt::Debug;
 
-/// A language, identified by its folder in `locales/`.
+/// A language, identified by its folder in `locales/`, and the rules that it describes.
 #[derive(Clone, Copy, Debug)]
-pub struct Locale(pub &'static str);
+pub struct Locale(pub &'static str, pub Rules);
 
 /// A type that has a locale, and therefore implements [`Language`](crate::text::Language).
 pub trait Localized: Sync + Debug {
@@ -55,6 +56,10 @@ pub fn selectable(thing: Thing, text: String) -> Sentence {
 }
 
 impl Locale {
+    pub const fn standard(code: &'static str) -> Self {
+        Self(code, Rules::STANDARD)
+    }
+
     pub fn argument(self, value: impl IntoArgument) -> Argument {
         value.into_argument(self)
     }

@@ -7,7 +7,7 @@ macro_rules! say {
     (@value $name:ident $value:expr) => { $value };
     ($locale:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
         let locale = $locale.locale();
-        $crate::text::fluent::format(locale.0, $id, &[
+        $crate::text::fluent::format_under(locale.0, locale.1, $id, &[
             $((stringify!($name), locale.argument(say!(@value $name $($value)?)))),*
         ])
     }};

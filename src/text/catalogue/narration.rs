@@ -59,8 +59,10 @@ pub fn headline(locale: Locale, words: &Words, headline: &Headline) -> Sentence 
             say!(locale, "headline-candidate", candidate, votes, need).capital()
         }
         Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
-        Headline::PreVote { candidates, votes, need } => Phrases(&locale, words).pre_vote(candidates, votes, need),
-        Headline::SplitVote { epoch, .. } => Phrases(&locale, words).split_vote(epoch),
+        Headline::PreVote { candidates, votes, need } => {
+            Phrases(&locale, words, locale.1).pre_vote(candidates, votes, need)
+        }
+        Headline::SplitVote { epoch, .. } => Phrases(&locale, words, locale.1).split_vote(epoch),
         Headline::Nobody => say!(locale, "headline-no-leader"),
         Headline::Waits { write, on: count, need, is_old } => {
             let nodes = if words.pulls {
@@ -165,9 +167,9 @@ pub fn reason(locale: Locale, words: &Words, reason: Reason) -> Sentence {
         Reason::WouldLose { is_apart: true } => say!(locale, "reason-minority"),
         Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
         Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
-        Reason::LogBehind { own, ahead, theirs } => Phrases(&locale, words).log_behind(own, ahead, theirs),
+        Reason::LogBehind { own, ahead, theirs } => Phrases(&locale, words, locale.1).log_behind(own, ahead, theirs),
         Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
-        Reason::LacksMajorityOf(voters) => Phrases(&locale, words).about("reason-lacks-majority", voters),
+        Reason::LacksMajorityOf(voters) => Phrases(&locale, words, locale.1).about("reason-lacks-majority", voters),
         Reason::Resigned => say!(locale, "reason-resigned"),
     }
 }

@@ -62,6 +62,8 @@ struct Code {
     strings: BTreeSet<String>,
     /// Each use of a message by a literal ID, with the names of its arguments.
     calls: Vec<(String, Vec<String>)>,
+    /// The IDs that are formatted without the rules of a run.
+    without_rules: BTreeSet<String>,
 }
 
 impl Code {
@@ -84,6 +86,10 @@ impl Code {
                 TokenTree::Group(group) => {
                     if ["tr!", "label!", "say!", "text!", ".label"].contains(&callee.as_str()) {
                         self.calls.extend(call(group.stream()));
+                    }
+                    let has_rules = group.stream().into_iter().next().is_some_and(|it| it.to_string() == "for");
+                    if ["tr!", "label!", ".label"].contains(&callee.as_str()) && !has_rules {
+                        self.without_rules.extend(call(group.stream()).map(|(id, _)| id));
                     }
                     callee.clear();
                     self.scan(group.stream());
@@ -127,6 +133,15 @@ fn the_code_uses_exactly_the_english_messages_and_arguments() {
     };
     errors.extend(english.keys().filter(|id| !is_used(id)).map(|id| format!("{id} is unused")));
     assert!(errors.is_empty(), "{errors:#?}");
+}
+
+#[test]
+fn a_message_with_a_counterpart_is_always_formatted_with_the_rules() {
+    let (code, english) = (Code::read(), messages("locales/en"));
+    for (id, _) in english.keys().filter_map(|id| id.split_once("--")) {
+        let is_literal = code.calls.iter().any(|(called, _)| called == id);
+        assert!(is_literal && !code.without_rules.contains(id), "use `tr!(for phrases, \"{id}\", ...)`");
+    }
 }
 
 #[test]

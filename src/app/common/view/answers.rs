@@ -27,14 +27,13 @@ pub struct Candidacy {
 pub(crate) struct Answerer<'a> {
     sim: &'a Sim,
     now_us: u64,
-    language: &'a dyn Language,
     say: Phrases<'a>,
     winners: OnceCell<ReplicaSet>,
 }
 
 impl<'a> Answerer<'a> {
     pub(crate) fn new(language: &'a dyn Language, sim: &'a Sim, now_us: u64) -> Self {
-        Self { sim, now_us, language, say: Phrases(language, language.words_of(sim)), winners: OnceCell::new() }
+        Self { sim, now_us, say: Phrases::of(language, sim), winners: OnceCell::new() }
     }
 
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
@@ -47,18 +46,18 @@ impl<'a> Answerer<'a> {
         let is_asleep = because == Because::Nothing && is_timer_cancelled(sim, id);
         let deposing = deposing_voters(sim, id).filter(|_| because == Because::Leads);
         let answer = match because {
-            _ if is_asleep => tr!(in self.language, "answer-timer-cancelled"),
+            _ if is_asleep => tr!(for self.say, "answer-timer-cancelled"),
             Because::Nothing if !after.is_empty() => {
                 let (after, votes) = (self.say.nodes(after), self.say.nodes(votes));
-                tr!(in self.language, "answer-can-win-after", after = after, nodes = votes).by("Raft §5.2")
+                tr!(for self.say, "answer-can-win-after", after = after, nodes = votes).by("Raft §5.2")
             }
             Because::Leads if is_stale => {
                 let (leader, term) = sim.leader().unwrap_or((id, 0));
                 let (leader, term) = (self.say.nodes(ReplicaSet::only(leader)), self.say.term(term));
-                tr!(in self.language, "answer-stale-leader", leader = leader, term = term).by("Raft §5.1")
+                tr!(for self.say, "answer-stale-leader", leader = leader, term = term).by("Raft §5.1")
             }
             Because::Leads if let Some(voters) = deposing => tr!(
-                in self.language,
+                for self.say,
                 "answer-deposed-leader",
                 nodes = self.say.nodes(voters),
                 count = voters.len(),
@@ -66,7 +65,7 @@ impl<'a> Answerer<'a> {
                 term_word = words.epoch
             )
             .by("Raft §5.1"),
-            Because::IsObserver if unaware.contains(id) => tr!(in self.language, "answer-unaware"),
+            Because::IsObserver if unaware.contains(id) => tr!(for self.say, "answer-unaware"),
             Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing }
                 if !refusing.iter().any(|voter| has_active_leader(sim, voter)) =>
             {
@@ -75,21 +74,19 @@ impl<'a> Answerer<'a> {
                 self.say.about(message, refusing).by("KIP-853 · KIP-996")
             }
             Because::Nothing => self.say.about("answer-can-win", votes).by("Raft §5.2"),
-            Because::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => {
-                self.language.reason(words, Reason::NewDisk)
-            }
-            Because::Unknown if is_shutting_down() => tr!(in self.language, "answer-shutting-down"),
+            Because::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => self.say.reason(Reason::NewDisk),
+            Because::Unknown if is_shutting_down() => tr!(for self.say, "answer-shutting-down"),
             Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
-                tr!(in self.language, "answer-changed-rule")
+                tr!(for self.say, "answer-changed-rule")
             }
             Because::LogBehind { ahead, .. } if sim.settings().protocol.changes_log_comparison() => {
                 self.say.about("answer-changed-comparison", ahead)
             }
             Because::LogBehind { ahead, rest, need } => self.say.join([
-                self.language.reason(words, Reason::log_behind(sim, id, ahead)),
-                tr!(in self.language, "answer-only-votes", count = rest.len(), need = need),
+                self.say.reason(Reason::log_behind(sim, id, ahead)),
+                tr!(for self.say, "answer-only-votes", count = rest.len(), need = need),
             ]),
-            _ => self.language.because(words, Question::WhyNotElected { replica: id }, &because),
+            _ => self.say.because(Question::WhyNotElected { replica: id }, &because),
         };
         let joint = match (because, sim.votes(id)) {
             (Because::TooFewInReach { .. } | Because::LogBehind { .. } | Because::VotesAreGone { .. }, Some(tally)) => {
@@ -98,9 +95,9 @@ impl<'a> Answerer<'a> {
             _ => Sentence::default(),
         };
         let can_be_elected = because == Because::Nothing && !is_asleep;
-        let suppressed = suppressing_leader(sim, id).filter(|_| can_be_elected).map(|leader| {
-            tr!(in self.language, "answer-timer-suppressed", leader = self.say.nodes(ReplicaSet::only(leader)))
-        });
+        let suppressed = suppressing_leader(sim, id).filter(|_| can_be_elected).map(
+            |leader| tr!(for self.say, "answer-timer-suppressed", leader = self.say.nodes(ReplicaSet::only(leader))),
+        );
         let involved = || votes.union(ReplicaSet::only(id)).iter();
         let disks = if matches!(because, Because::TooSlow { .. }) {
             let syncing = involved().filter(|&it| sim.disk_settings(it).wait_us(WorkKind::Sync) > 0);
@@ -130,11 +127,11 @@ impl<'a> Answerer<'a> {
         }
         let summary = match (winners.is_empty(), self.sim.leader()) {
             (false, _) => self.say.about("answer-can-win-if", winners),
-            (true, None) => tr!(in self.language, "answer-no-winner"),
+            (true, None) => tr!(for self.say, "answer-no-winner"),
             (true, Some(_)) => Sentence::default(),
         };
         let line = |(nodes, answer): (ReplicaSet, Sentence)| {
-            tr!(in self.language, "answer-about", count = nodes.len(), nodes = self.say.nodes(nodes), answer = answer)
+            tr!(for self.say, "answer-about", count = nodes.len(), nodes = self.say.nodes(nodes), answer = answer)
                 .capital()
         };
         self.say.join(std::iter::once(summary).chain(groups.into_iter().map(line)))
@@ -144,19 +141,19 @@ impl<'a> Answerer<'a> {
     pub(crate) fn entry(&self, offset: u64, entry: Entry) -> Sentence {
         let (sim, say) = (self.sim, self.say);
         let (holders, because) = (holders(sim, offset, entry), commit_status(sim, offset, entry));
-        let general = || self.language.because(say.1, Question::WhyNotCommitted { offset }, &because);
+        let general = || say.because(Question::WhyNotCommitted { offset }, &because);
         let status = match (because, sim.leader()) {
             (Because::NoSuchEntry, _) => return general(),
-            (Because::IsCommitted { .. }, _) => tr!(in self.language, "answer-entry-committed").by(say.1.source),
+            (Because::IsCommitted { .. }, _) => tr!(for self.say, "answer-entry-committed").by(say.1.source),
             _ if is_superseded(sim, offset, entry) => {
                 let message = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
-                tr!(in self.language, message).by("Raft §5.4.3")
+                tr!(for self.say, message).by("Raft §5.4.3")
             }
             (Because::NotInTheLeadersLog { leader }, _) => {
                 say.about("answer-entry-differs", ReplicaSet::only(leader)).by("Raft §5.3")
             }
             (Because::NoLeader { .. }, _) => {
-                say.join([tr!(in self.language, "answer-entry-no-leader"), self.risk(holders)]).by("Raft §5.4")
+                say.join([tr!(for self.say, "answer-entry-no-leader"), self.risk(holders)]).by("Raft §5.4")
             }
             (Because::TooFewHaveIt { .. }, Some((leader, _))) => {
                 let wiped = sim.replica(leader).map(|it| wiped_voters(sim, it)).filter(|wiped| !wiped.is_empty());
@@ -166,7 +163,7 @@ impl<'a> Answerer<'a> {
             _ => general(),
         };
         let (name, term, nodes) = (say.entry(offset), say.term(entry.epoch), say.nodes(holders));
-        say.join([tr!(in self.language, "answer-entry-on", entry = name, term = term, nodes = nodes).capital(), status])
+        say.join([tr!(for self.say, "answer-entry-on", entry = name, term = term, nodes = nodes).capital(), status])
     }
 
     /// Whether the next leader could be a node other than `holders`.
@@ -176,8 +173,8 @@ impl<'a> Answerer<'a> {
         };
         let winners = *self.winners.get_or_init(|| self.sim.ids().filter(can_win).collect());
         match winners.without(holders) {
-            _ if winners.is_empty() => tr!(in self.language, "answer-no-winner"),
-            lacking if lacking.is_empty() => tr!(in self.language, "answer-entry-on-winners"),
+            _ if winners.is_empty() => tr!(for self.say, "answer-no-winner"),
+            lacking if lacking.is_empty() => tr!(for self.say, "answer-entry-on-winners"),
             lacking => self.say.about("answer-entry-at-risk", lacking),
         }
     }

@@ -1,4 +1,4 @@
-//! Text about a run, with its protocol's terms and its node names. The current language is global state in this module.
+//! Text about a run, with its protocol's terms and its node names.
 
 use super::answers::{Answerer, Candidacy};
 use crate::explain::Trigger;
@@ -9,28 +9,20 @@ use crate::sim::Violation;
 use crate::sim::{Action, StepTrace};
 use crate::sim::{Command, TraceEvent, Writes, client_id};
 use crate::text::Phrases;
-use crate::text::{Language, Sentence, TONGUES, Tongue, Words, with_changes};
+use crate::text::{Language, Sentence, Tongue, Words, current_language, select_language};
 use crate::{label, tr};
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub const PRODUCT: &str = "Raftwerk";
 
-/// The place of the present language in [`TONGUES`].
-static PRESENT: AtomicUsize = AtomicUsize::new(0);
-
 /// Selects the language of all text, unless the code is unknown or its wording has not been downloaded.
 pub fn speak(code: &str) {
-    if let Some(place) =
-        TONGUES.iter().position(|tongue| tongue.code == code && crate::text::fluent::is_available(code))
-    {
-        PRESENT.store(place, Ordering::Relaxed);
-    }
+    select_language(code);
 }
 
 /// The present language.
 #[must_use]
 pub fn tongue() -> &'static Tongue {
-    &TONGUES[PRESENT.load(Ordering::Relaxed)]
+    current_language()
 }
 
 /// The language that everything is said in.
@@ -51,11 +43,6 @@ pub fn plain(session: &Session, sentence: &Sentence) -> String {
     sentence.plain(session.names())
 }
 
-/// Calls `write`, whose messages then describe the rules of this run.
-pub(crate) fn under_rules<T>(session: &Session, write: impl FnOnce() -> T) -> T {
-    with_changes(&session.base().protocol, write)
-}
-
 /// The name of a node in a heading: `Node 3`, or the name that somebody gave it.
 #[must_use]
 pub fn node(session: &Session, id: ReplicaId) -> String {
@@ -71,7 +58,7 @@ pub fn short(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences about a step that has been explained.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    under_rules(session, || language().step(words(session), explanation))
+    phrases(session).step(explanation)
 }
 
 /// The request of a counter client. The command alone reads as an assignment.
@@ -113,7 +100,7 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sente
 #[must_use]
 pub fn violation(session: &Session, violation: &Violation) -> Sentence {
     let phrases = phrases(session);
-    phrases.join([language().violation(phrases.1, violation), phrases.disk_losses(session.sim(), violation.step)])
+    phrases.join([phrases.violation(violation), phrases.disk_losses(session.sim(), violation.step)])
 }
 
 /// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has none.
@@ -126,7 +113,7 @@ pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
 
 #[doc(hidden)]
 pub fn phrases(session: &Session) -> Phrases<'static> {
-    Phrases(language(), words(session))
+    Phrases::of(language(), session.sim())
 }
 
 /// One or two sentences about a step, made from its trace, as plain text.
@@ -166,35 +153,35 @@ pub fn because(session: &Session, question: Question) -> Because {
 /// The answer to a question about this moment.
 #[must_use]
 pub fn answer(session: &Session, question: Question) -> Sentence {
-    under_rules(session, || match question {
+    match question {
         Question::WhyNotElected { replica } => answerer(session).candidacy(replica).says,
         Question::WhyNobodyElected => answerer(session).standings(),
         Question::WhyNotCommitted { offset } if let Some(entry) = entry_at(session.sim(), offset) => {
             answerer(session).entry(offset, entry)
         }
-        _ => language().because(words(session), question, &because(session, question)),
-    })
+        _ => phrases(session).because(question, &because(session, question)),
+    }
 }
 
 /// Why a node is in its present state.
 #[doc(hidden)]
 #[must_use]
 pub fn node_reason(session: &Session, id: ReplicaId) -> Sentence {
-    under_rules(session, || language().reason(words(session), reason(session.sim(), id)))
+    phrases(session).reason(reason(session.sim(), id))
 }
 
 /// Describes the entry that a node holds at an offset: which nodes have it, and why it is or is not committed.
 #[must_use]
 pub fn entry(session: &Session, id: ReplicaId, offset: u64) -> Option<Sentence> {
     let entry = entry_on(session.sim(), id, offset)?;
-    Some(under_rules(session, || answerer(session).entry(offset, entry)))
+    Some(answerer(session).entry(offset, entry))
 }
 
 /// For each node, whether it can win an election now and with whose votes.
 #[must_use]
 pub fn who_can_win(session: &Session) -> Vec<Candidacy> {
     let answerer = answerer(session);
-    under_rules(session, || session.sim().ids().map(|id| answerer.candidacy(id)).collect())
+    session.sim().ids().map(|id| answerer.candidacy(id)).collect()
 }
 
 fn answerer(session: &Session) -> Answerer<'_> {

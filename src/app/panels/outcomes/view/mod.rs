@@ -11,7 +11,7 @@ use crate::explain::durability::{
 use crate::explain::{Because, committed_entry, holders, is_superseded, is_timer_cancelled, prospect, stored_log};
 use crate::raft::{Log, ReplicaSet};
 use crate::session::{Demonstration, Session};
-use crate::text::{Phrases, Sentence, capital};
+use crate::text::{Sentence, capital};
 use crate::{label, tr};
 use std::cell::OnceCell;
 use std::ops::RangeInclusive;
@@ -120,7 +120,7 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
 #[must_use]
 pub fn entries(session: &Session) -> Vec<Forecast> {
     let (sim, words) = (session.sim(), wording::words(session));
-    let phrases = Phrases(language(), words);
+    let phrases = wording::phrases(session);
     let range = |offsets: &RangeInclusive<u64>| match (words.number(*offsets.start()), words.number(*offsets.end())) {
         (first, last) if first == last => capital(&format!("{} {first}", words.entry)),
         (first, last) => capital(&format!("{} {first}–{last}", words.entries)),

@@ -15,7 +15,7 @@ fn names(table: &Table) -> Vec<String> {
 }
 
 fn caption(stage: &Stage) -> Sentence {
-    let say = Phrases(language(), language().words(Family::PAPER));
+    let say = Phrases::standard(language(), language().words(Family::PAPER));
     let (term, nodes) = (say.term(stage.term), say.nodes(stage.voters));
     let Some(leader) = stage.leader else { return tr!("history-no-leader", term = term, nodes = nodes).capital() };
     let elected = tr!("history-elected", node = language().who(leader), term = term, nodes = nodes).capital();

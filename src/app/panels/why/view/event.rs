@@ -1,6 +1,6 @@
 //! One sentence for an event that has no kind of link of its own.
 
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain_step};
 use crate::label;
 use crate::session::Session;
@@ -42,7 +42,7 @@ pub(super) fn clause(mut text: Sentence) -> Sentence {
 pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
     let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
-    clause(language().step(wording::words(session), &Explanation { trigger, ..explanation }))
+    clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
 }
 
 /// The action of a step, or else its deciding note. It reads the same whether or not the event was run by hand.
@@ -65,7 +65,7 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
                 wording::describe(session, trace, false)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
-            (_, Some((node, note))) => wording::under_rules(session, || language().note(node, &note)),
+            (_, Some((node, note))) => wording::phrases(session).note(node, &note),
             (_, None) => wording::describe(session, trace, false),
         };
     });

@@ -9,7 +9,7 @@ use crate::cause::{Chain, Difference, Effect, EntryId, Event, Inquiry, Link, Los
 use crate::raft::{Payload, QUORUM, ReplicaId, Value};
 use crate::session::Session;
 use crate::sim::{Action, Command, Property};
-use crate::text::{Part, Sentence, Thing};
+use crate::text::{Part, Phrases, Sentence, Thing};
 use crate::{label, tr};
 
 /// A write by its value, a configuration by its voters, and any other entry by its index.
@@ -199,7 +199,9 @@ pub fn numbers(all: impl Iterator<Item = impl ToString>) -> String {
 fn difference(session: &Session, difference: &Difference) -> Sentence {
     let words = wording::words(session);
     match difference {
-        Difference::Decision(id, note) => tr!("cause-standard-decision", decision = clause(language().note(*id, note))),
+        Difference::Decision(id, note) => {
+            tr!("cause-standard-decision", decision = clause(Phrases::standard(language(), words).note(*id, note)))
+        }
         Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
         Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),

@@ -8,7 +8,7 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::timeline::view::reigns::{Campaign, Reign, Reigns};
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
-use crate::text::{Sentence, Words, capital, fluent, log_event};
+use crate::text::{Phrases, Sentence, Words, capital, fluent, log_event};
 use crate::trace::{Flying, Format, Kind, Message, Mind, Replay, Trace};
 use crate::{label, tr};
 use std::rc::Rc;
@@ -216,7 +216,7 @@ pub fn narration(replay: &Replay) -> Narration {
     };
     let mut leaders: Vec<_> = ids(replay).filter_map(leads).collect();
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
-    let says = |headline| language().headline(words(replay), &headline);
+    let says = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
     let headline = match replay.leadership().and_then(|it| Some((it.leader?, it.term))) {
         _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => says(Headline::Leaders(leaders)),
         Some((leader, Some(epoch))) => says(Headline::Leads { leader, epoch, is_alone: false }),

@@ -6,7 +6,7 @@ use crate::explain::{Change, Write};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
 use crate::session::Session;
 use crate::sim::{Action, Command, Placed, Sim, TraceEvent, What, client_id};
-use crate::text::{Around, Phrases, Sentence};
+use crate::text::{Around, Sentence};
 use crate::tr;
 
 /// Whether a running node knows that another entry is committed at this entry's offset.
@@ -131,7 +131,7 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
 fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
     let language = wording::language();
     let words = wording::words(session);
-    let phrases = Phrases(language, words);
+    let phrases = wording::phrases(session);
     let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
@@ -150,7 +150,7 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             let (note, role) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
             let message = match role.to {
                 RoleKind::Candidate if is_pre_vote => "brief-pre-vote-won",
-                _ if has(|what| matches!(what, What::Delivered { .. })) => return Some(language.note(id, &note)),
+                _ if has(|what| matches!(what, What::Delivered { .. })) => return Some(phrases.note(id, &note)),
                 RoleKind::Prospective => "brief-pre-vote-starts",
                 // A follower that fetches has a fetch timeout instead of an election timeout.
                 _ if words.pulls && !around.is_by_hand => "brief-timed-out",
@@ -161,10 +161,10 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
         Change::Elected { leader, .. } if is_joint(leader) => about("brief-elected-jointly", leader),
         // No single count describes the two majorities of a joint configuration.
         Change::Elected { leader, .. } if has_two_sets => {
-            language.note(leader, &notes.rfind(|note| note.role_change().is_some())?)
+            phrases.note(leader, &notes.rfind(|note| note.role_change().is_some())?)
         }
         Change::Committed { leader, .. } if is_joint(leader) || has_two_sets => {
-            language.note(leader, &notes.find(|note| note.commit().is_some())?)
+            phrases.note(leader, &notes.find(|note| note.commit().is_some())?)
         }
         Change::Committed { leader, end } => {
             let offset = end.checked_sub(1)?;
@@ -172,14 +172,14 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             if matches!(entry, Some(Entry { payload: Payload::Set { .. }, .. })) {
                 return None;
             }
-            tr!("brief-committed-entry", need = around.need, voters = around.of, entry = phrases.entry(offset))
+            tr!(for phrases, "brief-committed-entry", need = around.need, voters = around.of, entry = phrases.entry(offset))
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
         Change::Log(id) if !notes.clone().any(|note| note.is_append()) => {
-            language.note(id, &notes.find(|note| matches!(note.summary().theme, Theme::Log | Theme::Taken))?)
+            phrases.note(id, &notes.find(|note| matches!(note.summary().theme, Theme::Log | Theme::Taken))?)
         }
         Change::Deposed(id) if around.role == Some(RoleKind::Resigned) => {
-            language.note(id, &notes.rfind(|note| note.role_change().is_some())?)
+            phrases.note(id, &notes.rfind(|note| note.role_change().is_some())?)
         }
         Change::Role(_) if around.role == Some(RoleKind::Follower) => {
             followers(session.sim(), around.leader?, around.epoch)
@@ -203,5 +203,5 @@ pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[Trace
     let around = around(session, step, change);
     let loss = session.trace_at(step).and_then(|trace| disks::loss(wording::phrases(session), trace));
     loss.or_else(|| specific_brief(session, change, trace, &around))
-        .unwrap_or_else(|| wording::language().brief(wording::words(session), change, &around))
+        .unwrap_or_else(|| wording::phrases(session).brief(change, &around))
 }

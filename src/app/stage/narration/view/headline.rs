@@ -65,7 +65,7 @@ fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> O
         (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
         (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
         (None, false, _) => tr!("headline-needs-voters", write = write, nodes = copies, need = voters.majority()),
-        (None, true, false) => tr!("headline-replicated", write = write, nodes = copies),
+        (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = copies),
         (None, true, true) => tr!("headline-voters-older-term", write = write, nodes = copies, term_word = term_word),
     })
 }
@@ -117,7 +117,7 @@ fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
 /// The headline of the first violation.
 pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, epoch, .. } = *sim.violations().first()?;
-    let general = || language().headline(phrases.1, &Headline::Broken { property, epoch, step, lacks: None });
+    let general = || phrases.headline(&Headline::Broken { property, epoch, step, lacks: None });
     Some(violation(sim, phrases).unwrap_or_else(general))
 }
 
@@ -151,7 +151,7 @@ const fn lesson(stall: Stall) -> Option<&'static str> {
 }
 
 pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
-    let (sim, phrases) = (session.sim(), Phrases(language(), wording::words(session)));
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
     let (marks, commands) = (session.marks(), session.actions());
     let past = Past {
         now_us: session.playhead_us(),
@@ -188,7 +188,7 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     {
         return Summary { text, lesson: Some("old-entry"), loss: None, stall: None };
     }
-    let text = specific(sim, phrases, &headline).unwrap_or_else(|| language().headline(phrases.1, &headline));
+    let text = specific(sim, phrases, &headline).unwrap_or_else(|| phrases.headline(&headline));
     let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
     Summary { text, lesson: headline.lesson(), loss: None, stall: None }
 }

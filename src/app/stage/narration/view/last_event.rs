@@ -1,6 +1,6 @@
 //! The description of the last event in the protocol view.
 
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::raft::Theme;
 use crate::session::Session;
 use crate::sim::{Command, EventName, StepTrace, What};
@@ -21,7 +21,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
     })?;
     trace.iter().find_map(|event| match event.what {
         What::Note(note) if matches!(note.summary().theme, Theme::Vote | Theme::VoteRefused) => {
-            Some((step, language().note(event.replica, &note)))
+            Some((step, wording::phrases(session).note(event.replica, &note)))
         }
         _ => None,
     })

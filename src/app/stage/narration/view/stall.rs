@@ -63,15 +63,16 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             (tr!(message, running = running, need = need), advise(repair))
         }
         Cause::LostDisks(nodes) => (about("stall-lost-disks", nodes), tr!("stall-no-repair")),
-        Cause::Partitioned => (tr!("stall-partitioned"), advise(Repair::HealPartition)),
-        Cause::Disconnected(repair) => (tr!("stall-disconnected"), advise(repair)),
+        Cause::Partitioned => (tr!(for phrases, "stall-partitioned"), advise(Repair::HealPartition)),
+        Cause::Disconnected(repair) => (tr!(for phrases, "stall-disconnected"), advise(repair)),
         Cause::IsolatedLeader { leader, has_check_quorum, repair } => (
-            tr!("stall-isolated-leader", node = language.who(leader)),
+            tr!(for phrases, "stall-isolated-leader", node = language.who(leader)),
             with_option(repair, has_check_quorum, "stall-check-quorum"),
         ),
-        Cause::OutdatedLog { node, ahead, repair } => {
-            (tr!("stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)), advise(repair))
-        }
+        Cause::OutdatedLog { node, ahead, repair } => (
+            tr!(for phrases, "stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)),
+            advise(repair),
+        ),
         Cause::UnawareVoters(nodes) => (about("stall-unaware-voters", nodes), about("stall-restart", nodes)),
         Cause::Disruptive { leader, node, has_pre_vote, repair } => (
             tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)),

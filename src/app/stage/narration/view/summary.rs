@@ -34,7 +34,7 @@ fn stall(session: &Session) -> Option<Stall> {
 
 /// The headline without its advice, if it reports a stall.
 pub(crate) fn without_advice(session: &Session) -> Option<Sentence> {
-    stall(session).map(|stall| wording::under_rules(session, || finding(wording::phrases(session), stall)))
+    stall(session).map(|stall| finding(wording::phrases(session), stall))
 }
 
 /// The disabled option that the headline recommends.
@@ -48,8 +48,7 @@ pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));
     let last = last_moment(session);
-    let Summary { text: headline, lesson, loss, .. } =
-        wording::under_rules(session, || summary(session, last.map(|(_, change, _)| change)));
+    let Summary { text: headline, lesson, loss, .. } = summary(session, last.map(|(_, change, _)| change));
     let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
     let is_open = is_single && session.is_open();
@@ -63,7 +62,7 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     let brief = match last {
         _ if is_single => Sentence::default(),
         _ if loss.is_some() => loss.unwrap_or_default(),
-        Some((step, change, trace)) => wording::under_rules(session, || brief(session, step, change, trace)),
+        Some((step, change, trace)) => brief(session, step, change, trace),
         None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
         None => Sentence::default(),
     };

@@ -43,7 +43,7 @@ fn Row(RowProps { run, on }: &RowProps) -> Html {
     let summary = match &run.run {
         Some(record) => label!(
             "saved-summary",
-            run = Phrases(language(), language().words(record.protocol.family())).run(record),
+            run = Phrases::standard(language(), language().words(record.protocol.family())).run(record),
             branches = run.branches
         ),
         None => label!("saved-unreadable"),

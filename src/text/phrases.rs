@@ -1,0 +1,79 @@
+//! The one way to describe a run: a language, the vocabulary of the run's protocol, and its rules.
+
+use super::changed_rules::Rules;
+use super::fluent::{Argument, format_under};
+use super::language::Language;
+use super::sentence::{Part, Sentence, Thing};
+use super::words::Words;
+use crate::raft::ReplicaSet;
+use crate::sim::Sim;
+use crate::{label, tr};
+
+#[derive(Clone, Copy)]
+pub struct Phrases<'a>(pub &'a dyn Language, pub &'a Words, pub(super) Rules);
+
+impl<'a> Phrases<'a> {
+    pub fn of(language: &'a dyn Language, sim: &Sim) -> Self {
+        Self(language, language.words_of(sim), Rules::of(&sim.settings().protocol))
+    }
+
+    /// For text about the unchanged protocol, such as an imported log.
+    pub const fn standard(language: &'a dyn Language, words: &'a Words) -> Self {
+        Self(language, words, Rules::STANDARD)
+    }
+
+    /// Implements `tr!(for phrases, ...)`.
+    pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
+        format_under(self.0.code(), self.2, id, arguments)
+    }
+
+    pub fn nodes(self, set: ReplicaSet) -> Sentence {
+        let numbers = set.iter().map(|id| id.to_string());
+        let list = numbers.reduce(|list, next| label!(for self, "answer-list", list = list, next = next));
+        let text = label!(for self, "answer-nodes", count = set.len(), list = list.unwrap_or_default());
+        Part::Thing(Thing::Nodes(set), text.into()).into()
+    }
+
+    pub fn term(self, term: u32) -> Sentence {
+        Part::Thing(Thing::Term(term), format!("{} {term}", self.1.epoch).into()).into()
+    }
+
+    pub fn entry(self, offset: u64) -> Sentence {
+        Part::Thing(Thing::Entry(offset), format!("{} {}", self.1.entry, self.1.number(offset)).into()).into()
+    }
+
+    /// A message whose only arguments are `$nodes` and their `$count`.
+    pub fn about(self, message: &str, nodes: ReplicaSet) -> Sentence {
+        tr!(for self, message, nodes = self.nodes(nodes), count = nodes.len()).capital()
+    }
+
+    pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
+        let all = sentences.into_iter().filter(|sentence| !sentence.is_empty());
+        all.reduce(|first, second| tr!(for self, "answer-join", first = first, second = second)).unwrap_or_default()
+    }
+
+    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, need: u32) -> Sentence {
+        tr!(for self, "headline-pre-vote", nodes = self.nodes(candidates), count = candidates.len(), votes = votes, need = need).capital()
+    }
+
+    pub fn split_vote(self, term: u32) -> Sentence {
+        tr!(for self, "headline-split-vote", term = self.term(term))
+    }
+
+    /// Compares logs as voters do: by last term, then by length.
+    pub fn log_behind(self, own: (u32, u64), ahead: ReplicaSet, theirs: (u32, u64)) -> Sentence {
+        let message = if own.0 < theirs.0 { "answer-last-term-lower" } else { "answer-log-shorter" };
+        let (nodes, word) = (self.nodes(ahead), self.1.epoch);
+        tr!(for self, message, nodes = nodes, word = word, term = own.0, length = own.1).by("Raft §5.4.1")
+    }
+
+    pub fn disks_replaced(self, wiped: ReplicaSet, need: u8) -> Sentence {
+        self.join([tr!(for self, "answer-needs-votes", need = need), self.about("answer-new-disks", wiped)])
+            .by("KIP-853")
+    }
+
+    pub fn too_slow(self, round_trip_us: u64, timeout_us: u64) -> Sentence {
+        tr!(for self, "answer-too-slow", trip = round_trip_us / 1_000, timeout = timeout_us.div_ceil(1_000))
+            .by("Raft §5.6")
+    }
+}

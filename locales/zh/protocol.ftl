@@ -203,7 +203,10 @@ node-voted-for = 投给了 { $node }
 table-log = 日志
 table-voted-for = 投给
 arrow-vote-for = 投给 { $node }
-arrow-entries = { $count } 个{ $entries_word }
+arrow-entries = { $count } 个{ $count ->
+        [1] { $entry_word }
+       *[other] { $entries_word }
+    }
 
 ## Inspector
 

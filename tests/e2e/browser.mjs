@@ -220,11 +220,37 @@ export async function chooseChange(page, name) {
   await card.click();
 }
 
-/** Presses a node, and a row of its menu. */
+/** The inspector, while something is selected. */
+export const inspector = (page) => page.locator(".inspector.selected");
+/** A button of the inspector. */
+export const action = (page, name) => inspector(page).getByRole("button", { name }).first();
+
+/** Selects a node, and one of its actions. */
 export async function act(page, id, name) {
   await node(page, id).click();
-  await page.getByRole("menuitem", { name }).click();
+  await action(page, name).click();
 }
+
+/** A row of the protocol view's next events. */
+export const nextEvent = (page, name) => page.getByRole("option").filter({ has: page.locator(".spoken", { hasText: name }) }).first();
+
+/** Runs one of those events from its row. */
+export async function runEvent(page, name) {
+  await nextEvent(page, name).hover();
+  await nextEvent(page, name).locator(".run").click();
+  await page.mouse.move(0, 0);
+}
+
+export async function forceTimeout(page, id) {
+  await page.locator("[data-action=timeout]").click();
+  await page.locator(`.page > .stage [data-node="${id}"]`).click();
+}
+
+/** The point on the screen at a part of an arrow. */
+export const onArrow = (page, from, to, part = 0.7) => page.locator(`.message[aria-label$="from node ${from} to node ${to}"] .trail`).last().evaluate((path, part) => {
+  const { x, y } = path.getPointAtLength(part * path.getTotalLength()).matrixTransform(path.getScreenCTM());
+  return [x, y];
+}, part);
 
 /** A fragment with its checksum: CRC-32, which not every Node brings. */
 export function seal(text) {

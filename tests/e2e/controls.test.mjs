@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, ask, button, chooseChange, elect, go, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, setting, stepEvent, until, whatIf } from "./browser.mjs";
+import { act, action, ask, button, chooseChange, elect, go, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, runEvent, serve, setting, stepEvent, until, whatIf } from "./browser.mjs";
 
 let server;
 let browser;
@@ -12,7 +12,7 @@ after(async () => { await browser?.close(); await server?.close(); });
 
 const scenario = (name) => `${server.address}#${readFileSync(new URL(`../../scenarios/${name}.link`, import.meta.url), "utf8")}`;
 const region = (page, name) => page.getByRole("region", { name });
-const details = async (page, id) => { await act(page, id, /^All details/); return region(page, new RegExp(`^Node ${id}$`)); };
+const details = async (page, id) => { await act(page, id, /^More/); return region(page, new RegExp(`^Node ${id}$`)); };
 /** A field of the details, by the protocol's name. */
 const field = (part, name) => part.locator("dt", { hasText: new RegExp(`^${name}$`) }).locator("xpath=following-sibling::dd[1]").textContent();
 const commands = async (page) => (await ask(page, "state")).link;
@@ -85,22 +85,20 @@ test("exactly one message is lost, delayed, doubled, swapped and delivered at on
   await ask(page, "play");
   await until(page, "requests", async () => await page.locator(".arrows .ask").count() >= 3);
   await ask(page, "pause");
-  const rows = region(page, "Next events");
-  const message = rows.getByRole("listitem").filter({ hasText: "→" });
+  const message = page.getByRole("option").filter({ hasText: "→" });
   const some = await message.count();
-  await message.first().locator(".what").click();
-  await message.first().getByRole("button", { name: /^Drop: / }).click();
+  await message.first().click();
+  await action(page, "Drop").click();
   assert.equal(await message.count(), some - 1);
-  await message.first().locator(".what").click();
-  await button(message.first(), "All details").click();
+  await message.first().click();
+  await action(page, "More").click();
   const inside = region(page, /RequestVote/);
   await inside.getByText("Caused by").waitFor();
   await set(inside, "Delay", "100");
   await set(inside, "Duplicate after", "20");
   await inside.getByRole("button", { name: /^Swap with/ }).first().click();
   await page.keyboard.press("Escape");
-  await message.first().hover();
-  await message.first().getByRole("button", { name: /^Deliver: / }).click();
+  await runEvent(page, /RequestVote/);
   const link = await commands(page);
   const other = await open(browser, `${server.address}#${link}`);
   assert.equal(await moment(other.page), link);
@@ -227,7 +225,7 @@ test("D06 D07 a new cluster keeps the run before, which can be gone back to; to 
   await it.done();
 });
 
-test("Kafka's voters are changed at a node's menu, and the page says what counts from when", async () => {
+test("Kafka's voters are changed in the inspector, and the page says what counts from when", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await menu(page, "New cluster");
@@ -249,14 +247,14 @@ test("Kafka's voters are changed at a node's menu, and the page says what counts
   await until(page, "it votes again", async () => !(await isObserver()));
   // A snapshot stands for old records, and the table shows it.
   await node(page, leader).click();
-  await page.getByRole("menuitem", { name: /^All details/ }).click();
+  await action(page, /^More/).click();
   await button(page, "Take a snapshot").click();
   await ask(page, "play");
   await until(page, "the log begins later", async () => await page.locator(".node-table tbody tr").nth(leader - 1).locator(".compacted").count() > 0);
   await it.done();
 });
 
-test("a leader hands over, a client reads, and a voter leaves, all at menus", async () => {
+test("a leader hands over, a client reads, and a voter leaves, all in the inspector", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const leader = await elect(page);
@@ -270,7 +268,7 @@ test("a leader hands over, a client reads, and a voter leaves, all at menus", as
   await button(page, "Write").click();
   await until(page, "the write is done", async () => /is committed/.test(await headline(page)));
   await page.getByRole("button", { name: /^client/i }).first().click();
-  await page.getByRole("menuitem", { name: /^Read/ }).click();
+  await action(page, /^Read/).click();
   await until(page, "the client is answered", says(/returns 1 to the client/));
   await act(page, leader, /^Remove voter/);
   await ask(page, "play");
@@ -344,7 +342,7 @@ test("the other protocol runs beside at the same time, and what is done to one i
   await page.keyboard.press("Escape");
   await elect(page);
   await page.locator(".page > .stage .node").first().click();
-  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await action(page, /^Crash/).click();
   await beside.getByRole("button", { name: /crashed/ }).waitFor();
   await button(beside, "Close").click();
   await beside.waitFor({ state: "detached" });
@@ -392,6 +390,7 @@ test("the sequence diagram hides kinds of messages, leads to an event, and is zo
   const { page } = it;
   await elect(page);
   await button(page, "Protocol").click();
+  await button(page, "Sequence").click();
   const lines = page.locator(".diagram .call");
   const all = await lines.count();
   assert.ok(all > 5);
@@ -487,7 +486,8 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).getByRole("row").nth(1).locator(".entry").nth(1).click();
   // The details stay open and follow the run: the leader still has to hear who has it.
-  const why = page.locator(".details .says");
+  await action(page, "More").click();
+  const why = page.locator(".inspector .effect");
   for (let i = 0; i < 300 && !/older term/.test(await why.textContent()); i += 1) await stepEvent(page);
   assert.match(await why.textContent(), /A majority has entry 2, which is from an older term/);
   await other.done();

@@ -42,8 +42,8 @@ const ready = async (page) => {
 const node = (id) => `.node[data-node="${id}"]`;
 const choose = async (page, id, what) => {
   await press(page, node(id));
-  await press(page, "[role=menuitem]", what);
-  await wait("the closed menu", () => page.run("() => !document.querySelector('[role=menuitem]')"));
+  await press(page, ".inspector button", what);
+  await wait("the closed inspector", () => page.run("() => !document.querySelector('.inspector.selected')"));
 };
 const crash = async (page, id, what) => {
   await choose(page, id, what);

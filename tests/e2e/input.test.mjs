@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, button, menu, moment, node, pass, until } from "./browser.mjs";
+import { ask, button, inspector, menu, moment, node, pass, until } from "./browser.mjs";
 import { openScenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -11,7 +11,7 @@ test("W12 a double click answers once", async (t) => {
   const page = await visit(t, "?lesson=who-leads");
   await node(page, 3).dblclick();
   await page.locator(".flag").waitFor();
-  assert.equal(await page.getByRole("menuitem").count(), 0);
+  assert.equal(await inspector(page).count(), 0);
 });
 
 test("W12 three quick presses advance one chapter", async (t) => {

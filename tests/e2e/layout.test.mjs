@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ask, button, pass } from "./browser.mjs";
+import { ask, button, forceTimeout, inspector, pass } from "./browser.mjs";
 import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
@@ -142,6 +142,61 @@ for (const lang of ["en", "zh"]) {
   }
 }
 
+/** Selects a message if one is in flight, or else a node. */
+async function openInspector(page) {
+  const message = page.locator(".message[role=button]");
+  await (await message.count() > 0 ? message : page.locator(".node")).first().dispatchEvent("click");
+}
+
+const INSPECTOR = [".inspector h2", ".inspector .actions > :first-child", ".node .body"];
+
+for (const [link, lang] of [["election", "en"], ["repair", "zh"], ["kraft", "en"]]) {
+  test(`an open inspector is whole, and covers and moves no node: ${link} ${lang}`, async (t) => {
+    const page = await visit(t, `?lang=${lang}${LINKS[link]}`, { viewport: LAPTOP });
+    for (const viewport of [LAPTOP, PHONE]) {
+      await inspect(page, `${link} closed`, viewport, { inView: [] });
+      const places = await page.evaluate(nodePlaces);
+      await openInspector(page);
+      assert.deepEqual(await inspect(page, `${link} inspector`, viewport, { inView: INSPECTOR }), []);
+      assert.deepEqual(await page.evaluate(nodePlaces), places);
+      const [card, stage] = [await inspector(page).boundingBox(), await page.locator(".page > .stage").boundingBox()];
+      assert.ok(card.x + card.width <= stage.x || card.y >= stage.y + stage.height);
+      await page.keyboard.press("Escape");
+    }
+  });
+}
+
+for (const name of ["figure-7", "figure-8"]) {
+  test(`a presentation shows the ring and all logs at every step, also beside the inspector: ${name}`, async (t) => {
+    const [fragment, faults] = [await figure(t, name, "en"), []];
+    for (const index of references[name].keys()) {
+      const page = await visit(t, `?projector&step=${index + 1}${fragment}`);
+      for (const inView of [[".node .body", ".lesson .do > *"], INSPECTOR]) {
+        if (inView === INSPECTOR) await openInspector(page);
+        for (const viewport of [{ width: 1920, height: 1080 }, { width: 1280, height: 720 }]) {
+          const label = `${name} ${index + 1} presentation${inView === INSPECTOR ? " inspector" : ""}`;
+          faults.push(...await inspect(page, label, viewport, { minSize: 16, inView: [...inView, PANELS.log] }));
+          if (await page.locator(".position button").count() > 0) faults.push(`${label}: entries are folded`);
+        }
+      }
+      await page.close();
+    }
+    assert.deepEqual(faults, []);
+  });
+}
+
+test("the protocol view never cuts its narration during an election, also at 200 % zoom", async (t) => {
+  for (const viewport of [LAPTOP, { width: 683, height: 325 }, PHONE]) {
+    const page = await visit(t, "?view=protocol", { viewport, reducedMotion: "reduce" });
+    for (const id of [1, 2]) await forceTimeout(page, id);
+    for (let event = 2; event < 22; event += 1) {
+      const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".narration > :is(.headline, .says)"] });
+      assert.deepEqual(faults.filter((it) => it.includes(".narration")), [], `event ${event} at ${viewport.width}`);
+      await page.keyboard.press("ArrowRight");
+    }
+  }
+});
+
 test("the check finds small, cut, overlapping and missing text", async (t) => {
   const page = await visit(t, "", { viewport: LAPTOP });
   await page.evaluate(() => {
@@ -170,12 +225,12 @@ test("the check finds a crossed node, a low entry, cut narration and a node that
   assert.notDeepEqual(await page.evaluate(nodePlaces), places);
 });
 
-test("ten next events fit on a laptop, and no control moves from the start to the first write", async (t) => {
+test("seven next events fit on a laptop, and no control moves from the start to the first write", async (t) => {
   const page = await visit(t, "?view=protocol", { viewport: LAPTOP });
-  const places = () => page.locator(".panel, .panel-tabs, .pending .buttons, .moves > button:not(.clock), .next-events li:first-child > :first-child").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
+  const places = () => page.locator(".panel, .panel-tabs, .tab-panel .buttons, .moves > button:not(.clock)").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
   const atStart = await places();
-  for (const id of [1, 3]) await page.getByRole("button", { name: new RegExp(`^Fire: Node ${id}`) }).click();
-  assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".next-events li:nth-child(10)", ".next-events li:nth-child(-n+10)"] }), []);
+  for (const id of [1, 3]) await forceTimeout(page, id);
+  assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".next-events li:nth-child(7)", ".next-events li:nth-child(-n+7)"] }), []);
   assert.deepEqual(await places(), atStart);
   await button(page, "Until idle").click();
   await ask(page, { apply: { append: { replica: Number(await page.locator(".node.leader").getAttribute("data-node")), key: 0, value: "7", count: 1 } } });

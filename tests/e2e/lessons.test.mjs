@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, button, go, headline, launch, menu, node, open, pass, position, serve, until } from "./browser.mjs";
+import { act, action, button, go, headline, inspector, launch, node, open, pass, position, serve, until } from "./browser.mjs";
 
 let server;
 let browser;
@@ -144,13 +144,13 @@ test("on a phone held either way, what moves a lesson on is whole and free", asy
   }
 });
 
-test("on a phone, a node's menu is whole in a lesson without a table, and the cluster holds still", async () => {
+test("on a phone, the inspector is whole in a lesson without a table, and the cluster holds still", async () => {
   for (const chapter of [5, 6]) {
     const { page, done } = await open(browser, `${server.address}?lesson=who-leads&chapter=${chapter}`, { viewport: { width: 390, height: 650 }, hasTouch: true });
     await waits(page);
     const before = await page.locator(".stage").boundingBox();
     await node(page, 2).tap();
-    const [visible, whole] = await page.locator(".page > .menu").evaluate((it) => [it.clientHeight, it.scrollHeight]);
+    const [visible, whole] = await inspector(page).evaluate((it) => [it.clientHeight, it.scrollHeight]);
     assert.equal(visible, whole);
     assert.deepEqual(await page.locator(".stage").boundingBox(), before);
     await done();
@@ -201,7 +201,7 @@ test("lessons are found by the words of what one sees, and what is done by hand 
   await button(page, "two").click();
   await waits(page);
   await node(page, 5).click();
-  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await action(page, /^Crash/).click();
   await button(page, "Back to the lesson").click();
   await page.locator(".lesson").waitFor();
   await pass(page, 500);

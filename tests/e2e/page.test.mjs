@@ -2,7 +2,7 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { act, ask, button, elect, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, setting, until } from "./browser.mjs";
+import { act, action, ask, button, elect, headline, inspector, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, setting, until } from "./browser.mjs";
 
 let server;
 let browser;
@@ -39,7 +39,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
   await node(page, leader.match(/\d/)[0]).click();
-  assert.match(await page.getByRole("menu").textContent(), /This leader can contact a majority/);
+  assert.match(await inspector(page).textContent(), /This leader can contact a majority/);
   await it.done();
 });
 
@@ -72,7 +72,7 @@ test("after a click on a node, Space plays, and does nothing to the node", async
     await click();
     await page.keyboard.press("Space");
     await pause.waitFor();
-    assert.equal(await page.getByRole("menu").count(), 0);
+    assert.equal(await inspector(page).count(), 0);
     await pause.click();
   }
   assert.match((await names(page))[first - 1], /crashed/);
@@ -92,7 +92,7 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   await ask(page, "pause");
   assert.equal(await page.getByRole("link", { name: "Related lesson" }).getAttribute("href"), `${server.address}?lesson=two-leaders`);
   await node(page, first).click();
-  assert.match(await page.getByRole("menu").textContent(), /This leader/, "D19");
+  assert.match(await inspector(page).textContent(), /This leader/, "D19");
   await page.keyboard.press("Escape");
   await button(page, "Heal").click();
   await ask(page, "play");
@@ -178,7 +178,7 @@ test("an election by keyboard alone, from the first button to the crash of the l
   const id = (await leaders(page))[0].match(/\d/)[0];
   await page.keyboard.press(id);
   await page.keyboard.press("Enter");
-  await page.getByRole("menu").waitFor();
+  await inspector(page).waitFor();
   await page.keyboard.press("c");
   await node(page, id).and(page.getByRole("button", { name: /crashed/ })).waitFor();
   await page.keyboard.press("Control+z");
@@ -203,7 +203,7 @@ test("by touch: an election, and a write", async () => {
   await until(page, "a leader", async () => (await leaders(page)).length === 1);
   const [leader] = await leaders(page);
   await node(page, leader.match(/\d/)[0]).tap();
-  await page.getByRole("menuitem", { name: "Write here" }).tap();
+  await action(page, "Write here").tap();
   await until(page, "the write is done", async () => /^x = 1 is committed\.$/.test(await headline(page)));
   await it.done();
 });

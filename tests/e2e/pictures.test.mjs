@@ -10,7 +10,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL, fileURLToPath } from "node:url";
-import { act, ask, button, elect, launch, load, menu, node, open, pass, serve } from "./browser.mjs";
+import { act, ask, button, elect, launch, load, menu, nextEvent, node, open, pass, runEvent, serve } from "./browser.mjs";
 
 const PIXELS_MAX = 120;
 const here = fileURLToPath(new URL("./pictures/", import.meta.url));
@@ -70,7 +70,7 @@ const moments = {
     for (let i = 0; i < 6; i += 1) await ask(page, "step");
     await button(page, "Protocol").click();
   }],
-  "inside": [{}, async (page) => { await act(page, await elect(page), /^All details/); }],
+  "inside": [{}, async (page) => { await act(page, await elect(page), /^More/); }],
   "phone": [{ viewport: { width: 390, height: 844 } }, async (page) => { await elect(page); await node(page, 1).click(); }],
   "phone-wide": [{ viewport: { width: 844, height: 390 } }, elect],
   "nine": [{}, async (page) => {
@@ -125,10 +125,9 @@ for (const [name, [options, go]] of Object.entries(moments)) {
 
 test("the link preview shows an election with eight messages", async () => {
   const it = await open(browser, `${server.address}?view=protocol`, { colorScheme: "light", reducedMotion: "no-preference" });
-  for (const name of [/^Fire: Node 1/, /^Fire: Node 3/, /^Deliver: .*node 1 to node 4/, /^Deliver: .*node 3 to node 2/]) {
-    await it.page.getByRole("button", { name }).click();
-  }
-  await it.page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
+  for (const name of [/^Node 1/, /^Node 3/, /node 1 to node 4/, /node 3 to node 2/]) await runEvent(it.page, name);
+  await nextEvent(it.page, /node 1 to node 2/).click();
+  await it.page.mouse.move(0, 0);
   const picture = await shoot(it.page);
   assert.equal(await it.page.locator(".message").count(), 8);
   if (process.env.RAFTWERK_WRITE) await writeFile(new URL("../../docs/picture.png", import.meta.url), picture);

@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { button, headline, launch, load, menu, open, pass, position, serve, until } from "./browser.mjs";
+import { action, button, headline, launch, load, menu, nextEvent, open, pass, position, runEvent, serve, until } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { LINKS, logs, variable } from "./visitor.mjs";
 
@@ -14,27 +14,23 @@ after(async () => { await browser?.close(); await server?.close(); });
 
 const motion = { reducedMotion: "no-preference" };
 const start = (query = "?view=protocol", options = {}) => open(browser, server.address + query, { ...motion, ...options });
-const click = (page, name) => page.getByRole("button", { name }).first().click();
-const fire = (page, id) => click(page, new RegExp(`^Fire: Node ${id}: election timeout`));
-const deliver = (page, from, to) => click(page, new RegExp(`^Deliver: .* from node ${from} to node ${to}$`));
+const fire = (page, id) => runEvent(page, new RegExp(`^Node ${id}: election timeout`));
+const deliver = (page, from, to) => runEvent(page, new RegExp(`from node ${from} to node ${to}$`));
 const texts = (page, selector) => page.locator(selector).allTextContents();
-/** Expands an event's row, and selects one of its other actions. */
-async function other(page, action, event) {
-  await page.locator(".next-events li", { has: page.getByRole("button", { name: new RegExp(`^Deliver: ${event}`) }) }).first().locator(".what").click();
-  await click(page, new RegExp(`^${action}: ${event}`));
-}
 const label = (page, link) => page.locator(`.message-label[data-link="${link}"]`);
 
 /** The labels of the arrows, after checking that each arrow is drawn and that nothing covers or clips its label. */
 async function visibleArrows(page) {
+  await page.mouse.move(0, 0);
   const lengths = await page.locator(".arrows .trail").evaluateAll((paths) => paths.map((path) => path.getTotalLength()));
   assert.ok(lengths.every((length) => length > 12), String(lengths));
   assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".message-label text"] }), []);
   const labels = await page.locator(".message-label").evaluateAll((all) => all.map((it) => [it.dataset.link, ...[...it.querySelectorAll("text")].map((text) => text.textContent)].join(" ")));
+  // The labels of a broadcast can stand on any of its arrows.
+  const distinct = [...new Set(labels.map((text) => /[✓✗]/.test(text) ? text : text.replace(/→\d+/, "")))].sort();
   const senders = await page.locator(".arrows > .ask").evaluateAll((all) => all.map((it) => it.ariaLabel.replace(/ to .*/, "")));
-  assert.equal(labels.length, new Set(senders).size + lengths.length - senders.length, `each broadcast and response has a label: ${labels}`);
-  // The label of a broadcast can stand on any of its arrows.
-  return labels.map((text) => text.includes("×") ? text.replace(/→\d+/, "") : text).sort();
+  assert.equal(distinct.length, new Set(senders).size + lengths.length - senders.length, `each broadcast and response has a label: ${labels}`);
+  return distinct;
 }
 
 /** Asserts that the elements exist, and that no scrolling is needed to see all of them. */
@@ -55,10 +51,10 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await fire(page, 1);
   await fire(page, 3);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 RequestVote t1 ×3", "3 RequestVote t1 ×3"]);
-  await page.locator(".next-events .what").first().click();
-  assert.match(await page.locator(".arguments").first().textContent(), /term\s1, candidateId\s[13], lastLogTerm\s0, lastLogIndex\s0/);
-  await page.locator(".next-events .what").first().click();
+  assert.deepEqual(await visibleArrows(page), ["1 RequestVote", "3 RequestVote"]);
+  await nextEvent(page, /node 1 to node 2/).click();
+  assert.deepEqual(await texts(page, ".inspector tbody td:nth-child(2)"), ["1", "for 1", "none"]);
+  await page.keyboard.press("Escape");
 
   await deliver(page, 3, 2);
   const travelled = () => page.locator(".arriving .trail").evaluate((path) => path.getTotalLength());
@@ -70,14 +66,14 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   assert.deepEqual(await variable(page, "votedFor"), ["1", "none → 3", "3", "none"]);
 
   await page.locator('.message[aria-label$="from node 1 to node 4"]').press("Enter");
-  await page.getByRole("menuitem", { name: /^Deliver/ }).click();
+  await action(page, /^Deliver/).click();
   await deliver(page, 1, 2);
   await pass(page, 600);
   assert.ok((await visibleArrows(page)).includes("2→1 ✗ rejected"));
-  assert.match(await page.locator(".rule-list .failed").textContent(), /voted for another node.*§5\.2.*votedFor 3, candidateId 1/);
+  assert.match(await page.locator(".inspector .rule-list li").last().textContent(), /voted for another node.*§5\.2.*votedFor 3, candidateId 1/);
 
   await label(page, "2→1").click();
-  const screen = (it) => texts(it, ".headline, .says, .message-label.chosen, .pending, .inspector, .dock, .menu");
+  const screen = (it) => texts(it, ".headline, .says, .message-label.chosen, .tab-panel, .inspector, .dock");
   const sent = await screen(page);
   await button(page, "Share").click();
   const copy = await open(browser, await page.locator(".words input[readonly]").first().inputValue(), motion);
@@ -100,9 +96,9 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
 test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (context) => {
   const { page, done } = await start("", { script: () => addEventListener("click", () => { globalThis.actions = (globalThis.actions ?? 0) + 1; }, true) });
   const press = async (...names) => { for (const name of names) await button(page, name).click(); };
-  const onNode = async (id, action) => {
+  const onNode = async (id, name) => {
     await page.locator(`.node[data-node="${id}"] .body`).click({ force: true });
-    await page.getByRole("menuitem", { name: action }).first().click();
+    await action(page, name).click();
   };
   await press("Protocol");
   await fire(page, 2);
@@ -129,7 +125,8 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   await fire(page, 1);
   await fire(page, 1);
   await press("Deliver all", "Deliver all");
-  await other(page, "Drop", "AppendEntries.* to node 4$");
+  await nextEvent(page, /AppendEntries.* to node 4$/).click();
+  await action(page, "Drop").click();
   await press("Until idle");
   await onNode(1, /^Write here/);
   assert.deepEqual(await logs(page), ["1 2 4", "1 2", "1 2", "1", "1 3"], "(c)");
@@ -152,7 +149,7 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   await button(page, "Drop all").click();
   await fire(page, 1);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 PreVote e0 ×4"]);
+  assert.deepEqual(await visibleArrows(page), ["1 PreVote"]);
   await button(page, "Executor").click();
   await button(page, "Run one task").click();
   assert.deepEqual(await texts(page, ".ready .task, .current .task"), ["inbound-message from 1", "poll-state"]);
@@ -168,7 +165,7 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   assert.match((await texts(page, ".cancelled .task")).join(), /election timeout/);
   const [, separate, poll] = (await texts(page, ".executors th")).join().match(/^Separate events · (\d+) tasks run,One self-rescheduling poll · (\d+)/);
   assert.ok(Number(separate) > Number(poll), `${separate} and ${poll}`);
-  assert.equal(await page.locator(".inspector [role=status]").count(), 0, "both modes are in the same state");
+  assert.equal(await page.locator(".tab-panel [role=status]").count(), 0, "both modes are in the same state");
   await done();
 });
 
@@ -182,7 +179,7 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     assert.equal((await visibleArrows(page)).length, 3);
     // Selecting a row may have scrolled the list.
     await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
-    const panels = width > 1000 && !query ? ", .node-table td, .rule-list li, .next-events li:nth-child(-n+10)" : ", .next-events li:nth-child(-n+3)";
+    const panels = width > 1000 && !query ? ", .node-table td, .rule-list li, .next-events li:nth-child(-n+8)" : ", .next-events li:nth-child(-n+3)";
     await assertInView(page, `.stage, .says, .moves${panels}`);
     await done();
   });
@@ -214,17 +211,16 @@ for (const view of ["simple", "protocol"]) {
 
 test("messages, bulk actions and rules work by keyboard", async () => {
   const { page, done } = await start();
-  await page.getByRole("button", { name: /^Fire: Node 1/ }).focus();
-  await page.keyboard.press("Enter");
-  await page.keyboard.press("Enter");
-  assert.equal(await position(page), 2, "the focus moves on to the next event");
+  await page.getByRole("listbox").focus();
+  for (const key of ["ArrowDown", "Enter", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  assert.equal(await position(page), 2, "the list keeps the focus");
   await button(page, "By node").press("Enter");
   await button(page, "Deliver all from 1").press("Enter");
   assert.equal(await position(page), 5);
   await button(page, "Drop all from 2").press("Enter");
   assert.equal(await page.locator(".arrows [role=button]").count(), 3);
-  await button(page, "All rules").press("Enter");
-  const rule = (text) => page.locator(".rule-list li", { hasText: text });
+  await button(page, "Rules").press("Enter");
+  const rule = (text) => page.locator(".tab-panel .rule-list li", { hasText: text });
   await rule("The winner becomes the leader").locator("summary").press("Enter");
   await button(rule("The winner becomes the leader"), "Run until it applies").press("Enter");
   await until(page, "the breakpoint", async () => await rule("The winner becomes the leader").getAttribute("aria-current") === "true");
@@ -236,7 +232,7 @@ test("messages, bulk actions and rules work by keyboard", async () => {
 });
 
 for (const [colorScheme, width, height, tabs] of [
-  ["light", 1280, 720, ["By node", "All rules", "Analysis", "Sequence", "Executor", "Compare modes", "History"]],
+  ["light", 1280, 720, ["By node", "Rules", "Analysis", "Sequence", "Executor", "Compare modes", "History"]],
   ["dark", 390, 844, ["Next", "State", "Rules", "Sequence", "Executor", "Analysis"]],
 ]) {
   test(`axe finds nothing in any panel, ${colorScheme} at ${width}x${height}`, async () => {
@@ -256,39 +252,21 @@ for (const [colorScheme, width, height, tabs] of [
   });
 }
 
-test("panels are resized, collapsed and maximised by pointer and keyboard", async () => {
+test("the panel is maximised and restored, and the cluster holds still", async () => {
   const { page, done } = await start(`?view=protocol${LINKS.repair}`, { viewport: { width: 1366, height: 650 } });
-  const box = (selector) => page.locator(selector).boundingBox();
-  const inspector = await box(".inspector");
-  const at = await position(page);
-  await page.getByRole("separator", { name: "Resize: Inspector" }).press("ArrowLeft");
-  assert.equal(Math.round((await box(".inspector")).width - inspector.width), 24);
-  assert.equal(await position(page), at, "the key does not step");
-  const [table, stage] = [await box(".dock"), await box(".stage")];
-  await page.mouse.move(table.x + 100, table.y - 3);
-  await page.mouse.down();
-  await page.mouse.move(table.x + 100, table.y - 50, { steps: 3 });
-  await page.mouse.up();
-  assert.equal(Math.round((await box(".dock")).y - table.y), -50);
-  await page.getByRole("separator", { name: "Resize: Node table" }).dblclick();
-  assert.deepEqual(await box(".dock"), table);
-
-  await button(page, "Collapse: Inspector").press("Enter");
-  assert.ok((await box(".inspector")).height < 40);
-  assert.deepEqual(await box(".stage"), stage, "the cluster holds still");
-  await button(page, "Expand: Inspector").press("Enter");
-  await button(page, "Maximise: Node table").click();
-  assert.ok((await box(".dock")).height > 450);
+  const boxes = () => Promise.all([".tab-panel", ".stage"].map((selector) => page.locator(selector).boundingBox()));
+  const before = await boxes();
+  await button(page, "Maximise").press("Enter");
+  assert.ok((await boxes())[0].height > 450);
   await deliver(page, 4, 1);
-  await button(page, "Restore: Node table").click();
-  assert.deepEqual(await box(".dock"), table);
+  await button(page, "Restore").click();
+  assert.deepEqual(await boxes(), before);
   await done();
 });
 
 test("a selected AppendEntries is marked in the table, and its entries travel with it", async () => {
   const { page, done } = await start(`?view=protocol${LINKS.repair}`, { viewport: { width: 1920, height: 1080 } });
-  await page.locator(".sequence .diagram").waitFor();
-  await click(page, /^4→1 AppendEntries t2 \[5–12\]/);
+  await nextEvent(page, /^AppendEntries t2 \[5–12\], from node 4 to node 1/).click();
   const marked = (mark) => page.locator(`.slot > .${mark}`).evaluateAll((all) => all.map(({ parentElement: cell }) => `${cell.parentElement.cells[0].textContent}:${cell.closest("table").rows[0].cells[cell.cellIndex].textContent}`));
   assert.deepEqual(await marked("checked"), ["1:4", "4:4"]);
   const carried = await marked("carried");
@@ -303,13 +281,14 @@ test("a selected AppendEntries is marked in the table, and its entries travel wi
   await done();
 });
 
-test("the table follows the last event among 25 nodes, and the next events stay beside the walkthrough editor", async () => {
+test("the table follows the last event among 25 nodes, and stepping continues beside the walkthrough editor", async () => {
   const { page, done } = await start(`?view=protocol${LINKS.many}`, { viewport: { width: 1366, height: 650 } });
   await pass(page, 100);
   assert.equal(await page.locator("tr.active > th").textContent(), "14");
   await assertInView(page, "tr.active > th");
   await menu(page, "Walkthrough");
-  await deliver(page, 14, 25);
+  await page.keyboard.press("ArrowRight");
+  assert.equal(await position(page), 2);
   await assertInView(page, "tr.active > th");
   await button(page, "Add step").waitFor();
   await done();

@@ -1,8 +1,8 @@
-// Records the README's animation: an election and a write, stepped by hand. Run by `cargo xtask fix pictures`.
+// Records the README's animation: an election with two candidates, stepped in the picture. Run by `cargo xtask fix pictures`.
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { button, headline, launch, load, open, pass, serve } from "./browser.mjs";
+import { action, forceTimeout, headline, launch, load, node, onArrow, open, pass, serve } from "./browser.mjs";
 
 const VIEWPORT = { width: 1280, height: 620 };
 const FRAME_MS = 60;
@@ -22,26 +22,39 @@ async function capture(delay) {
 }
 
 /** Records the motion that follows an action, then rests on its result. */
-async function step(action) {
-  await action;
+async function step(gesture) {
+  await gesture;
   for (let frame = 1; frame <= FRAMES_PER_STEP; frame += 1) {
     await pass(page, FRAME_MS);
     await capture(frame === FRAMES_PER_STEP ? REST_MS : FRAME_MS);
   }
 }
 
-/** Steps until the headline matches. */
-async function stepUntil(pattern) {
-  for (let steps = 0; !pattern.test(await headline(page)); steps += 1) {
-    assert.ok(steps < 20, `the headline does not match ${pattern}`);
-    await step(button(page, "Step").click());
+/** Selects a message, leaves time to read the inspector, and delivers it. */
+async function deliver(from, to) {
+  await page.mouse.click(...await onArrow(page, from, to, 0.4));
+  await capture(3 * REST_MS);
+  await step(action(page, "Deliver").click());
+}
+
+async function drag(from, to) {
+  const [x, y] = await onArrow(page, from, to, 0.4);
+  const [endX, endY] = await node(page, to).evaluate((it) => [it.getScreenCTM().e, it.getScreenCTM().f]);
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  for (let frame = 1; frame <= FRAMES_PER_STEP; frame += 1) {
+    await page.mouse.move(x + (endX - x) * frame / FRAMES_PER_STEP, y + (endY - y) * frame / FRAMES_PER_STEP);
+    await capture(FRAME_MS);
   }
+  await step(page.mouse.up());
 }
 
 await capture(REST_MS);
-await stepUntil(/is the leader/);
-await step(button(page, "Write").click());
-await stepUntil(/^x = 1 is committed/);
+for (const id of [1, 2]) await step(forceTimeout(page, id));
+await deliver(1, 3);
+await deliver(2, 3);
+for (const [from, to] of [[3, 1], [1, 4], [4, 1]]) await drag(from, to);
+assert.match(await headline(page), /^Node 1 is the leader/);
 frames.at(-1).delay = 3 * REST_MS;
 await done();
 await Promise.all([browser.close(), server.close()]);

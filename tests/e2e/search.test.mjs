@@ -40,12 +40,12 @@ for (const viewport of SCREENS) {
 
     await follow(page, "TimeoutNow D §3.10", "Rules");
     assert.match(await target(page), /TimeoutNow.*D §3\.10/);
-    assert.equal(await button(page, "All rules").getAttribute("aria-pressed"), "true");
+    assert.equal(await button(page, "Rules").getAttribute("aria-pressed"), "true");
 
     await follow(page, "KRaft KIP-853", "Rules");
     assert.match(await target(page), /KIP-853/);
     await page.getByText("This run uses Raft.").waitFor();
-    await button(page, "All rules").click();
+    await button(page, "Rules").click();
     await page.locator(".rule-list", { hasNotText: "KIP-853" }).waitFor();
 
     await follow(page, "caps leaderCommit", "Rule variants");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { act, ask, button, elect, node, pass } from "./browser.mjs";
+import { act, action, ask, button, elect, forceTimeout, node, pass } from "./browser.mjs";
 import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, logs, openScenario, setUp } from "./visitor.mjs";
 
@@ -81,7 +81,7 @@ test("nothing jumps while a partition heals and a log is repaired", async (t) =>
   assert.deepEqual(await page.evaluate(nodePlaces), atStart);
   await page.locator(".partition").focus();
   await page.keyboard.press("Enter");
-  await page.getByRole("menuitem", { name: /^Heal/ }).click();
+  await action(page, /^Heal/).click();
   const statements = new Set();
   await film(page, async () => {
     for (const text of await page.locator(".legend .statement").allTextContents()) statements.add(text);
@@ -119,7 +119,7 @@ test("nine nodes have clear links and readable entries, and 25 nodes show all th
 
 test("among 25 nodes, arrows share their paths and can still be selected", async (t) => {
   const page = await visit(t, `?view=protocol${LINKS.many}`, { viewport: LAPTOP });
-  await page.getByRole("button", { name: /^Fire: Node 1\b/ }).first().click();
+  await forceTimeout(page, 1);
   await pass(page, 700);
   assert.ok(await page.locator(".stage .trail").count() < 10);
   const [x, y] = await page.locator(".bundle:not(.answer) .trail").last().evaluate((path) => {
@@ -128,18 +128,6 @@ test("among 25 nodes, arrows share their paths and can still be selected", async
   });
   await page.mouse.click(x, y);
   assert.equal(await page.locator(".message.chosen").count(), 1);
-});
-
-test("the menu of a node names it and touches it", async (t) => {
-  const page = await visit(t, LINKS.write, { viewport: LAPTOP });
-  for (const id of [1, 2, 3, 4, 5]) {
-    await node(page, id).click();
-    assert.equal(await page.locator(".menu .subject").textContent(), `Node ${id}`);
-    const [menu, own] = [await page.locator(".menu").boundingBox(), await node(page, id).locator(".target").boundingBox()];
-    const gap = Math.max(menu.x - own.x - own.width, own.x - menu.x - menu.width);
-    assert.ok(gap >= 0 && gap < 12 && menu.y < own.y + own.height && own.y < menu.y + menu.height, `node ${id}: ${gap}`);
-    await page.keyboard.press("Escape");
-  }
 });
 
 // Chromium shares the dependants of all :has() rules. One that ends in `*` restyles the whole page for each new arrow.

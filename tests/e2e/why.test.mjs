@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ask, button, chooseChange, headline, load, menu, pass, position, until, whatIf } from "./browser.mjs";
+import { ask, button, chooseChange, forceTimeout, headline, load, menu, pass, position, until, whatIf } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { logs, openScenario, setUp } from "./visitor.mjs";
 
@@ -13,7 +13,7 @@ const LOST_WRITE = "#1.AAEDAQAAAwECBQYeARQBAQEGwI23AQDAhD0AAAAGAAIADAMAAQEAAwAAA
 const visit = setUp();
 const real = { real: true, reducedMotion: "reduce", viewport: { width: 1366, height: 650 } };
 const texts = (page, selector) => page.locator(selector).allTextContents();
-const fire = (page, id) => page.getByRole("button", { name: new RegExp(`^Fire: Node ${id}: election timeout`) }).click();
+const fire = (page, id) => forceTimeout(page, id);
 
 async function assertAccessible(page, selector) {
   await page.evaluate(load("axe-core").source);

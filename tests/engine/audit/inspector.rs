@@ -104,7 +104,8 @@ fn audit(
     mail: &Mail,
     report: &mut Report,
 ) {
-    let (view, sim, mut delivered) = (event_view(session, name, false).unwrap(), session.sim(), session.detached());
+    let (view, sim, mut delivered) = (event_view(session, name, false).unwrap(), session.sim(), session.clone());
+    delivered.forget_ahead();
     let mut faults = Vec::new();
     for row in &view.rows {
         let Some((sent, own, result)) = expected(&row.name, sim, link, mail) else { continue };
@@ -162,9 +163,10 @@ fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
     let mut report = Report::default();
     let random = seeds(100).map(runs::random).chain(seeds(39).map(runs::changed));
     let all = random.chain(runs::demonstrations()).chain(cases::records()).map(Run::from);
-    for run in all.chain(seeds(20).map(|seed| disks::random(seed, false))) {
+    for mut run in all.chain(seeds(20).map(|seed| disks::random(seed, false))) {
         let end = run.commands.last().map_or(0, |placed| placed.step + 1).max(run.position);
-        let mut session = Session::from_run(Run { names: Vec::new(), ..run.rewound() }).expect("the run opens");
+        run.names.clear();
+        let mut session = Session::from_run(run.rewound()).expect("the run opens");
         let mut counts = BTreeMap::<String, u32>::new();
         while session.position() < end && session.step() && session.sim().violations().is_empty() {
             for (key, flight) in session.sim().flights() {

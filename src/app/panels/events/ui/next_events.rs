@@ -70,14 +70,24 @@ fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
         (Some(outcome), Some((link, _))) => format!("{link} {outcome}"),
         _ => event.title.clone(),
     };
+    // A shortcut for the mouse. Everyone else has the same action in the inspector.
+    let shortcut = event.actions.first().and_then(|&(id, command)| {
+        let effect = Effect::perform([command?]);
+        let onclick = props.on.reform(move |click: MouseEvent| {
+            click.stop_propagation();
+            effect.clone()
+        });
+        Some(html! { <span class="button small run" aria-hidden="true" {onclick}>{ label!(id) }</span> })
+    });
     html! {
-        <li id={format!("next-event-{index}")} role="option" aria-label={event.description.clone()}
-            aria-description={format!("{preview} {}", event.status)} aria-selected={(props.selected == Some(event.name)).to_string()}
+        <li id={format!("next-event-{index}")} role="option" aria-selected={(props.selected == Some(event.name)).to_string()}
             class={classes!((message.is_some() && message == props.pointed).then_some("pointed"))}
             onclick={send(Effect::Inspect(event.name), &props.on)} onpointerover={props.on_point.reform(move |_| message)}>
-            <span>{ summary }</span>{ " " }
+            <span class="what" aria-hidden="true">{ summary }</span>
+            <span class="spoken">{ event.description.clone() }</span>{ " " }
             <small class="preview">{ preview }</small>{ " " }
             <small>{ event.status.clone() }</small>
+            { for shortcut }
         </li>
     }
 }

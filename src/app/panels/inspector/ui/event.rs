@@ -44,11 +44,16 @@ pub fn comparison(event: &EventView) -> Html {
 }
 
 fn reason(reason: &AppliedRule) -> Html {
+    let definition = match reason.rule.id {
+        "raft-up-to-date" => Some(label!("inspector-raft-up-to-date")),
+        "kraft-up-to-date" => Some(label!("inspector-kraft-up-to-date")),
+        _ => None,
+    };
     html! {
         <>
             { " " }{ wording(reason.rule) }{ " " }
-            if reason.rule.id.ends_with("raft-up-to-date") {
-                { label!(&format!("inspector-{}", reason.rule.id)) }{ " " }
+            if let Some(definition) = definition {
+                { definition }{ " " }
             }
             if !reason.values.is_empty() {
                 { label!("inspector-values", values = reason.values.join("; ")) }{ " " }

@@ -131,6 +131,7 @@ impl Contents {
             is_large: room.is_large,
             before,
             has_all_variables: run.look.is_close,
+            prefers_logs: run.walkthrough().is_some(),
             has_votes: run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout]),
             variables: &references.variables,
             offsets: &offsets,

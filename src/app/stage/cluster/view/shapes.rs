@@ -3,6 +3,7 @@
 use super::placement::Point;
 use crate::raft::RoleKind;
 use std::f64::consts::TAU;
+use std::fmt::Write;
 use unicode_width::UnicodeWidthStr;
 
 /// Rounds a length to a tenth of a pixel. Nobody can see a smaller difference.
@@ -23,7 +24,20 @@ pub fn on(radius: f64, turn: f64) -> Point {
 /// A point as it is written in a path.
 #[must_use]
 pub fn point((x, y): Point) -> String {
-    format!("{} {}", px(x), px(y))
+    let mut text = String::with_capacity(16);
+    write_length(&mut text, x);
+    text.push(' ');
+    write_length(&mut text, y);
+    text
+}
+
+/// Writes what [`px`] would display. Every frame has hundreds of lengths, and integers are much faster to format.
+#[expect(clippy::cast_possible_truncation, reason = "a length on screen")]
+fn write_length(text: &mut String, value: f64) {
+    let tenths = (value * 10.0).round() as i32;
+    let (whole, fraction) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+    text.extend((tenths < 0).then_some('-'));
+    let _ = if fraction == 0 { write!(text, "{whole}") } else { write!(text, "{whole}.{fraction}") };
 }
 
 /// The SVG transform that moves a group to a point.
@@ -156,6 +170,7 @@ mod tests {
 
     #[test]
     fn lengths_are_written_in_tenths() {
+        assert_eq!([(-0.04, -0.26), (12.0, -7.999)].map(point), ["0 -0.3", "12 -8"]);
         assert!((long("yes 好的") - 8.0).abs() < 0.1);
         assert_eq!([0.04, -0.04, 1.25, -7.999].map(px).map(|length| length.to_string()), ["0", "0", "1.3", "-8"]);
     }

@@ -118,8 +118,8 @@ fn a_node_keeps_its_place_when_it_stops_being_a_voter() {
 }
 
 #[test]
-fn a_picture_has_one_name_for_a_message_type_and_one_label_for_a_broadcast() {
-    let mut broadcasts = 0;
+fn a_picture_has_one_name_for_a_message_type() {
+    let mut pairs = 0;
     for (family, area) in Family::ALL.into_iter().flat_map(|family| [AREAS[0], AREAS[4]].map(|area| (family, area))) {
         let mut session = Session::from_run(Run { replicas: 5, ..Run::of(family) }).unwrap();
         let mut layout = Arrows::default();
@@ -138,14 +138,10 @@ fn a_picture_has_one_name_for_a_message_type_and_one_label_for_a_broadcast() {
                 for (other, other_title) in &requests[..index] {
                     let is_same_type = first_word(&flight.says) == first_word(&other.says);
                     assert_eq!(first_word(title) == first_word(other_title), is_same_type, "{title}, {other_title}");
-                    assert_ne!(
-                        (flight.from, flight.flight_us.0, &flight.says),
-                        (other.from, other.flight_us.0, &other.says)
-                    );
+                    pairs += 1;
                 }
-                broadcasts += usize::from(title.contains('×'));
             }
         }
     }
-    assert!(broadcasts > 50, "{broadcasts}");
+    assert!(pairs > 50, "{pairs}");
 }

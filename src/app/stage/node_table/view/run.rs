@@ -30,6 +30,8 @@ pub struct Request<'a> {
     pub has_all_variables: bool,
     /// Whether each node's term and vote stand before its log.
     pub has_votes: bool,
+    /// Whether the state machine may give way to the logs.
+    pub prefers_logs: bool,
     /// The keys of the variables to show in any case.
     pub variables: &'a [&'a str],
     /// The offsets that must not be folded.
@@ -160,7 +162,7 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.retain(|&(key, _)| key != "nextIndex");
     }
     outline.may_scroll = request.has_all_variables;
-    outline.may_omit = request.variables.is_empty();
+    outline.may_omit = request.prefers_logs && !wanted("machine");
     let initial = sim.settings().protocol.voters(sim.replicas());
     let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|it| it.voters != initial);
     if request.variables.contains(&"voters") || request.has_all_variables && is_reconfigured() {

@@ -96,7 +96,7 @@ pub struct Outline {
     pub trailing: Vec<(&'static str, Variable)>,
     /// Whether all variables but the first trailing one may move out of view, to leave room for the log.
     pub may_scroll: bool,
-    /// Whether the trailing variables may be omitted, if short logs that diverge then fit whole.
+    /// Whether the state machine may be omitted, if short logs that diverge then fit whole.
     pub may_omit: bool,
     pub marks: Vec<(ReplicaId, u64, Mark)>,
     /// The offsets that must not be folded, most important first.
@@ -144,10 +144,13 @@ impl NodeTable {
         let whole = ENTRY_MIN_REM * float(end) + 0.5;
         if room < whole && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
             let without_roles = free + if roles.is_some() { ROLES_REM } else { 0.0 } - total(&outline.leading);
+            let others = outline.trailing.iter().filter(|(key, _)| *key != "machine");
+            let without_machine = without_roles - others.map(column_rem).sum::<f64>();
             if outline.may_scroll {
                 room = room.max(whole.min(free));
-            } else if outline.may_omit && whole <= without_roles {
-                (outline.trailing, roles, room) = (Vec::new(), None, without_roles);
+            } else if outline.may_omit && whole <= without_machine + 0.5 {
+                outline.trailing.retain(|(key, _)| *key != "machine");
+                (roles, room) = (None, without_machine.max(whole));
             }
         }
         let room = Room { width_rem: room, is_large: outline.is_large };

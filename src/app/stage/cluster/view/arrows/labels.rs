@@ -21,6 +21,8 @@ const MARK_WIDTH: f64 = 0.9;
 const PADDING: f64 = 0.8;
 /// The distance between an arrow and its label, in pixels.
 const GAP: f64 = 5.0;
+/// The shortest arrow that repeats the label of its broadcast.
+const REPEAT_FROM_REM: f64 = 5.5;
 /// The places that are tried, as parts of the drawn arrow.
 const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 
@@ -29,7 +31,7 @@ const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 enum Fit {
     /// It keeps clear of the other arrows.
     Clear,
-    /// It may lie on its own arrow and cross others, but covers no arrowhead.
+    /// It may lie on its own arrow or a little further away, and cross others, but covers no arrowhead.
     Tight,
 }
 
@@ -88,7 +90,8 @@ impl Obstacles {
     /// The place of a label, and the point of the arrow that it belongs to.
     fn find(&self, own: usize, half: Point, cargo: Option<Point>, fit: Fit) -> Option<(Rect, Point)> {
         let (route, drawn) = self.arrows[own];
-        let sides: &[f64] = if fit == Fit::Tight && cargo.is_none() { &[0.0, 1.0, -1.0] } else { &[1.0, -1.0] };
+        let sides: &[f64] =
+            if fit == Fit::Tight && cargo.is_none() { &[0.0, 1.0, -1.0, 1.6, -1.6] } else { &[1.0, -1.0] };
         sides.iter().flat_map(|side| PLACES.map(|part| (side, part * drawn))).find_map(|(side, part)| {
             let (at, (x, y)) = (route.at(part), route.direction(part));
             let normal = (-y * side, x * side);
@@ -144,9 +147,14 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
     for ((is_quiet, fit, repeats), &index) in
         passes.into_iter().flat_map(|pass| order.iter().map(move |index| (pass, index)))
     {
-        let Arrow { flight, label: label @ None, is_new, .. } = &mut arrows[index] else { continue };
+        let Arrow { flight, route, label: label @ None, is_new, .. } = &mut arrows[index] else { continue };
         let is_named = labelled.iter().any(|other| is_same_broadcast(other, flight));
-        let is_due = if repeats { *is_new && floor.has_captions() } else { !is_named && (*is_new || !is_quiet) };
+        // A repeated label leaves the room that a later response needs.
+        let is_due = if repeats {
+            *is_new && floor.has_captions() && route.length() > REPEAT_FROM_REM * floor.ground().rem
+        } else {
+            !is_named && (*is_new || !is_quiet)
+        };
         if is_due && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
             *label = obstacles.label(index, flight, &Wording::new(flight, scene, &labelled), floor, fit);
             obstacles.rects.extend(label.as_ref().map(|it| it.rect));

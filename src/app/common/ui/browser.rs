@@ -5,6 +5,7 @@ use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::common::model::log_import::{Imported, LogRequest};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
+use std::sync::LazyLock;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Storage, UrlSearchParams, Window};
@@ -135,7 +136,8 @@ pub fn set_language(code: &str) {
 
 /// Whether the page is a figure in another page.
 pub fn is_embedded() -> bool {
-    query("embed").is_some()
+    static IS_EMBEDDED: LazyLock<bool> = LazyLock::new(|| query("embed").is_some());
+    *IS_EMBEDDED
 }
 
 /// Real time, in milliseconds.

@@ -22,6 +22,8 @@ use yew::prelude::*;
 
 /// While a large cluster plays, or in fast forward, the panels are refreshed at most once in this many milliseconds for each node.
 const PANEL_MS_PER_NODE: f64 = 20.0;
+/// During playback, sizes are read only this often, because reading them makes the browser recompute its styles.
+const MEASURE_MS: f64 = 200.0;
 
 impl Root {
     pub(super) fn redraw(&mut self) -> Draws {
@@ -105,7 +107,9 @@ impl Root {
         // The first frame after a rest has no time behind it.
         let elapsed_ms = self.frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
         self.frame_ms = Some(now_ms);
-        let has_other_size = self.measure();
+        let is_due = !self.app.page().is_moving() || now_ms - self.measured_ms >= MEASURE_MS;
+        self.measured_ms = if is_due { now_ms } else { self.measured_ms };
+        let has_other_size = is_due && self.measure();
         let mut draws =
             if self.app.page().is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Draws::Motion };
         if has_other_size {

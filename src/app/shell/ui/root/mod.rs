@@ -77,6 +77,8 @@ pub struct Root {
     /// The position that is on screen.
     position: u64,
     sizes: Sizes,
+    /// When a frame last read the sizes.
+    measured_ms: f64,
     /// The nodes whose names are under the pointer.
     pointed: ReplicaSet,
     /// The message whose arrow or row is under the pointer.
@@ -123,6 +125,7 @@ impl Component for Root {
             has_stale_panels: false,
             position: 0,
             sizes: Sizes::measure(),
+            measured_ms: 0.0,
             pointed: ReplicaSet::default(),
             pointed_message: None,
             is_printing: false,
@@ -196,7 +199,7 @@ impl Component for Root {
             Self::focus_opener(panel);
         }
         self.animate(ctx, browser::now_ms());
-        // Reading sizes now would force a layout. During playback, the next frame reads them at no cost.
+        // Reading sizes now would force a layout. During playback, a later frame reads them.
         if !(self.is_tick && self.frame.is_some()) && self.measure() {
             ctx.link().send_message(RootMsg::Resized);
         }

@@ -42,6 +42,7 @@ pub mod reports {
     pub use crate::app::panels::share::view as export;
     pub use crate::app::panels::state_editor::view::history::report as history;
     pub use crate::app::panels::why::view::report::causes;
+    pub use crate::app::places::check_logs::view::ending::{LastEvent, NodeEnding};
     pub use crate::app::places::check_logs::view::report::{
         CitedInterval, ElectionRow, SectionReport, report as log_report,
     };

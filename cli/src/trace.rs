@@ -113,6 +113,21 @@ fn print_findings(section: &SectionReport, out: &mut Output) -> Result<()> {
     out.line("")
 }
 
+fn print_ending(section: &SectionReport, out: &mut Output) -> Result<()> {
+    if section.ending.is_empty() {
+        return Ok(());
+    }
+    out.line("How the log ends")?;
+    for node in &section.ending {
+        out.line(format_args!("  {}", node.heading))?;
+        for event in &node.events {
+            let place = event.at.as_ref().map(|at| format!(" ({at})")).unwrap_or_default();
+            out.line(format_args!("    {}{place}", event.text))?;
+        }
+    }
+    out.line("")
+}
+
 fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Result<()> {
     // A caveat that applies to every section is printed once, at the end.
     let caveats = |section: &SectionReport| -> BTreeSet<String> {
@@ -125,6 +140,7 @@ fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Resu
         }
         print_findings(section, out)?;
         out.line(section.table())?;
+print_ending(section, out)?;
         caveats(section).difference(&common).for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
     }
     common.iter().for_each(note);
@@ -149,6 +165,7 @@ fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
             "test_advice": it.test_advice,
             "violations": it.violations,
             "hints": it.hints,
+            "ending": it.ending,
             "unchecked": it.unchecked,
             "notes": it.notes,
         }));

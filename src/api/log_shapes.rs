@@ -1,6 +1,6 @@
 //! The result of `judgeTrace`.
 
-use crate::reports::{Citation, CitedInterval, ElectionRow, Finding, HintRow, SectionReport};
+use crate::reports::{Citation, CitedInterval, ElectionRow, Finding, HintRow, LastEvent, NodeEnding, SectionReport};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -131,7 +131,7 @@ pub struct LogHint {
     pub term: Option<u32>,
     pub count: Option<u32>,
     pub prev_index: Option<u64>,
-    /// For `never_campaigns` and `no_leader`: the number of terms.
+    /// For `never_campaigns`, `no_leader` and `strict_voter`: the number of terms.
     pub terms: Option<u32>,
     /// The first and the last line of the pattern.
     pub evidence: Vec<LogLine>,
@@ -161,6 +161,46 @@ impl From<HintRow> for LogHint {
     }
 }
 
+/// The last time that a node did something.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct LogLastEvent {
+    /// A code from `traces.md`.
+    pub code: String,
+    pub text: String,
+    /// Null if the statement is that the log has no such event.
+    pub at: Option<LogLine>,
+    pub before_end_ms: Option<f64>,
+    pub term: Option<u32>,
+    pub leader: Option<String>,
+    /// The voters of a campaign, by their answer.
+    pub granted: Vec<String>,
+    pub rejected: Vec<String>,
+    pub unreachable: Vec<String>,
+    pub unanswered: Vec<String>,
+}
+
+impl From<LastEvent> for LogLastEvent {
+    fn from(event: LastEvent) -> Self {
+        let LastEvent { text, before_end_ms, term, leader, granted, rejected, unreachable, unanswered, .. } = event;
+        let (code, at) = (event.code.into(), event.at.map(LogLine::from));
+        Self { code, text, at, before_end_ms, term, leader, granted, rejected, unreachable, unanswered }
+    }
+}
+
+/// How the log ends for one node.
+#[derive(Serialize, Tsify)]
+pub struct LogEnding {
+    pub node: String,
+    pub events: Vec<LogLastEvent>,
+}
+
+impl From<NodeEnding> for LogEnding {
+    fn from(NodeEnding { node, events, .. }: NodeEnding) -> Self {
+        Self { node, events: events.into_iter().map(LogLastEvent::from).collect() }
+    }
+}
+
 /// One Raft group in one test run.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
@@ -176,6 +216,8 @@ pub struct LogSection {
     /// The number of violations, including those that `faults` omits.
     pub violations: u32,
     pub hints: Vec<LogHint>,
+    /// Each node at the end of a failed test, or of a log without a leader.
+    pub ending: Vec<LogEnding>,
     /// The checks for which the log lacks information.
     pub unchecked: Vec<SkippedCheck>,
     /// Caveats about times and omitted nodes.
@@ -252,6 +294,7 @@ impl Judgement {
             test_advice,
             violations,
             hints,
+            ending: report.ending.into_iter().map(LogEnding::from).collect(),
             unchecked,
             notes,
         });

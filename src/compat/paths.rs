@@ -208,6 +208,7 @@ pub mod view {
 
     pub mod log_report {
         pub use crate::app::places::check_logs::view::citation::{Citation, place};
+        pub use crate::app::places::check_logs::view::ending::{LastEvent, NodeEnding};
         pub use crate::app::places::check_logs::view::findings::{Compared, Finding};
         pub use crate::app::places::check_logs::view::hints::HintRow;
         pub use crate::app::places::check_logs::view::report::{

@@ -111,9 +111,9 @@ impl<'a> Authors<'a> {
     pub(super) fn unattributed(&self) -> Option<(usize, u32)> {
         let files = (0..self.parts.len()).filter(|&file| self.parts[file].format.is_known_system());
         let records = files.flat_map(|file| self.attempts(file)).filter(|record| record.draft.node.is_empty());
-        // Any program may log that it shuts down.
+        // Any program may log that it shuts down, and periodic errors repeat what other lines say.
         let is_raft = |draft: &Draft| {
-            draft.is_event() && !matches!(draft.what, What::Stop | What::Note(Note::ShuttingDown | Note::Pause { .. }))
+            draft.is_event() && !matches!(draft.what, What::Stop | What::Note(Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader))
         };
         let lines = records.filter(|record| is_raft(&record.draft)).map(|record| (1, record.line));
         lines.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)))
@@ -146,7 +146,8 @@ impl<'a> Authors<'a> {
             let stands_alone = match draft.what {
                 What::Note(Note::LogLost { .. }) => true,
                 What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
-                | What::Send(_) => is_excerpt,
+| What::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows)
+| What::Send(_) => is_excerpt,
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);

@@ -58,7 +58,12 @@ pub(crate) struct Calls {
     links: Vec<Link>,
     has_only_messages: bool,
     numbering: Numbering,
+    /// How long the recording went on after its last line.
+    pub(super) silence_us: u64,
 }
+
+/// The time in which a tester stops all nodes at the end of a test.
+const TEARDOWN_US: u64 = 250_000;
 
 fn requests<'a>(events: &'a [Event], tags: &'a [(u32, Tag)]) -> impl Iterator<Item = Request> + 'a {
     let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
@@ -138,7 +143,7 @@ impl Calls {
             return Self::default();
         }
         let has_state = |event: &Event| stage(event).is_some() && event.now != Known::default();
-        Self { links, has_only_messages: !events.iter().any(has_state), numbering }
+        Self { links, has_only_messages: !events.iter().any(has_state), numbering, silence_us: 0 }
     }
 
     /// Follows a reordering of the events. `targets` has the new position of each, unless it was dropped.
@@ -157,7 +162,7 @@ impl Calls {
 
     /// The same, unless a program has added or removed events since the import.
     pub(crate) fn matching(&self, events: &[Event]) -> &Self {
-        static NONE: Calls = Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN };
+        static NONE: Calls = Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
         if self.links.len() == events.len() { self } else { &NONE }
     }
 
@@ -177,6 +182,16 @@ impl Calls {
     /// The line from which on others may be missing. It is 0 if they may be missing anywhere.
     pub(crate) const fn missing_from(&self) -> Option<u32> {
         self.numbering.missing_from
+    }
+
+    /// The time from an event to the end of the log, or of the failed test that it records.
+    pub(crate) fn until_end_us(&self, events: &[Event], position: usize) -> u64 {
+        events[events.len() - 1].at_us.saturating_sub(events[position].at_us) + self.silence_us
+    }
+
+    /// Whether an event is so late that it may be part of the tester's cleanup.
+    pub(super) fn is_teardown(&self, events: &[Event], position: usize) -> bool {
+        self.until_end_us(events, position) < TEARDOWN_US
     }
 
     pub(super) fn is_continued(&self, position: usize) -> bool {

@@ -126,7 +126,8 @@ impl Coverage {
             && requests(Kind::Append).all(|it| it.entries == it.terms.len().try_into().ok());
         let counts_commits = checked.is_complete
             && has_acknowledgements
-            && requests(Kind::Append).all(|it| it.commit.and(it.index).and(it.entries).is_some());
+            && checked.bounds_acknowledgements
+&& requests(Kind::Append).all(|it| it.commit.and(it.entries).is_some());
         if counts_commits && self.impossible.contains(&Check::Commit) {
             self.impossible.push(Check::FollowerCommit);
         }

@@ -265,6 +265,14 @@ pub enum Note<Node = ReplicaId> {
     Pause {
         ms: u64,
     },
+    /// A periodic health check of this node failed. The result may be some seconds old.
+    ProbeFailed(Node),
+    /// It cannot serve a request because it knows no leader.
+    NoLeader,
+    /// It timed out but does not campaign, because it knows no peers or else is not a voter.
+    ElectionAborted {
+        has_peers: bool,
+    },
 }
 
 /// What has happened.
@@ -297,7 +305,8 @@ impl<Node> What<Node> {
                 | Note::TimeoutNow(peer)
                 | Note::Unreachable(peer)
                 | Note::Reachable(peer)
-                | Note::RequestFailed(peer),
+                | Note::ProbeFailed(peer)
+| Note::RequestFailed(peer),
             ) => Some(peer),
             _ => None,
         }
@@ -335,7 +344,10 @@ impl What<String> {
                 Note::ShuttingDown => Note::ShuttingDown,
                 Note::Initializing => Note::Initializing,
                 Note::NewServer => Note::NewServer,
-                Note::Gap => Note::Gap,
+Note::ProbeFailed(peer) => Note::ProbeFailed(id(&peer)),
+Note::NoLeader => Note::NoLeader,
+Note::ElectionAborted { has_peers } => Note::ElectionAborted { has_peers },
+Note::Gap => Note::Gap,
                 Note::Follows => Note::Follows,
                 Note::NewerTerm(peer) => Note::NewerTerm(id(&peer)),
                 Note::Transferred => Note::Transferred,

@@ -153,6 +153,7 @@ impl Cluster {
                 is_recorded,
                 lost_line,
             );
+            calls.silence_us = test.silence_us;
             let mut moved =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
             if clock.is_none() {

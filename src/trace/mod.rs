@@ -17,8 +17,9 @@
 //! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
 //! | link the lines of each RPC; correct misprints | `calls`, with `numbering`; `printing` |
 //! | check | `verdict`, with `judge` and `mind` for printed state and `rpc` for messages; `evidence`, `coverage` |
-//! | explain | `elections`, `replay` |
+//! | explain | `activity` and `leaderless` for the end of the log; `elections`, `replay` |
 
+mod activity;
 mod authors;
 mod calls;
 mod clock;
@@ -35,6 +36,7 @@ mod histories;
 mod import;
 mod infer;
 mod judge;
+mod leaderless;
 mod line;
 mod merge;
 mod mind;
@@ -75,6 +77,7 @@ pub use mind::Mind;
 pub use read::{Importer, read};
 pub use replay::{Flying, Replay, Turn};
 
+pub(crate) use activity::{Activity, Campaign, Contact, Reply};
 pub(crate) use calls::Calls;
 pub(crate) use detail::{Detail, Entry, Instead};
 pub(crate) use elections::listed_elections;

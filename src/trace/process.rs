@@ -94,6 +94,8 @@ struct Process {
     undated: Option<Entry>,
     /// The peers to which requests have failed since its last other statement.
     failing: Vec<String>,
+    /// Whether its last statement is Consul's "No cluster leader".
+    lacks_leader: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -154,6 +156,15 @@ impl Process {
         })
     }
 
+    /// Consul does not log that it has found its leader again, but its next successful write shows it.
+    fn recovery(&mut self, line: u32, text: &str, origin: &str) -> Option<Entry> {
+        let statement = self.lacks_leader.then(|| text.find("Synced "))??;
+        self.lacks_leader = false;
+        let draft = Draft { time: timestamp::of_line(text, statement), ..Draft::default() }.with_note(Note::Follows);
+        let reading = Reading { format: Format::Hashicorp, group: String::new(), draft };
+        Some(Entry { line, origin: origin.to_owned(), may_lack_start: false, may_lack_end: false, reading })
+    }
+
     /// Releases the undated statement with the later time of its neighbours; the newest line may come first.
     fn date(&mut self, next: Option<Stamp>, out: &mut Vec<Entry>) {
         let Some(mut entry) = self.undated.take() else { return };
@@ -179,10 +190,11 @@ impl Process {
             self.phase = Phase::Running;
         }
         self.pause = None;
-        // Kafka repeats a failed connection many times per second.
+        self.lacks_leader = *format == Format::Hashicorp && draft.what == What::Note(Note::NoLeader);
+        // Kafka repeats a failed connection many times per second, and etcd its health checks.
         match &draft.what {
-            What::Note(Note::RequestFailed(peer)) if self.failing.contains(peer) => return,
-            What::Note(Note::RequestFailed(peer)) => self.failing.push(peer.clone()),
+            What::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) if self.failing.contains(peer) => return,
+            What::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => self.failing.push(peer.clone()),
             _ => self.failing.clear(),
         }
         self.date(draft.time, out);
@@ -215,6 +227,7 @@ impl Processes {
     pub(super) fn add_unrelated(&mut self, line: u32, text: &str, origin: &str, out: &mut Vec<Entry>) {
         if let Some(process) = self.get(origin, text) {
             process.advance(line, text, origin, false, out);
+            out.extend(process.recovery(line, text, origin));
         }
     }
 

@@ -272,6 +272,8 @@ impl Importer {
         let is_test_output = self.is_test_output();
         let mut import = self.import;
         import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
+        import.understood = import.understood.saturating_sub(self.splitter.late_lines);
+        import.between_tests += self.splitter.late_lines;
         for parts in self.splitter.finish() {
             merge(parts, &mut import)?;
         }

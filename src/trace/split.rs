@@ -88,6 +88,9 @@ struct Run {
     is_announced: bool,
     is_recorded: bool,
     lost_line: Option<u32>,
+    /// Whether the recorder has printed a start, and whether the same test had another network before.
+    has_start: bool,
+    follows_network: bool,
 }
 
 #[derive(Debug, Default)]
@@ -111,9 +114,13 @@ pub(super) struct Splitter {
     /// The first runs without lines that failed, and whether any input was a test's output.
     pub empty_failures: Vec<EmptyRun>,
     pub has_tests: bool,
+    /// The lines that a test's network printed after the next test's header.
+    pub late_lines: usize,
 }
 
 const EMPTY_FAILURES_MAX: usize = 10;
+/// More lines than the calls that are in progress at the end of a test can print.
+const LATE_LINES_MAX: usize = 500;
 
 impl Splitter {
     pub(super) fn new(separates_systems: bool) -> Self {
@@ -124,6 +131,7 @@ impl Splitter {
             has_too_many_nodes: false,
             empty_failures: Vec::new(),
             has_tests: false,
+late_lines: 0,
         }
     }
 
@@ -137,7 +145,9 @@ impl Splitter {
 
     /// Gives the parts of the current run its outcome.
     fn close(&mut self, is_test_output: bool) {
-        let Run { tester, is_recorded, lost_line, .. } = std::mem::take(&mut self.file.run);
+        let Run { tester, is_recorded, lost_line, follows_network, .. } = std::mem::take(&mut self.file.run);
+        // Only the clock of a test's single network starts with the test.
+        let duration_us = tester.duration_us.filter(|_| is_recorded && !follows_network && self.file.open.len() == 1);
         let (test, open) = (tester.finish(), std::mem::take(&mut self.file.open));
         self.has_tests |= test.has_passed.is_some() || self.file.phase != Phase::NoHeader;
         if open.is_empty() && test.has_passed == Some(false) && self.empty_failures.len() < EMPTY_FAILURES_MAX {
@@ -146,6 +156,7 @@ impl Splitter {
         for part in open.into_values() {
             let part = &mut self.parts[part];
             (part.test, part.is_recorded, part.lost_line) = (test.clone(), is_recorded, lost_line);
+            part.test.silence_us = duration_us.map_or(0, |us| us.saturating_sub(part.latest_us.unsigned_abs()));
             part.is_test_output |= is_test_output;
         }
     }
@@ -200,10 +211,25 @@ impl Splitter {
 
     /// Marks the current run as the recorder's. What it has so far may be the program's own output, and is dropped.
     pub(super) fn start_recording(&mut self) {
+        self.drop_open_parts();
+        (self.file.run.is_recorded, self.file.run.lost_line) = (true, None);
+    }
+
+    fn drop_open_parts(&mut self) {
         for part in std::mem::take(&mut self.file.open).into_values() {
             (self.parts[part].length, self.parts[part].records) = (0, Vec::new());
         }
-        (self.file.run.is_recorded, self.file.run.lost_line) = (true, None);
+    }
+
+    /// At a test's first start: earlier lines with later times are from the previous test's network.
+    fn drop_late_lines(&mut self, start_us: Option<i64>) {
+        let parts = || self.file.open.values().map(|&part| &self.parts[part]);
+        let lines: usize = parts().map(|part| part.statements).sum();
+        let is_late = start_us.is_some_and(|us| parts().all(|part| part.latest_us > us));
+        if is_late && lines <= LATE_LINES_MAX && self.is_in_test() && !self.file.run.tester.has_result() {
+            self.late_lines += lines;
+            self.drop_open_parts();
+        }
     }
 
     /// Notes that a line of the current run is damaged.
@@ -224,6 +250,10 @@ impl Splitter {
     pub(super) fn add(&mut self, format: Format, group: String, record: &Record<'_>) -> Result<(), FileProblem> {
         let key = (self.separates_systems.then_some(format), group);
         let at_us = record.draft.time.map(|time| time.local_us);
+        if self.is_recording() && record.draft.what == What::Start && !self.file.run.has_start {
+            self.file.run.has_start = true;
+            self.drop_late_lines(at_us);
+        }
         let mut known = self.file.open.get(&key).copied();
         // The recorder's clock starts again with each network, whether or not a header says so.
         let may_restart = record.draft.what == What::Start || self.file.phase != Phase::NoHeader;
@@ -231,7 +261,8 @@ impl Splitter {
         {
             let is_announced = self.file.run.is_announced;
             self.end_run();
-            (self.file.run, known) = (Run { is_announced, is_recorded: true, ..Run::default() }, None);
+            self.file.run = Run { is_announced, is_recorded: true, has_start: true, follows_network: true, ..Run::default() };
+known = None;
         }
         let file = &mut self.file;
         let place = known.unwrap_or_else(|| {

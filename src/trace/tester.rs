@@ -32,6 +32,8 @@ pub(crate) struct Outcome {
     pub failure: Option<Failure>,
     /// Why the recorder stopped before the end of the test.
     pub halt: Option<String>,
+    /// How long a failed test ran on after the last line of its recording.
+    pub silence_us: u64,
 }
 
 /// A test run without a line about Raft.
@@ -59,10 +61,17 @@ pub(super) struct Tester {
     /// The last line, if Go's `log` package has printed it. `log.Fatal` prints nothing else.
     logged: Option<String>,
     compiler_error: Option<String>,
+    /// The duration of a failed Go test.
+    pub duration_us: Option<u64>,
 }
 
 pub(super) fn shortened(text: &str) -> String {
     text.trim().chars().take(MESSAGE_MAX).collect()
+}
+
+fn duration_us(line: &str) -> Option<u64> {
+    static DURATION: Expression = Expression::new(r"--- FAIL: \S+ \((\d{1,6}\.\d\d)s\)");
+    Some(DURATION.group(line)?.replace('.', "").parse::<u64>().ok()? * 10_000)
 }
 
 impl Tester {
@@ -95,6 +104,7 @@ impl Tester {
             // Go's race detector can fail a test that has passed. GoogleTest repeats earlier failures at the end.
             let has_passed = !result.contains("FAIL");
             self.outcome.has_passed = known.filter(|_| result != "--- FAIL:").or(Some(has_passed));
+            self.duration_us = self.duration_us.or_else(|| duration_us(line));
             self.has_ended |= !result.ends_with("Passed");
         }
     }
@@ -173,7 +183,7 @@ impl Tester {
     }
 
     pub(super) fn finish(self) -> Outcome {
-        let Outcome { has_passed, failure, halt } = self.outcome;
-        Outcome { has_passed, failure: failure.filter(|_| has_passed == Some(false)), halt }
+        let has_failed = self.outcome.has_passed == Some(false);
+        Outcome { failure: self.outcome.failure.filter(|_| has_failed), ..self.outcome }
     }
 }

@@ -1,14 +1,16 @@
 //! Runs all checks that a section allows, and merges their results.
 
-use super::calls::stage;
+use super::activity::{Activity, activities};
+use super::calls::{Calls, stage};
+use super::leaderless;
 use super::coverage::Coverage;
 use super::evidence::evidence;
-use super::import::{Format, Section};
+use super::import::{Format, Section, Trace};
 use super::judge::{FAULTS_MAX, Fault, Judge, Wrong};
 use super::line::{Event, What};
 use super::printing::Misprint;
 use super::rpc;
-use super::violation::{Hint, Violation};
+use super::violation::{Hint, Stall, Violation};
 use crate::raft::RoleKind;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -22,6 +24,8 @@ pub(crate) struct Verdict {
     /// Mistakes in the print statements that may have caused a listed violation.
     pub suspicions: BTreeSet<Misprint>,
     pub coverage: Coverage,
+    /// How the log ends for each node. Empty if the test passed, or if lines of the recording are missing.
+    pub activities: Vec<Activity>,
 }
 
 fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
@@ -35,6 +39,23 @@ fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
             Some(Misprint::MaybeRoleBeforeTerm)
         }
         _ => None,
+    }
+}
+
+/// Adds the hints that need a complete recording, without those that a more specific one explains.
+fn add_stalls(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
+    let (nodes, events) = (trace.names.len(), &trace.events);
+    let strict = rpc::strict_voters(nodes, events, calls);
+    // A voter that rejects even an equal log more likely keeps an old vote.
+    let is_comparison = |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
+    let is_explained = !hints.is_empty() || strict.iter().any(is_comparison);
+    hints.extend(rpc::stalls(nodes, events, calls, is_explained));
+    hints.extend(strict);
+    for idle in leaderless::idle_nodes(trace, calls, activities) {
+        let mut own = hints.iter().filter(|hint| hint.node == idle.node);
+        if !own.any(|hint| matches!(hint.stall, Stall::NeverCampaigns { .. } | Stall::BlockedHandler(_))) {
+            hints.push(idle);
+        }
     }
 }
 
@@ -81,11 +102,14 @@ impl Verdict {
         violations.truncate(FAULTS_MAX);
         let has_times = is_own && section.clock.is_some();
         let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
-        if has_times && is_complete && section.test.has_passed != Some(true) {
-            hints.extend(rpc::stalls(nodes, events, calls, !hints.is_empty()));
+        let needs_ending = section.test.has_passed != Some(true) && calls.missing_from().is_none();
+        let activities = if needs_ending { activities(trace, calls) } else { Vec::new() };
+        if has_times && is_complete && needs_ending {
+            add_stalls(&mut hints, trace, calls, &activities);
         }
+        hints.extend(leaderless::rejected_candidates(trace.format, &activities));
         hints.extend(departures);
-        Self { violations, total, hints, suspicions, coverage }
+        Self { violations, total, hints, suspicions, coverage, activities }
     }
 }
 

@@ -1,6 +1,6 @@
 //! What the checks find: violations with the values that prove them, and hints.
 
-use super::detail::Detail;
+use super::detail::{Detail, Entry};
 use super::judge::{Fault, Wrong};
 use super::line::Kind;
 use crate::raft::ReplicaId;
@@ -97,6 +97,19 @@ pub(crate) enum Stall {
     RejectedHeartbeats,
     /// The node rejects a request that passes the consistency check, and whose entry at this index conflicts.
     RejectedConflict { index: u64 },
+    /// Until the end of the run, the node hears no leader, grants no vote and starts no election.
+    NoElection { idle_us: u64 },
+    /// In `terms` terms, the node votes for nobody and rejects an up-to-date candidate. The rest is about the last one.
+    StrictVoter { term: u32, terms: u32, candidate: ReplicaId, offered: Entry, own: Entry },
+    /// A server without a leader keeps rejecting a candidate.
+    RejectedCandidate { candidate: ReplicaId, count: u32 },
+}
+
+impl Stall {
+    /// Whether it is a departure from Figure 2 that cannot explain a failure.
+    pub(crate) const fn is_harmless(self) -> bool {
+        matches!(self, Self::RejectedHeartbeats | Self::RejectedConflict { .. })
+    }
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

@@ -87,14 +87,15 @@ pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Vict
     let first = if first.as_ref().is_some_and(is_misdated) { gave_up.map(|it| (it, timeout)) } else { first };
     let has_duration = victory.is_none() || !is_startup;
     // One election that could not reach a quorum explains why the log ends without a leader.
-    let is_stuck = |it: &Witness| it.rounds() > 1 || it.candidacies > 0 && victory.is_none();
+    let is_stuck = |it: &Witness| it.rounds() > 1 || it.rounds() > 0 && history.format == Format::Kafka && victory.is_none();
+let is_stuck = signs.leader_timeouts > 1 || recent().any(is_stuck);
     Some(Explanation {
         event,
         cause: of_cluster.unwrap_or(cause),
         first_sign: first.map(|(place, _)| place).filter(|_| has_duration),
         is_voluntary: matches!(first, Some((_, Cause::Shutdown | Cause::Transfer))),
         detection: gave_up.filter(|_| has_duration),
-        missing_quorum: signs.missing_quorum.filter(|_| of_cluster.is_none() && recent().any(is_stuck)),
+        missing_quorum: signs.missing_quorum.filter(|_| of_cluster.is_none() && is_stuck),
     })
 }
 

@@ -1,8 +1,9 @@
 //! The elections of a trace that has messages but no roles. A leader shows itself by its first request in a term.
 
 use super::election::{Cause, Election, Interval};
+use super::support;
 use crate::raft::ReplicaId;
-use crate::trace::calls::{Stage, stage};
+use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, Kind, What};
 use std::collections::BTreeSet;
@@ -38,14 +39,10 @@ fn last_followed(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usiz
     followed[nodes - (nodes / 2).max(1)]
 }
 
-/// The row that ends at `event`. Without a winner, the log ends there.
-fn row(trace: &Trace, previous: Option<&Election>, winner: Option<(ReplicaId, u32)>, event: usize) -> Election {
-    let (events, term) = (&trace.events, winner.map(|(_, term)| term));
-    let window = previous.map_or(0, |it| it.event)..event + usize::from(winner.is_none());
-    let find = |filter: &dyn Fn(&Event) -> bool| window.clone().find(|&position| filter(&events[position]));
-    let row = Election {
-        leader: winner.map(|(leader, _)| leader),
-        term,
+const fn unexplained(event: usize) -> Election {
+Election {
+leader: None,
+term: None,
         event,
         previous: None,
         cause: Cause::Unknown,
@@ -59,7 +56,15 @@ fn row(trace: &Trace, previous: Option<&Election>, winner: Option<(ReplicaId, u3
         may_follow_unlisted: false,
         unknown_from: None,
         is_sign_stale: false,
-    };
+    }
+}
+
+/// The row of the leader whose first request is `event`.
+fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u32), event: usize) -> Election {
+    let (events, term) = (&trace.events, Some(term));
+    let window = previous.map_or(0, |it| it.event)..event;
+    let find = |filter: &dyn Fn(&Event) -> bool| window.clone().find(|&position| filter(&events[position]));
+    let row = Election { leader: Some(leader), term, ..unexplained(event) };
     let Some((old_leader, old_term)) = previous.and_then(|it| it.leader.zip(it.term)) else {
         return Election {
             cause: find(&|it| it.what == What::Start).map_or(Cause::Unknown, |_| Cause::Startup),
@@ -75,7 +80,7 @@ fn row(trace: &Trace, previous: Option<&Election>, winner: Option<(ReplicaId, u3
     let first = [stop.map(|it| (it, Cause::Shutdown)), detection.map(|it| (it, Cause::Timeout))];
     let first = first.into_iter().flatten().min_by_key(|&(position, _)| position);
     // The winner is elected after its first vote request, and before its first request as leader.
-    let shortest = stop.zip(if winner.is_some() { campaign } else { Some(event) }).filter(|(from, to)| from < to);
+    let shortest = stop.zip(campaign).filter(|(from, to)| from < to);
     let from = last_followed(trace, old_leader, old_term, window.start..stop.unwrap_or(event));
     Election {
         previous: Some(old_leader),
@@ -83,19 +88,41 @@ fn row(trace: &Trace, previous: Option<&Election>, winner: Option<(ReplicaId, u3
         cause_event: first.map(|(position, _)| position),
         detection_event: detection,
         shortest: shortest.map(|(from, to)| Interval { from, to }),
-        longest: winner.map(|_| Interval { from, to: event }),
+        longest: Some(Interval { from, to: event }),
         ..row
     }
 }
 
-pub(super) fn elections(trace: &Trace) -> Vec<Election> {
+/// The row of a trace that ends without a leader. `latest` is the election with the highest term.
+fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<Election> {
+    let (events, end) = (&trace.events, trace.events.len().checked_sub(1)?);
+    let campaign = |from: usize| (from..=end).find(|&it| sends(&events[it], false) > latest.and_then(|row| row.term));
+    let (from, cause) = match latest {
+        Some(row) => support::loss(trace, calls, row.leader?, row.term?, row.event)?,
+        None => {
+            // Another program may print its votes but not its appends.
+            let mut messages = events.iter().filter_map(stage);
+            let has_only_votes = calls.is_recording() && messages.all(|(_, it)| matches!(it.kind, Kind::Vote | Kind::PreVote));
+            has_only_votes.then_some((0, if events[0].what == What::Start { Cause::Startup } else { Cause::Unknown }))?
+        }
+    };
+    Some(Election {
+        previous: latest.and_then(|row| row.leader),
+        cause,
+        cause_event: Some(from),
+        detection_event: campaign(from),
+        shortest: (from < end).then_some(Interval { from, to: end }),
+        ..unexplained(end)
+    })
+}
+
+pub(super) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
     let (mut rows, mut seen) = (Vec::<Election>::new(), BTreeSet::new());
     for (position, event) in trace.events.iter().enumerate() {
         if let Some(term) = sends(event, true).filter(|&term| seen.insert((term, event.node))) {
-            rows.push(row(trace, rows.last(), Some((event.node, term)), position));
+            rows.push(row(trace, rows.last(), (event.node, term), position));
         }
     }
-    let end = rows.last().map(|last| row(trace, Some(last), None, trace.events.len() - 1));
-    rows.extend(end.filter(|row| row.shortest.is_some()));
+    rows.extend(last_row(trace, calls, rows.iter().max_by_key(|row| row.term)));
     rows
 }

@@ -9,7 +9,7 @@
 //! | How long was it for certain? | `bounds`, which uses only what the lines prove |
 //!
 //! Both look at the events between two `victories`, and ask `history` which nodes' logs cover them. A trace without
-//! roles is read by `messages` instead.
+//! roles is read by `messages` and `support` instead. `waiting` adds a last row where nobody campaigns.
 
 mod bounds;
 mod cause;
@@ -17,7 +17,9 @@ mod election;
 mod history;
 mod messages;
 mod signs;
+mod support;
 mod victories;
+mod waiting;
 
 use super::calls::Calls;
 use super::import::Trace;
@@ -71,7 +73,7 @@ fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory:
 
 /// The elections, without a last row that claims an outage where lines are missing.
 pub(crate) fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
-    let mut rows = elections(trace);
+    let mut rows = rows(trace, calls);
     rows.pop_if(|row| row.leader.is_none() && calls.missing_from().is_some());
     rows
 }
@@ -79,8 +81,12 @@ pub(crate) fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
 /// The elections of a trace, in order.
 #[must_use]
 pub fn elections(trace: &Trace) -> Vec<Election> {
+    rows(trace, &Calls::default())
+}
+
+fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
     if messages::applies(trace) {
-        return messages::elections(trace);
+        return messages::elections(trace, calls);
     }
     let history = History::new(trace);
     let mut observer = Observer::new(&history);
@@ -88,7 +94,10 @@ pub fn elections(trace: &Trace) -> Vec<Election> {
     for victory in victories(trace, &history).into_iter().map(Some).chain([None]) {
         let signs = observer.collect(previous, victory);
         let explanation = cause::explain(&history, &signs, victory);
-        let row = explanation.map(|explanation| row(&history, &signs, &explanation, victory));
+        let row = explanation.map(|explanation| row(&history, &signs, &explanation, victory)).or_else(|| {
+            let (explanation, wait) = waiting::explain(trace, &signs)?;
+            Some(Election { on_one_node: Some(wait), ..row(&history, &signs, &explanation, None) })
+        });
         if let Some(last) = rows.last_mut() {
             last.unknown_from = match row {
                 _ if signs.is_after_unlisted => signs.listed_end,

@@ -7,6 +7,9 @@ use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
 use crate::trace::line::{Event, Note, What};
 
+/// How many events a node may log between stepping down and its first vote request.
+const CAMPAIGN_EVENTS: usize = 100;
+
 /// What one follower logged since it last had the leader.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Witness {
@@ -64,6 +67,8 @@ pub(super) struct Signs {
     pub forced: Option<usize>,
     pub missing_quorum: Option<ReplicaSet>,
     pub has_startup: bool,
+    /// The timeouts of an etcd leader since it stepped down for lack of a quorum.
+    pub leader_timeouts: u32,
 }
 
 impl Signs {
@@ -77,10 +82,21 @@ impl Signs {
 struct Peers {
     voters: ReplicaSet,
     unreachable: ReplicaSet,
+    /// The peers whose connection it has logged. That outranks a health check, which may be older.
+    connected: ReplicaSet,
     /// The votes that it counted in its latest campaign.
     tally: u32,
     /// What it had logged before it returned to a leader that it may only remember.
     before_return: Option<Witness>,
+}
+
+impl Peers {
+    /// The unreachable voters, if they are too many for a quorum.
+    fn missing_quorum(&self, history: &History<'_>) -> Option<ReplicaSet> {
+        let is_stated = !self.voters.is_empty() && history.format != Format::Hashicorp;
+        let voters = if is_stated { self.voters } else { history.nodes };
+        Some(self.unreachable.intersection(voters)).filter(|down| down.len() as usize >= blocking(voters))
+    }
 }
 
 pub(super) struct Observer<'a> {
@@ -138,11 +154,19 @@ impl<'a> Observer<'a> {
         let peers = &mut self.peers[event.node.index()];
         peers.voters = event.now.voters.filter(|voters| !voters.is_empty()).unwrap_or(peers.voters);
         match event.what {
-            What::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => peers.unreachable.insert(peer),
-            What::Note(Note::Reachable(peer)) => peers.unreachable.remove(peer),
+            What::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => {
+                peers.unreachable.insert(peer);
+                peers.connected.remove(peer);
+            }
+            What::Note(Note::ProbeFailed(peer)) if !peers.connected.contains(peer) => peers.unreachable.insert(peer),
+            What::Note(Note::Reachable(peer)) => {
+                peers.unreachable.remove(peer);
+                peers.connected.insert(peer);
+            }
+            What::Receive(ref message) => peers.unreachable.remove(message.from),
             What::Note(Note::Tally(votes)) => peers.tally = votes,
             What::Start | What::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
-                (peers.unreachable, peers.tally) = (ReplicaSet::default(), 0);
+                (peers.unreachable, peers.connected, peers.tally) = Default::default();
             }
             // Only etcd logs that a peer is reachable again.
             _ if self.history.format != Format::Etcd
@@ -247,6 +271,14 @@ impl<'a> Observer<'a> {
         signs.transfer = signs.transfer.filter(|&first| self.history.is_near(first, place)).or(Some(place));
     }
 
+    /// Whether a leader's line has the term that it led. In an excerpt, that is the term of its last entry.
+    fn is_in_own_term(&self, signs: &Signs, place: usize) -> bool {
+        let Event { node, now, .. } = &self.history.events[place];
+        let later = self.history.events_from(*node, place).take(CAMPAIGN_EVENTS).map(|(_, event)| &event.now);
+        let last_term = || later.take_while(|it| it.leader.is_none()).find_map(|it| it.last_term);
+        now.term.is_some() && now.term == signs.term().or_else(last_term)
+    }
+
     fn read_leader(&self, signs: &mut Signs, place: usize) {
         let event = &self.history.events[place];
         let is_in_office = signs.abdication.is_none();
@@ -265,7 +297,17 @@ impl<'a> Observer<'a> {
             What::Note(Note::Pause { .. }) if is_in_office && !signs.was_cut_off => {
                 signs.pause = signs.pause.or(Some(place).filter(|_| self.history.starts_next(event.node, place)));
             }
+            // Without a later term, only the lack of a quorum makes a leader step down.
+            What::Note(Note::LostLeader(lost)) if lost == event.node && self.is_in_own_term(signs, place) => {
+                let (first, cause) = signs.abdication.unwrap_or((place, Cause::Unknown));
+                signs.abdication = Some((first, if cause == Cause::Unknown { Cause::QuorumLost } else { cause }));
+            }
             _ => signs.abdication = signs.abdication.or_else(|| Some((place, abdication(event)?))),
+        }
+        if let (Format::Etcd, Some((_, Cause::QuorumLost))) = (self.history.format, signs.abdication) {
+            signs.leader_timeouts += u32::from(matches!(event.what, What::Note(Note::Timeout { .. })));
+            let missing = self.peers[event.node.index()].missing_quorum(self.history);
+            signs.missing_quorum = missing.filter(|_| signs.leader_timeouts > 1).or(signs.missing_quorum);
         }
         if is_start(event) {
             signs.leader_started.get_or_insert(place);
@@ -329,13 +371,12 @@ impl<'a> Observer<'a> {
             witness.was_stuck |= witness.rounds() > 1 && witness.started.is_none();
             witness.started = witness.started.filter(|&it| history.is_near(it, place)).or(Some(place));
         }
-        let is_failure = matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_)));
+        let is_failure = matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
         if (witness.rounds() > 1 || witness.candidacies > 0) && (is_failure || gives_up && witness.candidacies > 0) {
-            let is_stated = !peers.voters.is_empty() && history.format != Format::Hashicorp;
-            let voters = if is_stated { peers.voters } else { history.nodes };
-            let down = peers.unreachable.intersection(voters);
-            signs.missing_quorum =
-                Some(down).filter(|_| down.len() as usize >= blocking(voters)).or(signs.missing_quorum);
+            signs.missing_quorum = peers.missing_quorum(history).or(signs.missing_quorum);
+        } else if is_failure && witness.timeouts > 0 && history.format == Format::Kafka {
+            // An excerpt without a change of state may not name all voters, so one peer is too few.
+            signs.missing_quorum = peers.missing_quorum(history).filter(|it| it.len() > 1).or(signs.missing_quorum);
         }
         witness.last_event = Some(place);
     }

@@ -47,7 +47,7 @@ const STATEMENTS: &[Statement] = &[
     (r"<node> \[term: #term#\] ignored a \w+ message with lower term", |it| Some(it.state())),
     (r"<node> (?:elected leader|changed leader from \w+ to) <leader> at term #term#", |it| Some(it.state())),
     (r"<node> lost leader <peer> at term #term#", |it| it.note(Note::LostLeader(it.get("peer")?))),
-    (r"<node> no leader at term #term#; dropping", |it| Some(it.state())),
+    (r"<node> no leader at term #term#; dropping", |it| it.note(Note::NoLeader)),
     (r"<node> stepped down to follower since quorum is not active", |it| it.note(Note::QuorumLost)),
     (r"<node> \[term #term#\] starts to transfer leadership to", |it| it.note(Note::Transfer)),
     (r"<node> sen(?:ds|t) MsgTimeoutNow to", |it| it.note(Note::Transfer)),
@@ -68,6 +68,9 @@ const STATEMENTS: &[Statement] = &[
     }),
     // The server.
     (r"peer (?:<peer> )?became (?<down>in)?active", connection),
+    (r"health check for peer <peer> (?:could not connect|failed)|prober detected unhealthy status", |it| {
+        it.note(Note::ProbeFailed(it.get("peer").or_else(|| it.field("remote-peer-id"))?))
+    }),
     (r"received (?:signal;|\w+ signal,) shutting down", |it| it.note(Note::ShuttingDown)),
     (r"leadership transfer failed|<node> failed to transfer leadership \(", |it| it.note(Note::TransferFailed)),
     (r"forcing restart (?:member|of member <node>)", |it| it.note(Note::ForcedNewCluster)),

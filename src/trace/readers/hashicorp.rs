@@ -22,6 +22,14 @@ const STATEMENTS: &[Statement] = &[
         it.note(Note::Timeout { leader: it.get("peer").or_else(|| address(it, &["last-leader-addr", "last-leader"])) })
     }),
     (r"Election timeout reached, restarting election", |it| it.note(Note::Timeout { leader: None })),
+    (r"no known peers[,.] [Aa]borting election", |it| it.note(Note::ElectionAborted { has_peers: false })),
+    (r"not part of (?:a )?stable configuration(?:, aborting election| or a non-voter)", |it| {
+        it.note(Note::ElectionAborted { has_peers: true })
+    }),
+    // Consul's periodic writes. In an RPC error, another server has no leader.
+    (r"failed to sync (?:remote state|changes)|[Cc]oordinate update error", |it| {
+        it.note(Note::NoLeader).filter(|_| it.line.contains("No cluster leader") && !it.line.contains("rpc error"))
+    }),
     (r"pre-vote successful, starting election", |it| it.note(Note::PreVoteTally(it.field("tally")?))),
     (r"[Ee]lection won", |it| {
         let tally = Note::Tally(it.field("tally").or_else(|| it.field("Tally"))?);

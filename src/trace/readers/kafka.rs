@@ -17,6 +17,8 @@ const STATEMENTS: &[Statement] = &[
     (r"due to fetch timeout|Re-elect as candidate after election backoff|Election timed out before receiving", |it| {
         it.note(Note::Timeout { leader: None })
     }),
+    (r"Election has timed out, backing off", |it| it.note(Note::Timeout { leader: None })),
+    (r"Insufficient remaining votes to (?:become leader|win election)", |it| it.note(Note::NoLeader)),
     (r"Connection to node #peer# \(.*\) could not be established", |it| it.note(Note::RequestFailed(it.get("peer")?))),
     (r"Error connecting to node \S+ \(id: #peer# ", |it| it.note(Note::RequestFailed(it.get("peer")?))),
     (r"Disconnecting from node #peer# due to socket connection setup timeout", |it| {

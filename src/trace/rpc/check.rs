@@ -31,6 +31,8 @@ pub(in crate::trace) struct Checked {
     pub is_intact: bool,
     /// Whether the trace also starts with the cluster, so that commits were checked.
     pub is_complete: bool,
+    /// Whether the extent of every request that may have been acknowledged is known.
+    pub bounds_acknowledgements: bool,
     pub counted_elections: usize,
     pub hints: Vec<Hint>,
 }
@@ -101,7 +103,7 @@ pub(in crate::trace) fn check(
         }
     }
     let Checker { observer, counted_elections, hints, .. } = checker;
-    Checked { is_intact: observer.intact == events.len(), is_complete: observer.is_complete, counted_elections, hints }
+    Checked { is_intact: observer.intact == events.len(), is_complete: observer.is_complete, bounds_acknowledgements: observer.nodes.iter().all(|node| !node.has_unbounded_acknowledgement), counted_elections, hints }
 }
 
 /// Whether the request shows an entry of the leader's own term at this index or before it.
@@ -371,11 +373,16 @@ impl Checker<'_> {
     fn check_commit(&mut self, request: &Message, term: u32) {
         let node = self.node();
         let is_checkable = self.observer.is_complete && term >= node.leadership.0;
-        let Some(index) = request.commit.filter(|&commit| is_checkable && commit > node.allowed_commit) else { return };
-        let acknowledged = || node.leadership.1.iter().filter(|_| node.leadership.0 == term);
+        let Some(index) = request.commit.filter(|_| is_checkable) else { return };
+        let is_too_high = index > node.allowed_commit;
+        if !is_too_high && !node.commits_earlier_term(request, index, self.observer.nodes.len()) {
+            return;
+        }
+        let acknowledgements = if is_too_high { &node.leadership.1 } else { &node.delivered };
+        let acknowledged = || acknowledgements.iter().filter(|_| node.leadership.0 == term);
         let have = acknowledged().filter(|(_, it)| it.index >= index).fold(1, |count, _| count + 1);
         let wrong = match self.majority() {
-            need if have < need => Wrong::CommittedWithoutMajority { index, have, need },
+            need if have < need && is_too_high => Wrong::CommittedWithoutMajority { index, have, need },
             _ => Wrong::CommittedOldTerm { index },
         };
         let detail = Detail::Acknowledged {
@@ -389,7 +396,8 @@ impl Checker<'_> {
         self.attributed_violation(term, wrong, detail, inherited.map(|_| Suspect::FollowerCommit), &evidence);
         // Later leaders inherit this commit index through no fault of their own, and so does this node.
         let id = self.id();
-        self.observer.nodes[id.index()].allowed_commit = index;
+        let node = &mut self.observer.nodes[id.index()];
+(node.allowed_commit, node.inherited_commit) = (node.allowed_commit.max(index), index);
     }
 
     /// Compares the entries that a request names with those that earlier leaders have committed.

@@ -10,8 +10,10 @@ mod log;
 mod node;
 mod observer;
 mod progress;
+mod withheld;
 
 pub(super) use check::{Checked, check};
 pub(super) use hints::hints;
 pub(super) use observer::Observer;
 pub(super) use progress::stalls;
+pub(super) use withheld::strict_voters;

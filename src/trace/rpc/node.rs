@@ -38,6 +38,16 @@ pub(super) struct Acknowledgement {
     pub event: usize,
 }
 
+/// The highest index that a leader may commit with these acknowledgements.
+fn committable(acknowledged: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, nodes: usize) -> u64 {
+    let followers = |index: u64| acknowledged.values().filter(|it| it.index >= index).count();
+    // An entry that every node stores is committed whatever its term (§5.4.2).
+    let may_commit = |it: &&Acknowledgement| {
+        followers(it.index) >= if it.term.is_none_or(|of_entry| of_entry == term) { nodes / 2 } else { nodes - 1 }
+    };
+    acknowledged.values().filter(may_commit).map(|it| it.index).max().unwrap_or(0)
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     /// Its term is at least this.
@@ -66,6 +76,12 @@ pub(super) struct Node {
     election: (u32, ReplicaSet),
     /// Its latest term as leader, and each follower's highest acknowledgement in it.
     pub leadership: (u32, BTreeMap<ReplicaId, Acknowledgement>),
+    /// The same, without those that are only assumed because their lines may be missing.
+    pub delivered: BTreeMap<ReplicaId, Acknowledgement>,
+    /// The part of `allowed_commit` that needs no acknowledgement in that term.
+    pub inherited_commit: u64,
+    /// Whether a request of unknown extent may have been acknowledged, which allows any commit index.
+    pub has_unbounded_acknowledgement: bool,
     pub has_run: bool,
     shown: Shown,
 }
@@ -103,7 +119,10 @@ impl Node {
             restart: None,
             election: (0, ReplicaSet::default()),
             leadership: (0, BTreeMap::new()),
-            has_run: false,
+            delivered: BTreeMap::new(),
+inherited_commit: 0,
+has_unbounded_acknowledgement: false,
+has_run: false,
             shown: Shown::default(),
         }
     }
@@ -201,6 +220,7 @@ impl Node {
         self.may_lead(term);
         if term > self.leadership.0 {
             self.leadership = (term, BTreeMap::new());
+            (self.delivered, self.inherited_commit) = (BTreeMap::new(), self.allowed_commit);
         }
         let is_own_log = term == self.log_term && !self.shown.is_down && request.kind == Kind::Append;
         if let Some(slice) = Slice::of(request).filter(|_| is_own_log) {
@@ -235,6 +255,7 @@ impl Node {
             let commit = if request.kind == Kind::Snapshot { request.index } else { request.commit };
             self.leader_term = self.leader_term.max(request.term.unwrap_or(u32::MAX));
             self.allowed_commit = self.allowed_commit.max(commit.unwrap_or(u64::MAX));
+            self.inherited_commit = self.inherited_commit.max(commit.unwrap_or(u64::MAX));
         }
     }
 
@@ -313,7 +334,7 @@ impl Node {
             }
             return;
         }
-        self.acknowledge(request, response.index, event, nodes);
+        self.acknowledge(request, Some(response), event, nodes);
     }
 
     /// Its request or the response was lost, or their lines are missing.
@@ -324,25 +345,44 @@ impl Node {
         }
     }
 
-    fn acknowledge(&mut self, request: &Message, matched: Option<u64>, event: usize, nodes: usize) {
+    fn acknowledge(&mut self, request: &Message, response: Option<&Message>, event: usize, nodes: usize) {
         let Some(term) = request.term.filter(|&term| term == self.leadership.0) else { return };
         // A request whose extent is not printed may have carried any entries.
         let entries = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
         let sent = request.index.zip(entries).map_or(u64::MAX, |(index, entries)| index + u64::from(entries));
-        let index = sent.max(matched.unwrap_or(0));
+        let index = sent.max(response.and_then(|it| it.index).unwrap_or(0));
         let entry_term = Slice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
-        let acknowledged = &mut self.leadership.1;
-        if acknowledged.get(&request.to).is_none_or(|earlier| earlier.index < index) {
-            acknowledged.insert(request.to, Acknowledgement { index, term: entry_term, event });
-            let followers = |index: u64| acknowledged.values().filter(|it| it.index >= index).count();
-            // An entry that every node stores is committed whatever its term (§5.4.2).
-            let may_commit = |it: &&Acknowledgement| {
-                followers(it.index)
-                    >= if it.term.is_none_or(|of_entry| of_entry == term) { nodes / 2 } else { nodes - 1 }
-            };
-            let committed = acknowledged.values().filter(may_commit).map(|it| it.index).max();
-            self.allowed_commit = self.allowed_commit.max(committed.unwrap_or(0));
+        self.has_unbounded_acknowledgement |= index == u64::MAX;
+        let raise = |all: &mut BTreeMap<ReplicaId, Acknowledgement>| {
+            let is_higher = all.get(&request.to).is_none_or(|earlier| earlier.index < index);
+            if is_higher {
+                all.insert(request.to, Acknowledgement { index, term: entry_term, event });
+            }
+            is_higher
+        };
+        if response.is_some() {
+            raise(&mut self.delivered);
         }
+        if raise(&mut self.leadership.1) {
+            self.allowed_commit = self.allowed_commit.max(committable(&self.leadership.1, term, nodes));
+        }
+    }
+
+    /// Whether a request commits up to an entry of an earlier term, which no delivered response allows. A response
+    /// whose line is missing cannot explain that, since it would have moved the index to an entry of the leader's term.
+    pub(super) fn commits_earlier_term(&self, request: &Message, index: u64, nodes: usize) -> bool {
+        let (term, assumed) = (self.leadership.0, &self.leadership.1);
+        // Some leaders send no higher commit index than the follower can use.
+        let may_be_capped = || {
+            Slice::of(request).is_none_or(|slice| slice.last().index == index)
+                || assumed.get(&request.to).is_some_and(|it| it.index == index)
+        };
+        index > self.inherited_commit
+            && (request.term, self.log_term) == (Some(term), term)
+            && self.log.term_at(index).is_some_and(|of_entry| of_entry < term)
+            && index > committable(&self.delivered, term, nodes)
+            && assumed.values().filter(|it| it.index >= index).count() < nodes - 1
+&& !may_be_capped()
     }
 
     pub(super) fn start(&mut self, events: &[Event], event: usize) {

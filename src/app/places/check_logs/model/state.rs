@@ -3,6 +3,7 @@
 use super::simulate::simulate;
 use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
 use crate::app::places::check_logs::view::citation::place;
+use crate::app::places::check_logs::view::ending::{NodeEnding, ending};
 use crate::app::places::check_logs::view::findings::Finding;
 use crate::app::places::check_logs::view::hints::HintRow;
 use crate::app::places::check_logs::view::panels::{axis, state_table};
@@ -239,6 +240,12 @@ impl Traced {
     pub(crate) fn hints(&self) -> Vec<HintRow> {
         let Ok(replay) = &self.read else { return Vec::new() };
         HintRow::all(&self.import, &self.import.sections[self.section], &replay.trace, &self.verdicts[self.section])
+    }
+
+    pub(crate) fn ending(&self) -> Vec<NodeEnding> {
+        let Ok(replay) = &self.read else { return Vec::new() };
+        let (section, verdict) = (&self.import.sections[self.section], &self.verdicts[self.section]);
+        ending(&self.import, section, &replay.trace, verdict, replay.elections.last())
     }
 
     /// The tester's message about a failure, and what the recording can say about it.

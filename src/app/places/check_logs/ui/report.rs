@@ -5,6 +5,7 @@ use super::verdict::verdict;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::controls::search_field;
 use crate::app::places::check_logs::model::state::{FOUND_MAX, ROWS, TraceMsg, Traced};
+use crate::app::places::check_logs::view::ending::LastEvent;
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
 use crate::label;
 use crate::trace::{ReadError, Replay};
@@ -76,6 +77,28 @@ fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
     }
 }
 
+fn ending(traced: &Traced, on: &On) -> Html {
+    let nodes = traced.ending();
+    let event = |event: &LastEvent| {
+        html! {
+            <dd>
+                { event.text.clone() }
+                if let Some(at) = &event.at {
+                    { " " }{ button("text-button", at.to_string(), TraceMsg::Go(at.event + 1), on) }
+                }
+            </dd>
+        }
+    };
+    html! {
+        if !nodes.is_empty() {
+            <h2>{ label!("trace-ending") }</h2>
+            <dl class="log-ending">
+                { for nodes.iter().map(|it| html! { <div><dt>{ it.heading.clone() }</dt>{ for it.events.iter().map(event) }</div> }) }
+            </dl>
+        }
+    }
+}
+
 fn list(heading: String, items: Vec<String>) -> Html {
     html! {
         if !items.is_empty() {
@@ -135,6 +158,7 @@ pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
                     { verdict(traced, replay, on) }
                     <h2>{ label!("trace-elections") }</h2>
                     { elections(traced, replay, on) }
+                    { ending(traced, on) }
                     <p class="do">{ button(if traced.proof().is_some() { "button" } else { "button primary" }, label!("trace-replay"), TraceMsg::Go(0), on) }</p>
                     { list(label!("trace-rejected-lines"), traced.rejections()) }
                     { list(label!("trace-unchecked"), traced.unchecked()) }

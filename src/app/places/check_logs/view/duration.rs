@@ -24,7 +24,7 @@ pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, side: Si
     SECOND_US * if side == Side::Lower { seconds.saturating_sub(1) } else { seconds + 1 }
 }
 
-fn text(us: u64, clock: Clock, side: Side) -> String {
+pub(super) fn length(us: u64, clock: Clock, side: Side) -> String {
     let unit_us = match us / SECOND_US {
         0 => MS_US,
         1..120 => 100 * MS_US,
@@ -47,7 +47,7 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
     let clock = clock?;
     let bound = |interval: Option<Interval>, side| {
         let us = bound_us(trace, clock, interval?, side);
-        (side == Side::Upper || us >= MS_US).then(|| text(us, clock, side))
+        (side == Side::Upper || us >= MS_US).then(|| length(us, clock, side))
     };
     let (shortest, longest) = (bound(election.shortest, Side::Lower), bound(election.longest, Side::Upper));
     // Only a lost quorum is likely to have lasted, so that an upper bound alone would say too little.

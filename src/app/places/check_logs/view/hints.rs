@@ -5,7 +5,7 @@ use super::proof::Step;
 use super::replay::plain;
 use crate::text::Sentence;
 use crate::text::log_event::{node, rpc_name};
-use crate::trace::{Calls, Hint, Import, Problem, Section, Stall, Trace, Trouble, Verdict};
+use crate::trace::{Calls, Entry, Hint, Import, Problem, Section, Stall, Trace, Trouble, Verdict};
 use crate::{label, tr};
 use serde::Serialize;
 
@@ -25,7 +25,7 @@ pub struct HintRow {
     pub term: Option<u32>,
     pub count: Option<u32>,
     pub prev_index: Option<u64>,
-    /// For `never_campaigns` and `no_leader`: the number of terms.
+    /// For `never_campaigns`, `no_leader` and `strict_voter`: the number of terms.
     pub terms: Option<u32>,
     /// The first and the last line of the pattern, and what they say if they are messages.
     pub evidence: Vec<Citation>,
@@ -75,6 +75,23 @@ fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
             hint!("trace-hint-blocked-handler", rpc = rpc_name(kind), seconds = seconds),
             label!("trace-hint-blocked-handler-advice"),
         ),
+        Stall::NoElection { idle_us } => (
+            "no_election",
+            hint!("trace-hint-no-election", seconds = format!("{}.{}", idle_us / 1_000_000, idle_us / 100_000 % 10)),
+            label!("trace-hint-no-election-advice"),
+        ),
+        Stall::StrictVoter { term, terms, candidate, offered, own } => {
+            let advice = label!(if offered.index < own.index { "trace-hint-strict-voter-advice" } else { "trace-hint-kept-vote-advice" });
+            let [offered, own] = [offered, own].map(|Entry { term, index }| label!("trace-value-entry", term = term, index = index));
+            let peer = node(candidate);
+            let text = hint!("trace-hint-strict-voter", peer = peer, term = term, terms = terms, offered = offered, own = own);
+            ("strict_voter", text, advice)
+        }
+        Stall::RejectedCandidate { candidate, count } => (
+            "rejected_candidate",
+            hint!("trace-hint-rejected-candidate", peer = node(candidate), count = count),
+            label!("trace-hint-rejected-candidate-advice"),
+        ),
         Stall::RejectedHeartbeats => (
             "rejected_heartbeats",
             hint!("trace-hint-rejected-heartbeats"),
@@ -91,13 +108,15 @@ fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
 impl HintRow {
     fn new(import: &Import, trace: &Trace, calls: &Calls, hint: &Hint) -> Self {
         let [first, last] = hint.events.map(|event| trace.events[event].at_us);
-        let (code, text, advice) = wording(hint, (last - first) / 1000);
+        let (code, text, advice) = wording(hint, last.saturating_sub(first) / 1000);
         let (term, count, terms, prev_index) = match hint.stall {
             Stall::Refusals { term, count, previous_index, .. } => (Some(term), Some(count), None, previous_index),
             Stall::NeverCampaigns { terms } | Stall::NoLeader { terms, .. } => (None, None, Some(terms), None),
             Stall::SilentLeader { term, count, .. } => (Some(term), Some(count), None, None),
             Stall::CommitStalls { term, .. } => (Some(term), None, None, None),
-            Stall::BlockedHandler(_) | Stall::RejectedHeartbeats | Stall::RejectedConflict { .. } => Default::default(),
+            Stall::StrictVoter { term, terms, .. } => (Some(term), None, Some(terms), None),
+            Stall::RejectedCandidate { count, .. } => (None, Some(count), None, None),
+            Stall::NoElection { .. } | Stall::BlockedHandler(_) | Stall::RejectedHeartbeats | Stall::RejectedConflict { .. } => Default::default(),
         };
         let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
         let evidence_text = hint.events.map(|event| Step::new(trace, calls, event, false).line()).into();

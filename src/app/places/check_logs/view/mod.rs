@@ -2,6 +2,7 @@
 
 pub mod citation;
 pub mod duration;
+pub mod ending;
 pub mod findings;
 pub mod hints;
 mod names;

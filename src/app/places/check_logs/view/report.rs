@@ -2,6 +2,7 @@
 
 use super::citation::{Citation, place};
 use super::duration::{Side, bound_us, duration};
+use super::ending::{NodeEnding, ending};
 use super::findings::Finding;
 use super::hints::HintRow;
 use super::replay::{node_name, trace_words};
@@ -95,6 +96,11 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
         Cause::ClusterRestart(nodes) => {
             ("cluster_restart", label!("trace-cause-nodes-restarted", nodes = node_names(trace, nodes)))
         }
+        Cause::ElectionAborted { node, has_peers } => {
+            let id = if has_peers { "trace-cause-not-voter" } else { "trace-cause-no-peers" };
+            ("election_aborted", label!(id, node = node_name(trace, node)))
+        }
+        Cause::RejectedCandidate(node) => ("rejected_candidate", label!("trace-cause-rejected", node = node_name(trace, node))),
         Cause::ForcedNewCluster(node) => {
             ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }
@@ -261,6 +267,8 @@ pub struct SectionReport {
     pub faults: Vec<Finding>,
     pub violations: usize,
     pub hints: Vec<HintRow>,
+    /// Each node at the end of a failed test, or of a log without a leader.
+    pub ending: Vec<NodeEnding>,
     pub unchecked: Vec<Unchecked>,
     pub notes: Vec<String>,
     columns: [String; 5],
@@ -284,6 +292,7 @@ pub fn report(import: &Import) -> Vec<SectionReport> {
             faults: verdict.violations.iter().map(|it| Finding::of(import, trace, calls, it)).collect(),
             violations: verdict.total,
             hints: HintRow::all(import, section, trace, &verdict),
+            ending: ending(import, section, trace, &verdict, elections.last()),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
             notes: [notes(section), misprints(&verdict.suspicions), recorder_notes(import, section)].concat(),
             columns: columns(trace),

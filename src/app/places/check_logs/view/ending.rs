@@ -1,0 +1,145 @@
+//! How a log ends, in words, for the page, the command and the package.
+
+use super::citation::Citation;
+use super::duration::{Side, length};
+use super::replay::{node_name, plain, trace_words};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::text::log_event::node;
+use crate::trace::{Activity, Campaign, Contact, Election, Import, Note, Reply, Section, Trace, Verdict, What};
+use crate::label;
+use serde::Serialize;
+
+/// The last time that a node did something.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct LastEvent {
+    /// A stable name.
+    pub code: &'static str,
+    pub text: String,
+    /// `None` if the statement is that the log has no such event.
+    pub at: Option<Citation>,
+    pub before_end_ms: Option<f64>,
+    pub term: Option<u32>,
+    pub leader: Option<String>,
+    /// The voters of a campaign, by their answer.
+    pub granted: Vec<String>,
+    pub rejected: Vec<String>,
+    pub unreachable: Vec<String>,
+    pub unanswered: Vec<String>,
+}
+
+/// One node at the end of a failed test, or of a log without a leader.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct NodeEnding {
+    pub node: String,
+    /// In the order of the log.
+    pub events: Vec<LastEvent>,
+    #[serde(skip)]
+    pub heading: String,
+}
+
+struct Writer<'a> {
+    import: &'a Import,
+    section: &'a Section,
+    trace: &'a Trace,
+}
+
+impl Writer<'_> {
+    fn event(&self, code: &'static str, event: usize, what: String, term: Option<u32>) -> LastEvent {
+        let us = self.section.calls.until_end_us(&self.trace.events, event);
+        let what = match term {
+            Some(term) => label!("trace-last-in-term", what = what, term = format!("{} {term}", trace_words(self.trace).epoch)),
+            None => what,
+        };
+        let text = match self.section.clock {
+            Some(_) if us < 1_000 => label!("trace-last-at-end", what = what),
+            Some(clock) => label!("trace-last-before-end", what = what, duration = length(us, clock, Side::Lower)),
+            None => label!("trace-last-untimed", what = what),
+        };
+        #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
+        let before_end_ms = self.section.clock.map(|_| us as f64 / 1e3);
+        let at = Some(Citation::new(self.import, self.trace, event));
+        LastEvent { code, text, at, before_end_ms, term, ..LastEvent::default() }
+    }
+
+    fn contact(&self, id: ReplicaId, Contact { event, leader, term }: Contact) -> LastEvent {
+        // Servers do not log heartbeats, so they may have heard the leader long after naming it.
+        let is_heard = matches!(&self.trace.events[event].what, What::Receive(it) if Some(it.from) == leader);
+        let (code, what) = match leader.map(|leader| node_name(self.trace, leader)) {
+            _ if leader == Some(id) => ("led", label!("trace-last-led")),
+            Some(name) if is_heard => ("heard_leader", label!("trace-last-heard", leader = name)),
+            Some(name) => ("logged_leader", label!("trace-last-named", leader = name)),
+            None => ("logged_leader", label!("trace-last-had-leader")),
+        };
+        LastEvent { leader: leader.map(|id| self.trace.names[id.index()].clone()), ..self.event(code, event, what, term) }
+    }
+
+    fn campaign(&self, campaign: &Campaign) -> LastEvent {
+        let (code, id) = match self.trace.events[campaign.event].what {
+            What::Note(Note::Timeout { .. }) => ("timed_out", "trace-last-timeout"),
+            _ if campaign.is_pre_vote => ("pre_vote", "trace-last-pre-vote"),
+            _ => ("campaigned", "trace-last-campaign"),
+        };
+        let mut event = self.event(code, campaign.event, label!(id), campaign.term);
+        for (reply, id) in [
+            (Reply::Granted, "trace-last-granted"),
+            (Reply::Rejected, "trace-last-rejected"),
+            (Reply::Unreachable, "trace-last-unreachable"),
+            (Reply::Undelivered, "trace-last-undelivered"),
+            (Reply::None, "trace-last-unanswered"),
+        ] {
+            let nodes: Vec<_> = campaign.voters(reply).iter().map(|id| node_name(self.trace, id)).collect();
+            if !nodes.is_empty() {
+                event.text = label!("answer-join", first = event.text, second = label!(id, nodes = nodes.join(", ")));
+            }
+        }
+        if campaign.replies.is_empty() {
+            event.text = label!("answer-join", first = event.text, second = label!("trace-last-no-replies"));
+        }
+        let names = |nodes: ReplicaSet| nodes.iter().map(|id| self.trace.names[id.index()].clone()).collect();
+        LastEvent {
+            granted: names(campaign.voters(Reply::Granted)),
+            rejected: names(campaign.voters(Reply::Rejected)),
+            unreachable: names(campaign.voters(Reply::Unreachable)),
+            unanswered: names(campaign.voters(Reply::None).union(campaign.voters(Reply::Undelivered))),
+            ..event
+        }
+    }
+
+    fn node(&self, id: ReplicaId, it: &Activity) -> NodeEnding {
+        let absent = |code, id: &str| LastEvent { code, text: label!(id), ..LastEvent::default() };
+        let simple = |code, id: &str, event: Option<usize>| Some(self.event(code, event?, label!(id), None));
+        let contact = it.contact.map(|contact| self.contact(id, contact));
+        let campaign = it.campaign.as_ref().map(|campaign| self.campaign(campaign));
+        let has_peers = |event: usize| self.trace.events[event].what == What::Note(Note::ElectionAborted { has_peers: true });
+        let abort = if it.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
+        let events = [
+            (!it.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),
+            contact.or_else(|| it.has_lines.then(|| absent("no_leader", "trace-last-no-leader"))),
+            campaign.or_else(|| it.has_lines.then(|| absent("no_campaign", "trace-last-no-campaign"))),
+            simple("started", "trace-last-started", it.started.filter(|&start| Some(start) > it.contact.map(|it| it.event))),
+            simple("leaderless", "trace-last-leaderless", it.leaderless.map(|it| it.events[0]).filter(|&first| Some(first) != it.aborted)),
+            simple("election_aborted", abort, it.aborted),
+            simple("stopped", "trace-last-stopped", it.stopped),
+        ];
+        let mut events: Vec<_> = events.into_iter().flatten().collect();
+        events.sort_by_key(|it| it.at.as_ref().map_or(usize::MAX, |at| at.event));
+        let heading = plain(self.trace, &node(id));
+        NodeEnding { node: self.trace.names[id.index()].clone(), events, heading }
+    }
+}
+
+/// Empty if the log ends well. The page keeps the section's trace elsewhere.
+pub(crate) fn ending(
+    import: &Import,
+    section: &Section,
+    trace: &Trace,
+    verdict: &Verdict,
+    last_row: Option<&Election>,
+) -> Vec<NodeEnding> {
+    let has_aborted = verdict.activities.iter().any(|it| it.aborted > last_row.map(|row| row.event));
+    let is_wanted = section.test.has_passed == Some(false) || has_aborted || last_row.is_some_and(|it| it.leader.is_none());
+    let writer = Writer { import, section, trace };
+    (0..).map(ReplicaId).zip(&verdict.activities).filter(|_| is_wanted).map(|(id, it)| writer.node(id, it)).collect()
+}

@@ -1,0 +1,54 @@
+//! Finds the message from which on the last leader of a recording is out of office.
+
+use super::election::Cause;
+use crate::raft::ReplicaId;
+use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::import::Trace;
+use crate::trace::line::{Kind, What};
+
+/// A request that has not arrived after this time is lost.
+const LOST_US: u64 = 1_000_000;
+
+/// The event and the reason, if the leader that was first seen at `elected` stops, is deposed or loses its majority
+/// for the rest of the trace.
+pub(super) fn loss(trace: &Trace, calls: &Calls, leader: ReplicaId, term: u32, elected: usize) -> Option<(usize, Cause)> {
+    let events = &trace.events;
+    let shows_arrivals = events.iter().any(|it| matches!(&it.what, What::Receive(it) if it.kind == Kind::Append && !it.is_answer));
+    // For each node: since when the leader has not reached it, and since when it has a later term.
+    let mut nodes = vec![[None; 2]; trace.names.len()];
+    let mut own_end = None;
+    for (position, event) in events.iter().enumerate() {
+        let (is_leader, is_in_office) = (event.node == leader, position >= elected);
+        let [unreached, moved_on] = &mut nodes[event.node.index()];
+        match (&event.what, stage(event).filter(|(_, it)| it.kind != Kind::PreVote)) {
+            (What::Stop, _) if is_leader && is_in_office => {
+                let is_last_moment = position + 1 == events.len() && calls.is_teardown(events, position);
+                own_end = own_end.or((!is_last_moment).then_some((position, Cause::Shutdown)));
+            }
+            (What::Start, _) if is_leader && is_in_office => own_end = own_end.or(Some((position, Cause::Restart))),
+            (What::Stop, _) if !is_leader && !calls.is_teardown(events, position) => {
+                unreached.get_or_insert((position, Cause::QuorumLost));
+            }
+            (what, Some((_, message))) if message.term > Some(term) => match what {
+                What::Receive(_) if is_leader => own_end = own_end.or(Some((position, Cause::HigherTerm(message.from)))),
+                _ if is_leader => own_end = own_end.or(Some((position, Cause::Unknown))),
+                What::Send(_) => _ = moved_on.get_or_insert((position, Cause::Timeout)),
+                _ => {}
+            },
+            (_, Some((Stage::HandlerStart, request))) if request.from == leader => *unreached = None,
+            (_, Some((Stage::Request, request))) if is_leader && is_in_office && shows_arrivals | calls.is_cut(position) => {
+                // A faulty leader may ignore a later term.
+                own_end.take_if(|it| matches!(it.1, Cause::HigherTerm(_)) && events[it.0].at_us + LOST_US < event.at_us);
+                if calls.is_cut(position) || calls.until_end_us(events, position) >= LOST_US {
+                    nodes[request.to.index()][0].get_or_insert((position, Cause::QuorumLost));
+                }
+            }
+            _ => {}
+        }
+    }
+    let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|it| it.0)).collect();
+    lost.sort_by_key(|it| it.0);
+    let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&it| it);
+    let (position, cause) = own_end.into_iter().chain(by_followers).min_by_key(|it| it.0)?;
+    Some((position.max(elected), cause))
+}

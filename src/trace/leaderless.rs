@@ -1,0 +1,37 @@
+//! Hints about why a log ends without a leader.
+
+use super::activity::Activity;
+use super::calls::Calls;
+use super::elections::listed_elections;
+use super::import::{Format, Trace};
+use super::violation::{Hint, Stall};
+use crate::raft::ReplicaId;
+
+/// Longer than any election timeout with which the lab's tests can pass reliably.
+const IDLE_US: u64 = 2_000_000;
+
+/// The nodes of a complete recording whose election timer should have expired long before its end.
+pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) -> Vec<Hint> {
+    let events = &trace.events;
+    let hint = |(node, it): (ReplicaId, &Activity)| {
+        let is_running = it.stopped.is_none_or(|stop| calls.is_teardown(events, stop));
+        let since = it.timer_reset.filter(|_| is_running && !it.is_leading)?;
+        let idle_us = calls.until_end_us(events, since);
+        let stall = Stall::NoElection { idle_us };
+        (idle_us >= IDLE_US).then_some(Hint { node, events: [since, events.len() - 1], stall })
+    };
+    let hints: Vec<_> = (0..).map(ReplicaId).zip(activities).filter_map(hint).collect();
+    // An idle minority beside a working leader explains no failure.
+    let is_minority = !hints.is_empty() && 2 * hints.len() < activities.len();
+    let has_leader = || listed_elections(trace, calls).last().is_some_and(|row| row.leader.is_some());
+    if is_minority && has_leader() { Vec::new() } else { hints }
+}
+
+/// For each server without a leader, the candidate that it keeps rejecting. `troubles` reads those of hashicorp/raft.
+pub(super) fn rejected_candidates(format: Format, activities: &[Activity]) -> Vec<Hint> {
+    let hint = |(node, it): (ReplicaId, &Activity)| {
+        let (candidate, lines) = it.rejected_candidate().filter(|_| matches!(format, Format::Etcd | Format::Kafka))?;
+        Some(Hint { node, events: lines.events, stall: Stall::RejectedCandidate { candidate, count: lines.count } })
+    };
+    (0..).map(ReplicaId).zip(activities).filter_map(hint).collect()
+}

@@ -9,6 +9,7 @@ editor-log = log
 editor-timeout = timeout (ms)
 editor-side = partition
 editor-crashed = crashed
+editor-any-role = not set
 editor-spare = spare
 editor-add = Add node
 editor-remove = Remove last node

@@ -174,17 +174,25 @@ outcome-shares-without-election = In { $count } of { $runs } runs with this netw
 history-find = How could these logs arise?
 history-progress = Searching: { $attempts } of at most { $limit } plans tried.
 history-title = How these logs can arise
-history-elected = { $node } wins { $term }, elected by { $nodes }.
-history-no-leader = { $term } has an election by { $nodes }, but no leader.
-history-appends = It appends { $count } { $count ->
-        [one] entry
-       *[other] entries
-    }, which no other node receives.
-history-replicates = It sends earlier entries to { $nodes }.
-history-appends-and-replicates = It appends { $count } { $count ->
-        [one] entry
-       *[other] entries
-    }, and its messages change the logs of { $nodes }.
+history-start = All nodes start as followers in term 0, with empty logs.
+history-restarted = { $nodes } crashed and restarted.
+history-crashed = { $nodes } crashed.
+history-elected = { $node } won { $term }, elected by { $nodes }.
+history-elected-late = After { $count ->
+        [one] one failed election
+       *[other] { $count } failed elections
+    }, { $node } won { $term }, elected by { $nodes }.
+history-no-leader = { $nodes } campaigned in { $term }, but nobody was elected.
+history-entry = the entry at index { $index }
+history-entries = the entries at indexes { $first } to { $last }
+history-appended = { $node } appended { $entries }.
+history-received = { $nodes } received { $entries }.
+history-replaced = { $nodes } received { $entries }, in place of conflicting entries.
+history-committed = { $nodes } committed up to index { $index }.
+history-link = from { $from } to { $to }
+history-links = { $list }; { $next }
+history-lost = Some messages were lost: { $links }.
+history-unreachable-in-any-term = Unreachable with any value for the empty terms. One example follows. { $reason }
 history-end = The cluster is now in the state of the table.
 history-finding = { $node }: { $reason }
 history-unreachable = Unreachable. { $reason }

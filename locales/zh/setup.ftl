@@ -9,6 +9,7 @@ editor-log = 日志
 editor-timeout = 超时（毫秒）
 editor-side = 分区
 editor-crashed = 已崩溃
+editor-any-role = 未指定
 editor-spare = 备用
 editor-add = 添加节点
 editor-remove = 移除最后一个节点

@@ -58,8 +58,7 @@ struct NodeState {
     term: Option<u32>,
     vote: Option<u32>,
     commit: Option<u32>,
-    #[serde(default)]
-    role: Role,
+    role: Option<Role>,
 }
 
 /// Searches for a history of Raft that leads to a state.
@@ -74,7 +73,7 @@ pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
     }
     let row = |node: NodeState| {
         let mut row = Row::default();
-        row.role = node.role;
+        row.choose_role(node.role);
         row.set(Column::Log, node.log.iter().map(u32::to_string).collect::<Vec<_>>().join(" "));
         for (column, value) in [(Column::Term, node.term), (Column::Vote, node.vote), (Column::Commit, node.commit)] {
             let text = if (column, value) == (Column::Vote, Some(0)) {

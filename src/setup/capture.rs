@@ -104,7 +104,7 @@ fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
 
 fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
     let (sim, mut row) = (session.sim(), Row::default());
-    row.role = role(sim, id);
+    row.choose_role(Some(role(sim, id)));
     row.set(Column::Name, session.base().names.get(id.index()).cloned().unwrap_or_default());
     // One entry beyond the limit is enough for the parser to report it.
     let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);

@@ -18,6 +18,7 @@ pub(super) const BLOCKED: &str = "x";
 pub(super) struct Node {
     pub id: ReplicaId,
     pub role: Role,
+    pub has_role: bool,
     pub log: Vec<u32>,
     pub term: u32,
     pub has_term: bool,
@@ -57,6 +58,7 @@ impl Node {
     }
 }
 
+#[derive(Clone)]
 pub(super) struct State {
     pub nodes: Vec<Node>,
     /// The latency range of a link in microseconds, or `None` if it is blocked.
@@ -211,6 +213,7 @@ impl Parser<'_> {
         Node {
             id,
             role,
+            has_role: table.rows[id.index()].chosen_role().is_some(),
             log: self.cell(id, Column::Log, log).unwrap_or_default(),
             term: term.unwrap_or(0),
             has_term: term.is_some(),

@@ -34,16 +34,46 @@ pub enum Role {
     Spare,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Row {
     pub role: Role,
+    /// Whether "follower" is only the default. A stored row without this field has a chosen role.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    any_role: bool,
     cells: BTreeMap<Column, String>,
     /// The delay of the link to each node, by its row.
     pub delays: BTreeMap<usize, String>,
 }
 
+impl Default for Row {
+    fn default() -> Self {
+        Self { role: Role::Follower, any_role: true, cells: BTreeMap::new(), delays: BTreeMap::new() }
+    }
+}
+
+impl PartialEq for Row {
+    fn eq(&self, other: &Self) -> bool {
+        self.starts_like(other) && self.chosen_role() == other.chosen_role()
+    }
+}
+
 impl Row {
+    /// `None` if it is unspecified: the node starts as a follower, but a history may leave it in any role.
+    #[must_use]
+    pub fn chosen_role(&self) -> Option<Role> {
+        Some(self.role).filter(|&role| role != Role::Follower || !self.any_role)
+    }
+
+    pub fn choose_role(&mut self, role: Option<Role>) {
+        (self.role, self.any_role) = (role.unwrap_or_default(), role.is_none());
+    }
+
+    /// Whether both rows start the same node.
+    pub(crate) fn starts_like(&self, other: &Self) -> bool {
+        (self.role, &self.cells, &self.delays) == (other.role, &other.cells, &other.delays)
+    }
+
     #[must_use]
     pub fn get(&self, column: Column) -> &str {
         self.cells.get(&column).map_or("", String::as_str)

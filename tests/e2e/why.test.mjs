@@ -76,7 +76,7 @@ test("the editor says why logs are unreachable, and plays a history of reachable
   await page.getByText(/^Unreachable\. /).waitFor();
   await page.getByLabel("Paste logs").fill("S1: 5 6 7\nS2: 5 8\nS3: 5 8");
   await button(page, "How could these logs arise?").click();
-  await page.getByText(/ wins term 5, elected by /).waitFor();
+  await page.getByText("All nodes start as followers in term 0, with empty logs.").waitFor();
   await until(page, "the last chapter", async () => {
     if (await button(page, "Play").isVisible()) await page.keyboard.press("PageDown");
     await pass(page, 1_000);

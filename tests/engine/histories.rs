@@ -7,7 +7,7 @@ use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::setup::history::{Answer, find};
-use raftwerk::setup::{Column, Problem, Row, Table};
+use raftwerk::setup::{Column, Problem, Role, Row, Table};
 use raftwerk::sim::{Command, EventName, Groups, Sim};
 
 fn terms(sim: &Sim, id: ReplicaId) -> Vec<u32> {
@@ -154,4 +154,115 @@ fn other_states_get_a_reason_or_a_limit() {
     assert!(matches!(answer(&["2 1", "", ""]), Answer::Unreachable(_)));
     assert!(matches!(answer(&["one", "", ""]), Answer::Invalid(_)));
     assert_eq!(answer(&["51", "51", "51"]), Answer::Unsupported);
+}
+
+fn replayed(table: &Table) -> Session {
+    match find(table, &mut |_| ()) {
+        Answer::Found(found) => Session::from_run(found.run).unwrap(),
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn a_leader_without_a_term_may_be_stale_and_is_refuted_only_if_no_term_fits() {
+    let led = |logs: &[&str]| {
+        let mut table = typed(logs);
+        table.rows[0].role = Role::Leader;
+        table
+    };
+    let status = replayed(&led(&["1 1", "1 2", "1 2"])).sim().status(ReplicaId(0)).unwrap();
+    assert_eq!((status.role, status.epoch), (RoleKind::Leader, 1));
+    assert!(matches!(find(&led(&["1", "1 1"]), &mut |_| ()), Answer::Unreachable(_)));
+}
+
+#[test]
+fn a_node_without_a_role_may_lead_but_a_stored_follower_may_not() {
+    let mut table = typed(&["1", "1", "1"]);
+    table.rows.iter_mut().for_each(|row| row.set(Column::Commit, "1"));
+    assert!(Table::at_moment(&replayed(&table)).rows.iter().all(|row| row.get(Column::Commit) == "1"));
+    assert_eq!(serde_json::from_value::<Table>(serde_json::json!(table)).unwrap(), table);
+    table.rows = vec![serde_json::from_str(r#"{"role":"follower","cells":{"log":"1"},"delays":{}}"#).unwrap(); 3];
+    assert!(Table::at_moment(&replayed(&table)).rows.iter().all(|row| row.role == Role::Follower));
+}
+
+#[test]
+fn partly_given_states_of_random_runs_are_never_unreachable_and_nearly_always_found() {
+    const COLUMNS: [Column; 4] = [Column::Log, Column::Term, Column::Vote, Column::Commit];
+    let mut misses = Vec::new();
+    for seed in seeds(110) {
+        let (whole, mut random) = (Table::at_moment(&reached(seed)), Random::new(seed));
+        for given in ["roles", "commits", "random cells"] {
+            let mut table = whole.clone();
+            for row in &mut table.rows {
+                let mut keeps = |name| given == name || given == "random cells" && random.below(2) == 0;
+                let real = std::mem::take(row);
+                row.choose_role(keeps("roles").then_some(real.role));
+                for (column, is_kept) in COLUMNS.into_iter().zip([true, keeps(""), keeps(""), keeps("commits")]) {
+                    row.set(column, if is_kept { real.get(column) } else { "" });
+                }
+            }
+            match find(&table, &mut |_| ()) {
+                Answer::Found(found) => {
+                    let end = Table::at_moment(&Session::from_run(found.run).unwrap());
+                    for (row, end) in table.rows.iter().zip(&end.rows) {
+                        assert!(row.chosen_role().is_none_or(|role| role == end.role), "seed {seed}, {given}");
+                        assert!(
+                            COLUMNS.iter().all(|&it| ["", end.get(it)].contains(&row.get(it))),
+                            "seed {seed}: {row:?}, {end:?}"
+                        );
+                    }
+                }
+                Answer::NotFound => misses.push(format!("seed {seed}, {given}: {:?}", table.rows)),
+                other => panic!("seed {seed}, {given}: {other:?}"),
+            }
+        }
+    }
+    println!("missed {}:\n{}", misses.len(), misses.join("\n"));
+    assert!(misses.len() <= 1 + seeds(110).count() / 30);
+}
+
+#[test]
+fn each_chapter_of_a_history_agrees_with_the_cluster_beside_it() {
+    let claim = regex::Regex::new(r"[Nn]odes? ([\d, ]+) (won term|received|appended)[^.,]*?(\d+)[.,]").unwrap();
+    let mut claims = 0;
+    for seed in seeds(40) {
+        let report = raftwerk::reports::history(&Table::at_moment(&reached(seed)), &mut |_| ());
+        let Some(link) = report["fragment"].as_str() else { continue };
+        let mut session = Session::from_run(Run::from_link(link).unwrap().unwrap().rewound()).unwrap();
+        for chapter in session.base().chapters.clone() {
+            let (before, text, mut commands) = (session.sim().clone(), &chapter.text, Vec::new());
+            while session.position() < chapter.position && session.step() {
+                commands.extend(session.sim().last_step().iter().map(|it| format!("{:?}", it.what)));
+            }
+            for (command, words) in [("Command(Crash", "crashed"), ("Command(Drop", "were lost")] {
+                assert_eq!(
+                    commands.iter().any(|it| it.starts_with(command)),
+                    text.contains(words),
+                    "seed {seed}: {text}"
+                );
+            }
+            let (sim, mut changed) = (session.sim(), Vec::new());
+            for (_, [nodes, verb, number]) in claim.captures_iter(text).map(|it| it.extract()) {
+                for id in nodes.split(", ").map(|node| ReplicaId(node.parse::<u8>().unwrap() - 1)) {
+                    let status = sim.status(id).unwrap();
+                    if verb == "won term" {
+                        assert_eq!(
+                            (status.role, status.epoch),
+                            (RoleKind::Leader, number.parse().unwrap()),
+                            "seed {seed}: {text}"
+                        );
+                    } else {
+                        assert_eq!(terms(sim, id).len().to_string(), number, "seed {seed}: {text}");
+                        changed.push(id);
+                    }
+                    claims += 1;
+                }
+            }
+            assert!(
+                sim.ids().all(|id| changed.contains(&id) == (terms(&before, id) != terms(sim, id))),
+                "seed {seed}: {text}"
+            );
+        }
+    }
+    assert!(claims > 0);
 }

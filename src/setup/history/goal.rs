@@ -15,6 +15,8 @@ pub(super) enum Vote {
 pub(super) struct Goal<'a> {
     pub id: ReplicaId,
     pub role: Role,
+    /// Whether the node may remain a leader or a candidate instead.
+    pub is_role_open: bool,
     pub log: &'a [u32],
     pub term: u32,
     pub vote: Vote,
@@ -23,9 +25,29 @@ pub(super) struct Goal<'a> {
 }
 
 impl<'a> Goal<'a> {
+    /// Unless `has_defaults`, an empty vote or commit index matches any value.
+    fn new(node: &'a Node, has_defaults: bool) -> Self {
+        let is_vote_fixed = has_defaults || node.has_vote || matches!(node.role, Role::Leader | Role::Candidate);
+        Self {
+            id: node.id,
+            role: node.role,
+            // A leader has no election timeout.
+            is_role_open: !node.has_role && node.timeout_us.is_none(),
+            log: &node.log,
+            term: node.term,
+            vote: if is_vote_fixed { node.vote.map_or(Vote::None, Vote::For) } else { Vote::Any },
+            commit: (node.role != Role::Crashed && (has_defaults || node.has_commit)).then_some(node.commit),
+        }
+    }
+
     /// The entries up to and including a term.
     pub fn through(&self, term: u32) -> &'a [u32] {
         &self.log[..self.log.partition_point(|&it| it <= term)]
+    }
+
+    /// The commit index that the node must not exceed as the leader of a term, because it will not restart afterwards.
+    pub fn commit_as_leader(&self, term: u32) -> Option<usize> {
+        self.commit.filter(|&index| self.term == term && (self.role == Role::Leader || self.is_role_open && index > 0))
     }
 
     /// Whether the node may vote for a candidate in a term.
@@ -34,28 +56,21 @@ impl<'a> Goal<'a> {
     }
 }
 
-/// The goals to try in order: with the defaults of the empty cells, then with any vote and commit index in them, and
-/// then also with a later term.
-pub(super) fn goals(state: &State) -> Vec<Vec<Goal<'_>>> {
+/// The goals with the state's terms, and with any vote and commit index in the empty cells.
+pub(super) fn open_goals(state: &State) -> Vec<Goal<'_>> {
+    state.nodes.iter().map(|node| Goal::new(node, false)).collect()
+}
+
+/// The goals to try first, in order: with the defaults of the empty cells, then with any vote and commit index in them,
+/// and then also with a later term.
+pub(super) fn default_goals(state: &State) -> Vec<Vec<Goal<'_>>> {
     let later_term = state.nodes.iter().map(|node| node.term).max().unwrap_or(0) + 1;
-    let mut all: Vec<Vec<Goal<'_>>> = [0, 1, 2]
-        .map(|freedom: u8| {
-            let goal = |node: &'_ Node| {
-                let is_campaigning = matches!(node.role, Role::Leader | Role::Candidate);
-                let is_vote_fixed = freedom == 0 || node.has_vote || is_campaigning;
-                let is_term_fixed = freedom < 2 || node.has_term || node.has_vote || is_campaigning;
-                Goal {
-                    id: node.id,
-                    role: node.role,
-                    log: &state.nodes[node.id.index()].log,
-                    term: if is_term_fixed { node.term } else { later_term },
-                    vote: if is_vote_fixed { node.vote.map_or(Vote::None, Vote::For) } else { Vote::Any },
-                    commit: (node.role != Role::Crashed && (freedom == 0 || node.has_commit)).then_some(node.commit),
-                }
-            };
-            state.nodes.iter().map(goal).collect()
-        })
-        .into();
+    let mut later = open_goals(state);
+    for (goal, _) in later.iter_mut().zip(&state.nodes).filter(|(goal, node)| goal.vote == Vote::Any && !node.has_term)
+    {
+        goal.term = later_term;
+    }
+    let mut all = vec![state.nodes.iter().map(|node| Goal::new(node, true)).collect(), open_goals(state), later];
     all.dedup();
     all
 }

@@ -41,6 +41,10 @@ impl<'a> Planner<'a> {
         Self { goals, dead_ends: BTreeSet::new(), budget, random: None, plan: Vec::new() }
     }
 
+    pub const fn unused_budget(&self) -> u32 {
+        self.budget
+    }
+
     /// A plan, which differs with `variation`. `None` if there is none, or the budget is used up.
     pub fn plan(&mut self, variation: u32) -> Option<Vec<Term<'a>>> {
         self.random = (variation > 0).then(|| Stream::of_link(variation.into(), ReplicaId(0), ReplicaId(0)));

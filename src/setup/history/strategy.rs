@@ -54,11 +54,11 @@ struct Strategy<'a> {
     values: u64,
 }
 
-fn log(sim: &Sim, id: ReplicaId) -> Vec<u32> {
+pub(super) fn log(sim: &Sim, id: ReplicaId) -> Vec<u32> {
     sim.log(id).map_or_else(Vec::new, |log| (0..).map_while(|offset| Some(log.get(offset)?.epoch)).collect())
 }
 
-fn commit(sim: &Sim, id: ReplicaId) -> usize {
+pub(super) fn commit(sim: &Sim, id: ReplicaId) -> usize {
     sim.status(id).and_then(|status| status.committed?.try_into().ok()).unwrap_or(0)
 }
 
@@ -182,7 +182,7 @@ impl Strategy<'_> {
         let shared = |goal: &Goal<'_>| common_prefix(term.logs[goal.id.index()], source);
         let followers = || goals.iter().filter(|goal| goal.id != leader && goal.term >= term.term);
         let own = &goals[leader.index()];
-        let own_limit = own.commit.filter(|_| (own.role, own.term) == (Role::Leader, term.term)).unwrap_or(usize::MAX);
+        let own_limit = own.commit_as_leader(term.term).unwrap_or(usize::MAX);
         for length in first..=source.len() {
             if length > first && !goals.iter().any(|goal| shared(goal) == length || goal.commit == Some(length)) {
                 continue;
@@ -279,7 +279,7 @@ impl Strategy<'_> {
         };
         if let Some(leader) = term.leader {
             let own = &goals[leader.index()];
-            let limit = own.commit.filter(|_| (own.role, own.term) == (Role::Leader, number));
+            let limit = own.commit_as_leader(number);
             self.allowed = if is_eager { limit.unwrap_or(usize::MAX) } else { 0 };
             self.campaign(term, leader, number)?;
             self.exchange(term, leader)?;
@@ -301,6 +301,7 @@ impl Strategy<'_> {
     fn is_reached(&self, goal: &Goal<'_>) -> bool {
         let status = self.status(goal.id);
         let role = match goal.role {
+            _ if goal.is_role_open => status.role,
             Role::Leader => RoleKind::Leader,
             Role::Candidate => RoleKind::Candidate,
             Role::Follower | Role::Spare => RoleKind::Follower,
@@ -345,7 +346,7 @@ pub(super) fn play(
         stages.extend(strategy.play_term(term, is_eager)?);
     }
     strategy.reset_commits(0)?;
-    for goal in goals.iter().filter(|goal| goal.role == Role::Follower) {
+    for goal in goals.iter().filter(|goal| goal.role == Role::Follower && !goal.is_role_open) {
         if strategy.status(goal.id).role != RoleKind::Follower {
             strategy.restart(goal.id)?;
         }
@@ -353,6 +354,9 @@ pub(super) fn play(
     goals.iter().all(|goal| strategy.is_reached(goal)).then_some(())?;
     let longest_us = u32::try_from(base.protocol.longest_timeout_us()).ok()?;
     for node in state.nodes.iter().filter(|node| matches!(node.role, Role::Follower | Role::Candidate)) {
+        if strategy.status(node.id).role == RoleKind::Leader {
+            continue;
+        }
         // The timers were postponed, so those that are not typed start again, well apart.
         let after_us = node.timeout_us.unwrap_or(longest_us - longest_us / 20 * u32::from(node.id.0));
         strategy.act(Command::SetTimeout { replica: node.id, after_us })?;

@@ -11,12 +11,12 @@ use crate::setup::parse::NO_VOTE;
 use crate::setup::table::{Column, Role, Row};
 
 /// A crash ends any other role. Otherwise the last one counts, or else the one in a name such as "Leader".
-fn role(node: &Node<'_>) -> Role {
+fn role(node: &Node<'_>) -> Option<Role> {
     let (marked, of) = (node.marked(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
     let in_name = node.name.first().filter(|it| it.is_role()).and_then(of);
     let crashed = marked.iter().filter_map(of).find(|it| *it == Role::Crashed);
-    let role = crashed.or(marked.iter().rev().find_map(of)).or(in_name).unwrap_or_default();
-    marked.iter().filter(|it| of(it) != Some(role)).for_each(|it| it.mark(Meaning::Unused));
+    let role = crashed.or(marked.iter().rev().find_map(of)).or(in_name);
+    marked.iter().filter(|it| of(it) != Some(role.unwrap_or_default())).for_each(|it| it.mark(Meaning::Unused));
     role
 }
 
@@ -103,7 +103,7 @@ pub fn rows(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<N
     let (shown, mut rows) = (table_names(&names), Vec::new());
     for (own, at) in sources.into_iter().enumerate() {
         let mut row = Row::default();
-        row.role = role(&nodes[at]);
+        row.choose_role(role(&nodes[at]));
         row.set(Column::Name, &shown[own]);
         row.set(Column::Log, &logs[at]);
         for tokens in nodes[at].values.chunk_by(|one, next| one.id + 1 == next.id && one.meaning() == next.meaning()) {

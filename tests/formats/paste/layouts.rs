@@ -193,8 +193,10 @@ fn f01_a_printed_state_comes_back() {
     let mut wrong = Vec::new();
     for seed in seeds(4_000) {
         let (nodes, text) = print(&mut Random::new(seed));
-        let (rows, found) =
+        let (rows, mut found) =
             (nodes.iter().map(Node::row).collect::<Vec<_>>(), read(&text, &[]).rows.unwrap_or_default());
+        // Only some layouts print the role of a follower.
+        found.iter_mut().filter(|row| row.role == Role::Follower).for_each(|row| row.choose_role(None));
         // If no log has two entries, "(1, 1)" is as likely two terms as one pair.
         let is_open = nodes.iter().all(|it| it.log.len() < 2) && !read(&text, &[]).is_plain;
         if found != rows && !is_open {

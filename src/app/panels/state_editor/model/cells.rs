@@ -50,7 +50,7 @@ pub(super) fn fill(table: &Table, first_row: usize, columns: &[(Column, String)]
     let mut table = table.clone();
     let starts_table = first_row == 0
         && matches!(columns.first(), Some((Column::Name | Column::Log, _)))
-        && table.rows.iter().all(|row| *row == Row::default());
+        && table.rows.iter().all(|row| row.starts_like(&Row::default()));
     table.rows.resize(height.max(if starts_table { 1 } else { table.rows.len() }), Row::default());
     for (row, cells) in table.rows[first_row..].iter_mut().zip(lines) {
         for (at, (column, _)) in columns[..width].iter().enumerate() {

@@ -30,7 +30,7 @@ pub(super) struct Origins {
 /// For each row of `read`, the index of the row in `before` that it continues. The first `count` of those are in the
 /// table, and the first `lines` of them came from the text.
 fn pair(before: &[(Row, Row)], lines: usize, count: usize, read: &[Row]) -> Vec<Option<usize>> {
-    let is_same = |old: usize, new: usize| before[old].0 == read[new];
+    let is_same = |old: usize, new: usize| before[old].0.starts_like(&read[new]);
     let shorter = lines.min(read.len());
     let start = (0..shorter).take_while(|&at| is_same(at, at)).count();
     let end = (1..=shorter - start).take_while(|back| is_same(lines - back, read.len() - back)).count();
@@ -57,8 +57,8 @@ fn merge_row((origin, typed): &(Row, Row), read: &Row) -> Row {
     for column in COLUMNS.into_iter().filter(|&column| read.get(column) != origin.get(column)) {
         row.set(column, read.get(column));
     }
-    if read.role != origin.role {
-        row.role = read.role;
+    if read.role != origin.role || typed.chosen_role() == origin.chosen_role() {
+        row.choose_role(read.chosen_role());
     }
     row
 }
@@ -66,7 +66,7 @@ fn merge_row((origin, typed): &(Row, Row), read: &Row) -> Row {
 impl Origins {
     /// Whether these are the rows that the text last gave.
     pub fn are(&self, read: &[Row]) -> bool {
-        !self.rows.is_empty() && read.starts_with(&self.rows)
+        (1..=read.len()).contains(&self.rows.len()) && self.rows.iter().zip(read).all(|(old, new)| old.starts_like(new))
     }
 
     /// Forgets the origins of rows that were removed.

@@ -46,7 +46,7 @@ impl Document for Sheet {
     const NAME: &'static str = "table";
 
     fn is_blank(&self) -> bool {
-        let has_cells = self.table.rows.iter().any(|row| *row != Row::default());
+        let has_cells = self.table.rows.iter().any(|row| !row.starts_like(&Row::default()));
         self.follows_run || !has_cells && self.pasted.is_empty() && self.settings.is_empty()
     }
 

@@ -130,20 +130,21 @@ impl Grid<'_> {
     fn role(&self, index: usize) -> Html {
         let words = language().words(self.family);
         let mut roles = vec![
-            (Role::Follower, words.role(RoleKind::Follower).to_owned()),
-            (Role::Candidate, words.role(RoleKind::Candidate).to_owned()),
-            (Role::Leader, words.role(RoleKind::Leader).to_owned()),
-            (Role::Crashed, label!("editor-crashed")),
-            (Role::Spare, label!("editor-spare")),
+            (None, label!("editor-any-role")),
+            (Some(Role::Follower), words.role(RoleKind::Follower).to_owned()),
+            (Some(Role::Candidate), words.role(RoleKind::Candidate).to_owned()),
+            (Some(Role::Leader), words.role(RoleKind::Leader).to_owned()),
+            (Some(Role::Crashed), label!("editor-crashed")),
+            (Some(Role::Spare), label!("editor-spare")),
         ];
-        roles.retain(|(role, _)| *role != Role::Candidate || self.family == Family::PAPER);
-        let (current, finding) = (self.editor.table.rows[index].role, self.finding_id(Cell::Role(index)));
+        roles.retain(|(role, _)| *role != Some(Role::Candidate) || self.family == Family::PAPER);
+        let (current, finding) = (self.editor.table.rows[index].chosen_role(), self.finding_id(Cell::Role(index)));
         let options: Rc<[String]> = roles.iter().map(|(_, text)| text.clone()).collect();
         let selected = roles.iter().position(|(role, _)| *role == current).unwrap_or(0);
         html! {
             <td data-label={label!("state-role")}>
                 <Select label={format!("{}: {}", self.node(index), label!("state-role"))} {options} {selected} error_id={finding}
-                    on_change={self.edit(move |table, choice: usize| table.rows[index].role = roles[choice].0)} />
+                    on_change={self.edit(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0))} />
             </td>
         }
     }

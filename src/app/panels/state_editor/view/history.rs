@@ -1,31 +1,18 @@
 //! The history of a table in words.
 
+use super::episode::caption;
 use super::finding;
 use crate::app::common::view::wording::language;
 use crate::raft::Family;
 use crate::scenario::{Chapter, Run, plain_names};
 use crate::setup::history::{self, ATTEMPTS_MAX, Answer, ENTRIES_MAX, NODES_MAX, STATES_MAX, Stage, TERM_MAX};
-use crate::setup::{Cell, Column, Finding, Problem, Table};
-use crate::text::{Phrases, Sentence};
+use crate::setup::{Cell, Column, Finding, Problem, Role, Table};
+use crate::text::Phrases;
 use crate::{label, tr};
 use serde_json::{Value, json};
 
 fn names(table: &Table) -> Vec<String> {
     plain_names(&table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect::<Vec<_>>())
-}
-
-fn caption(stage: &Stage) -> Sentence {
-    let say = Phrases::standard(language(), language().words(Family::PAPER));
-    let (term, nodes) = (say.term(stage.term), say.nodes(stage.voters));
-    let Some(leader) = stage.leader else { return tr!("history-no-leader", term = term, nodes = nodes).capital() };
-    let elected = tr!("history-elected", node = language().who(leader), term = term, nodes = nodes).capital();
-    let replication = match (stage.appended, stage.receivers) {
-        (0, nodes) if nodes.is_empty() => Sentence::default(),
-        (count, nodes) if nodes.is_empty() => tr!("history-appends", count = count),
-        (0, nodes) => tr!("history-replicates", nodes = say.nodes(nodes)),
-        (count, nodes) => tr!("history-appends-and-replicates", count = count, nodes = say.nodes(nodes)),
-    };
-    say.join([elected, replication])
 }
 
 const fn row(finding: &Finding) -> Option<usize> {
@@ -35,7 +22,13 @@ const fn row(finding: &Finding) -> Option<usize> {
     }
 }
 
-/// The history at its start, with a chapter for each term; or why there is none.
+/// Whether a finding is about a leader whose term is empty, so that it names one of the terms that were tried.
+fn has_open_term(table: &Table, finding: &Finding) -> bool {
+    let Cell::Role(index) = finding.cell else { return false };
+    table.rows[index].role == Role::Leader && table.rows[index].get(Column::Term).trim().is_empty()
+}
+
+/// The history at its start, with a chapter after each episode; or why there is none.
 pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
     let names = names(table);
     let reason = |it: &Finding| {
@@ -45,12 +38,23 @@ pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
     match answer {
         Answer::Found(found) => {
             let chapter = |position, text| Chapter { position, text, choices: Vec::new(), right: None };
-            let mut chapters: Vec<_> =
-                found.stages.iter().map(|it| chapter(it.event, caption(it).plain(&names))).collect();
-            if !chapters.is_empty() {
-                chapters.push(chapter(found.run.position, label!("history-end")));
+            let mut chapters = vec![chapter(0, label!("history-start"))];
+            for episode in found.episodes() {
+                let text = caption(&episode).plain(&names);
+                match chapters.last_mut().filter(|last| last.position == episode.position) {
+                    _ if text.is_empty() => {}
+                    Some(last) => last.text = label!("answer-join", first = last.text.as_str(), second = text),
+                    None => chapters.push(chapter(episode.position, text)),
+                }
+            }
+            // A single chapter would be shown as a question.
+            if chapters.len() == 1 {
+                chapters.clear();
             }
             Ok(Run { title: label!("history-title"), chapters, ..found.run.rewound() })
+        }
+        Answer::Unreachable(it) if has_open_term(table, &it) => {
+            Err(label!("history-unreachable-in-any-term", reason = reason(&it)))
         }
         Answer::Unreachable(it) => Err(label!("history-unreachable", reason = reason(&it))),
         Answer::Invalid(it) => Err(reason(&it)),
@@ -84,9 +88,14 @@ const fn code(problem: &Problem) -> &'static str {
 /// The answer for the package and the command. `progress` gets the number of plans that have failed.
 pub fn report(table: &Table, progress: &mut dyn FnMut(u32)) -> Value {
     let answer = history::find(table, progress);
+    let episodes = if let Answer::Found(found) = &answer { found.episodes() } else { Vec::new() };
+    let told = |stage: Option<Stage>| {
+        let captions = episodes.iter().filter(|it| it.stage == stage).map(caption);
+        Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&names(table))
+    };
     let stage = |stage: &Stage| {
         let mut value = json!(stage);
-        (value["step"], value["text"]) = (stage.event.to_string().into(), caption(stage).plain(&names(table)).into());
+        (value["step"], value["text"]) = (stage.event.to_string().into(), told(Some(*stage)).into());
         value
     };
     let (name, problem, terms, end) = match &answer {
@@ -98,7 +107,7 @@ pub fn report(table: &Table, progress: &mut dyn FnMut(u32)) -> Value {
     };
     let reason = problem.map(|it| json!({ "code": code(&it.problem), "node": row(it).map(|row| row + 1) }));
     let (fragment, text) = match captioned(table, answer) {
-        Ok(run) => (Some(Run { position: end, ..run }.to_link()), label!("history-end")),
+        Ok(run) => (Some(Run { position: end, ..run }.to_link()), told(None)),
         Err(text) => (None, text),
     };
     json!({ "code": name, "text": text, "reason": reason, "terms": terms, "fragment": fragment })

@@ -1,5 +1,6 @@
 //! The summary of a state table, and the sentences for its findings.
 
+mod episode;
 pub mod history;
 pub mod marks;
 pub mod paste;

@@ -1,0 +1,103 @@
+//! Other values for a table's empty terms than the editor's defaults.
+
+use crate::raft::ReplicaId;
+use crate::setup::finding::Finding;
+use crate::setup::invariants::check;
+use crate::setup::parse::{Node, State, last};
+use crate::setup::table::Role;
+use crate::sim::{Stream, scale};
+use std::collections::BTreeSet;
+
+/// The most combinations of terms that are checked, for a proof and for the search.
+const COMBINATIONS_MAX: u32 = 4_000;
+
+const fn campaigns(node: &Node) -> bool {
+    matches!(node.role, Role::Leader | Role::Candidate)
+}
+
+/// The typed term, or the lowest that the rest of the row allows.
+fn lowest_term(node: &Node) -> u32 {
+    let has_voted = campaigns(node) || node.has_vote && node.vote.is_some();
+    let lowest = (last(&node.log).0 + u32::from(node.role == Role::Candidate)).max(has_voted.into());
+    if node.has_term { node.term } else { lowest }
+}
+
+fn highest_term(state: &State) -> u32 {
+    state.nodes.iter().map(|node| lowest_term(node).max(last(&node.log).0)).max().unwrap_or(0)
+}
+
+fn without_default_votes(state: &State) -> State {
+    let mut state = state.clone();
+    for node in state.nodes.iter_mut().filter(|node| !node.has_vote) {
+        node.vote = campaigns(node).then_some(node.id);
+    }
+    state
+}
+
+/// A violation, if the table has one whatever its empty cells hold.
+///
+/// A later term only weakens the checks of a node that does not lead, so just the terms of leaders are enumerated.
+pub(super) fn refutation(typed: &State) -> Option<Finding> {
+    check(typed, true).first()?;
+    let mut state = without_default_votes(typed);
+    let leaders = state.those(|node| node.role == Role::Leader && !node.has_term);
+    let end = highest_term(&state) + leaders.len() + 1;
+    for node in state.nodes.iter_mut().filter(|node| !node.has_term) {
+        node.term = end;
+        if !campaigns(node) {
+            (node.vote, node.has_vote) = (None, false);
+        }
+    }
+    let mut without_leaders = state.clone();
+    leaders.iter().for_each(|id| without_leaders.nodes[id.index()].role = Role::Candidate);
+    // Replication progress belongs to the newest leader, which is now unknown.
+    without_leaders.nodes.iter_mut().for_each(|node| node.matched = node.matched.filter(|_| leaders.is_empty()));
+    if let Some(finding) = check(&without_leaders, true).into_iter().next() {
+        return Some(finding);
+    }
+    let choices = |id: ReplicaId| end - lowest_term(&typed.nodes[id.index()]);
+    let count = leaders.iter().map(choices).try_fold(1, u32::checked_mul).filter(|&it| it <= COMBINATIONS_MAX)?;
+    let mut finding = None;
+    for mut number in 0..count {
+        for id in leaders.iter() {
+            state.nodes[id.index()].term = lowest_term(&typed.nodes[id.index()]) + number % choices(id);
+            number /= choices(id);
+        }
+        finding = Some(check(&state, true).into_iter().next()?);
+    }
+    finding
+}
+
+/// The first draws keep the terms low and equal, which gives the shortest histories.
+fn draw(typed: &State, number: u32) -> State {
+    let mut random = Stream::of_link(number.into(), ReplicaId(1), ReplicaId(0));
+    let mut below = |end: u32| if number == 0 { 0 } else { scale(random.draw(), end) };
+    let mut state = without_default_votes(typed);
+    let common = highest_term(&state) + below(1 + (number / 4).min(2));
+    for node in state.nodes.iter_mut().filter(|node| !node.has_term) {
+        let lowest = lowest_term(node);
+        let is_apart = if campaigns(node) { below(2) == 0 } else { number >= 32 && below(3) == 0 };
+        node.term = match is_apart.then(|| below(2)) {
+            Some(0) => lowest,
+            Some(_) => lowest + below(common - lowest + 1),
+            None => common,
+        };
+    }
+    for index in 0..state.nodes.len() {
+        if let Node { has_term: false, vote: Some(candidate), .. } = state.nodes[index]
+            && below(4) > 0
+        {
+            state.nodes[index].term = state.nodes[candidate.index()].term.max(lowest_term(&state.nodes[index]));
+        }
+    }
+    state
+}
+
+/// Different states that agree with all typed cells and pass the checks. Their empty votes remain open.
+pub(super) fn completions(typed: &State) -> impl Iterator<Item = State> {
+    let draws = if typed.nodes.iter().all(|node| node.has_term) { 0 } else { COMBINATIONS_MAX };
+    let mut seen = BTreeSet::new();
+    (0..draws).map(|number| draw(typed, number)).filter(move |state| {
+        seen.insert(state.nodes.iter().map(|node| node.term).collect::<Vec<_>>()) && check(state, true).is_empty()
+    })
+}

@@ -140,7 +140,7 @@ fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Resu
         }
         print_findings(section, out)?;
         out.line(section.table())?;
-print_ending(section, out)?;
+        print_ending(section, out)?;
         caveats(section).difference(&common).for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
     }
     common.iter().for_each(note);

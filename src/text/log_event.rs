@@ -30,15 +30,17 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::QuorumLost => event!("trace-event-quorum-lost"),
             Note::Transfer => event!("trace-event-transfer"),
             Note::TimeoutNow(peer) => event!("trace-event-timeout-now", peer = node(peer)),
-            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => event!("trace-event-unreachable", peer = node(peer)),
+            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => {
+                event!("trace-event-unreachable", peer = node(peer))
+            }
             Note::Reachable(peer) => event!("trace-event-reachable", peer = node(peer)),
             Note::ShuttingDown => event!("trace-event-shutting-down"),
             Note::Initializing => event!("trace-event-initializing"),
             Note::NewServer => event!("trace-event-new-server"),
             Note::LogLost { commit, last } => event!("trace-event-log-lost", commit = commit, last = last),
-Note::NoLeader => event!("trace-event-no-leader"),
-Note::ElectionAborted { .. } => event!("trace-event-aborts"),
-Note::Gap => event!("trace-event-gap"),
+            Note::NoLeader => event!("trace-event-no-leader"),
+            Note::ElectionAborted { .. } => event!("trace-event-aborts"),
+            Note::Gap => event!("trace-event-gap"),
             Note::Follows => event!("trace-event-has-leader"),
             Note::NewerTerm(_) => event!("trace-event-newer-term"),
             Note::Transferred => event!("trace-event-transferred"),

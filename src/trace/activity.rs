@@ -141,7 +141,7 @@ impl Activity {
     fn miss(&mut self, peer: ReplicaId, event: usize) {
         self.unreachable.insert(peer);
         let contact = self.contact.map(|it| it.event);
-        if let Some(campaign) = self.campaign.as_mut().filter(|it| Some(it.event) > contact) {
+        if let Some(campaign) = self.campaign.as_mut().filter(|it| Some(it.event) >= contact) {
             campaign.note(peer, Reply::Unreachable);
         }
         if self.leaderless.is_some() {
@@ -149,7 +149,17 @@ impl Activity {
         }
     }
 
-    fn read_note(&mut self, note: Note, event: usize, term: Option<u32>) {
+    fn read_note(&mut self, node: ReplicaId, note: Note, event: usize, term: Option<u32>) {
+        // The line in which it gives up on a leader may be the only one that names it.
+        match note {
+            Note::Timeout { leader: Some(leader) } => {
+                self.meet(Contact { event, leader: Some(leader).filter(|&it| it != node), term: None })
+            }
+            Note::LostLeader(leader) if self.contact.is_none() => {
+                self.meet(Contact { event, leader: Some(leader), term: None })
+            }
+            _ => {}
+        }
         match note {
             Note::Follows => self.meet(Contact { event, leader: None, term }),
             Note::NoLeader => self.lack_leader(event, None),
@@ -178,7 +188,7 @@ impl Activity {
                 (self.is_leading, self.term, self.unreachable) = (false, None, ReplicaSet::default());
             }
             What::Stop => self.stopped = Some(event),
-            What::Note(note) => self.read_note(note, event, now.term),
+            What::Note(note) => self.read_note(*node, note, event, now.term),
             _ => {}
         }
         self.reach_term(now.term, event);
@@ -187,7 +197,8 @@ impl Activity {
             (Some(role @ (RoleKind::Candidate | RoleKind::Prospective)), _) => {
                 let is_pre_vote = role == RoleKind::Prospective;
                 // A known system logs changes of role, while another program may repeat its role in every line.
-                let is_known = self.campaign.as_ref().is_some_and(|it| (it.term, it.is_pre_vote) == (term, is_pre_vote));
+                let is_known =
+                    self.campaign.as_ref().is_some_and(|it| (it.term, it.is_pre_vote) == (term, is_pre_vote));
                 if !is_known || *what == What::State && (format.is_known_system() || term.is_none()) {
                     self.start_campaign(event, term, is_pre_vote);
                 }

@@ -113,7 +113,12 @@ impl<'a> Authors<'a> {
         let records = files.flat_map(|file| self.attempts(file)).filter(|record| record.draft.node.is_empty());
         // Any program may log that it shuts down, and periodic errors repeat what other lines say.
         let is_raft = |draft: &Draft| {
-            draft.is_event() && !matches!(draft.what, What::Stop | What::Note(Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader))
+            draft.is_event()
+                && !matches!(
+                    draft.what,
+                    What::Stop
+                        | What::Note(Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader)
+                )
         };
         let lines = records.filter(|record| is_raft(&record.draft)).map(|record| (1, record.line));
         lines.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)))
@@ -146,8 +151,8 @@ impl<'a> Authors<'a> {
             let stands_alone = match draft.what {
                 What::Note(Note::LogLost { .. }) => true,
                 What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
-| What::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows)
-| What::Send(_) => is_excerpt,
+                | What::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows)
+                | What::Send(_) => is_excerpt,
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);

@@ -162,7 +162,8 @@ impl Calls {
 
     /// The same, unless a program has added or removed events since the import.
     pub(crate) fn matching(&self, events: &[Event]) -> &Self {
-        static NONE: Calls = Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
+        static NONE: Calls =
+            Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
         if self.links.len() == events.len() { self } else { &NONE }
     }
 

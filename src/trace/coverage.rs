@@ -127,7 +127,7 @@ impl Coverage {
         let counts_commits = checked.is_complete
             && has_acknowledgements
             && checked.bounds_acknowledgements
-&& requests(Kind::Append).all(|it| it.commit.and(it.entries).is_some());
+            && requests(Kind::Append).all(|it| it.commit.and(it.entries).is_some());
         if counts_commits && self.impossible.contains(&Check::Commit) {
             self.impossible.push(Check::FollowerCommit);
         }

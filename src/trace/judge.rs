@@ -174,7 +174,7 @@ impl Judge {
         if !matches!(
             event.what,
             What::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown | Note::Pause { .. })
-| What::Note(Note::ProbeFailed(_) | Note::NoLeader)
+                | What::Note(Note::ProbeFailed(_) | Note::NoLeader)
         ) {
             (mind.is_down, mind.is_unreachable) = (false, false);
         }
@@ -227,7 +227,9 @@ impl Judge {
             Note::NewServer => *mind = Mind::default(),
             Note::Initializing => mind.is_initializing = true,
             Note::Tally(votes) => mind.tally = votes,
-            Note::LostLeader(_) | Note::Timeout { .. } | Note::NoLeader | Note::ElectionAborted { .. } => mind.leader = None,
+            Note::LostLeader(_) | Note::Timeout { .. } | Note::NoLeader | Note::ElectionAborted { .. } => {
+                mind.leader = None
+            }
             Note::LogLost { commit, last } if !mind.has_lost_log => {
                 mind.has_lost_log = true;
                 self.found.push(Wrong::ForgotLog { from: commit, to: last });

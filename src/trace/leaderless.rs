@@ -23,8 +23,12 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
     let hints: Vec<_> = (0..).map(ReplicaId).zip(activities).filter_map(hint).collect();
     // An idle minority beside a working leader explains no failure.
     let is_minority = !hints.is_empty() && 2 * hints.len() < activities.len();
-    let has_leader = || listed_elections(trace, calls).last().is_some_and(|row| row.leader.is_some());
-    if is_minority && has_leader() { Vec::new() } else { hints }
+    let outage = || listed_elections(trace, calls).pop().filter(|row| row.leader.is_none())?.cause_event;
+    if is_minority && outage().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US) {
+        Vec::new()
+    } else {
+        hints
+    }
 }
 
 /// For each server without a leader, the candidate that it keeps rejecting. `troubles` reads those of hashicorp/raft.

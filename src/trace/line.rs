@@ -306,7 +306,7 @@ impl<Node> What<Node> {
                 | Note::Unreachable(peer)
                 | Note::Reachable(peer)
                 | Note::ProbeFailed(peer)
-| Note::RequestFailed(peer),
+                | Note::RequestFailed(peer),
             ) => Some(peer),
             _ => None,
         }
@@ -344,10 +344,10 @@ impl What<String> {
                 Note::ShuttingDown => Note::ShuttingDown,
                 Note::Initializing => Note::Initializing,
                 Note::NewServer => Note::NewServer,
-Note::ProbeFailed(peer) => Note::ProbeFailed(id(&peer)),
-Note::NoLeader => Note::NoLeader,
-Note::ElectionAborted { has_peers } => Note::ElectionAborted { has_peers },
-Note::Gap => Note::Gap,
+                Note::ProbeFailed(peer) => Note::ProbeFailed(id(&peer)),
+                Note::NoLeader => Note::NoLeader,
+                Note::ElectionAborted { has_peers } => Note::ElectionAborted { has_peers },
+                Note::Gap => Note::Gap,
                 Note::Follows => Note::Follows,
                 Note::NewerTerm(peer) => Note::NewerTerm(id(&peer)),
                 Note::Transferred => Note::Transferred,

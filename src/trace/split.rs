@@ -131,7 +131,7 @@ impl Splitter {
             has_too_many_nodes: false,
             empty_failures: Vec::new(),
             has_tests: false,
-late_lines: 0,
+            late_lines: 0,
         }
     }
 
@@ -261,8 +261,9 @@ late_lines: 0,
         {
             let is_announced = self.file.run.is_announced;
             self.end_run();
-            self.file.run = Run { is_announced, is_recorded: true, has_start: true, follows_network: true, ..Run::default() };
-known = None;
+            self.file.run =
+                Run { is_announced, is_recorded: true, has_start: true, follows_network: true, ..Run::default() };
+            known = None;
         }
         let file = &mut self.file;
         let place = known.unwrap_or_else(|| {

@@ -2,11 +2,11 @@
 
 use super::activity::{Activity, activities};
 use super::calls::{Calls, stage};
-use super::leaderless;
 use super::coverage::Coverage;
 use super::evidence::evidence;
 use super::import::{Format, Section, Trace};
 use super::judge::{FAULTS_MAX, Fault, Judge, Wrong};
+use super::leaderless;
 use super::line::{Event, What};
 use super::printing::Misprint;
 use super::rpc;

@@ -13,16 +13,22 @@ import { differences, links, read, readRecording, withoutProse } from "./recordi
 const { Simulation } = raftwerk;
 const inRepository = (path) => new URL(`../../${path}`, import.meta.url);
 
+/** Up to 1.3, etcd's failed health checks were not read, which hid the cause of a lost quorum. */
+const HEALTH_CHECKS = ["judgeTrace of etcd.events was 282, is 292", "judgeTrace of etcd.others was 407, is 397"];
+
 /** Results that a later release changed on purpose. */
 const KNOWN_DIFFERENCES = {
   // Since 1.1, more kinds of etcd lines are read, and nodes have their member names.
   "package-1.0.jsonl": [
-    "judgeTrace of etcd.events was 91, is 282",
+    "judgeTrace of etcd.events was 91, is 292",
     'judgeTrace of etcd.nodes.0 was "42787eb1e6f85a58", is "n1"',
     'judgeTrace of etcd.nodes.1 was "8865e469469dc81c", is "n2"',
     'judgeTrace of etcd.nodes.2 was "a670c42b2a40cb56", is "n3"',
-    "judgeTrace of etcd.others was 598, is 407",
+    "judgeTrace of etcd.others was 598, is 397",
   ],
+  "package-1.1.jsonl": HEALTH_CHECKS,
+  "package-1.2.jsonl": HEALTH_CHECKS,
+  "package-1.3.jsonl": HEALTH_CHECKS,
 };
 
 /** Makes the recorded calls, and lists the exports and methods that they do not use. */

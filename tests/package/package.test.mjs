@@ -324,6 +324,8 @@ test("judgeTrace reads named files and bytes, and lists their elections [quick]"
     const result = judgeTrace(String(data(`cases/${name}`)), expected.patterns && String(data(`cases/${expected.patterns}`)));
     assert.deepEqual(result.faults.map(({ line }) => line), expected.faults, name);
   }
+  const [campaign] = judgeTrace(data("endings/kafka-voter.log")).sections[0].ending[2].events;
+  assert.deepEqual([campaign.code, campaign.term, campaign.rejected, campaign.leader], ["campaigned", 15, ["1"], null]);
   assert.throws(() => judgeTrace([null]), { path: "text[0]" });
   assert.throws(() => judgeTrace(7), { path: "text" });
 });

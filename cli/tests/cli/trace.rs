@@ -56,3 +56,11 @@ fn a_hint_is_not_a_violation() {
     let codes = [0, 1].map(|section| result.json()["sections"][section]["hints"][0]["code"].clone());
     assert_eq!((result.status, codes), (0, ["refusals".into(), "never_campaigns".into()]));
 }
+
+#[test]
+fn a_log_without_a_leader_says_how_it_ends() {
+    let file = "tests/trace/data/endings/kafka-voter.log";
+    assert!(raftwerk(&["trace", file], "").stdout.contains("How the log ends\n  Node 1\n"));
+    let campaign = &raftwerk(&["trace", file, "--json"], "").json()["sections"][0]["ending"][2]["events"][0];
+    assert!(campaign["term"] == 15 && campaign["rejected"][0] == "1" && campaign["at"]["line"] == 12, "{campaign}");
+}

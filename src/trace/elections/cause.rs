@@ -87,8 +87,9 @@ pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Vict
     let first = if first.as_ref().is_some_and(is_misdated) { gave_up.map(|it| (it, timeout)) } else { first };
     let has_duration = victory.is_none() || !is_startup;
     // One election that could not reach a quorum explains why the log ends without a leader.
-    let is_stuck = |it: &Witness| it.rounds() > 1 || it.rounds() > 0 && history.format == Format::Kafka && victory.is_none();
-let is_stuck = signs.leader_timeouts > 1 || recent().any(is_stuck);
+    let is_stuck =
+        |it: &Witness| it.rounds() > 1 || it.rounds() > 0 && history.format == Format::Kafka && victory.is_none();
+    let is_stuck = signs.leader_timeouts > 1 || recent().any(is_stuck);
     Some(Explanation {
         event,
         cause: of_cluster.unwrap_or(cause),

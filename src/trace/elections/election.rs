@@ -28,7 +28,10 @@ pub enum Cause {
     /// An operator replaced the configuration on this node.
     ForcedNewCluster(ReplicaId),
     /// This node does not campaign, because it knows no peers or else is not a voter.
-    ElectionAborted { node: ReplicaId, has_peers: bool },
+    ElectionAborted {
+        node: ReplicaId,
+        has_peers: bool,
+    },
     /// A voter keeps rejecting this candidate.
     RejectedCandidate(ReplicaId),
 }

@@ -94,7 +94,10 @@ impl<'a> History<'a> {
     pub(super) fn starts_next(&self, node: ReplicaId, place: usize) -> bool {
         let is_preliminary = |event: &Event| match event.what {
             What::State => event.now.role.is_none() && event.now.term.is_none(),
-            _ => matches!(event.what, What::Stop | What::Note(Note::Pause { .. } | Note::Unreachable(_) | Note::ProbeFailed(_))),
+            _ => matches!(
+                event.what,
+                What::Stop | What::Note(Note::Pause { .. } | Note::Unreachable(_) | Note::ProbeFailed(_))
+            ),
         };
         let mut next = self.events_from(node, place).take(START_EVENTS);
         next.find(|(_, event)| !is_preliminary(event)).is_some_and(|(_, event)| is_start(event))

@@ -40,9 +40,9 @@ fn last_followed(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usiz
 }
 
 const fn unexplained(event: usize) -> Election {
-Election {
-leader: None,
-term: None,
+    Election {
+        leader: None,
+        term: None,
         event,
         previous: None,
         cause: Cause::Unknown,
@@ -102,8 +102,10 @@ fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<E
         None => {
             // Another program may print its votes but not its appends.
             let mut messages = events.iter().filter_map(stage);
-            let has_only_votes = calls.is_recording() && messages.all(|(_, it)| matches!(it.kind, Kind::Vote | Kind::PreVote));
-            has_only_votes.then_some((0, if events[0].what == What::Start { Cause::Startup } else { Cause::Unknown }))?
+            let has_only_votes =
+                calls.is_recording() && messages.all(|(_, it)| matches!(it.kind, Kind::Vote | Kind::PreVote));
+            has_only_votes
+                .then_some((0, if events[0].what == What::Start { Cause::Startup } else { Cause::Unknown }))?
         }
     };
     Some(Election {

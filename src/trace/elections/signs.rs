@@ -371,7 +371,8 @@ impl<'a> Observer<'a> {
             witness.was_stuck |= witness.rounds() > 1 && witness.started.is_none();
             witness.started = witness.started.filter(|&it| history.is_near(it, place)).or(Some(place));
         }
-        let is_failure = matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
+        let is_failure =
+            matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
         if (witness.rounds() > 1 || witness.candidacies > 0) && (is_failure || gives_up && witness.candidacies > 0) {
             signs.missing_quorum = peers.missing_quorum(history).or(signs.missing_quorum);
         } else if is_failure && witness.timeouts > 0 && history.format == Format::Kafka {

@@ -11,9 +11,16 @@ const LOST_US: u64 = 1_000_000;
 
 /// The event and the reason, if the leader that was first seen at `elected` stops, is deposed or loses its majority
 /// for the rest of the trace.
-pub(super) fn loss(trace: &Trace, calls: &Calls, leader: ReplicaId, term: u32, elected: usize) -> Option<(usize, Cause)> {
+pub(super) fn loss(
+    trace: &Trace,
+    calls: &Calls,
+    leader: ReplicaId,
+    term: u32,
+    elected: usize,
+) -> Option<(usize, Cause)> {
     let events = &trace.events;
-    let shows_arrivals = events.iter().any(|it| matches!(&it.what, What::Receive(it) if it.kind == Kind::Append && !it.is_answer));
+    let shows_arrivals =
+        events.iter().any(|it| matches!(&it.what, What::Receive(it) if it.kind == Kind::Append && !it.is_answer));
     // For each node: since when the leader has not reached it, and since when it has a later term.
     let mut nodes = vec![[None; 2]; trace.names.len()];
     let mut own_end = None;
@@ -30,15 +37,20 @@ pub(super) fn loss(trace: &Trace, calls: &Calls, leader: ReplicaId, term: u32, e
                 unreached.get_or_insert((position, Cause::QuorumLost));
             }
             (what, Some((_, message))) if message.term > Some(term) => match what {
-                What::Receive(_) if is_leader => own_end = own_end.or(Some((position, Cause::HigherTerm(message.from)))),
+                What::Receive(_) if is_leader => {
+                    own_end = own_end.or(Some((position, Cause::HigherTerm(message.from))))
+                }
                 _ if is_leader => own_end = own_end.or(Some((position, Cause::Unknown))),
                 What::Send(_) => _ = moved_on.get_or_insert((position, Cause::Timeout)),
                 _ => {}
             },
             (_, Some((Stage::HandlerStart, request))) if request.from == leader => *unreached = None,
-            (_, Some((Stage::Request, request))) if is_leader && is_in_office && shows_arrivals | calls.is_cut(position) => {
+            (_, Some((Stage::Request, request)))
+                if is_leader && is_in_office && shows_arrivals | calls.is_cut(position) =>
+            {
                 // A faulty leader may ignore a later term.
-                own_end.take_if(|it| matches!(it.1, Cause::HigherTerm(_)) && events[it.0].at_us + LOST_US < event.at_us);
+                own_end
+                    .take_if(|it| matches!(it.1, Cause::HigherTerm(_)) && events[it.0].at_us + LOST_US < event.at_us);
                 if calls.is_cut(position) || calls.until_end_us(events, position) >= LOST_US {
                     nodes[request.to.index()][0].get_or_insert((position, Cause::QuorumLost));
                 }
@@ -49,6 +61,13 @@ pub(super) fn loss(trace: &Trace, calls: &Calls, leader: ReplicaId, term: u32, e
     let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|it| it.0)).collect();
     lost.sort_by_key(|it| it.0);
     let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&it| it);
+    // A tester that stops all nodes may begin with the followers.
+    let stops_too = |event: usize| {
+        own_end.is_some_and(|(stop, _)| {
+            events.get(event..=stop).is_some_and(|all| all.iter().all(|it| stage(it).is_none()))
+        })
+    };
+    let by_followers = by_followers.filter(|it| !stops_too(it.0));
     let (position, cause) = own_end.into_iter().chain(by_followers).min_by_key(|it| it.0)?;
     Some((position.max(elected), cause))
 }

@@ -18,7 +18,8 @@ pub(super) fn explain(trace: &Trace, signs: &Signs) -> Option<(Explanation, Inte
     let waiting: ReplicaSet = nodes().filter(|(_, it)| wait(it).is_some()).map(|(node, _)| node).collect();
     let is_unanimous = nodes().all(|(node, it)| waiting.contains(node) || it.stopped.is_some());
     let is_blocking = waiting.intersection(signs.electorate.voters).len() as usize >= signs.electorate.blocking;
-    let [from, to] = nodes().filter_map(|(_, it)| Some(wait(it)?.events)).min().filter(|_| is_unanimous || is_blocking)?;
+    let [from, to] =
+        nodes().filter_map(|(_, it)| Some(wait(it)?.events)).min().filter(|_| is_unanimous || is_blocking)?;
     let cause = |node: ReplicaId| match all[node.index()].aborted.map(|event| &trace.events[event].what) {
         Some(&What::Note(Note::ElectionAborted { has_peers })) => Some(Cause::ElectionAborted { node, has_peers }),
         _ => Some(Cause::RejectedCandidate(all[node.index()].rejected_candidate()?.0)),

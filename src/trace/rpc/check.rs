@@ -103,7 +103,13 @@ pub(in crate::trace) fn check(
         }
     }
     let Checker { observer, counted_elections, hints, .. } = checker;
-    Checked { is_intact: observer.intact == events.len(), is_complete: observer.is_complete, bounds_acknowledgements: observer.nodes.iter().all(|node| !node.has_unbounded_acknowledgement), counted_elections, hints }
+    Checked {
+        is_intact: observer.intact == events.len(),
+        is_complete: observer.is_complete,
+        bounds_acknowledgements: observer.nodes.iter().all(|node| !node.has_unbounded_acknowledgement),
+        counted_elections,
+        hints,
+    }
 }
 
 /// Whether the request shows an entry of the leader's own term at this index or before it.
@@ -397,7 +403,7 @@ impl Checker<'_> {
         // Later leaders inherit this commit index through no fault of their own, and so does this node.
         let id = self.id();
         let node = &mut self.observer.nodes[id.index()];
-(node.allowed_commit, node.inherited_commit) = (node.allowed_commit.max(index), index);
+        (node.allowed_commit, node.inherited_commit) = (node.allowed_commit.max(index), index);
     }
 
     /// Compares the entries that a request names with those that earlier leaders have committed.

@@ -120,9 +120,9 @@ impl Node {
             election: (0, ReplicaSet::default()),
             leadership: (0, BTreeMap::new()),
             delivered: BTreeMap::new(),
-inherited_commit: 0,
-has_unbounded_acknowledgement: false,
-has_run: false,
+            inherited_commit: 0,
+            has_unbounded_acknowledgement: false,
+            has_run: false,
             shown: Shown::default(),
         }
     }
@@ -382,7 +382,7 @@ has_run: false,
             && self.log.term_at(index).is_some_and(|of_entry| of_entry < term)
             && index > committable(&self.delivered, term, nodes)
             && assumed.values().filter(|it| it.index >= index).count() < nodes - 1
-&& !may_be_capped()
+            && !may_be_capped()
     }
 
     pub(super) fn start(&mut self, events: &[Event], event: usize) {

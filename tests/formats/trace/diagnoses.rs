@@ -95,7 +95,8 @@ fn o8_elections_without_a_leader_say_whether_the_votes_were_granted() {
             script.vote([candidate, (candidate + 1) % 3], term, (0, 0), fate);
         }
         let report = script.failed();
-        assert_eq!((hints(&report), report.hints[0].terms), (vec![("no_leader", "2")], Some(6)));
+        let expected = [("no_leader", "2")].into_iter().chain((fate == REJECTED).then_some(("strict_voter", "0")));
+        assert_eq!((hints(&report), report.hints[0].terms), (expected.collect(), Some(6)));
         assert!(report.hints[0].advice.contains(advice), "{}", report.hints[0].advice);
     }
 }

@@ -157,3 +157,33 @@ fn a_stopped_node_has_the_same_name_in_every_panel() {
     assert_eq!(scene(&replay).nodes[0].word, "stopped");
     assert_eq!(state_table(&replay, &Default::default()).variables[0].cells[0].value, "stopped");
 }
+
+#[test]
+fn a_request_without_an_index_prevents_the_commit_checks_only_if_it_is_acknowledged() {
+    let log = std::fs::read_to_string(path("own-raft/early-heartbeat.log")).unwrap();
+    let result = |log: String| {
+        let report = report(&text(log)).remove(0);
+        (report.violations, report.unchecked.iter().any(|it| it.code == "commit"))
+    };
+    let logs = [log.replace("\"commit\":1", "\"commit\":2"), log.replace("false", "true"), log];
+    assert_eq!(logs.map(result), [(1, false), (0, true), (0, false)]);
+}
+
+#[test]
+fn late_lines_of_the_previous_test_do_not_repeat_the_next_one() {
+    let log = std::fs::read_to_string(path("own-raft/late-line.log")).unwrap();
+    let late = log.lines().find(|line| line.contains("2.0014")).unwrap();
+    let stop = r#"{"time":2.0015,"node":1,"event":"stop"}"#;
+    for lines in [late.to_owned(), stop.to_owned(), format!("{late}\n{stop}")] {
+        let import = text(log.replace(late, &lines));
+        let [_, second] = report(&import).try_into().unwrap();
+        assert_eq!((second.title.as_str(), second.test, second.notes), ("TestSecond", Some("passed"), vec![]));
+        assert_eq!(import.between_tests, lines.lines().count());
+    }
+}
+
+#[test]
+fn a_reply_that_may_be_missing_does_not_excuse_committing_up_to_an_earlier_terms_entry() {
+    let faults = reports("commits-old-term.log.gz").remove(0).faults;
+    assert_eq!(faults.iter().map(|it| (it.code, it.at.line)).collect::<Vec<_>>(), [("commit_old_term", 414)]);
+}

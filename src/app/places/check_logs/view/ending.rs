@@ -3,10 +3,10 @@
 use super::citation::Citation;
 use super::duration::{Side, length};
 use super::replay::{node_name, plain, trace_words};
+use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::text::log_event::node;
 use crate::trace::{Activity, Campaign, Contact, Election, Import, Note, Reply, Section, Trace, Verdict, What};
-use crate::label;
 use serde::Serialize;
 
 /// The last time that a node did something.
@@ -49,7 +49,9 @@ impl Writer<'_> {
     fn event(&self, code: &'static str, event: usize, what: String, term: Option<u32>) -> LastEvent {
         let us = self.section.calls.until_end_us(&self.trace.events, event);
         let what = match term {
-            Some(term) => label!("trace-last-in-term", what = what, term = format!("{} {term}", trace_words(self.trace).epoch)),
+            Some(term) => {
+                label!("trace-last-in-term", what = what, term = format!("{} {term}", trace_words(self.trace).epoch))
+            }
             None => what,
         };
         let text = match self.section.clock {
@@ -72,7 +74,10 @@ impl Writer<'_> {
             Some(name) => ("logged_leader", label!("trace-last-named", leader = name)),
             None => ("logged_leader", label!("trace-last-had-leader")),
         };
-        LastEvent { leader: leader.map(|id| self.trace.names[id.index()].clone()), ..self.event(code, event, what, term) }
+        LastEvent {
+            leader: leader.map(|id| self.trace.names[id.index()].clone()),
+            ..self.event(code, event, what, term)
+        }
     }
 
     fn campaign(&self, campaign: &Campaign) -> LastEvent {
@@ -112,14 +117,23 @@ impl Writer<'_> {
         let simple = |code, id: &str, event: Option<usize>| Some(self.event(code, event?, label!(id), None));
         let contact = it.contact.map(|contact| self.contact(id, contact));
         let campaign = it.campaign.as_ref().map(|campaign| self.campaign(campaign));
-        let has_peers = |event: usize| self.trace.events[event].what == What::Note(Note::ElectionAborted { has_peers: true });
+        let has_peers =
+            |event: usize| self.trace.events[event].what == What::Note(Note::ElectionAborted { has_peers: true });
         let abort = if it.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
         let events = [
             (!it.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),
             contact.or_else(|| it.has_lines.then(|| absent("no_leader", "trace-last-no-leader"))),
             campaign.or_else(|| it.has_lines.then(|| absent("no_campaign", "trace-last-no-campaign"))),
-            simple("started", "trace-last-started", it.started.filter(|&start| Some(start) > it.contact.map(|it| it.event))),
-            simple("leaderless", "trace-last-leaderless", it.leaderless.map(|it| it.events[0]).filter(|&first| Some(first) != it.aborted)),
+            simple(
+                "started",
+                "trace-last-started",
+                it.started.filter(|&start| Some(start) > it.contact.map(|it| it.event)),
+            ),
+            simple(
+                "leaderless",
+                "trace-last-leaderless",
+                it.leaderless.map(|it| it.events[0]).filter(|&first| Some(first) != it.aborted),
+            ),
             simple("election_aborted", abort, it.aborted),
             simple("stopped", "trace-last-stopped", it.stopped),
         ];
@@ -139,7 +153,8 @@ pub(crate) fn ending(
     last_row: Option<&Election>,
 ) -> Vec<NodeEnding> {
     let has_aborted = verdict.activities.iter().any(|it| it.aborted > last_row.map(|row| row.event));
-    let is_wanted = section.test.has_passed == Some(false) || has_aborted || last_row.is_some_and(|it| it.leader.is_none());
+    let is_wanted =
+        section.test.has_passed == Some(false) || has_aborted || last_row.is_some_and(|it| it.leader.is_none());
     let writer = Writer { import, section, trace };
     (0..).map(ReplicaId).zip(&verdict.activities).filter(|_| is_wanted).map(|(id, it)| writer.node(id, it)).collect()
 }

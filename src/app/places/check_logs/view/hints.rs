@@ -81,10 +81,16 @@ fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
             label!("trace-hint-no-election-advice"),
         ),
         Stall::StrictVoter { term, terms, candidate, offered, own } => {
-            let advice = label!(if offered.index < own.index { "trace-hint-strict-voter-advice" } else { "trace-hint-kept-vote-advice" });
-            let [offered, own] = [offered, own].map(|Entry { term, index }| label!("trace-value-entry", term = term, index = index));
+            let advice = label!(if offered.index < own.index {
+                "trace-hint-strict-voter-advice"
+            } else {
+                "trace-hint-kept-vote-advice"
+            });
+            let [offered, own] =
+                [offered, own].map(|Entry { term, index }| label!("trace-value-entry", term = term, index = index));
             let peer = node(candidate);
-            let text = hint!("trace-hint-strict-voter", peer = peer, term = term, terms = terms, offered = offered, own = own);
+            let text =
+                hint!("trace-hint-strict-voter", peer = peer, term = term, terms = terms, offered = offered, own = own);
             ("strict_voter", text, advice)
         }
         Stall::RejectedCandidate { candidate, count } => (
@@ -116,7 +122,10 @@ impl HintRow {
             Stall::CommitStalls { term, .. } => (Some(term), None, None, None),
             Stall::StrictVoter { term, terms, .. } => (Some(term), None, Some(terms), None),
             Stall::RejectedCandidate { count, .. } => (None, Some(count), None, None),
-            Stall::NoElection { .. } | Stall::BlockedHandler(_) | Stall::RejectedHeartbeats | Stall::RejectedConflict { .. } => Default::default(),
+            Stall::NoElection { .. }
+            | Stall::BlockedHandler(_)
+            | Stall::RejectedHeartbeats
+            | Stall::RejectedConflict { .. } => Default::default(),
         };
         let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
         let evidence_text = hint.events.map(|event| Step::new(trace, calls, event, false).line()).into();

@@ -100,7 +100,9 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
             let id = if has_peers { "trace-cause-not-voter" } else { "trace-cause-no-peers" };
             ("election_aborted", label!(id, node = node_name(trace, node)))
         }
-        Cause::RejectedCandidate(node) => ("rejected_candidate", label!("trace-cause-rejected", node = node_name(trace, node))),
+        Cause::RejectedCandidate(node) => {
+            ("rejected_candidate", label!("trace-cause-rejected", node = node_name(trace, node)))
+        }
         Cause::ForcedNewCluster(node) => {
             ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }

@@ -43,7 +43,9 @@ pub fn test_message(section: &Section) -> Option<String> {
 
 /// What the recording can say about a failure, beyond its violations and hints.
 pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
-    let is_unexplained = section.test.has_passed == Some(false) && verdict.total == 0 && verdict.hints.iter().all(|hint| hint.stall.is_harmless());
+    let is_unexplained = section.test.has_passed == Some(false)
+        && verdict.total == 0
+        && verdict.hints.iter().all(|hint| hint.stall.is_harmless());
     match section.test.failure.as_ref().map(|failure| failure.ending) {
         Some(Ending::ApplyError) if section.calls.is_recording() => Some(label!("trace-test-apply-error")),
         Some(Ending::Panic) if is_unexplained => Some(label!("trace-test-panic")),

@@ -1,0 +1,203 @@
+//! How a log ends: the last row, each node's last leader and campaign, and the hints that follow from them.
+
+use crate::seeds::seeds;
+use crate::trace::files::{path, text};
+use crate::trace::recording::{Ids, Recording, join, number};
+use crate::trace::script::{Fate, OK, REJECTED, Script};
+use raftwerk::view::log_report::{SectionReport, report};
+use serde_json::Value;
+
+fn file(name: &str) -> String {
+    std::fs::read_to_string(path(&format!("endings/{name}.log"))).expect(name)
+}
+
+fn check(log: String) -> SectionReport {
+    let [section] = report(&text(log)).try_into().expect("one section");
+    assert_eq!(section.faults, []);
+    section
+}
+
+fn hints(report: &SectionReport) -> Vec<(&str, &str)> {
+    report.hints.iter().map(|hint| (hint.code, hint.node.as_str())).collect()
+}
+
+/// The duration and the cause in the row without a leader. Empty if there is none.
+fn outage(report: &SectionReport) -> String {
+    report.elections.iter().filter(|row| row.leader.is_none()).map(|row| row.cells[3..].join(" | ")).collect()
+}
+
+fn ending(report: &SectionReport, node: usize) -> Vec<&str> {
+    report.ending[node].events.iter().map(|it| it.text.as_str()).collect()
+}
+
+#[test]
+fn followers_of_an_isolated_leader_that_never_campaign_are_named() {
+    let report = check(file("nobody-campaigns"));
+    assert_eq!(hints(&report), [("no_election", "1"), ("no_election", "2")]);
+    assert_eq!(report.hints[0].text, "Node 1 hears no leader for 5.4 s and starts no election.");
+    assert_eq!(outage(&report), "at least 4.9 s | node 0 lost contact with a majority");
+    let heard = "Last heard node 0 as the leader in term 1, 5.4 s before the end.";
+    assert_eq!(ending(&report, 1), [heard, "No line shows it campaigning."]);
+    let passed = check(file("nobody-campaigns").replace("FAIL", "PASS"));
+    assert!(passed.hints.is_empty() && passed.ending.is_empty());
+}
+
+#[test]
+fn a_restarted_node_is_idle_until_the_test_ends_but_a_stopped_one_is_not() {
+    let mut script = Script::led(&[1]);
+    script.wait(1_000);
+    (0..3).for_each(|node| script.event(node, "stop", ""));
+    (0..2).for_each(|node| script.event(node, "start", ""));
+    let report = check(script.output("--- FAIL: TestOne (7.00s)"));
+    assert_eq!(hints(&report), [("no_election", "0"), ("no_election", "1")]);
+    assert!(report.hints[0].text.contains(" 6.0 s "));
+    assert_eq!(hints(&check(script.output("--- FAIL: TestOne (2.00s)"))), []);
+}
+
+#[test]
+fn a_harmless_hint_leaves_the_failure_unexplained() {
+    let mut script = Script::led(&[1]);
+    script.append([0, 1], 1, (1, 1), &[], 0, REJECTED);
+    let report = script.failed();
+    assert_eq!(hints(&report), [("rejected_heartbeats", "1")]);
+    assert!(report.test_advice.unwrap().starts_with("The log does not show the cause"));
+}
+
+#[test]
+fn a_voter_that_rejects_a_later_last_term_is_named_with_both_entries() {
+    let report = check(file("vote-withheld"));
+    assert_eq!(hints(&report), [("strict_voter", "0")]);
+    let hint = &report.hints[0];
+    assert!(hint.text.contains("(term 2, index 2) is at least as up-to-date as its own (term 1, index 3)"));
+    assert!(hint.terms == Some(4) && hint.advice.contains("§5.4.1") && !hint.advice.contains("votedFor"));
+}
+
+#[test]
+fn split_votes_accuse_no_voter_and_end_without_a_leader_from_the_start() {
+    let mut script = Script::new();
+    for term in 1..=6 {
+        script.wait(500);
+        (0..3).for_each(|node| _ = script.vote([node, (node + 1) % 3], term, (0, 0), REJECTED));
+    }
+    let report = script.failed();
+    assert_eq!(
+        (hints(&report), outage(&report).as_str()),
+        (vec![("no_leader", "0")], "at least 3.0 s | cluster start")
+    );
+}
+
+#[test]
+fn an_isolated_leader_gives_a_last_row_but_an_isolated_follower_does_not() {
+    let report = check(file("no-last-row"));
+    assert_eq!(outage(&report), "at least 4.2 s | timeout waiting for node 0");
+    assert_eq!(ending(&report, 2)[1], "Last campaigned in term 9, 5 ms before the end. Rejected by node 1.");
+    let mut script = Script::led(&[]);
+    for term in 2..10 {
+        script.wait(500);
+        script.append([0, 1], 1, (0, 0), &[], 0, OK);
+        script.append([0, 2], 1, (0, 0), &[], 0, Fate::Cut);
+        script.vote([2, 1], term, (0, 0), Fate::Cut);
+    }
+    assert_eq!((outage(&script.failed()).as_str(), hints(&script.failed())), ("", vec![]));
+    script.append([0, 1], 1, (0, 0), &[], 0, Fate::Cut);
+    script.wait(100);
+    script.append([0, 1], 1, (0, 0), &[], 0, OK);
+    assert_eq!(outage(&script.failed()), "");
+    script.vote([2, 0], 10, (0, 0), REJECTED);
+    assert!(outage(&script.failed()).ends_with("node 2 had a higher term"));
+}
+
+#[test]
+fn a_kafka_voter_without_a_leader_names_the_candidate_that_it_rejects() {
+    let report = check(file("kafka-voter"));
+    assert_eq!(outage(&report), "unknown (6.0 s on node 1) | node 3 campaigns and is rejected");
+    assert_eq!((hints(&report), report.hints[0].count), (vec![("rejected_candidate", "1")], Some(4)));
+    assert_eq!(ending(&report, 2)[0], "Last campaigned in epoch 15, at the end. Rejected by node 1.");
+    let follows = "[2024-03-05 10:00:17,100] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=16, leaderId=2)\n";
+    let recovered = check(file("kafka-voter") + follows);
+    assert!(outage(&recovered).is_empty() && recovered.hints.is_empty() && recovered.ending.is_empty());
+}
+
+#[test]
+fn a_kafka_candidate_names_its_unreachable_peers() {
+    let report = check(file("kafka-candidate"));
+    assert!(outage(&report).ends_with("no quorum without node 2, node 3"), "{}", outage(&report));
+    assert_eq!(report.ending[0].events[0].unreachable, ["2", "3"]);
+}
+
+#[test]
+fn a_consul_server_has_no_leader_for_the_logged_reason_until_a_write_succeeds() {
+    let report = check(file("consul"));
+    assert_eq!(report.elections.len(), 2);
+    assert_eq!(outage(&report), "unknown (76 s on ?) | ? aborted its election: no known peers");
+    for recovery in ["agent: Synced node info", "consul: New leader elected: server-b"] {
+        assert_eq!(outage(&check(format!("{}2024/03/05 10:01:50 [INFO] {recovery}\n", file("consul")))), "");
+    }
+}
+
+#[test]
+fn an_etcd_leader_that_steps_down_in_its_own_term_lacks_the_peer_that_fails_health_checks() {
+    let json = |line: &str| {
+        let message = match line.split_once(" | raft: ") {
+            Some((_, message)) => message,
+            None => r#"prober detected unhealthy status","remote-peer-id":"b2b2b2b2b2b2b2b2"#,
+        };
+        format!("{{\"level\":\"info\",\"ts\":\"2024-03-05T{}Z\",\"msg\":\"{message}\"}}\n", &line[11..26])
+    };
+    for log in [file("etcd"), file("etcd").lines().map(json).collect()] {
+        let row = outage(&check(log)).replace(&"a1".repeat(8), "a").replace(&"b2".repeat(8), "b");
+        assert_eq!(row, "6.0 s since a stepped down | a lost contact with a majority; no quorum without b");
+    }
+    assert_eq!(check(file("etcd").replace("logterm: 4", "logterm: 3")).elections[0].cause, "unknown");
+}
+
+#[test]
+fn the_ending_of_a_correct_raft_agrees_with_its_lines_and_accuses_nobody() {
+    for seed in seeds(60) {
+        let mut lines = Recording::new(seed, "", 600).lines(true);
+        number(&mut lines, Ids::Lines);
+        let report = check(join(&lines) + "\n--- FAIL: TestOne\n");
+        assert!(
+            hints(&report).iter().all(|it| !["no_election", "strict_voter"].contains(&it.0)),
+            "seed {seed}: {:?}",
+            report.hints
+        );
+        assert_eq!(report.ending.len(), report.nodes.len(), "seed {seed}");
+        let lines: Vec<Value> = lines.iter().map(|it| serde_json::from_str(&it.1).unwrap()).collect();
+        for node in &report.ending {
+            let id: u8 = node.node.parse().unwrap();
+            let own = |event: &'static str, kind: &'static str| {
+                let lines = lines.iter().filter(move |it| it["node"] == id && it["event"] == event);
+                lines.map(|it| &it["message"]).filter(move |it| it["type"] == kind)
+            };
+            let term = own("send", "vote").filter_map(|it| it["term"].as_u64()).max();
+            let voters = |ok: bool| {
+                let is_asked =
+                    |id: &Value| own("send", "vote").any(|it| it["id"] == *id && it["term"].as_u64() == term);
+                let replies = own("receive", "vote_answer").filter(|it| it["ok"] == ok && is_asked(&it["id"]));
+                Vec::from_iter(replies.map(|it| it["from"].to_string()).collect::<std::collections::BTreeSet<_>>())
+            };
+            for event in &node.events {
+                let stated = event.term.map(u64::from);
+                match event.code {
+                    "campaigned" | "no_campaign" => {
+                        assert_eq!(
+                            (stated, &event.granted, &event.rejected),
+                            (term, &voters(true), &voters(false)),
+                            "seed {seed}"
+                        );
+                    }
+                    "heard_leader" => {
+                        let line = &lines[event.at.as_ref().unwrap().line as usize - 1];
+                        assert_eq!(Some(line["message"]["from"].to_string()), event.leader, "seed {seed}");
+                        assert!(
+                            own("receive", "append").any(|it| it["term"].as_u64() == stated)
+                                || line["message"]["type"] == "snapshot"
+                        );
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+}

@@ -182,7 +182,7 @@ history-elected-late = After { $count ->
         [one] one failed election
        *[other] { $count } failed elections
     }, { $node } won { $term }, elected by { $nodes }.
-history-no-leader = { $nodes } campaigned in { $term }, but nobody was elected.
+history-no-leader = { $nodes } started an election in { $term }, but no leader was elected.
 history-entry = the entry at index { $index }
 history-entries = the entries at indexes { $first } to { $last }
 history-appended = { $node } appended { $entries }.

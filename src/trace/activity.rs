@@ -231,8 +231,10 @@ impl Activity {
         let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
         // Rounds of pre-votes have the same term.
         let is_next_round = |it: &mut Campaign| is_pre_vote && !logs_roles && it.replies.contains_key(&request.to);
+        // A pre-vote request may leave after the election for its term has begun.
+        let is_earlier = |it: &Campaign| it.term < term || it.term == term && (it.is_pre_vote || logs_roles);
         if self.campaign_of(request.kind, term).is_none_or(is_next_round)
-            && self.campaign.as_ref().is_none_or(|it| it.term <= term)
+            && self.campaign.as_ref().is_none_or(is_earlier)
         {
             self.start_campaign(event, term, is_pre_vote);
         }

@@ -37,7 +37,7 @@ fn followers_of_an_isolated_leader_that_never_campaign_are_named() {
     assert_eq!(report.hints[0].text, "Node 1 hears no leader for 5.4 s and starts no election.");
     assert_eq!(outage(&report), "at least 4.9 s | node 0 lost contact with a majority");
     let heard = "Last heard node 0 as the leader in term 1, 5.4 s before the end.";
-    assert_eq!(ending(&report, 1), [heard, "No line shows it campaigning."]);
+    assert_eq!(ending(&report, 1), [heard, "No line shows it starting an election."]);
     let passed = check(file("nobody-campaigns").replace("FAIL", "PASS"));
     assert!(passed.hints.is_empty() && passed.ending.is_empty());
 }
@@ -90,7 +90,7 @@ fn split_votes_accuse_no_voter_and_end_without_a_leader_from_the_start() {
 fn an_isolated_leader_gives_a_last_row_but_an_isolated_follower_does_not() {
     let report = check(file("no-last-row"));
     assert_eq!(outage(&report), "at least 4.2 s | timeout waiting for node 0");
-    assert_eq!(ending(&report, 2)[1], "Last campaigned in term 9, 5 ms before the end. Rejected by node 1.");
+    assert_eq!(ending(&report, 2)[1], "Last started an election in term 9, 5 ms before the end. Rejected by node 1.");
     let mut script = Script::led(&[]);
     for term in 2..10 {
         script.wait(500);
@@ -110,9 +110,9 @@ fn an_isolated_leader_gives_a_last_row_but_an_isolated_follower_does_not() {
 #[test]
 fn a_kafka_voter_without_a_leader_names_the_candidate_that_it_rejects() {
     let report = check(file("kafka-voter"));
-    assert_eq!(outage(&report), "unknown (6.0 s on node 1) | node 3 campaigns and is rejected");
+    assert_eq!(outage(&report), "unknown (6.0 s on node 1) | node 3 is rejected as a candidate");
     assert_eq!((hints(&report), report.hints[0].count), (vec![("rejected_candidate", "1")], Some(4)));
-    assert_eq!(ending(&report, 2)[0], "Last campaigned in epoch 15, at the end. Rejected by node 1.");
+    assert_eq!(ending(&report, 2)[0], "Last started an election in epoch 15, at the end. Rejected by node 1.");
     let follows = "[2024-03-05 10:00:17,100] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=16, leaderId=2)\n";
     let recovered = check(file("kafka-voter") + follows);
     assert!(outage(&recovered).is_empty() && recovered.hints.is_empty() && recovered.ending.is_empty());

@@ -153,10 +153,10 @@ impl Activity {
         // The line in which it gives up on a leader may be the only one that names it.
         match note {
             Note::Timeout { leader: Some(leader) } => {
-                self.meet(Contact { event, leader: Some(leader).filter(|&it| it != node), term: None })
+                self.meet(Contact { event, leader: Some(leader).filter(|&it| it != node), term: None });
             }
             Note::LostLeader(leader) if self.contact.is_none() => {
-                self.meet(Contact { event, leader: Some(leader), term: None })
+                self.meet(Contact { event, leader: Some(leader), term: None });
             }
             _ => {}
         }
@@ -164,9 +164,10 @@ impl Activity {
             Note::Follows => self.meet(Contact { event, leader: None, term }),
             Note::NoLeader => self.lack_leader(event, None),
             Note::ElectionAborted { .. } => {
-                if self.aborted.replace(event).is_none() {
+                if self.aborted.is_none() {
                     self.lack_leader(event, None);
                 }
+                self.aborted = Some(event);
             }
             Note::LostLeader(_) => self.lack_leader(event, term),
             Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => self.miss(peer, event),

@@ -228,7 +228,7 @@ impl Judge {
             Note::Initializing => mind.is_initializing = true,
             Note::Tally(votes) => mind.tally = votes,
             Note::LostLeader(_) | Note::Timeout { .. } | Note::NoLeader | Note::ElectionAborted { .. } => {
-                mind.leader = None
+                mind.leader = None;
             }
             Note::LogLost { commit, last } if !mind.has_lost_log => {
                 mind.has_lost_log = true;

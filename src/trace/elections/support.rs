@@ -38,7 +38,7 @@ pub(super) fn loss(
             }
             (what, Some((_, message))) if message.term > Some(term) => match what {
                 What::Receive(_) if is_leader => {
-                    own_end = own_end.or(Some((position, Cause::HigherTerm(message.from))))
+                    own_end = own_end.or(Some((position, Cause::HigherTerm(message.from))));
                 }
                 _ if is_leader => own_end = own_end.or(Some((position, Cause::Unknown))),
                 What::Send(_) => _ = moved_on.get_or_insert((position, Cause::Timeout)),

@@ -265,6 +265,14 @@ pub enum Note<Node = ReplicaId> {
     Pause {
         ms: u64,
     },
+    /// A periodic health check of this node failed. The result may be some seconds old.
+    ProbeFailed(Node),
+    /// It cannot serve a request because it knows no leader.
+    NoLeader,
+    /// It timed out but does not campaign, because it knows no peers or else is not a voter.
+    ElectionAborted {
+        has_peers: bool,
+    },
 }
 
 /// What has happened.
@@ -297,6 +305,7 @@ impl<Node> What<Node> {
                 | Note::TimeoutNow(peer)
                 | Note::Unreachable(peer)
                 | Note::Reachable(peer)
+                | Note::ProbeFailed(peer)
                 | Note::RequestFailed(peer),
             ) => Some(peer),
             _ => None,
@@ -335,6 +344,9 @@ impl What<String> {
                 Note::ShuttingDown => Note::ShuttingDown,
                 Note::Initializing => Note::Initializing,
                 Note::NewServer => Note::NewServer,
+                Note::ProbeFailed(peer) => Note::ProbeFailed(id(&peer)),
+                Note::NoLeader => Note::NoLeader,
+                Note::ElectionAborted { has_peers } => Note::ElectionAborted { has_peers },
                 Note::Gap => Note::Gap,
                 Note::Follows => Note::Follows,
                 Note::NewerTerm(peer) => Note::NewerTerm(id(&peer)),

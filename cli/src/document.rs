@@ -113,7 +113,10 @@ impl Document {
         let (content, design) = parse(text.trim()).context(name.clone())?;
         let session = match &content {
             Content::Run(record, _) => Ok(Session::from_run((**record).clone()).context(name)?),
-            Content::Walkthrough(walkthrough) => Ok(walkthrough.steps[0].open().context(name)?),
+            Content::Walkthrough(walkthrough) => match walkthrough.first_moment() {
+                Some(step) => Ok(step.open().context(name)?),
+                None => Err(anyhow::anyhow!("{name}: this walkthrough only refers to lessons, so it contains no run")),
+            },
             Content::Table(table) => start(table).context(name),
         };
         if session.as_ref().is_ok_and(|session| session.difference().is_some()) {
@@ -152,6 +155,9 @@ impl Document {
         let session = self.session?;
         match self.content {
             Content::Run(..) => {}
+            Content::Walkthrough(walkthrough) if walkthrough.steps[0].is_lesson() => {
+                note("note: this is a walkthrough; its lessons are skipped, and only its first run is used");
+            }
             Content::Walkthrough(_) => note("note: this is a walkthrough; only the run of its first step is used"),
             Content::Table(_) => note("note: this is a state table; the run starts in its state"),
         }

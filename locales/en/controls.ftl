@@ -282,7 +282,6 @@ lessons-solved-count = { $solved } of { $count } challenges solved
 lessons-missed = Questions to review
 lessons-to-review = To review: { $question }
 goal = Goal
-goal-about = a task for the reader
 goal-none = No goal
 goal-commit = Commit another entry.
 goal-two-leaders = Make two nodes act as leader at once.

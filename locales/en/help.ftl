@@ -150,6 +150,7 @@ key-play = play or pause
 key-step = step forward or back; hold Shift to step by one event
 key-continue = activate the primary button
 key-chapter = go to the next chapter or step
+key-prose = hide or show the text in presentation mode
 key-digits = 1 to 9
 key-node = select that node
 key-undo-redo = undo, redo

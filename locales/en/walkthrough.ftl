@@ -2,9 +2,24 @@
 
 walkthrough = Walkthrough
 walkthrough-skip = Skip animation
+walkthrough-agenda = Agenda
+walkthrough-hide-text = Hide text
+walkthrough-show-text = Show text
+walkthrough-no-lesson = This walkthrough includes the lesson “{ $lesson }”, which does not exist or could not be loaded.
+walkthrough-no-chapter = This walkthrough includes chapter { $number } of the lesson “{ $lesson }”, but that chapter does not exist.
+author-about = For an exercise or a lecture: answer choices, goals and lesson chapters in one link.
+author-include = Add lesson
+author-lesson = Lesson
+author-first-chapter = From chapter
+author-last-chapter = To chapter
+author-challenge = Challenge
+author-chapters = { $first }–{ $last } of { $count }
+author-minutes = Lessons: about { $count } min
+author-no-lessons = The lessons could not be loaded. To add a lesson, reload the page.
+author-goal-with-choices = A step cannot have both a goal and choices. Remove the goal or the choices.
 author-create = Create a walkthrough
 author-share = Share this walkthrough
-author-help = Go to any moment on any branch, add a step, and write a note or a question. You can share all the steps in one link.
+author-help = Add a step to give the current moment a note, a question with choices, or a goal. Add a lesson to include its chapters. One link shares all of it.
 author-limits = A walkthrough can have up to { $steps } steps, with up to { $characters } characters per note. Drafts are saved in this browser.
 author-add = Add step
 author-edit = Edit walkthrough ({ $count ->

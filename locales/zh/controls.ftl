@@ -282,7 +282,6 @@ lessons-solved-count = 已解决 { $solved } 个挑战，共 { $count } 个
 lessons-missed = 待复习的问题
 lessons-to-review = 待复习：{ $question }
 goal = 目标
-goal-about = 给读者的任务
 goal-none = 没有目标
 goal-commit = 再提交一个条目。
 goal-two-leaders = 让两个节点同时以领导者身份行事。

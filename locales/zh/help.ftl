@@ -150,6 +150,7 @@ key-play = 播放或暂停
 key-step = 前进或后退一步；按住 Shift 则只走一个事件
 key-continue = 触发主按钮
 key-chapter = 进入下一章或下一步
+key-prose = 在演示模式中隐藏或显示讲解
 key-digits = 1 至 9
 key-node = 选择对应节点
 key-undo-redo = 撤销、重做

@@ -2,9 +2,24 @@
 
 walkthrough = 分步讲解
 walkthrough-skip = 跳过动画
+walkthrough-agenda = 目录
+walkthrough-hide-text = 隐藏讲解
+walkthrough-show-text = 显示讲解
+walkthrough-no-lesson = 此分步讲解引用的课程“{ $lesson }”不存在或加载失败。
+walkthrough-no-chapter = 此分步讲解引用了课程“{ $lesson }”的第 { $number } 章，但该章不存在。
+author-about = 用于练习或讲课：把选择题、目标和课程章节放进一个链接。
+author-include = 添加课程
+author-lesson = 课程
+author-first-chapter = 起始章节
+author-last-chapter = 结束章节
+author-challenge = 挑战
+author-chapters = 第 { $first }–{ $last } 章，共 { $count } 章
+author-minutes = 课程约 { $count } 分钟
+author-no-lessons = 课程加载失败。如需添加课程，请刷新页面。
+author-goal-with-choices = 一个步骤不能同时包含目标和选项。请移除目标或选项。
 author-create = 创建分步讲解
 author-share = 分享此分步讲解
-author-help = 前往任意分支的任意时刻，添加步骤，再写下说明或问题。所有步骤可以通过一个链接分享。
+author-help = 添加步骤，可为当前时刻写下说明、选择题或目标；添加课程，可引用它的章节。所有内容通过一个链接分享。
 author-limits = 分步讲解最多包含 { $steps } 个步骤，每条说明最多 { $characters } 个字符。草稿保存在此浏览器中。
 author-add = 添加步骤
 author-edit = 编辑分步讲解（{ $count } 步）

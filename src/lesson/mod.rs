@@ -7,12 +7,14 @@
 #[doc(hidden)]
 pub mod challenge;
 mod course;
+pub(crate) mod goal;
 #[doc(hidden)]
 pub mod unit;
 #[doc(hidden)]
 pub mod walkthrough;
 
 use crate::scenario::Run;
+pub(crate) use course::Origin;
 pub use course::{Course, Guess, Stage};
 
 use crate::session::{Condition, Session};

@@ -71,6 +71,13 @@ fn join(LessonEntry { lesson, challenge }: LessonEntry, text: TextEntry) -> Unit
     Unit { lesson, words: Words { title, found_by, chapters }, challenge, notes, corrections }
 }
 
+impl Unit {
+    /// The number of chapters, with the challenge.
+    pub(crate) fn step_count(&self) -> usize {
+        self.words.chapters.len() + usize::from(self.challenge.is_some())
+    }
+}
+
 impl From<(Lesson, Words)> for Unit {
     fn from((lesson, words): (Lesson, Words)) -> Self {
         Self { lesson, words, challenge: None, notes: Notes::default(), corrections: Vec::new() }

@@ -1,11 +1,13 @@
-//! A walkthrough: a list of moments, each with a note or a question. Each step holds its own run, so steps can come from
-//! different branches in any order. These types are the file format; see `docs/walkthroughs.md`.
+//! A walkthrough: a list of moments, each with a note, a question or a goal, and of references to lessons. Each moment
+//! holds its own run, so steps can come from different branches in any order. These types are the file format; see
+//! `docs/walkthroughs.md`.
 
+use super::goal;
 use crate::scenario::document::Document;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::v1::DocumentKind;
-use crate::scenario::{Code, InputError, Run, read_json};
-use crate::session::Session;
+use crate::scenario::{Code, InputError, Run, plain, read_json};
+use crate::session::{Condition, Session};
 use serde::{Deserialize, Serialize};
 
 pub const STEPS_MAX: usize = 50;
@@ -37,6 +39,15 @@ pub struct Step {
     /// Shown after the reader has answered.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub explanation: String,
+    /// The name of a goal that the reader must reach from this moment.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub goal: String,
+    /// The id of a lesson to include. Such a step has no moment and no text of its own.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub lesson: String,
+    /// The first and the last chapter to include, from 1; the challenge follows the last chapter. `None` includes all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub chapters: Option<[u16; 2]>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,6 +68,8 @@ pub enum StepError {
     ChoiceCount,
     #[error("the correct answer is not one of the choices")]
     NoSuchChoice,
+    #[error("a step cannot have both a goal and choices")]
+    GoalWithChoices,
 }
 
 fn check_length(text: &str, limit: usize) -> Option<StepError> {
@@ -71,6 +84,39 @@ impl Step {
         Self { link: Run { chapters: Vec::new(), ..session.detached().run() }.to_link(), ..Self::default() }
     }
 
+    /// A step that includes a whole lesson.
+    #[must_use]
+    pub fn of_lesson(name: &str) -> Self {
+        Self { lesson: name.to_owned(), ..Self::default() }
+    }
+
+    #[must_use]
+    pub const fn is_lesson(&self) -> bool {
+        !self.lesson.is_empty()
+    }
+
+    /// Checks everything except the text. An error has the name of the field, and what is wrong with it.
+    fn check_structure(&self) -> Result<(), (&str, String)> {
+        if self.chapters.is_some_and(|[first, last]| !self.is_lesson() || first == 0 || last < first) {
+            return Err(("chapters", "expected the first and the last chapter of a lesson, counted from 1".into()));
+        }
+        if self.is_lesson() {
+            if *self != (Self { view: self.view.clone(), chapters: self.chapters, ..Self::of_lesson(&self.lesson) }) {
+                return Err(("lesson", "a step with a lesson can only have `chapters` and `view`".into()));
+            }
+            return Ok(());
+        }
+        let run = self.run().map_err(|error| ("link", error.to_string()))?;
+        if !self.goal.is_empty() && self.goal_in(&run).is_none() {
+            return Err(("goal", format!("this run has no goal `{}`", plain(&self.goal, LINE_MAX))));
+        }
+        Ok(())
+    }
+
+    pub(super) fn goal_in(&self, run: &Run) -> Option<Condition> {
+        goal::named(&self.goal, run.replicas.saturating_add(run.extensions.reserve_nodes))
+    }
+
     /// The choices that are not blank, with their positions.
     pub fn options(&self) -> impl Iterator<Item = (usize, &str)> {
         self.choices.iter().map(|choice| choice.trim()).enumerate().filter(|(_, choice)| !choice.is_empty())
@@ -78,6 +124,9 @@ impl Step {
 
     #[must_use]
     pub fn error(&self) -> Option<StepError> {
+        if !self.goal.is_empty() && self.options().next().is_some() {
+            return Some(StepError::GoalWithChoices);
+        }
         if !matches!(self.options().count(), 0 | 2..=CHOICES_MAX) {
             return Some(StepError::ChoiceCount);
         }
@@ -117,7 +166,7 @@ impl Document for Walkthrough {
     const KIND: DocumentKind = DocumentKind::Walkthrough;
 
     fn links(&mut self) -> impl Iterator<Item = &mut String> {
-        self.steps.iter_mut().map(|step| &mut step.link)
+        self.steps.iter_mut().filter(|step| !step.is_lesson()).map(|step| &mut step.link)
     }
 }
 
@@ -125,6 +174,12 @@ impl Walkthrough {
     #[must_use]
     pub const fn new(title: String, steps: Vec<Step>) -> Self {
         Self { raftwerk_walkthrough: 1, title, steps }
+    }
+
+    /// The first step that has a run of its own.
+    #[must_use]
+    pub fn first_moment(&self) -> Option<&Step> {
+        self.steps.iter().find(|step| !step.is_lesson())
     }
 
     #[must_use]
@@ -141,8 +196,8 @@ impl Walkthrough {
             return Err(InputError::new(Code::Range, "steps", format!("expected 1 to {STEPS_MAX} steps")).into());
         }
         for (index, step) in self.steps.iter().enumerate() {
-            step.run()
-                .map_err(|error| InputError::new(Code::Shape, format!("steps[{index}].link"), error.to_string()))?;
+            step.check_structure()
+                .map_err(|(field, says)| InputError::new(Code::Shape, format!("steps[{index}].{field}"), says))?;
         }
         Ok(())
     }

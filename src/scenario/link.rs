@@ -76,7 +76,7 @@ impl Run {
         seal(&v1::pack(v1::out(self)))
     }
 
-    /// The run in a URL fragment; `None` if the fragment is empty. A walkthrough gives the run of its first step.
+    /// The run in a URL fragment; `None` if the fragment is empty. A walkthrough gives its first run.
     ///
     /// # Errors
     /// [`LinkError`] if the link is damaged, of an unknown version, or invalid.
@@ -86,7 +86,11 @@ impl Run {
             let says = "this is a state table, not a run; it opens in the page's state editor";
             return Err(InputError::new(Code::Shape, "link", says).into());
         }
-        let run = v1::into_run(v1::unpack(&v1::first_run(bytes).map_err(unreadable)?).map_err(unreadable)?)?;
+        let Some(bytes) = v1::first_run(bytes).map_err(unreadable)? else {
+            let says = "this walkthrough only refers to lessons, so it contains no run";
+            return Err(InputError::new(Code::Shape, "link", says).into());
+        };
+        let run = v1::into_run(v1::unpack(&bytes).map_err(unreadable)?)?;
         run.validate()?;
         Ok(Some(run))
     }

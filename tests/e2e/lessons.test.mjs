@@ -101,10 +101,10 @@ test("on a phone, the keyboard fails an outage's challenge, reads a hint and the
 test("a link from the sandbox carries a goal", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
-  await button(page, "Share").click();
-  await page.getByText("a task for the reader").click();
+  for (const name of ["Share", "Create a walkthrough", "Add step"]) await button(page, name).click();
   await page.getByRole("combobox", { name: "Goal" }).selectOption({ label: "Make node 3 the leader." });
-  const reader = await open(browser, await page.getByLabel("Link to this moment").inputValue());
+  await button(page, "Get link").click();
+  const reader = await open(browser, await page.getByLabel("Link to this walkthrough").inputValue());
   assert.equal(await reader.page.locator(".question").textContent(), "Make node 3 the leader.");
   await act(reader.page, 3, /^Force timeout/);
   await button(reader.page, "Play").click();

@@ -686,12 +686,14 @@ test("a link can ask a question, and whoever opens it answers first", async () =
   const { page } = it;
   await button(page, "Share").click();
   await page.getByLabel("Note or question").fill("Who leads first? <b>");
-  await page.getByText("Answer choices").click();
-  await page.getByLabel("Correct answer").fill("node 1, as the first");
-  await page.getByLabel("Up to three other answers").fill("nobody\nnode 2");
-  const link = await page.getByLabel("Link to this moment").inputValue();
+  const asked = await open(browser, await page.getByLabel("Link to this moment").inputValue());
+  assert.equal(await headline(asked.page), "Who leads first? <b>");
+  await asked.done();
+  for (const name of ["Create a walkthrough", "Add step"]) await button(page, name).click();
+  assert.equal(await page.getByLabel("Note or question").inputValue(), "Who leads first? <b>");
   await it.done();
-  const theirs = await open(browser, link);
+  // Version 1.3 put the choices into the link to the run.
+  const theirs = await open(browser, `${server.address}#1.AAEBAQAABRMDBwEAFFdobyBsZWFkcyBmaXJzdD8gPGI-AwZub2JvZHkUbm9kZSAxLCBhcyB0aGUgZmlyc3QGbm9kZSAyCAAAAAGhh4roBQkBAAESC6Vjg`);
   assert.equal(await headline(theirs.page), "Who leads first? <b>");
   assert.deepEqual(await theirs.page.locator(".choices button").allTextContents(), ["nobody", "node 1, as the first", "node 2"]);
   await button(theirs.page, "nobody").click();

@@ -113,14 +113,14 @@ async function doHomework(page) {
 
 /** @param {Page} page */
 async function shareGoals(page) {
-  await button(page, "Share").click();
-  await page.getByText("a task for the reader").click();
+  for (const name of ["Share", "Create a walkthrough", "Add step"]) await button(page, name).click();
   const links = {};
-  // Five general goals, then one for each node.
-  for (let index = 1; index <= 8; index += 1) {
-    await page.getByRole("combobox", { name: "Goal" }).selectOption({ index });
-    const link = await page.getByLabel("Link to this moment").inputValue();
-    links[new URL(link).searchParams.get("goal")] = link;
+  const goals = ["commit", "two-leaders", "no-majority", "lost-write", "violation", "elect-1", "elect-2", "elect-3"];
+  for (const [index, goal] of goals.entries()) {
+    await page.getByRole("combobox", { name: "Goal" }).selectOption({ index: index + 1 });
+    await button(page, "Get link").click();
+    links[goal] = await page.getByLabel("Link to this walkthrough").inputValue();
+    await button(page, /^Edit walkthrough/).click();
   }
   return links;
 }

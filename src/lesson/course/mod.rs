@@ -1,17 +1,19 @@
 //! The student's progress through a list of steps. The released calls name a step a chapter.
 
 mod challenge;
+mod parts;
 mod selection;
 mod sources;
 mod step;
 
 pub use step::Guess;
+pub(crate) use step::Origin;
 
 use super::unit::Notes;
 use super::walkthrough::{self, Walkthrough};
 use super::{ChapterWords, LessonStart, replay};
 use crate::raft::ReplicaId;
-use crate::session::Session;
+use crate::session::{Condition, Session};
 use step::{Prompt, Step};
 
 /// The progress within a chapter.
@@ -39,7 +41,6 @@ enum Source {
 pub struct Course {
     source: Source,
     title: String,
-    notes: Notes,
     steps: Vec<Step>,
     variant: usize,
     /// The index of the current step.
@@ -71,8 +72,8 @@ impl Course {
         matches!(self.source, Source::Goal)
     }
 
-    pub(crate) const fn notes(&self) -> &Notes {
-        &self.notes
+    pub(crate) fn notes(&self) -> &Notes {
+        &self.current().notes
     }
 
     /// Why the answer on display is wrong.
@@ -100,7 +101,32 @@ impl Course {
 
     /// The current step as the author of a walkthrough wrote it.
     pub(crate) fn step(&self) -> Option<&walkthrough::Step> {
-        self.walkthrough()?.steps.get(self.index)
+        if let Origin::Moment(step) = self.origin() { Some(step) } else { None }
+    }
+
+    pub(crate) fn origin(&self) -> &Origin {
+        &self.current().origin
+    }
+
+    /// The id of the lesson and the index of the current chapter in it, also if a walkthrough includes that lesson.
+    pub(crate) fn chapter(&self) -> Option<(&str, usize)> {
+        if let Origin::Chapter(lesson, index) = self.origin() { Some((lesson, *index)) } else { None }
+    }
+
+    /// The goal of a link, or of the current step of a walkthrough.
+    pub(crate) fn goal(&self) -> Option<Condition> {
+        let Prompt::Task(all) = &self.current().prompt else { return None };
+        all.first().copied().filter(|_| self.chapter().is_none())
+    }
+
+    /// Whether an open question or task has something to reveal. A goal has no solution, but may have an explanation.
+    pub(crate) fn can_reveal(&self) -> bool {
+        self.is_open() && (self.goal().is_none() || !self.words().then.is_empty())
+    }
+
+    /// Whether nothing is left to show.
+    pub(crate) fn is_at_end(&self) -> bool {
+        self.index + 1 == self.steps.len() && !self.can_reveal() && !matches!(self.stage, Stage::Guessed(_))
     }
 
     /// The name of the lesson.
@@ -287,6 +313,11 @@ impl Course {
             (self.index, self.stage) = (self.index + 1, Stage::Told);
         }
         has_next
+    }
+
+    /// Moves to a step, or to the last one.
+    pub(crate) fn go_to(&mut self, index: usize) {
+        (self.index, self.stage) = (index.min(self.steps.len() - 1), Stage::Told);
     }
 
     /// Returns to the question, or to the previous chapter.

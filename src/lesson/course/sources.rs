@@ -1,12 +1,10 @@
-//! Converts a lesson, the goal of a link or a walkthrough into steps.
+//! Converts a lesson or the goal of a link into steps.
 
-use super::step::{Prompt, Step};
+use super::step::{Origin, Prompt, Step};
 use super::{Course, Source, Stage};
 use crate::lesson::challenge::Attempt;
-use crate::lesson::unit::{ChallengeWords, Notes, Unit};
-use crate::lesson::walkthrough::{self, LINE_MAX, NOTE_MAX, Walkthrough};
+use crate::lesson::unit::{ChallengeWords, Unit};
 use crate::lesson::{ChapterWords, Lesson, LessonStart, Question, Words};
-use crate::scenario::plain;
 use crate::session::{Condition, Session};
 
 impl Course {
@@ -16,10 +14,10 @@ impl Course {
         Self::of_unit((lesson, words).into(), start)
     }
 
-    fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
+    pub(super) fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
         let LessonStart { variant, chapter: index, has_class } = start;
-        let (stage, outcome, notes) = (Stage::Told, (None, false), Notes::default());
-        (index < steps.len()).then_some(Self { source, title, notes, steps, variant, index, stage, outcome, has_class })
+        let (stage, outcome) = (Stage::Told, (None, false));
+        (index < steps.len()).then_some(Self { source, title, steps, variant, index, stage, outcome, has_class })
     }
 
     /// Like [`new`](Self::new), with the challenge as the last step.
@@ -43,30 +41,23 @@ impl Course {
                 Some(Question::Choices(all)) => Prompt::Choices(all),
                 Some(Question::Task(all)) => Prompt::Task(all),
             },
-            given: None,
+            ..Step::default()
         });
         let challenge = challenge.map(|challenge| Step {
             words: challenge_words(&notes.challenge),
             prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, start.variant))),
             ..Step::default()
         });
-        let steps = steps.chain(challenge).collect();
-        Some(Self { notes, ..Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)? })
+        let place = |(index, step)| Step { origin: Origin::Chapter(name.clone(), index), notes: notes.clone(), ..step };
+        let steps = steps.chain(challenge).enumerate().map(place).collect();
+        Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)
     }
 
     /// A single task that starts at the current moment of a run.
-    pub(crate) fn of_goal(session: &Session, goal: Condition, title: String, asks: String) -> Option<Self> {
+    pub(crate) fn of_goal(session: &Session, goal: Condition, title: String) -> Option<Self> {
         let (run, position) = (session.run().to_link(), session.position());
-        let words = ChapterWords { asks, ..ChapterWords::default() };
-        let step = Step { run, position, words, prompt: Prompt::Task(vec![goal]), ..Step::default() };
+        let step = Step { run, position, prompt: Prompt::Task(vec![goal]), ..Step::default() };
         Self::of_steps(Source::Goal, title, vec![step], LessonStart::default())
-    }
-
-    /// Plays a walkthrough from a step, counted from 0. `None` if it is invalid or has no such step.
-    pub(crate) fn of_walkthrough(walkthrough: Walkthrough, chapter: usize) -> Option<Self> {
-        let steps = walkthrough.steps.iter().map(authored_step).collect::<Option<_>>()?;
-        let (title, start) = (plain(&walkthrough.title, LINE_MAX), LessonStart { chapter, ..LessonStart::default() });
-        Self::of_steps(Source::Walkthrough(walkthrough), title, steps, start)
     }
 
     /// Replaces the text, unless the translation has a different number of chapters.
@@ -79,33 +70,23 @@ impl Course {
 
     /// Like [`translate`](Self::translate), with the corrections and the text of the challenge.
     pub(crate) fn translate_unit(&mut self, unit: &Unit) {
-        let Some(translated) = Self::of_unit(unit.clone(), LessonStart::default()) else { return };
+        let Some(translated) = Self::of_unit(unit.clone(), self.start()) else { return };
         // A lesson that `new` has started lacks the challenge.
         if unit.words.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count() {
-            (self.title, self.notes) = (translated.title, translated.notes);
-            for (step, translated) in self.steps.iter_mut().zip(translated.steps) {
-                (step.words, step.corrections) = (translated.words, translated.corrections);
-            }
+            self.adopt_text(translated);
+        }
+    }
+
+    pub(super) fn adopt_text(&mut self, translated: Self) {
+        self.title = translated.title;
+        for (step, translated) in self.steps.iter_mut().zip(translated.steps) {
+            *step = Step { prompt: std::mem::take(&mut step.prompt), given: step.given, ..translated };
         }
     }
 }
 
 fn challenge_words(ChallengeWords { says, asks, then, .. }: &ChallengeWords) -> ChapterWords {
     ChapterWords { says: says.clone(), asks: asks.clone(), then: then.clone(), ..ChapterWords::default() }
-}
-
-fn authored_step(step: &walkthrough::Step) -> Option<Step> {
-    let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
-    let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
-    let mut words = ChapterWords { choices, then: text(&step.explanation), ..ChapterWords::default() };
-    let prompt = if words.choices.is_empty() && step.explanation.trim().is_empty() {
-        words.says = text(&step.note);
-        Prompt::Read
-    } else {
-        words.asks = text(&step.note);
-        Prompt::Authored { correct: step.options().position(|(index, _)| Some(index) == step.right) }
-    };
-    Some(Step { run: step.link.clone(), position: step.run().ok()?.position, words, prompt, ..Step::default() })
 }
 
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! One step of a lesson, a walkthrough or a goal, and how its answer is marked.
 
 use crate::lesson::challenge::Attempt;
-use crate::lesson::{ChapterWords, replay};
+use crate::lesson::unit::Notes;
+use crate::lesson::{ChapterWords, replay, walkthrough};
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
 
@@ -36,8 +37,28 @@ pub(super) enum Prompt {
     Challenge(Box<Attempt>),
 }
 
+/// Where a step comes from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// The goal of a link.
+    #[default]
+    Link,
+    /// The id of a lesson, and the index of its chapter or challenge.
+    Chapter(String, usize),
+    /// A moment of a walkthrough.
+    Moment(Box<walkthrough::Step>),
+    /// The id of an included lesson that is unknown, or that lacks the chapter with this number.
+    Missing(String, Option<usize>),
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Step {
+    pub origin: Origin,
+    /// The index of the walkthrough's step that this one belongs to. An included lesson is one part.
+    pub part: usize,
+    /// The title of the included lesson.
+    pub title: Option<String>,
+    pub notes: Notes,
     /// The link to the run. Empty for a challenge, whose attempt provides the run.
     pub run: String,
     pub position: u64,

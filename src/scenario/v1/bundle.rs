@@ -40,10 +40,10 @@ impl Bundle {
     }
 }
 
-/// The payload of a walkthrough's first run. Any other payload is returned unchanged.
-pub fn first_run(payload: Vec<u8>) -> Result<Vec<u8>, Unreadable> {
+/// The payload of a walkthrough's first run, if it has one. Any other payload is returned unchanged.
+pub fn first_run(payload: Vec<u8>) -> Result<Option<Vec<u8>>, Unreadable> {
     match Bundle::unpack(DocumentKind::Walkthrough, &payload)? {
-        Some(bundle) => bundle.runs.into_iter().next().ok_or(Unreadable::Senseless),
-        None => Ok(payload),
+        Some(bundle) => Ok(bundle.runs.into_iter().next()),
+        None => Ok(Some(payload)),
     }
 }

@@ -78,6 +78,7 @@ pub fn keys(locale: Locale) -> Vec<(&'static str, &'static str)> {
         ("→ ←", locale.label("key-step")),
         ("Enter", locale.label("key-continue")),
         ("Page Down", locale.label("key-chapter")),
+        ("B", locale.label("key-prose")),
         (locale.label("key-digits"), locale.label("key-node")),
         ("Ctrl Z, Ctrl Shift Z", locale.label("key-undo-redo")),
         ("Esc", locale.label("key-close")),

@@ -16,7 +16,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::saved_runs::model::current::Source;
 use crate::app::stage::saved_runs::model::input::{self, Document};
-use crate::lesson::walkthrough::Walkthrough;
+use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::scenario::link::LinkError;
 use crate::session::Session;
 use crate::setup::Table;
@@ -39,7 +39,9 @@ impl Page {
     ) -> Result<bool, LinkError> {
         let Some(document) = input::document(text)? else { return Ok(false) };
         let first = match &document {
-            Document::Walkthrough(walkthrough) => walkthrough.steps[0].open()?,
+            Document::Walkthrough(walkthrough) => {
+                walkthrough.first_moment().map_or_else(|| Ok(Session::newcomer()), Step::open)?
+            }
             Document::Table(table) => Session::from_run(table.settings().at_start(0))?,
         };
         self.notice = None;
@@ -53,7 +55,7 @@ impl Page {
         match document {
             Document::Walkthrough(draft) if draft.check_text().is_err() => self
                 .edit_walkthrough(|author, run, outside| author.switch(Target::Content(draft), run, outside), outside),
-            Document::Walkthrough(walkthrough) => self.control().play_walkthrough(walkthrough, 0),
+            Document::Walkthrough(walkthrough) => self.control().play_walkthrough(walkthrough),
             Document::Table(table) => {
                 let rejection = self.state_editor.open_sheet(Sheet::new(table), outside);
                 self.apply_all(rejection, outside);
@@ -222,7 +224,7 @@ impl Page {
         }
         let Some(screen) = self.documents.awaited.take().filter(|screen| screen.lesson == lesson) else { return };
         if let Some(walkthrough) = screen.playing.filter(|playing| Some(playing) != self.walkthrough()) {
-            self.control().play_walkthrough(walkthrough, 0);
+            self.control().play_walkthrough(walkthrough);
         }
         if screen.shows_step {
             self.apply_all(self.author.show_selected(), outside);

@@ -14,7 +14,6 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::lesson::Course;
 use crate::text::{Failure, Notice};
 
 /// In the protocol view, every step is a single event.
@@ -45,8 +44,14 @@ impl Page {
             Effect::PlayWalkthrough(walkthrough) => {
                 self.keep(outside);
                 self.make_room_for_course();
-                self.control().play_walkthrough(*walkthrough, 0);
+                self.control().play_walkthrough(*walkthrough);
             }
+            Effect::GoToStep(number) => {
+                (self.notice, self.look.explained) = (None, None);
+                self.look.close();
+                self.control().go_to_walkthrough_step(number);
+            }
+            Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, run, name } => self.control().play_branch(from, *run, name, outside),
             Effect::Act(act) => self.apply_all(self.session().map(|it| Effect::perform(commands(it, act))), outside),
@@ -70,7 +75,7 @@ impl Page {
                 self.look.explained = None;
                 self.control().learn(msg);
                 // An attempt at a goal has no lesson to return to, so it continues as the user's own run.
-                if self.runs.attempt().is_some() && self.school.latest().is_some_and(Course::is_goal) {
+                if self.runs.attempt().is_some() && self.school.latest().is_some_and(|it| it.goal().is_some()) {
                     self.control().keep_edit(outside);
                 }
             }

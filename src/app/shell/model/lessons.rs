@@ -45,6 +45,14 @@ pub fn start_goal(page: &mut Page, name: String, outside: &dyn Outside) {
     }
 }
 
+/// Continues the attempt at the goal of a walkthrough's step after a reload.
+pub fn resume_goal(page: &mut Page, outside: &mut dyn Outside) {
+    if page.school.course().is_some_and(|course| course.goal().is_some()) {
+        load_attempt(page, outside);
+        page.settle(outside);
+    }
+}
+
 fn load_attempt(page: &mut Page, outside: &dyn Outside) {
     if let Some(attempt) = page.school.course().and_then(|course| page.lessons.attempt_key(course).load(outside)) {
         page.control().continue_attempt(attempt);

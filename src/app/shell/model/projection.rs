@@ -44,7 +44,7 @@ impl Page {
 
     /// Applies a link's selection and question once its run is open, and lets the features follow the run.
     fn follow_run(&mut self) {
-        let Some(session) = self.runs.session_mut() else { return };
+        let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
         if let Some(text) = self.protocol.requested.take() {
             self.look.update(read_selection(session, &text));
         }

@@ -5,7 +5,7 @@ use super::page::Page;
 use super::places::{NavigationMsg, Place};
 use super::released::Msg;
 use crate::app::common::model::preferences::ChoicesMsg;
-use crate::app::common::model::route::Screen;
+use crate::app::common::model::route::{Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -13,7 +13,7 @@ use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::model::tools::ToolbarMsg;
-use crate::lesson::Guess;
+use crate::lesson::{Guess, LessonStart, Stage};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
@@ -29,6 +29,8 @@ pub enum Key {
     Time(TimeMsg),
     Help,
     Enter,
+    /// Hides or shows the prose in presentation mode.
+    Prose,
     /// Undo or redo, and whether the focus is in the editor of a document.
     History(Direction, bool),
     Shortcut(Shortcut),
@@ -50,6 +52,7 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         Key::History(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
             PageMsg::HistoryKey(direction, is_in_editor)
         }
+        Key::Prose if page.choices.is_projector && !is_covered(page) => Effect::ToggleProse.into(),
         Key::Enter if has_tool => Effect::Toolbar(ToolbarMsg::Split).into(),
         Key::Shortcut(Shortcut::Digit(index)) if has_tool => {
             Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
@@ -60,7 +63,7 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
             PageMsg::Navigate(NavigationMsg::Show(None))
         }
         Key::Shortcut(key) => shortcut(page, key)?.into(),
-        Key::Time(_) | Key::History(..) | Key::Enter => return None,
+        Key::Time(_) | Key::History(..) | Key::Enter | Key::Prose => return None,
     })
 }
 
@@ -72,12 +75,19 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<Msg> {
         Shortcut::Page(is_next) if page.chapter().is_some() => Msg::Time(page.turn_chapter(is_next)?),
         Shortcut::Page(true)
             if !page.time.is_going()
-                && page.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_over()) =>
+                && page.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_at_end()) =>
         {
             return None;
         }
         Shortcut::Page(is_next) if page.school.course().is_some() => {
             Msg::School(if is_next { SchoolMsg::Next } else { SchoolMsg::Back })
+        }
+        // A lecturer who has acted on the run returns to the lecture with the clicker.
+        Shortcut::Page(_)
+            if page.choices.is_projector
+                && page.school.latest().is_some_and(|it| it.walkthrough().is_some() && !it.is_at_end()) =>
+        {
+            Msg::School(SchoolMsg::Resume)
         }
         Shortcut::Page(true) => Msg::Time(TimeMsg::Step { is_event: false }),
         Shortcut::Page(false) => Msg::Time(TimeMsg::Back { is_event: false }),
@@ -92,6 +102,20 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<Msg> {
 
         Shortcut::Escape => Msg::Look(LookMsg::Show(page.look.panel)),
     })
+}
+
+/// The adjacent lesson to which Page Down leads from the end of a lesson, or Page Up from its start.
+pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
+    let course = page.school.lesson().filter(|_| !is_covered(page) && page.place() == Place::Lessons)?;
+    let (name, chapter) = match key {
+        Key::Shortcut(Shortcut::Page(true)) if course.is_over() && !page.time.is_going() => (course.next(), 0),
+        Key::Shortcut(Shortcut::Page(false)) if (course.place().0, course.stage()) == (0, Stage::Told) => {
+            let previous = page.units.iter().find(|unit| unit.lesson.next == course.name())?;
+            (previous.lesson.name.as_str(), previous.step_count().checked_sub(1)?)
+        }
+        _ => return None,
+    };
+    (!name.is_empty()).then(|| Subject::chapter(name, LessonStart { chapter, variant: 0, ..course.start() }))
 }
 
 fn numbered_answer(page: &Page, index: usize) -> Option<SchoolMsg> {

@@ -73,6 +73,8 @@ fn key(event: &KeyboardEvent) -> Option<Key> {
         _ if browser::has(".setting-up") => None,
         " " => time(TimeMsg::PlayPause),
         "ArrowRight" => time(TimeMsg::Step { is_event: is_shifted }),
+        // The third button of a clicker sends one of these.
+        "b" | "B" | "." => Some(Key::Prose),
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowLeft" => time(TimeMsg::Back { is_event: is_shifted }),

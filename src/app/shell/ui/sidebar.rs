@@ -50,6 +50,7 @@ fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> 
     let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
     if let Some(card) = card(run, narration) {
         let assignment = card.ended_challenge.as_ref().and_then(|lesson| assigned(lesson, &Browser));
+        let card = if page.choices.is_projector { card.presented(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
     // Elsewhere, the header leads back to the lesson.
@@ -76,10 +77,12 @@ fn panel(page: &Page, on: &Callbacks) -> Option<Html> {
         Overlay::Membership => membership::ui::panel(context),
         Overlay::Walkthrough => walkthrough::ui::editor::panel(
             &page.author,
+            &page.units,
             send,
             &on.page.reform(PageMsg::Walkthrough),
             &on.page.reform(PageMsg::Document),
         ),
+        Overlay::Agenda => walkthrough::ui::agenda::panel(page.school.course()?, send),
         Overlay::Branches => branches::ui::list::panel(context),
         Overlay::SavedRuns => {
             saved_runs::ui::list::panel(&page.runs.saved(&Browser), back(send), &send.reform(Effect::Runs))

@@ -3,8 +3,9 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::ui::sentence::says;
-use crate::app::stage::chapter::model::card::{Button, Card, Choice, Style, Verdict};
+use crate::app::stage::chapter::model::content::{Button, Card, Choice, Style, Verdict};
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use yew::prelude::*;
@@ -47,8 +48,10 @@ pub fn show_card(
         Verdict::Incorrect => "card feedback incorrect",
         Verdict::Neutral => "card feedback",
     });
+    let is_hidden = card.is_prose_hidden == Some(true);
+    let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), is_hidden.then_some("prose-hidden"));
     html! {
-        <section class={classes!("lesson", card.is_walkthrough.then_some("walkthrough"))} aria-label={name}>
+        <section {class} aria-label={name}>
             if let Some((index, count)) = card.progress {
                 <@{if card.is_walkthrough { "h1" } else { "p" }} class="title">
                     { title.clone() }{ " · " }<span class="thing">{ label!("lessons-position", number = index + 1, count = count) }</span>
@@ -61,9 +64,11 @@ pub fn show_card(
                         <p class="says">{ note.clone() }</p>
                     }
                     <div class={feedback}>
-                        if let Some((question, _)) = &card.mistake { <p class="asked">{ question.clone() }</p> }
+                        if let Some(question) = card.asked.clone() {
+                            if card.headline.is_empty() { <h1 class="headline">{ question }</h1> } else { <p class="asked">{ question }</p> }
+                        }
                         if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
-                        if let Some((_, reason)) = &card.mistake { <p class="says mistake">{ reason.clone() }</p> }
+                        if let Some(reason) = &card.mistake { <p class="says mistake">{ reason.clone() }</p> }
                         if !card.text.is_empty() { <p class="says">{ sentence(&card.text) }</p> }
                     </div>
                     if let Some(rule) = &card.rule {
@@ -96,6 +101,14 @@ pub fn show_card(
                     <a class="text-button" href={url} target="_blank" rel="noopener noreferrer">{ name }</a>
                 }
                 if let Some(previous) = previous.first() { { button(previous, context.send) } }
+                if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
+                    <button class="text-button" type="button" onclick={send(Effect::Show(Overlay::Agenda), context.send)}>{ label!("walkthrough-agenda") }</button>
+                }
+                if card.is_prose_hidden.is_some() {
+                    <button class="text-button" type="button" aria-keyshortcuts="B" title="B" onclick={send(Effect::ToggleProse, context.send)}>
+                        { if is_hidden { label!("walkthrough-show-text") } else { label!("walkthrough-hide-text") } }
+                    </button>
+                }
             </p>
         </section>
     }

@@ -1,9 +1,10 @@
 //! Builds the links and the embed code for a run.
 
+use crate::app::common::model::route::{LessonLink, Route, Subject};
 use crate::app::common::view::wording::{self, PRODUCT, language};
 use crate::app::stage::run::model::look::Asks;
 use crate::label;
-use crate::lesson::Course;
+use crate::lesson::{Course, LessonStart};
 use crate::scenario::{Chapter, plain};
 use crate::session::Session;
 
@@ -45,7 +46,7 @@ pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
         if let Some(asked) = chapter(record.position, asks) {
             record.chapters = vec![asked];
         }
-        format!("{address}#{}", record.to_link())
+        url(address, |route| route.fragment = record.to_link())
     })
 }
 
@@ -53,7 +54,7 @@ pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
 /// learner answered, with a link to the run.
 #[must_use]
 pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] {
-    let (link, variant) = (chapter_link(course, address), course.variant() + 1);
+    let variant = course.variant() + 1;
     let given: Vec<(usize, String)> = course
         .questions()
         .filter_map(|(place, words, given)| {
@@ -64,14 +65,21 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
     let [run, _] = links(session, address, &Asks::default());
     let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
     for (chapter, words, _) in course.questions().filter(|&(chapter, ..)| course.is_missed(chapter)) {
-        let link = with_query(address, &format!("lesson={}&chapter={}", course.name(), chapter + 1));
+        let link = url(address, |route| {
+            route.subject = Subject::chapter(course.name(), LessonStart { chapter, ..LessonStart::default() });
+        });
         result = format!("{result}\n{} {link}", crate::label!("lessons-to-review", question = words.asks.clone()));
     }
-    [link.clone(), format!("{link}&answers=off"), result]
+    [chapter_link(course, address, false), chapter_link(course, address, true), result]
 }
 
-fn with_query(address: &str, query: &str) -> String {
-    format!("{address}{}{query}", if address.contains('?') { '&' } else { '?' })
+/// The page's URL after a change to its route.
+fn url(address: &str, change: impl FnOnce(&mut Route)) -> String {
+    // A route keeps a goal only beside a fragment, which `change` may be about to add.
+    let subject = Route::parse(&[address, "#run"].concat()).subject;
+    let mut route = Route { subject, ..Route::parse(address) };
+    change(&mut route);
+    route.to_url(address.split(['?', '#']).next().unwrap_or_default())
 }
 
 /// Text as an attribute of HTML.
@@ -89,22 +97,23 @@ pub fn figure(session: &Session, address: &str) -> String {
 #[doc(hidden)]
 #[must_use]
 pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (u32, u32)) -> String {
-    iframe(title, &format!("{}#{fragment}", with_query(address, "embed")), (width, height))
+    iframe(title, &url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))
 }
 
 /// The code that puts the current chapter of a lesson into another page.
 pub(crate) fn lesson_figure(course: &Course, address: &str) -> String {
-    iframe(course.title(), &with_query(&chapter_link(course, address), "embed"), (900, 560))
+    iframe(course.title(), &chapter_link(course, address, false), (900, 560))
 }
 
-fn chapter_link(course: &Course, address: &str) -> String {
-    let (chapter, variant) = (course.place().0 + 1, course.variant() + 1);
-    with_query(address, &format!("lesson={}&chapter={chapter}&variant={variant}", course.name()))
+fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
+    let [chapter, variant] = [course.place().0, course.variant()].map(|index| Some((index + 1).to_string()));
+    let lesson = LessonLink { name: course.name().to_owned(), chapter, variant, hides_answers };
+    url(address, |route| route.subject = Subject::Lesson(lesson))
 }
 
-fn iframe(title: &str, url: &str, (width, height): (u32, u32)) -> String {
-    let title = plain(title, 80);
-    let (title, url) = (attribute(if title.is_empty() { PRODUCT } else { &title }), attribute(url));
+fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
+    let (title, url) = (plain(title, 80), url(link, |route| route.other.set("embed", Some(""))));
+    let (title, url) = (attribute(if title.is_empty() { PRODUCT } else { &title }), attribute(&url));
     format!("<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\"></iframe>")
 }
 

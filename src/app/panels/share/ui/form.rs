@@ -3,26 +3,27 @@
 use super::downloads::{self, Format};
 use super::link::link_controls;
 use crate::app::common::model::fields::shown;
-use crate::app::common::model::route::{Route, Subject};
+use crate::app::common::model::route::Route;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::typed;
-use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::panels::share::model::links;
 use crate::app::panels::state_editor::view::summary;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::goal::goals;
 use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
-use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
+
+fn link_to(fragment: &str) -> String {
+    address::url(&Route { fragment: fragment.to_owned(), ..Route::default() })
+}
 
 /// A walkthrough with its link and embed code, or with the reason why it has none.
 #[derive(Clone, PartialEq)]
@@ -34,11 +35,11 @@ pub struct SharedWalkthrough {
 impl SharedWalkthrough {
     pub fn new(content: &Walkthrough) -> Self {
         let address = browser::address();
-        let has_panels = content.steps.iter().any(|step| !["", "simple"].contains(&step.view.as_str()));
+        let has_panels =
+            content.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
         let size = if has_panels { (1100, 680) } else { (640, 560) };
-        let both = |fragment: String| {
-            (format!("{address}#{fragment}"), links::embed_code(&content.title, &fragment, &address, size))
-        };
+        let both =
+            |fragment: String| (link_to(&fragment), links::embed_code(&content.title, &fragment, &address, size));
         Self {
             content: content.clone(),
             link_and_code: content.link().map(both).map_err(|error| language().bad_link(&error).1),
@@ -58,17 +59,14 @@ pub struct ShareProps {
     /// The code of a figure at this moment.
     pub code: String,
     pub title: String,
-    /// What the link asks.
-    pub asks: Asks,
-    /// The name and the text of each goal that the link can carry.
-    pub goals: Vec<(String, String)>,
+    /// The note or the question in the link.
+    pub note: String,
     /// What can be copied of a lesson, if one is taken.
     pub class: Option<[String; 3]>,
     /// The time at which one stands, in global microseconds.
     pub here_us: u64,
     pub on_title: Callback<String>,
-    /// The question has changed, or its answers.
-    pub on_ask: Callback<Asks>,
+    pub on_note: Callback<String>,
     /// Something is taken away, with the first and the last event that are meant.
     pub on_take: Callback<(Format, String, String)>,
     pub on_open: Callback<()>,
@@ -84,12 +82,11 @@ pub fn Share(props: &ShareProps) -> Html {
         links,
         code,
         title,
-        asks,
-        goals,
+        note,
         class,
         here_us,
         on_title,
-        on_ask,
+        on_note,
         on_take,
         on_open,
         on,
@@ -98,24 +95,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let (place, on_place) = form.field("target", if *starts_with_walkthrough { links.len() } else { 0 });
     // The text that was copied last: another one is not, even if it stands in the same place.
     let copied = use_state_eq(String::new);
-    let (goal, on_goal) = form.field("goal", 0_usize);
-    let goal_texts: Rc<[String]> =
-        [label!("goal-none")].into_iter().chain(goals.iter().map(|it| it.1.clone())).collect();
     let link = links.get(place).unwrap_or(&links[0]);
-    let link = goal.checked_sub(1).and_then(|index| goals.get(index)).map_or_else(
-        || link.clone(),
-        |it| address::url(&Route { subject: Subject::Goal(it.0.clone()), ..Route::parse(link) }),
-    );
-    // Each field changes its own part of the question.
-    let ask = |put: fn(&mut Asks, String)| {
-        let asks = asks.clone();
-        on_ask.reform(move |event: InputEvent| {
-            let mut next = asks.clone();
-            put(&mut next, typed(&event));
-            next
-        })
-    };
-
     let moment = |(which, says): (usize, String)| {
         html! {
             <button type="button" aria-pressed={(place == which).to_string()} onclick={on_place.reform(move |_| which)}>{ says }</button>
@@ -143,34 +123,16 @@ pub fn Share(props: &ShareProps) -> Html {
             <h1 class="headline" tabindex="-1">{ label!("page-share-this-moment") }</h1>
             <p class="field">
                 <label for="question">{ label!("share-note-or-question") }</label>
-                <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={asks.text.clone()} oninput={ask(|asks, text| asks.text = text)} />
+                <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={note.clone()} oninput={on_note.reform(|event| typed(&event))} />
             </p>
             { picker }
-            { link_controls(&link, &label!("page-link-to-this-moment"), &copied) }
-            <p class="buttons">
+            { link_controls(link, &label!("page-link-to-this-moment"), &copied) }
+            <p class="buttons walkthrough-offer">
                 <button type="button" onclick={on_author.reform(|_| ())}>
                     { walkthrough.as_ref().map_or_else(|| label!("author-create"), |it| label!("author-edit", count = it.content.steps.len())) }
                 </button>
+                <span class="note">{ label!("author-about") }</span>
             </p>
-            <div class="takes">
-                { row(label!("share-answer-choices"), label!("share-quiz"), html! {
-                    <>
-                        <p class="field">
-                            <label for="right">{ label!("share-correct-answer") }</label>
-                            <input id="right" type="text" maxlength="80" autocomplete="off" value={asks.right.clone()} oninput={ask(|asks, text| asks.right = text)} />
-                        </p>
-                        <p class="field">
-                            <label for="others">{ label!("share-other-answers") }</label>
-                            <textarea id="others" rows="3" maxlength="240" value={asks.others.clone()} oninput={ask(|asks, text| asks.others = text)} />
-                        </p>
-                    </>
-                }) }
-                { row(label!("goal"), label!("goal-about"), html! {
-                    <p class="field">
-                        <Select label={label!("goal")} options={goal_texts} selected={goal} on_change={on_goal} />
-                    </p>
-                }) }
-            </div>
             if let Some(class) = class {
                 { for_class(class, &copied) }
             }
@@ -215,7 +177,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
             <p class="note drafts">{ name.clone() }</p>
             { match link {
-                Ok(fragment) => link_controls(&format!("{}#{fragment}", browser::address()), &label!("editor-link"), &copied),
+                Ok(fragment) => link_controls(&link_to(fragment), &label!("editor-link"), &copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
@@ -344,15 +306,14 @@ pub fn panel(
 ) -> Html {
     let lesson = run.school.latest().filter(|course| course.is_lesson());
     html! {
-        <Share links={links::links(session, address, &run.look.asks)} asks={run.look.asks.clone()}
+        <Share links={links::links(session, address, &run.look.asks)} note={run.look.asks.text.clone()}
             walkthrough={walkthrough.map(|it| SharedWalkthrough::new(it.0))}
             starts_with_walkthrough={walkthrough.is_some_and(|it| it.1)}
-            goals={goals(session).into_iter().map(|goal| (goal.name, goal.text)).collect::<Vec<_>>()}
             class={lesson.map(|course| links::lesson(course, session, address))}
             code={run.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
             title={session.base().title.clone()} here_us={session.playhead_us()}
             {on_author} on_title={send.reform(Effect::Rename)}
-            on_ask={send.reform(|question| Effect::Look(LookMsg::Ask(question)))}
+            on_note={send.reform(|text| Effect::Look(LookMsg::Ask(Asks { text, ..Asks::default() })))}
             {on_take}
             on_open={Callback::from(|()| Bridge::Choose.send(""))} on={send.clone()} />
     }

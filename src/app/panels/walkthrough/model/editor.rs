@@ -20,6 +20,8 @@ pub enum AuthorMsg {
     Title(String),
     /// Appends a step at the current moment.
     Add,
+    /// Appends the lesson with this id.
+    Include(String),
     /// Expands a step and shows its moment.
     Select(usize),
     Edit(usize, Step),

@@ -2,4 +2,5 @@
 
 pub mod choices;
 pub mod editor;
+pub mod lessons;
 pub mod update;

@@ -11,6 +11,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::label;
+use crate::lesson::goal;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
 
 const TITLE_FIELD: Field = (usize::MAX, 0);
@@ -34,12 +35,18 @@ impl Author {
                 typed = Keystroke::of(TITLE_FIELD, &draft.title, &title);
                 draft.title = title;
             }
-            AuthorMsg::Add if count >= STEPS_MAX => {
+            AuthorMsg::Add | AuthorMsg::Include(_) if count >= STEPS_MAX => {
                 effects.push(Effect::rejection(label!("author-too-many-steps", limit = STEPS_MAX)));
             }
             AuthorMsg::Add => {
                 effects = self.show(run);
-                draft.steps.extend(capture_step(run, &mut effects));
+                // A question that was typed in *Share* becomes the first step's.
+                let note = if count == 0 { run.look.asks.text.clone() } else { String::new() };
+                draft.steps.extend(capture_step(run, &mut effects).map(|step| Step { note, ..step }));
+                self.selected = count;
+            }
+            AuthorMsg::Include(lesson) => {
+                draft.steps.push(Step::of_lesson(&lesson));
                 self.selected = count;
             }
             AuthorMsg::Select(index) if index < count => {
@@ -50,9 +57,13 @@ impl Author {
                 typed = keystroke(index, &draft.steps[index], &step);
                 draft.steps[index] = step;
             }
-            AuthorMsg::Recapture(index) if index < count => {
+            AuthorMsg::Recapture(index) if index < count && !draft.steps[index].is_lesson() => {
                 if let Some(Step { link, view, .. }) = capture_step(run, &mut effects) {
-                    (draft.steps[index].link, draft.steps[index].view) = (link, view);
+                    let step = &mut draft.steps[index];
+                    (step.link, step.view) = (link, view);
+                    if !run.session.into_iter().flat_map(goal::unmet).any(|(name, _)| name == step.goal) {
+                        step.goal.clear();
+                    }
                 }
             }
             AuthorMsg::Swap(from, to) if from.max(to) < count => {
@@ -120,7 +131,7 @@ impl Author {
 
     fn show(&mut self, run: RunContext<'_>) -> Vec<Effect> {
         if let Some(course) = run.walkthrough().and(run.school.course()) {
-            self.selected = course.place().0;
+            self.selected = course.part();
         }
         self.is_active = true;
         vec![Effect::EndWalkthrough, Effect::Show(Overlay::Walkthrough)]

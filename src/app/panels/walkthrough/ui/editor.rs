@@ -1,16 +1,20 @@
 //! The walkthrough editor, and its controls beside the run.
 
 use super::choices::choices;
+use super::goal::GoalField;
+use super::lesson;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::ui::{drafts, history};
 use crate::app::panels::share::ui::downloads;
 use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
+use crate::app::panels::walkthrough::model::lessons::{minutes, range, suggestion, unit_of};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::ui::back;
 use crate::label;
+use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{CHOICES_MAX, NOTE_MAX, STEPS_MAX, Step, StepError, Walkthrough};
 use crate::scenario::plain;
 use yew::prelude::*;
@@ -27,12 +31,21 @@ fn error(error: Option<StepError>) -> Html {
         Some(StepError::TooLong { length, limit }) => label!("author-too-long", length = length, limit = limit),
         Some(StepError::ChoiceCount) => label!("author-choice-count", limit = CHOICES_MAX),
         Some(StepError::NoSuchChoice) => label!("author-no-such-choice"),
+        Some(StepError::GoalWithChoices) => label!("author-goal-with-choices"),
         None => return html! {},
     };
     html! { <p class="wrong" role="alert">{ text }</p> }
 }
 
-fn step_form(index: usize, step: &Step, count: usize, on: &Callback<AuthorMsg>, send: &Callback<Effect>) -> Html {
+fn step_form(
+    index: usize,
+    step: &Step,
+    count: usize,
+    units: &[Unit],
+    on: &Callback<AuthorMsg>,
+    send: &Callback<Effect>,
+) -> Html {
+    let on_edit = on.reform(move |step| AuthorMsg::Edit(index, step));
     let field = |label: String, value: String, set: fn(&mut Step, String)| {
         let step = step.clone();
         let oninput = on.reform(move |event| {
@@ -40,24 +53,42 @@ fn step_form(index: usize, step: &Step, count: usize, on: &Callback<AuthorMsg>, 
             set(&mut step, typed(&event));
             AuthorMsg::Edit(index, step)
         });
-        html! { <label class="field">{ label }<textarea rows="3" dir="auto" {value} {oninput} /></label> }
+        html! { <label class="field">{ label }<textarea rows="2" dir="auto" {value} {oninput} /></label> }
     };
     html! {
         <div class="step-form" role="group" aria-label={label!("author-step", number = index + 1)}>
-            { field(label!("author-note", number = index + 1), step.note.clone(), |step, text| step.note = text) }
-            <details>
-                <summary>{ label!("author-answers") }</summary>
-                { choices(index, step, on, send) }
-                { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
-            </details>
+            if step.is_lesson() {
+                { lesson::fields(step, units, &on_edit) }
+            } else {
+                { field(label!("author-note", number = index + 1), step.note.clone(), |step, text| step.note = text) }
+                <GoalField step={step.clone()} {on_edit} />
+                <details>
+                    <summary>{ label!("author-answers") }</summary>
+                    if step.goal.is_empty() || !step.choices.is_empty() { { choices(index, step, on, send) } }
+                    { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
+                </details>
+            }
             <p class="buttons small">
                 { action(label!("author-up"), index.checked_sub(1).map(|to| AuthorMsg::Swap(index, to)), on) }
                 { action(label!("author-down"), (index + 1 < count).then_some(AuthorMsg::Swap(index, index + 1)), on) }
                 { action(label!("author-delete"), Some(AuthorMsg::Delete(index)), on) }
-                { action(label!("author-recapture"), Some(AuthorMsg::Recapture(index)), on) }
+                if !step.is_lesson() { { action(label!("author-recapture"), Some(AuthorMsg::Recapture(index)), on) } }
             </p>
         </div>
     }
+}
+
+/// A step's line in the list: its note and its time, or its lesson and its chapters.
+fn summary(step: &Step, units: &[Unit]) -> (String, String) {
+    if let Some(unit) = unit_of(step, units) {
+        let [first, last] = range(step, unit);
+        return (
+            unit.words.title.clone(),
+            label!("author-chapters", first = first, last = last, count = unit.step_count()),
+        );
+    }
+    let time = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
+    (plain(if step.is_lesson() { &step.lesson } else { &step.note }, 60), time)
 }
 
 /// Names a draft in the list.
@@ -69,18 +100,19 @@ fn name(draft: &Walkthrough) -> String {
 
 pub fn panel(
     author: &Author,
+    units: &[Unit],
     send: &Callback<Effect>,
     on: &Callback<AuthorMsg>,
     on_document: &Callback<DocumentMsg>,
 ) -> Html {
     let (draft, file) = (&author.draft, author.draft.clone());
     let item = |(index, step): (usize, &Step)| {
-        let time = step.run().map(|record| language().time(record.playhead_us)).unwrap_or_default();
+        let (text, extent) = summary(step, units);
         html! {
             <li>
                 <button type="button" aria-current={(index == author.selected).then_some("step")}
                     onclick={on.reform(move |_| AuthorMsg::Select(index))}>
-                    <b>{ index + 1 }</b>{ " " }<span>{ plain(&step.note, 60) }</span>{ " " }<small>{ time }</small>
+                    <b>{ index + 1 }</b>{ " " }<span>{ text }</span>{ " " }<small>{ extent }</small>
                 </button>
                 { error(step.error()) }
             </li>
@@ -100,15 +132,21 @@ pub fn panel(
                 <p class="wrong" role="alert">{ label!("author-unsaved") }</p>
             }
             <ol class="steps">{ for draft.steps.iter().enumerate().map(item) }</ol>
-            if let Some(step) = draft.steps.get(author.selected) {
-                { step_form(author.selected, step, draft.steps.len(), on, send) }
+            if let count @ 1.. = minutes(draft, units) {
+                <p class="note duration">{ label!("author-minutes", count = count) }</p>
             }
-            <p class="buttons">
+            if let Some(step) = draft.steps.get(author.selected) {
+                { step_form(author.selected, step, draft.steps.len(), units, on, send) }
+            }
+            <p class="buttons main-actions">
                 { action(label!("author-add"), Some(AuthorMsg::Add), on) }
+                { action(label!("author-include"), suggestion(draft, units).map(AuthorMsg::Include), on) }
                 { action(label!("author-preview"), is_valid.then_some(AuthorMsg::Preview), on) }
                 <button type="button" disabled={!is_valid} onclick={send.reform(|_| Effect::Look(LookMsg::Show(Panel::Share)))}>
                     { label!("author-link") }
                 </button>
+            </p>
+            <p class="buttons">
                 <button type="button" disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
                     { label!("author-download") }
                 </button>

@@ -1,4 +1,7 @@
 //! Components.
 
+pub mod agenda;
 pub mod choices;
 pub mod editor;
+mod goal;
+mod lesson;

@@ -48,8 +48,8 @@ impl Bookmark {
     }
 
     pub fn attempt_key(&self, course: &Course) -> AttemptKey {
-        if course.is_goal() {
-            AttemptKey::of_goal(&self.goal, course)
+        if course.goal().is_some() {
+            AttemptKey::of_goal(course.step().map_or(&self.goal, |step| &step.goal), course)
         } else {
             AttemptKey::of_chapter(course, self.student.as_deref())
         }
@@ -99,7 +99,7 @@ impl Bookmark {
 
     /// Stores the attempt, or removes one that the user has abandoned. Returns false if the storage refuses.
     pub fn save_attempt(&mut self, school: &School, runs: &Runs, outside: &mut dyn Outside) -> bool {
-        let key = school.course().filter(|it| it.walkthrough().is_none()).map(|it| self.attempt_key(it));
+        let key = school.course().filter(|it| it.is_lesson() || it.goal().is_some()).map(|it| self.attempt_key(it));
         let before = self.attempt.take().filter(|it| Some(&it.0) == key.as_ref()).map(|(_, run)| run);
         let Some(key) = key else { return true };
         let run = runs.attempt().map(Snapshot::of);

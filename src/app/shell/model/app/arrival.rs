@@ -11,10 +11,12 @@ use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::practice::model::Request;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::documents::has_shown_document;
+use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::unit::Unit;
 use crate::practice::Kind;
@@ -172,6 +174,7 @@ impl App {
             // The user has cancelled the replay.
             _ if route.fragment != self.outside.route.fragment => return Some(Cause::History),
             Subject::Goal(name) => self.send(PageMsg::Goal(name.clone())),
+            _ if cause == Cause::Load => resume_goal(&mut self.page, &mut self.outside),
             _ => {}
         }
         self.show_screen(route);
@@ -202,7 +205,11 @@ impl App {
     pub(super) fn request_lessons(&mut self) {
         let is_needed = match &self.places.practice_page {
             Some(PracticePage::Assignment(page)) => *page == AssignmentPage::Create || !page.challenges().is_empty(),
-            _ => self.awaits_lesson() || self.page.screen() == Some(Screen::Lessons),
+            _ => {
+                self.awaits_lesson()
+                    || self.page.screen() == Some(Screen::Lessons)
+                    || self.page.look.overlay() == Overlay::Walkthrough
+            }
         };
         if is_needed && self.places.download == Download::Absent {
             self.places.download = Download::Wanted;
@@ -212,14 +219,27 @@ impl App {
     pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
         if let Some(units) = units {
             self.page.school.translate_units(&units);
+            self.page.units = units.clone();
             return (self.places.units, self.places.download) = (units, Download::Complete);
         }
         self.places.download = Download::Absent;
         if self.awaits_lesson() {
             self.awaited = None;
         }
-        if self.places.practice_page.is_none() {
+        if self.page.school.awaited_step().is_some() {
+            self.continue_walkthrough();
+        } else if self.page.look.overlay() == Overlay::Walkthrough {
+            self.send(Effect::rejection(crate::label!("author-no-lessons")));
+        } else if self.places.practice_page.is_none() {
             self.send(Effect::Lesson(SchoolMsg::Missing));
+        }
+    }
+
+    /// Plays a walkthrough that has waited for the download of the lessons.
+    pub(super) fn continue_walkthrough(&mut self) {
+        if self.page.school.awaited_step().is_some() {
+            self.page.control().stop_waiting_for_lessons();
+            self.page.settle(&mut self.outside);
         }
     }
 }

@@ -48,15 +48,19 @@ impl App {
         if page.choices.is_close && !page.look.is_close {
             view.set("view", Some("simple"));
         }
-        let step = page.walkthrough().and(page.school.course()).map(|course| course.place().0 + 1);
+        let step = page
+            .walkthrough()
+            .and(page.school.course())
+            .map(|course| page.school.awaited_step().unwrap_or(course.place().0) + 1);
         view.set("step", step.filter(|&step| step > 1));
         view.set(WHY, page.panels.why.parameter());
         view
     }
 
-    /// Whether the lesson of the route is still loading.
-    pub const fn awaits_lesson(&self) -> bool {
+    /// Whether the lesson of the route, or those of the walkthrough on screen, are still loading.
+    pub fn awaits_lesson(&self) -> bool {
         matches!(self.awaited, Some((Route { subject: Subject::Lesson(_), .. }, _)))
+            || self.page.school.awaited_step().is_some() && self.places.practice_page.is_none()
     }
 
     /// The link that *Share* offers. `None` beside a run or a document, for which it opens a panel.

@@ -2,13 +2,14 @@
 
 use super::history::Cause;
 use super::{App, AppMsg, Download, Places, PracticePage};
+use crate::app::common::model::environment::Units;
 use crate::app::common::model::route::Route;
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::shell::model::shortcuts::key_message;
+use crate::app::shell::model::shortcuts::{adjacent_lesson, key_message};
 use crate::app::stage::run::model::effect::{Draws, Effect};
 use crate::app::stage::saved_runs::model::content;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -21,8 +22,11 @@ impl App {
             return self.page.handle(PageMsg::Tick(elapsed_ms), words, &mut self.outside);
         }
         let (from, address, selection) = (self.route(), self.outside.route.clone(), self.page.protocol.selected());
-        let was_arriving = self.awaited.is_some();
+        let (was_arriving, overlay) = (self.awaited.is_some(), self.page.look.overlay());
         let Some(mut cause) = self.dispatch(msg, &from, words) else { return Draws::Nothing };
+        if self.places.download == Download::Complete {
+            self.continue_walkthrough();
+        }
         if let Some(arrival) = self.finish_arrival().filter(|_| was_arriving && cause == Cause::Other) {
             // A link got its entry when it was selected.
             cause = if arrival == Cause::Load { Cause::Load } else { Cause::History };
@@ -33,7 +37,7 @@ impl App {
         if cause != Cause::Load && (address != self.outside.route || selection != self.page.protocol.selected()) {
             self.history.replace(&to);
         }
-        if from != to || self.awaits_lesson() {
+        if from != to || overlay != self.page.look.overlay() || self.awaits_lesson() {
             self.request_lessons();
         }
         Draws::All
@@ -53,7 +57,13 @@ impl App {
         match msg {
             AppMsg::Page(msg) => return self.update_page(msg, cause, words),
             AppMsg::Key(_) if self.awaits_lesson() => return None,
-            AppMsg::Key(key) => return self.update_page(key_message(&self.page, key)?, cause, words),
+            AppMsg::Key(key) => {
+                let Some(lesson) = adjacent_lesson(&self.page, key) else {
+                    return self.update_page(key_message(&self.page, key)?, cause, words);
+                };
+                self.arrive(Route { view: from.view.clone(), ..lesson.into() }, Cause::Link);
+                return Some(Cause::Link);
+            }
             AppMsg::Go(Place::Practice) => self.go_to_practice(),
             AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
             // A link without parameters opens in place, and a damaged one is rejected without a change.
@@ -116,6 +126,7 @@ impl App {
 
     fn change_language(&mut self, code: &str) {
         self.outside.route.other.set("lang", Some(code));
+        self.page.units = Units::default();
         self.places.download =
             if self.page.school.open_course().is_some() { Download::Wanted } else { Download::Absent };
         self.request_lessons();

@@ -6,7 +6,8 @@ use crate::app::common::view::wording;
 use crate::app::panels::disks::model::DiskAct;
 use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::chapter::model::card::{Card, Verdict, card};
+use crate::app::stage::chapter::model::card::card;
+use crate::app::stage::chapter::model::content::{Card, Verdict};
 use crate::app::stage::cluster::model::actions::{Act, Chosen, menu};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
@@ -295,7 +296,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let missed = |visit: &Visit| visit.record().missed(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
     visit.begin("write-done", 1, 0);
     answer(&mut visit, 0);
-    let (question, reason) = visit.card().mistake.unwrap();
+    let (question, reason) = visit.card().asked.zip(visit.card().mistake).unwrap();
     assert!(question.starts_with("How many nodes") && reason.starts_with("One node is not enough"));
     let [.., result] = crate::app::panels::share::model::links::lesson(
         visit.page.school.course().unwrap(),

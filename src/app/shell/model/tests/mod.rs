@@ -1,6 +1,7 @@
 mod attempts;
 mod forms;
 mod inspector;
+mod lectures;
 pub mod lessons;
 mod routes;
 mod safeguards;

@@ -70,6 +70,7 @@ impl Root {
             }
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::FindOut)) => Some("#change"),
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Add)) => Some(".step-form textarea"),
+            AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Include(_))) => Some(".step-form select"),
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit)) => Some(FEEDBACK),
             AppMsg::Assignment(msg) => focus_after(msg),
             AppMsg::Language(_) => Some(".languages [aria-pressed=true]"),

@@ -2,13 +2,15 @@
 //! scenario and the question in a link all become a [`Card`].
 
 use super::challenge;
+use super::content::{Button, Card, Choice, Style, Verdict};
 use crate::app::common::view::changes::last_moment;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::summary::{Narration, without_advice};
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg, missing_text};
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::goal::goal_text;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::{Course, Guess, Stage};
@@ -18,71 +20,6 @@ use crate::text::Sentence;
 
 const LINE_MAX: usize = 80;
 const TEXT_MAX: usize = 2_000;
-
-#[derive(Debug, Default)]
-pub struct Card {
-    pub title: String,
-    /// The current chapter, from 0, and the number of chapters.
-    pub progress: Option<(usize, usize)>,
-    pub is_walkthrough: bool,
-    /// The sender's note on a goal. It may restrict the task, so it stays visible.
-    pub note: Option<String>,
-    pub headline: String,
-    pub text: Sentence,
-    /// Set if the headline and the text respond to an answer.
-    pub verdict: Option<Verdict>,
-    /// The question and the explanation of the mistake, after a wrong answer.
-    pub mistake: Option<(String, String)>,
-    /// The rule with which the text ends, without its label.
-    pub rule: Option<Sentence>,
-    /// The question, while it can be answered.
-    pub question: Option<String>,
-    /// What to select in the picture, if that answers the question.
-    pub instruction: Option<String>,
-    pub choices: Vec<Choice>,
-    /// The settings of a challenge, and whether each is selected.
-    pub settings: Vec<(String, bool, Effect)>,
-    /// The limits of an open challenge.
-    pub limits: Option<String>,
-    /// The name and the URL of the report that the lesson retells.
-    pub source: Option<(String, String)>,
-    /// The id of the lesson that follows a finished one.
-    pub next_lesson: Option<String>,
-    /// The id of the lesson whose challenge has just ended.
-    pub ended_challenge: Option<String>,
-    pub buttons: Vec<Button>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    Correct,
-    Incorrect,
-    /// The question was skipped or has no correct answer, or the task is still open.
-    Neutral,
-}
-
-#[derive(Debug)]
-pub struct Choice {
-    pub text: String,
-    pub is_selected: bool,
-    /// False until the answer is revealed.
-    pub is_correct: bool,
-    pub msg: Effect,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Style {
-    Primary,
-    Secondary,
-    Back,
-}
-
-#[derive(Debug)]
-pub struct Button {
-    pub style: Style,
-    pub text: String,
-    pub msg: Effect,
-}
 
 const fn button(style: Style, text: String, msg: SchoolMsg) -> Button {
     Button { style, text, msg: Effect::Lesson(msg) }
@@ -170,13 +107,15 @@ impl LessonChapter<'_> {
         let has_next = course.is_over() && !course.next().is_empty() && !self.is_playing;
         let (verdict, headline) = self.verdict().unzip();
         let (text, rule) = self.text_and_rule();
+        let asks = course.goal().map_or_else(|| course.words().asks.clone(), |goal| goal_text(goal, self.session));
         let mut card = Card {
-            title: course.title().to_owned(),
+            title: course.part_title().to_owned(),
             progress: Some(course.place()),
             is_walkthrough: course.walkthrough().is_some(),
             note: match self.session.base().chapters.as_slice() {
                 [note] if course.is_goal() => Some(plain(&note.text, TEXT_MAX)),
-                _ => None,
+                _ if course.goal().is_some() => Some(course.words().says.clone()).filter(|it| !it.is_empty()),
+                _ => missing_text(course.origin()),
             },
             headline: if self.is_playing {
                 self.narration.headline.plain(self.session.names())
@@ -186,7 +125,9 @@ impl LessonChapter<'_> {
             text,
             verdict,
             rule,
-            question: is_open.then(|| course.words().asks.clone()),
+            question: is_open.then(|| asks.clone()),
+            asked: Some(asks).filter(|it| !it.is_empty() && !is_open && course.stage() != Stage::Told),
+            short_answer: self.missed_choice().map(|answer| language().right_is(None, answer)),
             instruction: match course.selectable_choices() {
                 Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
                 Some(_) => Some(label!("lessons-select-node-or-choice")),
@@ -197,7 +138,7 @@ impl LessonChapter<'_> {
             buttons: self.buttons(has_next),
             mistake: course.correction().filter(|_| !self.is_playing).map(|text| {
                 let node = course.flag().map(|id| language().who(id)).unwrap_or_default();
-                (course.words().asks.clone(), text.replace("{node}", &wording::plain(self.session, &node)))
+                text.replace("{node}", &wording::plain(self.session, &node))
             }),
             source: match course.notes().source.as_slice() {
                 [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
@@ -208,7 +149,24 @@ impl LessonChapter<'_> {
         if let Some(attempt) = course.attempt().filter(|_| !self.is_playing) {
             self.add_challenge(&mut card, attempt);
         }
+        card.needs_text = course.has_task() && card.verdict.is_some();
         card
+    }
+
+    /// The correct choice, once it has been revealed to a reader who did not select it.
+    fn missed_choice(&self) -> Option<&str> {
+        match (self.course.stage(), self.course.outcome()) {
+            (Stage::Shown(Guess::ShowMe | Guess::Choice(_)), (Some(Guess::Choice(index)), false)) => {
+                self.course.words().choices.get(index).map(String::as_str)
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether the explanation opens with the answer, as that of every lesson does.
+    fn text_states(&self, answer: &str) -> bool {
+        let opening = self.course.words().then.split(['.', ',', '!', ':', '。', '，', '！', '：']).next();
+        self.course.chapter().is_some() || opening.is_some_and(|it| it.to_lowercase() == answer.to_lowercase())
     }
 
     /// The headline without a stall's advice, which may lead away from the goal of a task.
@@ -221,7 +179,7 @@ impl LessonChapter<'_> {
         let button = |style, text, msg| Button { style, text, msg: Effect::Challenge(msg) };
         let retry = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
         if !self.course.is_open() {
-            card.ended_challenge = Some(self.course.name().to_owned());
+            card.ended_challenge = self.course.is_lesson().then(|| self.course.name().to_owned());
             return card.buttons.push(retry(Style::Secondary));
         }
         let setting = |(index, text): (usize, &String)| {
@@ -268,14 +226,18 @@ impl LessonChapter<'_> {
                 let sentence = language().guessed(given, correct.and_then(node), is_correct);
                 (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
             }
-            (Guess::ShowMe, Some(Guess::Choice(index))) => {
-                (Verdict::Neutral, language().right_is(None, course.words().choices.get(index)?))
-            }
             (Guess::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
-            (Guess::Choice(_), Some(Guess::Choice(index))) => {
-                (graded, language().right_is(None, course.words().choices.get(index)?))
+            (_, Some(_)) => {
+                let answer = self.missed_choice()?;
+                let given = if let Guess::Choice(index) = guess { course.words().choices.get(index) } else { None };
+                let headline = if self.text_states(answer) {
+                    given.map(|given| language().you_said(given)).unwrap_or_default()
+                } else {
+                    language().right_is(None, answer)
+                };
+                (if given.is_some() { graded } else { Verdict::Neutral }, headline)
             }
-            _ if course.walkthrough().is_some() => (Verdict::Neutral, course.words().asks.clone()),
+            _ if course.chapter().is_none() => (Verdict::Neutral, String::new()),
             _ => (Verdict::Neutral, label!("lessons-one-solution")),
         })
     }
@@ -293,9 +255,10 @@ impl LessonChapter<'_> {
                 language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
             }
             Stage::Shown(_) => course.words().then.clone(),
+            _ if course.goal().is_some() => String::new(),
             Stage::Told | Stage::Guessed(_) => course.words().says.clone(),
         };
-        if course.walkthrough().is_some() {
+        if course.step().is_some() {
             return (whole.into(), None);
         }
         let (text, rule) = whole.split_once(&label!("lessons-rule")).map_or((&*whole, None), |it| (it.0, Some(it.1)));
@@ -329,9 +292,11 @@ impl LessonChapter<'_> {
             next(Style::Secondary, label!("lessons-explore"))
         } else if course.waits_for_class() {
             next(Style::Primary, label!("lessons-show-the-answer"))
-        } else if course.is_open() {
+        } else if course.can_reveal() {
             Some(button(Style::Secondary, label!("lessons-just-show-me"), SchoolMsg::Guess(Guess::ShowMe)))
-        } else if has_next_lesson {
+        } else if course.is_open() && index + 1 < count {
+            next(Style::Secondary, label!("navigation-next-chapter"))
+        } else if has_next_lesson || course.is_open() {
             next(Style::Secondary, label!("lessons-explore"))
         } else if course.precedes_challenge() {
             next(Style::Primary, label!("challenge-start"))

@@ -2,3 +2,4 @@
 
 pub mod card;
 pub mod challenge;
+pub mod content;

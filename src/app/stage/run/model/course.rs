@@ -1,8 +1,9 @@
 //! The current lesson. A manual action pauses it and enters the sandbox; resuming restores the lesson's own run.
 
 use crate::app::common::model::environment::{Outside, Slot};
+use crate::label;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, Lesson, LessonStart, Words};
+use crate::lesson::{Course, Guess, Lesson, LessonStart, Origin, Words};
 use crate::session::Session;
 
 /// A message for the lesson player.
@@ -37,6 +38,10 @@ pub struct School {
     pub(super) answer: Option<usize>,
     /// The link of the lesson's run that is open.
     pub(super) run: String,
+    /// The part of the walkthrough whose view has been selected.
+    pub(super) part: Option<usize>,
+    /// The index of the step to show once the walkthrough's lessons have loaded.
+    pub(super) awaited_step: Option<usize>,
 }
 
 impl School {
@@ -66,6 +71,11 @@ impl School {
     #[must_use]
     pub fn lesson(&self) -> Option<&Course> {
         self.course().filter(|course| course.is_lesson())
+    }
+
+    /// The index of the step at which the current walkthrough waits for its lessons.
+    pub(crate) fn awaited_step(&self) -> Option<usize> {
+        self.awaited_step.filter(|_| self.course.is_some())
     }
 
     pub(crate) fn start(&mut self, course: Course) {
@@ -104,6 +114,7 @@ impl School {
             if let Some(unit) = units.iter().find(|unit| unit.lesson.name == course.name()) {
                 course.translate_unit(unit);
             }
+            course.translate_parts(units);
         }
     }
 
@@ -140,6 +151,15 @@ impl School {
             session.forget_ahead();
         }
     }
+}
+
+/// Names the lesson or the chapter that a walkthrough refers to in vain.
+pub fn missing_text(origin: &Origin) -> Option<String> {
+    let Origin::Missing(lesson, chapter) = origin else { return None };
+    Some(match *chapter {
+        Some(number) => label!("walkthrough-no-chapter", lesson = lesson.clone(), number = number),
+        None => label!("walkthrough-no-lesson", lesson = lesson.clone()),
+    })
 }
 
 /// The lessons whose chapters have been read.

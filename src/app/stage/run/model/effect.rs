@@ -37,6 +37,10 @@ pub enum Effect {
     /// Shows the moment of a walkthrough's step, in the user's own run if that contains it.
     ShowStep(Box<Step>),
     PlayWalkthrough(Box<Walkthrough>),
+    /// Goes to a step of the walkthrough that is being played, counted from 1.
+    GoToStep(usize),
+    /// Hides or shows the prose of a chapter in presentation mode.
+    ToggleProse,
     /// Pauses the run, and ends a walkthrough that is being played.
     EndWalkthrough,
     /// Plays `run` as a new branch that starts at the position `from`, or else at the present moment.

@@ -58,6 +58,7 @@ pub enum Overlay {
     Safety,
     Statistics,
     Walkthrough,
+    Agenda,
     Why,
     Screen(Screen),
 }
@@ -165,6 +166,8 @@ pub struct Look {
     timer: Option<EventName>,
     /// The number of the glossary term that a search has led to.
     pub(crate) found_term: Option<usize>,
+    /// Whether presentation mode hides the prose of a chapter.
+    pub(crate) hides_prose: bool,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.

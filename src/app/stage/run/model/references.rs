@@ -65,9 +65,10 @@ impl References {
 impl RunContext<'_> {
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
-        let course = self.school.lesson()?;
-        let chapters = ALL.get(course.name()).map_or(&["log"][..], Vec::as_slice);
-        let own = References::parse(chapters.get(course.place().0).copied().unwrap_or("log"));
+        let course = self.school.course()?;
+        let (lesson, index) = course.chapter()?;
+        let chapters = ALL.get(lesson).map_or(&["log"][..], Vec::as_slice);
+        let own = References::parse(chapters.get(index).copied().unwrap_or("log"));
         // A panel that any chapter needs is there from the start, so that the cluster does not move.
         let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
         let nodes = course.looks_at().iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect();

@@ -45,7 +45,8 @@ impl RunControl<'_> {
         let Some(session) = self.runs.session() else { return };
         *self.toolbar = Toolbar::default();
 
-        let (is_lesson, has_task) = (self.school.lesson().is_some(), self.school.has_task());
+        let is_lesson = self.school.course().is_some_and(|course| course.chapter().is_some());
+        let has_task = self.school.has_task();
         if !has_task {
             self.school.leave();
         }

@@ -40,7 +40,7 @@ impl RunControl<'_> {
             SchoolMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
             SchoolMsg::Next => {
                 let Some(course) = &mut self.school.course else { return };
-                if course.is_open() {
+                if course.can_reveal() {
                     // Skipping a question shows its answer.
                     course.guess(Guess::ShowMe);
                     self.show_chapter(true);
@@ -71,7 +71,7 @@ impl RunControl<'_> {
             SchoolMsg::Leave => self.play_freely(),
             SchoolMsg::Resume => {
                 self.school.course = self.school.left.take();
-                self.school.is_away = false;
+                (self.school.is_away, self.school.part) = (false, None);
                 self.show_chapter(false);
             }
         }
@@ -126,6 +126,7 @@ impl RunControl<'_> {
 
     /// Plays or seeks to the current chapter, or to its answer.
     pub(crate) fn show_chapter(&mut self, plays: bool) {
+        self.enter_part();
         let Some(course) = &self.school.course else { return };
         if course.attempt().is_some() {
             return self.show_challenge(plays);

@@ -18,6 +18,7 @@ use super::tools::Toolbar;
 use crate::app::common::model::environment::Outside;
 use crate::app::stage::playback::model::player::Time;
 use crate::app::stage::saved_runs::model::current::Runs;
+use crate::lesson::unit::Unit;
 use crate::text::Notice;
 
 /// It borrows its parts, because they are released fields of the page.
@@ -27,6 +28,8 @@ pub struct RunControl<'a> {
     pub look: &'a mut Look,
     pub protocol: &'a mut ProtocolView,
     pub school: &'a mut School,
+    /// The lessons; empty until they have loaded.
+    pub units: &'a [Unit],
     pub toolbar: &'a mut Toolbar,
     pub beside: &'a mut Option<Beside>,
     pub later_us: &'a mut Option<u64>,

@@ -2,30 +2,68 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::Outside;
-use crate::app::stage::run::model::course::School;
-use crate::app::stage::run::model::goal::goals;
+use crate::app::stage::run::model::course::{School, missing_text};
 use crate::app::stage::run::model::panes::{PANE_NAMES, Pane};
 use crate::label;
-use crate::lesson::Course;
 use crate::lesson::walkthrough::{Step, Walkthrough};
+use crate::lesson::{Course, goal};
 use crate::text::{Failure, Notice};
 
 impl RunControl<'_> {
-    pub(crate) fn play_walkthrough(&mut self, walkthrough: Walkthrough, step: usize) {
-        if let Some(course) = Course::of_walkthrough(walkthrough, step) {
+    /// Starts a walkthrough. If it includes lessons that have not loaded, it waits for them.
+    pub(crate) fn play_walkthrough(&mut self, walkthrough: Walkthrough) {
+        let must_wait = self.units.is_empty() && walkthrough.steps.iter().any(Step::is_lesson);
+        self.start_walkthrough(walkthrough, 0);
+        self.school.awaited_step = must_wait.then_some(0);
+        self.report_missing();
+    }
+
+    /// Continues a walkthrough that has waited for its lessons. If they failed to load, its own steps still play.
+    pub(crate) fn stop_waiting_for_lessons(&mut self) {
+        if let Some((index, walkthrough)) = self.school.awaited_step().zip(self.context().walkthrough().cloned()) {
+            let panel = self.look.overlay();
+            self.start_walkthrough(walkthrough, index);
+            self.look.show(panel);
+            self.report_missing();
+        }
+    }
+
+    fn start_walkthrough(&mut self, walkthrough: Walkthrough, index: usize) {
+        if let Some(mut course) = Course::of_walkthrough(walkthrough, self.units) {
+            course.go_to(index);
             self.school.start(course);
             self.look.close();
             self.show_chapter(false);
         }
     }
 
+    /// Warns at the start, so that a lecturer does not first learn of a missing lesson in front of the class.
+    fn report_missing(&mut self) {
+        let course = self.school.course().filter(|_| self.school.awaited_step.is_none());
+        let missing = course.and_then(|it| it.missing().find(|&origin| origin != it.origin()));
+        if let Some(text) = missing.and_then(missing_text) {
+            *self.notice = Some(Notice::Failed(Failure::Walkthrough(text)));
+        }
+    }
+
     /// Goes to a step, counted from 1, or to the nearest one. An open panel stays open.
     pub(crate) fn go_to_walkthrough_step(&mut self, number: usize) {
-        if let Some(walkthrough) = self.context().walkthrough().cloned() {
-            let step = number.clamp(1, walkthrough.steps.len()) - 1;
-            let panel = self.look.overlay();
-            self.play_walkthrough(walkthrough, step);
-            self.look.show(panel);
+        let Some(course) = self.school.course_mut().filter(|it| it.walkthrough().is_some()) else { return };
+        let index = number.saturating_sub(1);
+        course.go_to(index);
+        (self.school.part, self.school.awaited_step) = (None, self.school.awaited_step.and(Some(index)));
+        self.show_chapter(false);
+    }
+
+    /// An included lesson starts with its own run, and in the simple view unless its step names another.
+    pub(super) fn enter_part(&mut self) {
+        let Some(course) = &self.school.course else { return };
+        let Some(step) = course.walkthrough().map(|it| &it.steps[course.part()]) else { return };
+        if self.school.part.replace(course.part()) != Some(course.part()) && step.is_lesson() {
+            let view = step.view.clone();
+            self.school.run.clear();
+            self.protocol.reset();
+            self.show_view(if view.is_empty() { "simple" } else { &view });
         }
     }
 
@@ -66,7 +104,13 @@ impl RunControl<'_> {
     pub fn show_step(&mut self, step: &Step, outside: &mut dyn Outside) {
         self.keep(outside);
         self.school.go_away();
-        if self.load_step(step, false) {
+        if step.is_lesson() {
+            let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.units);
+            if let Some(first) = course.and_then(|it| it.open().or_else(|| it.attempt()?.start())) {
+                self.runs.visit(first);
+                *self.beside = None;
+            }
+        } else if self.load_step(step, false) {
             self.runs.return_to_own_moment();
         }
     }
@@ -81,12 +125,12 @@ impl RunControl<'_> {
 
     pub(crate) fn set_goal(&mut self, name: &str) {
         let Some(session) = self.runs.session_mut() else { return };
-        let Some(goal) = goals(session).into_iter().find(|goal| goal.name == name) else {
+        let Some((_, goal)) = goal::unmet(session).into_iter().find(|(other, _)| other == name) else {
             return *self.notice = Some(Notice::Failed(Failure::IgnoredParameters("goal".into())));
         };
         // The sender's own solution may follow this moment.
         session.forget_ahead();
-        if let Some(course) = Course::of_goal(session, goal.condition, label!("goal"), goal.text) {
+        if let Some(course) = Course::of_goal(session, goal, label!("goal")) {
             self.school.start(course);
         }
     }

@@ -1,0 +1,34 @@
+//! The lessons that a draft can include.
+
+use crate::lesson::unit::Unit;
+use crate::lesson::walkthrough::{Step, Walkthrough};
+
+/// The lessons and figures. The other scenarios have no chapters.
+pub fn includable(units: &[Unit]) -> impl Iterator<Item = &Unit> {
+    units.iter().filter(|unit| unit.step_count() > 0)
+}
+
+pub fn unit_of<'a>(step: &Step, units: &'a [Unit]) -> Option<&'a Unit> {
+    includable(units).find(|unit| unit.lesson.name == step.lesson)
+}
+
+/// The lesson that *Add lesson* appends: the successor of the draft's last lesson, or else the first one.
+pub fn suggestion(draft: &Walkthrough, units: &[Unit]) -> Option<String> {
+    let mut successors = draft.steps.iter().filter_map(|step| Some(&unit_of(step, units)?.lesson.next));
+    successors.rfind(|next| !next.is_empty()).or(units.first().map(|unit| &unit.lesson.name)).cloned()
+}
+
+/// The numbers of the first and the last included chapter, limited to those that exist.
+pub fn range(step: &Step, unit: &Unit) -> [usize; 2] {
+    step.chapters.unwrap_or([1, u16::MAX]).map(|number| usize::from(number).clamp(1, unit.step_count()))
+}
+
+/// The sum of the lessons' stated durations, each in proportion to its included chapters.
+pub fn minutes(draft: &Walkthrough, units: &[Unit]) -> usize {
+    let seconds = |step| {
+        let unit = unit_of(step, units)?;
+        let [first, last] = range(step, unit);
+        Some(usize::from(unit.lesson.minutes) * 60 * (first..=last).count() / unit.step_count())
+    };
+    draft.steps.iter().filter_map(seconds).sum::<usize>().div_ceil(60)
+}

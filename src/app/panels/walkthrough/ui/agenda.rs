@@ -1,0 +1,33 @@
+//! The agenda of the walkthrough that is being played: one line for each lesson and each moment.
+
+use crate::app::common::ui::controls::send;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::ui::back;
+use crate::label;
+use crate::lesson::Course;
+use crate::scenario::plain;
+use std::ops::Range;
+use yew::prelude::*;
+
+pub fn panel(course: &Course, on: &Callback<Effect>) -> Html {
+    let item = |(steps, text): (Range<usize>, &str)| {
+        let first = steps.start + 1;
+        let text = text.lines().next().map_or_else(|| label!("author-step", number = first), |line| plain(line, 80));
+        html! {
+            <li>
+                <button type="button" aria-current={steps.contains(&course.place().0).then_some("step")} onclick={send(Effect::GoToStep(first), on)}>
+                    <span dir="auto">{ text }</span>{ " " }
+                    <small>{ first }if steps.len() > 1 { { "–" }{ steps.end } }</small>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <section class="agenda" aria-label={label!("walkthrough-agenda")}>
+            { back(on) }
+            <h1 class="headline" tabindex="-1">{ label!("walkthrough-agenda") }</h1>
+            if !course.title().is_empty() { <p class="note">{ course.title().to_owned() }</p> }
+            <ol class="steps">{ for course.agenda().map(item) }</ol>
+        </section>
+    }
+}

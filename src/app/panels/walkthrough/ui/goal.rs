@@ -1,0 +1,31 @@
+//! The list of the goals that a step can set.
+
+use crate::app::common::ui::select::Select;
+use crate::app::stage::run::model::goal::goal_text;
+use crate::label;
+use crate::lesson::goal;
+use crate::lesson::walkthrough::Step;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct GoalProps {
+    pub step: Step,
+    pub on_edit: Callback<Step>,
+}
+
+#[component]
+pub fn GoalField(GoalProps { step, on_edit }: &GoalProps) -> Html {
+    let goals = use_memo(step.link.clone(), |_| {
+        let mut all = vec![(String::new(), label!("goal-none"))];
+        if let Ok(session) = step.open() {
+            all.extend(goal::unmet(&session).into_iter().map(|(name, goal)| (name, goal_text(goal, &session))));
+        }
+        all
+    });
+    let options: Rc<[String]> = goals.iter().map(|(_, text)| text.clone()).collect();
+    let selected = goals.iter().position(|(name, _)| *name == step.goal).unwrap_or(0);
+    let step = step.clone();
+    let on_change = on_edit.reform(move |index: usize| Step { goal: goals[index].0.clone(), ..step.clone() });
+    html! { <label class="field goal">{ label!("goal") }<Select {options} {selected} {on_change} /></label> }
+}

@@ -1,0 +1,46 @@
+//! The fields of a step that includes a lesson.
+
+use crate::app::common::ui::select::Select;
+use crate::app::panels::walkthrough::model::lessons::{includable, range, unit_of};
+use crate::label;
+use crate::lesson::unit::Unit;
+use crate::lesson::walkthrough::Step;
+use crate::scenario::plain;
+use std::rc::Rc;
+use yew::prelude::*;
+
+fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
+    let texts = unit.words.chapters.iter().map(|it| plain(if it.asks.is_empty() { &it.says } else { &it.asks }, 70));
+    let challenge = unit.challenge.as_ref().map(|_| label!("author-challenge"));
+    let options: Rc<[String]> =
+        (1..).zip(texts.chain(challenge)).map(|(number, text)| format!("{number}. {text}")).collect();
+    let [first, last] = range(step, unit);
+    let step = step.clone();
+    let on_range = on_edit.reform(move |range: [usize; 2]| Step {
+        chapters: Some(range.map(|number| u16::try_from(number).unwrap_or(u16::MAX))),
+        ..step.clone()
+    });
+    let on_first = on_range.reform(move |index: usize| [index + 1, last.max(index + 1)]);
+    let on_last = on_range.reform(move |index: usize| [first.min(index + 1), index + 1]);
+    html! {
+        <div class="chapter-range">
+            <label class="field">{ label!("author-first-chapter") }<Select options={options.clone()} selected={first - 1} on_change={on_first} /></label>
+            <label class="field">{ label!("author-last-chapter") }<Select {options} selected={last - 1} on_change={on_last} /></label>
+        </div>
+    }
+}
+
+pub fn fields(step: &Step, units: &[Unit], on_edit: &Callback<Step>) -> Html {
+    let unit = unit_of(step, units);
+    let unknown = unit.is_none().then(|| (step.lesson.clone(), plain(&step.lesson, 60)));
+    let known = includable(units).map(|it| (it.lesson.name.clone(), it.words.title.clone()));
+    let (names, titles): (Vec<_>, Vec<_>) = known.chain(unknown).unzip();
+    let selected = names.iter().position(|name| *name == step.lesson).unwrap_or(0);
+    let on_change = on_edit.reform(move |index: usize| Step::of_lesson(&names[index]));
+    html! {
+        <>
+            <label class="field">{ label!("author-lesson") }<Select options={Rc::from(titles)} {selected} {on_change} /></label>
+            if let Some(unit) = unit { { chapter_fields(step, unit, on_edit) } }
+        </>
+    }
+}

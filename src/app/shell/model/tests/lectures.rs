@@ -1,0 +1,256 @@
+//! Walkthroughs that include lessons or set goals, and the clicker.
+
+use super::lessons::{UNITS, restart, time_out, unit};
+use super::tab::{BrowserTab, Storage, run_link};
+use crate::app::common::model::route::Route;
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
+use crate::app::panels::walkthrough::model::lessons::{includable, minutes, suggestion};
+use crate::app::shell::model::app::{App, AppMsg};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::shortcuts::{Key, Shortcut};
+use crate::app::stage::chapter::model::card::card;
+use crate::app::stage::chapter::model::content::Card;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::lesson::walkthrough::{Step, Walkthrough};
+use crate::lesson::{Course, Guess, Stage};
+use crate::scenario::Run;
+use crate::session::Session;
+
+fn chapters(lesson: &str, first: u16, last: u16) -> Step {
+    Step { chapters: Some([first, last]), ..Step::of_lesson(lesson) }
+}
+
+fn note(text: &str) -> Step {
+    Step { link: run_link(7), view: "protocol".into(), note: text.into(), ..Step::default() }
+}
+
+fn link(steps: impl Into<Vec<Step>>) -> String {
+    format!("#{}", Walkthrough::new("Lecture".into(), steps.into()).link().unwrap())
+}
+
+impl BrowserTab {
+    fn playing(&self) -> &Course {
+        self.page().school.course().unwrap()
+    }
+
+    fn slide(&self) -> Card {
+        card(self.page().context(), &self.page().narration().unwrap()).unwrap().presented(self.page().look.hides_prose)
+    }
+
+    /// Presses Page Down or Page Up, and again to skip an animation.
+    fn turn(&mut self, is_next: bool) {
+        let key = AppMsg::Key(Key::Shortcut(Shortcut::Page(is_next)));
+        self.send(key.clone());
+        if self.page().time.is_going() {
+            self.send(key);
+        }
+    }
+
+    fn screenful(&self) -> String {
+        let Card { title, headline, text, question, asked, limits, source, .. } = self.slide();
+        let (text, references) = (text.plain(&[]), self.page().context().references());
+        format!("{:?}", (title, headline, text, question, asked, limits, source, references, self.moment()))
+    }
+}
+
+#[test]
+fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lessons_themselves() {
+    let lessons = || UNITS.iter().filter(|it| !it.lesson.chapters.is_empty());
+    let url = link(lessons().map(|it| Step::of_lesson(&it.lesson.name)).collect::<Vec<_>>());
+    assert!(url.len() < 700, "{}", url.len());
+    let (mut lecture, mut alone) = (BrowserTab::open(&url), BrowserTab::open("?lesson=who-leads"));
+    let mut seen = Vec::new();
+    for _ in 0..1_000 {
+        assert_eq!(lecture.screenful(), alone.screenful());
+        seen.push(lecture.playing().place().0);
+        if lecture.playing().is_over() {
+            break;
+        }
+        let question = lecture.slide().question;
+        lecture.turn(true);
+        alone.turn(true);
+        assert_eq!(lecture.slide().asked, question);
+    }
+    seen.dedup();
+    assert_eq!(seen.len(), lessons().map(|it| it.lesson.chapters.len() + 1).sum::<usize>());
+    lecture.turn(true);
+    assert!(lecture.playing().is_over());
+    for mut tab in [lecture, alone] {
+        // The solution, the challenge and four chapters.
+        (0..6).for_each(|_| tab.turn(false));
+        assert_eq!(tab.playing().chapter(), Some(("stale-read", 4)));
+    }
+}
+
+#[test]
+fn a_class_keeps_its_settings_from_one_lesson_to_the_next() {
+    let mut tab = BrowserTab::open("?projector&lesson=who-leads&chapter=6&answers=off&view=protocol");
+    tab.turn(true);
+    tab.turn(true);
+    assert_eq!(tab.url(), "?projector&lesson=two-ask-at-once&chapter=1&answers=off&view=protocol");
+}
+
+#[test]
+fn the_agenda_leads_to_each_part_and_a_reload_stays_there() {
+    let url =
+        link([chapters("write-done", 2, 4), note("My run"), chapters("log-repair", 3, 3), Step::of_lesson("figure-8")]);
+    let file = Walkthrough::from_link(&url).unwrap().unwrap().to_file();
+    let mut dropped = BrowserTab::sandbox();
+    dropped.send(Effect::Runs(RunsMsg::Given(file)));
+    for mut tab in [BrowserTab::open(&url), dropped] {
+        let title = |name| unit(name).words.title.as_str();
+        let expected =
+            [(0..3, title("write-done")), (3..4, "My run"), (4..5, title("log-repair")), (5..10, title("figure-8"))];
+        assert_eq!(tab.playing().agenda().collect::<Vec<_>>(), expected);
+        for (number, chapter) in [(4, None), (5, Some(("log-repair", 2))), (3, Some(("write-done", 3)))] {
+            tab.send(Effect::GoToStep(number));
+            assert_eq!((tab.playing().chapter(), tab.page().look.is_close), (chapter, chapter.is_none()));
+            let before = tab.screenful();
+            tab.reload();
+            assert_eq!(tab.screenful(), before);
+        }
+    }
+}
+
+#[test]
+fn another_language_translates_the_included_chapters_and_keeps_the_answer() {
+    let mut tab = BrowserTab::open(&link([Step::of_lesson("who-leads")]));
+    tab.turn(true);
+    let read = |path| std::fs::read_to_string(path).unwrap();
+    let chinese = crate::lesson::unit::all(&read("lessons/all.json"), &read("lessons/zh.json")).unwrap();
+    tab.app.update(AppMsg::Language("zh"), 0);
+    tab.send(AppMsg::LessonsLoaded(Some(chinese.as_slice().into())));
+    let words = &chinese[0].words;
+    assert_eq!((tab.slide().title, tab.slide().asked), (words.title.clone(), Some(words.chapters[0].asks.clone())));
+}
+
+#[test]
+fn an_unknown_lesson_or_chapter_is_named_and_the_rest_plays() {
+    let mut tab =
+        BrowserTab::open(&link([note("Start"), Step::of_lesson("paxos"), chapters("who-leads", 40, 50), note("End")]));
+    assert!(format!("{:?}", tab.page().notice).contains("“paxos”"));
+    for named in ["“paxos”", "chapter 40 of the lesson “who-leads”"] {
+        tab.turn(true);
+        assert!(tab.slide().note.unwrap().contains(named));
+    }
+    tab.turn(true);
+    assert_eq!(tab.slide().text.plain(&[]), "End");
+}
+
+#[test]
+fn the_own_steps_of_a_lecture_play_if_the_lessons_fail_to_load() {
+    let route = Route::parse(&link([note("Start"), Step::of_lesson("timing")]));
+    let mut app = App::new(route, false, Box::new(Storage::default()));
+    assert!(app.awaits_lesson());
+    app.update(AppMsg::LessonsLoaded(None), 0);
+    assert!(!app.awaits_lesson() && format!("{:?}", app.page().notice).contains("“timing”"));
+    assert_eq!(app.page().school.course().unwrap().words().says, "Start");
+}
+
+#[test]
+fn an_invalid_reference_or_goal_is_rejected_with_its_field() {
+    for (step, field) in [
+        (chapters("timing", 0, 1), "chapters"),
+        (chapters("timing", 3, 2), "chapters"),
+        (Step { lesson: "timing".into(), ..note("Both") }, "lesson"),
+        (Step { goal: "elect-99".into(), ..note("") }, "goal"),
+    ] {
+        let error = Walkthrough::from_file(&Walkthrough::new(String::new(), vec![step]).to_file()).unwrap_err();
+        assert!(error.to_string().contains(&format!("steps[0].{field}")), "{error}");
+    }
+    assert!(Run::from_link(&link([Step::of_lesson("timing")])).unwrap_err().to_string().contains("contains no run"));
+    assert_eq!(Run::from_link(&link([Step::of_lesson("timing"), note("")])), Run::from_link(&run_link(7)));
+}
+
+#[test]
+fn a_goal_can_be_solved_after_a_reload_or_skipped() {
+    let goal = Step { goal: "elect-3".into(), note: "No crashes".into(), ..Step::at(&Session::newcomer()) };
+    let mut tab = BrowserTab::open(&link([goal.clone(), goal, note("End")]));
+    assert_eq!(tab.slide().question.unwrap(), "Make node 3 the leader.");
+    tab.send(time_out(3));
+    tab.reload();
+    assert_eq!(tab.slide().note.unwrap(), "No crashes");
+    tab.play(Effect::Time(TimeMsg::PlayPause));
+    assert_eq!(tab.playing().stage(), Stage::Shown(Guess::Did));
+    tab.turn(true);
+    assert!(tab.playing().has_task());
+    tab.turn(true);
+    assert_eq!(tab.slide().text.plain(&[]), "End");
+}
+
+#[test]
+fn an_action_plays_in_an_included_challenge_as_in_its_lesson() {
+    let [included, alone] = [link([chapters("who-leads", 6, 6)]), "?lesson=who-leads&chapter=6".into()].map(|url| {
+        let mut tab = BrowserTab::open(&url);
+        let start = tab.moment();
+        tab.play(restart(4));
+        tab.play(time_out(4));
+        assert_ne!(tab.moment(), start);
+        tab.screenful()
+    });
+    assert_eq!(included, alone);
+}
+
+#[test]
+fn the_clicker_returns_to_the_lecture_after_an_action() {
+    let mut tab = BrowserTab::open(&format!("?projector&step=3{}", link([Step::of_lesson("who-leads")])));
+    let before = tab.screenful();
+    tab.crash(2);
+    assert!(tab.page().school.course().is_none());
+    tab.turn(true);
+    assert_eq!(tab.screenful(), before);
+    tab.reload();
+    assert_eq!(tab.screenful(), before);
+}
+
+#[test]
+fn a_revealed_answer_is_stated_once_with_or_without_the_prose() {
+    let own = |explanation: &str| Step {
+        choices: vec!["yes".into(), "no".into()],
+        right: Some(1),
+        explanation: explanation.into(),
+        ..note("Safe?")
+    };
+    let asking = unit("log-repair").words.chapters.iter().position(|it| it.then.starts_with("No.")).unwrap();
+    let number = u16::try_from(asking + 1).unwrap();
+    for step in [chapters("log-repair", number, number), own("No. It is stale."), own("Node 2 is stale.")] {
+        for guess in [Guess::ShowMe, Guess::Choice(0)] {
+            let mut tab = BrowserTab::open(&format!("?projector{}", link([step.clone()])));
+            let question = tab.slide().question;
+            tab.play(Effect::Lesson(SchoolMsg::Guess(guess)));
+            for is_hidden in [false, true] {
+                let Card { asked, headline, text, .. } = tab.slide();
+                assert_eq!((&asked, text.is_empty()), (&question, is_hidden));
+                assert_ne!(headline.contains("“no”"), text.plain(&[]).starts_with("No."), "{headline}");
+                tab.send(AppMsg::Key(Key::Prose));
+            }
+        }
+    }
+}
+
+#[test]
+fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
+    let mut tab = BrowserTab::sandbox();
+    tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
+    for _ in 0..3 {
+        let lesson = suggestion(&tab.page().author.draft, &tab.page().units).unwrap();
+        tab.send(PageMsg::Walkthrough(AuthorMsg::Include(lesson)));
+    }
+    tab.reload();
+    let (draft, names) = (&tab.page().author.draft, ["who-leads", "two-ask-at-once", "write-done"]);
+    assert_eq!(draft.steps, names.map(Step::of_lesson));
+    assert_eq!(
+        minutes(draft, &tab.page().units),
+        names.map(|it| usize::from(unit(it).lesson.minutes)).iter().sum::<usize>()
+    );
+    tab.send(PageMsg::Walkthrough(AuthorMsg::Preview));
+    tab.send(Effect::GoToStep(8));
+    tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
+    assert_eq!(tab.page().author.selected, 1);
+
+    let all = includable(&UNITS).map(|it| Step::of_lesson(&it.lesson.name)).collect();
+    assert_eq!(Course::of_walkthrough(Walkthrough::new(String::new(), all), &UNITS).unwrap().missing().count(), 0);
+}

@@ -1,0 +1,93 @@
+//! The content of a chapter's card.
+
+use crate::app::stage::run::model::effect::Effect;
+use crate::text::Sentence;
+
+#[derive(Debug, Default)]
+pub struct Card {
+    pub title: String,
+    /// The current chapter, from 0, and the number of chapters.
+    pub progress: Option<(usize, usize)>,
+    pub is_walkthrough: bool,
+    /// Text that always stays visible, such as the note on a goal, which may restrict the task.
+    pub note: Option<String>,
+    pub headline: String,
+    pub text: Sentence,
+    /// Set if the headline and the text respond to an answer.
+    pub verdict: Option<Verdict>,
+    /// The question, once it has been answered or skipped.
+    pub asked: Option<String>,
+    /// Why the given answer is wrong.
+    pub mistake: Option<String>,
+    /// The headline that states the answer if the text, which otherwise does, is hidden.
+    pub short_answer: Option<String>,
+    /// Whether the text is a hint or the result of an attempt, and so cannot be hidden.
+    pub needs_text: bool,
+    /// Whether the prose is hidden; `None` outside presentation mode.
+    pub is_prose_hidden: Option<bool>,
+    /// The rule with which the text ends, without its label.
+    pub rule: Option<Sentence>,
+    /// The question, while it can be answered.
+    pub question: Option<String>,
+    /// What to select in the picture, if that answers the question.
+    pub instruction: Option<String>,
+    pub choices: Vec<Choice>,
+    /// The settings of a challenge, and whether each is selected.
+    pub settings: Vec<(String, bool, Effect)>,
+    /// The limits of an open challenge.
+    pub limits: Option<String>,
+    /// The name and the URL of the report that the lesson retells.
+    pub source: Option<(String, String)>,
+    /// The id of the lesson that follows a finished one.
+    pub next_lesson: Option<String>,
+    /// The id of the lesson whose challenge has just ended.
+    pub ended_challenge: Option<String>,
+    pub buttons: Vec<Button>,
+}
+
+impl Card {
+    /// The card in presentation mode. Without its prose, it keeps the question, the answer and the buttons.
+    #[must_use]
+    pub fn presented(mut self, hides_prose: bool) -> Self {
+        self.is_prose_hidden = Some(hides_prose);
+        if hides_prose {
+            (self.rule, self.mistake) = (None, None);
+            self.headline = self.short_answer.take().unwrap_or(self.headline);
+            if !self.needs_text {
+                self.text = Sentence::default();
+            }
+        }
+        self
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Correct,
+    Incorrect,
+    /// The question was skipped or has no correct answer, or the task is still open.
+    Neutral,
+}
+
+#[derive(Debug)]
+pub struct Choice {
+    pub text: String,
+    pub is_selected: bool,
+    /// False until the answer is revealed.
+    pub is_correct: bool,
+    pub msg: Effect,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Style {
+    Primary,
+    Secondary,
+    Back,
+}
+
+#[derive(Debug)]
+pub struct Button {
+    pub style: Style,
+    pub text: String,
+    pub msg: Effect,
+}

@@ -183,6 +183,13 @@ executor-running = Running
 executor-due-in = in { $time }
 executor-waited = waited { $time }
 executor-more = and { $count } more
+executor-shown-node = Node shown in full
+executor-follow = { $node } (automatic)
+executor-row-running = { $task } is running
+executor-row-ready = { $task } is ready
+executor-row-scheduled = { $task } in { $time }
+executor-row-empty = no tasks
+executor-row-more = { $summary } · { $count } more
 executor-background = in the background
 executor-withheld = { $count } outgoing { $count ->
         [one] message waits

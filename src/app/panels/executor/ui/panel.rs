@@ -1,7 +1,8 @@
-//! The *Executor* panel: one row for each node, and one column for each executor mode.
+//! The *Executor* panel: one node in full and a row for each of the others, with one column for each executor mode.
 
 use super::pipeline::pipeline;
-use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::ui::controls::send;
+use crate::app::common::ui::select::Select;
 use crate::app::panels::executor::view::queues::Mode;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -46,18 +47,38 @@ fn description(mode: &Mode) -> Html {
 #[component]
 pub fn ExecutorPanel(ExecutorProps { modes, compares, has_controls, referenced, on }: &ExecutorProps) -> Html {
     let (modes, warning) = &**modes;
-    let list = use_node_ref();
-    use_effect({
-        let (list, selector) = (list.clone(), if referenced.is_empty() { ".active" } else { ".referenced" });
-        move || reveal(&list, selector)
+    let selection = use_state_eq(|| None::<usize>);
+    use_effect_with(*referenced, {
+        let selection = selection.setter();
+        move |_| selection.set(None)
     });
-    let row = |node: usize| {
-        let class = referenced.contains(modes[0].nodes[node].id).then_some("referenced");
-        // Task numbers belong to the run's own mode, which comes first.
-        let cell = |(index, mode): (usize, &Mode)| {
-            pipeline(&mode.nodes[node], mode, (*has_controls && index == 0).then_some(on))
+    let Some(own) = modes.first() else { return Html::default() };
+    let (automatic, selected) = (own.focus(*referenced), selection.filter(|&node| node < own.nodes.len()));
+    let large = selected.unwrap_or(automatic);
+    let on_select = Callback::from(move |node| selection.set(node));
+    let names = own.nodes.iter().map(|node| node.name.clone());
+    let options: Rc<[String]> =
+        [label!("executor-follow", node = own.nodes[automatic].name.clone())].into_iter().chain(names).collect();
+    let large_cell = |(index, mode): (usize, &Mode)| {
+        let name = html! {
+            if index == 0 {
+                <Select label={label!("executor-shown-node")} options={options.clone()} selected={selected.map_or(0, |node| node + 1)}
+                    on_change={on_select.reform(|option: usize| option.checked_sub(1))} />
+            } else {
+                <b>{ mode.nodes[large].name.clone() }</b>
+            }
         };
-        html! { <tr {class}>{ for modes.iter().enumerate().map(cell) }</tr> }
+        // Task numbers belong to the run's own mode, which comes first.
+        pipeline(&mode.nodes[large], mode, name, (*has_controls && index == 0).then_some(on))
+    };
+    let row = |index: usize| {
+        let class = classes!("executor-row", referenced.contains(own.nodes[index].id).then_some("referenced"));
+        let cell = |mode: &Mode| {
+            let node = &mode.nodes[index];
+            html! { <td class={node.current_task().map(|_| "active")}><b>{ node.name.clone() }</b>{ " " }{ node.summary(mode.now_us) }</td> }
+        };
+        // The list of nodes does the same for the keyboard.
+        html! { <tr {class} onclick={send(Some(index), &on_select)}>{ for modes.iter().map(cell) }</tr> }
     };
     html! {
         <>
@@ -70,12 +91,13 @@ pub fn ExecutorPanel(ExecutorProps { modes, compares, has_controls, referenced, 
             if let Some(warning) = warning {
                 <p class="hint" role="status">{ warning.clone() }</p>
             }
-            <div class="executors scrolls" ref={list} tabindex="0" role="group" aria-label={label!("executor")}>
+            <div class="executors scrolls" tabindex="0" role="group" aria-label={label!("executor")}>
                 <table>
                     <thead><tr>{ for modes.iter().map(heading) }</tr></thead>
                     <tbody>
-                        <tr>{ for modes.iter().map(description) }</tr>
-                        { for (0..modes.first().map_or(0, |mode| mode.nodes.len())).map(row) }
+                        <tr>{ for modes.iter().enumerate().map(large_cell) }</tr>
+                        { for (0..own.nodes.len()).filter(|&index| index != large).map(row) }
+                        <tr class="executor-about">{ for modes.iter().map(description) }</tr>
                     </tbody>
                 </table>
             </div>

@@ -106,8 +106,8 @@ fn stage(name: String, content: Html) -> Html {
     html! { <div><p class="hint">{ name }</p><div class="tray">{ content }</div></div> }
 }
 
-/// With `on`, each waiting task has a button that cancels it.
-pub fn pipeline(node: &NodeExecutor, mode: &Mode, on: Option<&Callback<Effect>>) -> Html {
+/// `name` labels the node. With `on`, each waiting task has a button that cancels it.
+pub fn pipeline(node: &NodeExecutor, mode: &Mode, name: Html, on: Option<&Callback<Effect>>) -> Html {
     let (queues, now_us) = (&node.queues, mode.now_us);
     let counts = [label!("executor-count", count = queues.count), label!("executor-idle", count = queues.idle)];
     let stopped = node.is_stopped.then(|| label!("executor-down"));
@@ -127,10 +127,9 @@ pub fn pipeline(node: &NodeExecutor, mode: &Mode, on: Option<&Callback<Effect>>)
         </>
     };
     let ready = cards("ready", label!("executor-ready"), &queues.ready, &|it| card(it, waited(it), cancel));
-    let is_active = !node.is_stopped && !queues.ran.is_empty() || node.busy.is_some();
     html! {
-        <td class={is_active.then_some("active")}>
-            <p><b>{ node.name.clone() }</b>{ " · " }{ summary }</p>
+        <td>
+            <p class="executor-name">{ name }<span class="hint">{ summary }</span></p>
             <div class="pipeline">
                 { stage(label!("executor-scheduled"), scheduled) }
                 { stage(label!("executor-ready"), ready) }

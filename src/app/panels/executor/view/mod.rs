@@ -1,4 +1,5 @@
 //! Projections of the run.
 
+pub mod focus;
 pub mod other_mode;
 pub mod queues;

@@ -290,14 +290,14 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   const it = await open(browser, server.address);
   const { page } = it;
   await whatIf(page, "Change a rule");
-  await chooseChange(page, "Disabled: A node votes at most once per term");
+  await chooseChange(page, "A node can vote several times per term");
   await button(page, "Start a run with this change").click();
   const band = page.getByText("This run deviates from Raft. Disabled rules: “A node votes at most once per term”.");
   await band.waitFor();
   assert.equal(await page.locator(".stage .altered").textContent(), "not Raft: 1 rule disabled");
   assert.match(await commands(page), /^1\./);
   await whatIf(page, "Change a rule");
-  await chooseChange(page, "Disabled: Voters reject candidates with less up-to-date logs");
+  await chooseChange(page, "Voters ignore the candidate’s log");
   await button(page, "Show me what breaks").click();
   await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("less up-to-date"));
   await ask(page, "play");
@@ -455,7 +455,7 @@ test("a hunt finds a run that breaks a promise, makes it small, opens it, and st
   const { page } = it;
   await whatIf(page, "Find a violation");
   const panel = page.getByRole("region", { name: "Find a violation" });
-  await panel.getByRole("combobox", { name: "Change" }).selectOption("Disabled: Votes are persisted before they are sent");
+  await panel.getByRole("combobox", { name: "Change" }).selectOption("A node sends its vote without persisting it");
   await button(panel, "Search").click();
   await button(panel, "Show me").click({ timeout: 30_000 });
   assert.match(await headline(page), /Term \d+ has two leaders/);

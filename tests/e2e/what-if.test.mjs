@@ -2,8 +2,8 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { button, elect, headline, launch, leaders, open, serve, whatIf } from "./browser.mjs";
-import { download } from "./visitor.mjs";
+import { button, chooseChange, elect, headline, launch, leaders, open, serve, whatIf } from "./browser.mjs";
+import { download, openScenario } from "./visitor.mjs";
 
 let server;
 let browser;
@@ -26,6 +26,7 @@ async function verdict(page) {
 test("quorum sizes are safe exactly if they intersect", async (t) => {
   const page = await visit(t);
   await whatIf(page, "Change a rule");
+  await chooseChange(page, "Separate quorum sizes for elections and commits");
   await select(page, "Nodes", "4");
   await select(page, "Votes to elect", "3");
   await button(page, "Unsafe").click();
@@ -96,4 +97,25 @@ test("a running experiment can be stopped, and an oversized one is refused, also
   await page.getByText(/^[1-9][\d,]* of 10,?000 trials/).waitFor();
   await button(page, "Stop").click();
   assert.equal(await page.locator("progress, .results").count(), 0);
+});
+
+test("the result is wider than the list, and its logs are in view on a laptop", async (t) => {
+  const page = await visit(t, "?screen=what-if", { viewport: { width: 1366, height: 650 } });
+  assert.equal(await verdict(page), "Unsafe");
+  const [logs, result, list] = await Promise.all([".counterexample", ".prediction", ".changes"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(result.width > 2 * list.width && logs.y + logs.height < 650, JSON.stringify({ logs, result, list }));
+});
+
+test("the current moment has labelled checkboxes, and a sweep lists the nodes by name", async (t) => {
+  const page = await visit(t);
+  await openScenario(page, { title: "Named", names: ["P1", "P2", "P3", "P4", "P5"] });
+  await whatIf(page, "Experiment");
+  await select(page, "Preset", "The current moment");
+  assert.deepEqual(await page.locator(".keep").evaluateAll((all) => all.map((it) => it.scrollWidth <= it.clientWidth && it.clientHeight < 48)), [true, true]);
+  await select(page, "Value to sweep", "One node’s timeout (ms)");
+  await select(page, /^Node/, "P3");
+  await page.getByLabel("From–to").fill("10-300");
+  await page.getByLabel(/^Trials/).fill("2");
+  await button(page, "Run the experiment").click();
+  await page.locator(".results").getByRole("rowheader", { name: /node 3/i }).first().waitFor({ timeout: 60_000 });
 });

@@ -9,12 +9,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Prefixes of the IDs that the code builds at run time.
-const COMPUTED: [&str; 11] = [
+const COMPUTED: [&str; 12] = [
     "assignment-rule-",
     "rule-",
     "topic-",
     "trace-unchecked-",
     "variant-",
+    "disabled-",
     "argument-",
     "preset-",
     "method-",

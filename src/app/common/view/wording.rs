@@ -188,12 +188,10 @@ fn answerer(session: &Session) -> Answerer<'_> {
     Answerer::new(language(), session.sim(), session.playhead_us())
 }
 
-/// The name of a rule variant, or of a disabled rule.
+/// What a node does under a rule variant, or without a rule.
 pub(crate) fn change(name: &str) -> String {
-    match Variant::named(name) {
-        Some(_) => label!(&format!("variant-{}", name.replace('_', "-"))),
-        None => label!("change-disabled", rule = language().switch(name)),
-    }
+    let prefix = if Variant::named(name).is_some() { "variant" } else { "disabled" };
+    label!(&format!("{prefix}-{}", name.replace('_', "-")))
 }
 
 pub(crate) fn quorum(election: u8, commit: u8) -> String {

@@ -8,6 +8,9 @@ const TOPICS: [(&str, &[&str]); 2] = [
     ("reads", &["lease_and_restart", "lease_and_terms", "lease_and_transfer", "run_once"]),
 ];
 
+/// The topics of Figure 2 come first, followed by the later sections of the paper. Any others come last.
+const ORDER: [&str; 7] = ["election", "replication", "commit", "terms", "membership", "snapshots", "reads"];
+
 fn topic(name: &str, family: Family) -> &'static str {
     if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
         return topic;
@@ -31,12 +34,25 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
             None => groups.push((topic, vec![name])),
         }
     }
+    groups.sort_by_key(|(topic, _)| ORDER.iter().take_while(|other| *other != topic).count());
     groups
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::common::view::wording::change;
+
+    #[test]
+    fn the_list_opens_with_the_election_rules_and_every_change_has_its_wording() {
+        for family in Family::ALL {
+            let groups = changes_by_topic(family);
+            assert_eq!(groups.iter().take(3).map(|it| it.0).collect::<Vec<_>>(), ["election", "replication", "commit"]);
+            for name in ProtocolSettings::possible_changes(family) {
+                assert!(change(name).contains(' '), "{name}");
+            }
+        }
+    }
 
     #[test]
     fn every_change_is_listed_once_under_the_topic_of_its_rule() {

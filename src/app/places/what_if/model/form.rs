@@ -148,6 +148,16 @@ impl Form {
         &self.rows[..if self.swept.is_some() { 1 } else { self.rows.len() }]
     }
 
+    /// The number of nodes in the swept setting, given that of the preset's cluster.
+    pub fn swept_nodes(&self, default: u8) -> u8 {
+        self.rows.first().and_then(|row| number(&row.texts[0], FIELDS[0])).unwrap_or(default)
+    }
+
+    /// The node whose timeout is swept, from 1. A form that version 1.3 stored can have any text there.
+    pub fn swept_node(&self) -> u8 {
+        number(&self.sweep_texts[1], "node").unwrap_or(1).max(1)
+    }
+
     pub fn design(&self) -> Result<Design, InputError> {
         let trials = number(&self.trials, "trials").ok_or_else(|| not_a_number(&self.trials, "trials", 1))?;
         let mut design = Design { trials, ..Design::default() };
@@ -159,9 +169,8 @@ impl Form {
             let range = numbers(&self.sweep_texts[0], field.name(), 2);
             let [from, to] =
                 range.map_err(|error| InputError { path: "sweep".to_owned(), ..error })?.unwrap_or_default();
-            let node =
-                if field == Swept::NodeTimeoutMs { numbers(&self.sweep_texts[1], "sweep.node", 1)? } else { None };
-            design.sweep = Some(Sweep::new(field, node.map_or(0, |[node, _]| node), from, to));
+            let node = if field == Swept::NodeTimeoutMs { self.swept_node() } else { 0 };
+            design.sweep = Some(Sweep::new(field, node, from, to));
         }
         for (index, row) in self.used_rows().iter().enumerate() {
             let setting = row

@@ -3,15 +3,16 @@
 use super::results::outcome;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::wording::{change, language};
+use crate::app::common::view::wording::{change, language, node};
 use crate::app::places::what_if::model::form::{FIELDS, Form, Row};
 use crate::app::places::what_if::model::state::{Activity, Tab, WhatIf, WhatIfMsg};
 use crate::app::places::what_if::view::wording;
 use crate::app::stage::run::ui::PanelContext;
 use crate::experiment::{Preset, SETTINGS_MAX, Swept, TRIALS_MAX};
 use crate::label;
-use crate::raft::{Family, ProtocolSettings};
+use crate::raft::{Family, ProtocolSettings, REPLICAS_MAX, ReplicaId};
 use crate::scenario::v1::ProtocolName;
+use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -63,7 +64,7 @@ fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
 }
 
 /// What *The current moment* keeps, and the value to sweep.
-fn options(form: &Form, send: &Callback<WhatIfMsg>) -> Html {
+fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
     fn editing<T: 'static>(
         form: &Form,
         send: &Callback<WhatIfMsg>,
@@ -79,12 +80,12 @@ fn options(form: &Form, send: &Callback<WhatIfMsg>) -> Html {
     let check = |name: String, checked: bool, toggle: fn(&mut Form, Event)| {
         html! { <label class="keep"><input type="checkbox" {checked} onchange={editing(form, send, toggle)} />{ name }</label> }
     };
-    let text = |index: usize, name: String, placeholder: &'static str| {
-        let oninput = editing(form, send, move |form, event: InputEvent| form.sweep_texts[index] = typed(&event));
-        html! {
-            <label class="field">{ name }<input type="text" autocomplete="off" value={form.sweep_texts[index].clone()} {placeholder} {oninput} /></label>
-        }
-    };
+    let on_range = editing(form, send, |form, event: InputEvent| form.sweep_texts[0] = typed(&event));
+    let on_node = editing(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
+    let count = form.swept_nodes(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
+    // A node that a smaller cluster lacks stays selected, and the error names it.
+    let nodes: Rc<[String]> =
+        (0..count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
     let options: Rc<[String]> =
         [label!("search-none")].into_iter().chain(Swept::ALL.iter().map(|&it| wording::swept(it))).collect();
     let selected = form.swept.map_or(0, |it| it as usize + 1);
@@ -96,10 +97,18 @@ fn options(form: &Form, send: &Callback<WhatIfMsg>) -> Html {
                 { check(label!("experiment-keep-messages"), form.keep_messages, |form, _| form.keep_messages ^= true) }
                 { check(label!("experiment-keep-timers"), form.keep_timers, |form, _| form.keep_timers ^= true) }
             }
-            <div class="fields">
+            <div class="fields sweep">
                 <label class="field">{ label!("experiment-sweep") }<Select {options} {selected} {on_change} /></label>
-                if form.swept.is_some() { { text(0, label!("experiment-sweep-range"), "10–300") } }
-                if form.swept == Some(Swept::NodeTimeoutMs) { { text(1, label!("editor-node"), "1") } }
+                if form.swept == Some(Swept::NodeTimeoutMs) {
+                    <label class="field">{ label!("experiment-sweep-node") }
+                        <Select options={nodes} selected={usize::from(form.swept_node() - 1)} on_change={on_node} />
+                    </label>
+                }
+                if form.swept.is_some() {
+                    <label class="field">{ label!("experiment-sweep-range") }
+                        <input type="text" autocomplete="off" value={form.sweep_texts[0].clone()} placeholder="10–300" oninput={on_range} />
+                    </label>
+                }
             </div>
         </>
     }
@@ -153,7 +162,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                     </label>
                 </div>
                 <p class="note">{ wording::method(form.preset) }</p>
-                { options(form, send) }
+                { options(form, context.session, send) }
                 { for form.used_rows().iter().enumerate().map(setting) }
                 <p class="do">
                     <button class="button primary" type="submit">{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</button>

@@ -68,11 +68,15 @@ fn counterexample(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> H
             if !is_done {
                 <p class="note">{ language().made_small(catch.acts, catch.events, false) }</p>
             } else {
-                <Causes link={catch.run.clone()} />
-                <Picture link={catch.run.clone()} />
-                <p class="do">
-                    <button class="button primary" type="button" onclick={on_open.reform(move |_| link.clone())}>{ label!("what-if-step-through") }</button>
-                </p>
+                <div class="evidence">
+                    <div>
+                        <Picture link={catch.run.clone()} />
+                        <p class="do">
+                            <button class="button primary" type="button" onclick={on_open.reform(move |_| link.clone())}>{ label!("what-if-step-through") }</button>
+                        </p>
+                    </div>
+                    <div><Causes link={catch.run.clone()} /></div>
+                </div>
             }
         </>
     }
@@ -152,6 +156,8 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                         <dt>{ label!("what-if-standard-rule") }</dt><dd>{ rule_wording(variant.standard_rule()) }</dd>
                         <dt>{ label!("rules-changed") }</dt><dd>{ rule_wording(variant.rule()) }</dd>
                     </dl>
+                } else {
+                    <dl class="comparison"><dt>{ label!("what-if-standard-rule") }</dt><dd>{ language().switch(choice.name) }</dd></dl>
                 }
                 if !has_verdict {
                     <div class="field"><p>{ label!("what-if-guess") }</p>{ switch(label!("what-if-guess"), guesses, send) }</div>

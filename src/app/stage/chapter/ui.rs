@@ -65,7 +65,7 @@ pub fn show_card(
                     }
                     <div class={feedback}>
                         if let Some(question) = card.asked.clone() {
-                            if card.headline.is_empty() { <h1 class="headline">{ question }</h1> } else { <p class="asked">{ question }</p> }
+                            if card.headline.is_empty() { <h1 class="headline answered">{ question }</h1> } else { <p class="asked">{ question }</p> }
                         }
                         if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
                         if let Some(reason) = &card.mistake { <p class="says mistake">{ reason.clone() }</p> }

@@ -44,8 +44,10 @@ fn cards(class: &'static str, name: String, tasks: &[Task], draw: &dyn Fn(&Task)
 fn past(class: &'static str, name: String, tasks: &[Task]) -> Html {
     html! {
         if !tasks.is_empty() {
-            <p class="hint" aria-hidden="true">{ name.clone() }</p>
-            { cards(class, name, tasks, &|task| card(task, None, None)) }
+            <div class="earlier-tasks">
+                <span aria-hidden="true">{ name.clone() }</span>{ " " }
+                { cards(class, name, tasks, &|task| card(task, None, None)) }
+            </div>
         }
     }
 }
@@ -131,9 +133,9 @@ pub fn pipeline(node: &NodeExecutor, mode: &Mode, name: Html, on: Option<&Callba
         <td>
             <p class="executor-name">{ name }<span class="hint">{ summary }</span></p>
             <div class="pipeline">
-                { stage(label!("executor-scheduled"), scheduled) }
-                { stage(label!("executor-ready"), ready) }
                 { stage(label!("executor-running"), running(node)) }
+                { stage(label!("executor-ready"), ready) }
+                { stage(label!("executor-scheduled"), scheduled) }
             </div>
             if mode.form == Form::OnePoll && !node.is_stopped {
                 { phases(node) }

@@ -11,6 +11,10 @@ const TOPICS: [(&str, &[&str]); 2] = [
 /// The topics of Figure 2 come first, followed by the later sections of the paper. Any others come last.
 const ORDER: [&str; 7] = ["election", "replication", "commit", "terms", "membership", "snapshots", "reads"];
 
+/// The rules of Figure 2 that can be disabled. Each precedes the variants in its topic.
+const BASIC: [&str; 6] =
+    ["one_vote", "compare_logs", "check_prev", "cut_at_conflict", "count_own_term", "refuse_old_term"];
+
 fn topic(name: &str, family: Family) -> &'static str {
     if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
         return topic;
@@ -27,7 +31,9 @@ fn topic(name: &str, family: Family) -> &'static str {
 pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)> {
     let variants = Variant::ALL.iter().map(|variant| variant.name());
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-    for name in [QUORUM].into_iter().chain(variants).chain(ProtocolSettings::rules(family)) {
+    let (basic, others): (Vec<_>, Vec<_>) =
+        ProtocolSettings::rules(family).into_iter().partition(|it| BASIC.contains(it));
+    for name in basic.into_iter().chain([QUORUM]).chain(variants).chain(others) {
         let topic = topic(name, family);
         match groups.iter_mut().find(|(other, _)| *other == topic) {
             Some((_, names)) => names.push(name),

@@ -21,7 +21,7 @@ pub struct Choice {
 
 impl Default for Choice {
     fn default() -> Self {
-        Self { name: Variant::LongestLogWins.name(), nodes: 5, quorum: Quorum::new(4, 2) }
+        Self { name: "one_vote", nodes: 5, quorum: Quorum::new(4, 2) }
     }
 }
 

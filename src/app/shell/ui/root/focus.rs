@@ -64,7 +64,7 @@ impl Root {
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
             // On a narrow screen, the chosen change is shown below all the cards.
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(choice)))
-                if choice.name != self.app.page().what_if.choice.name =>
+                if choice.name != self.app.page().what_if.choice.name || *choice == self.app.page().what_if.choice =>
             {
                 Some("#change")
             }

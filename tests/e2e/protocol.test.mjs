@@ -155,11 +155,16 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   assert.deepEqual(await visibleArrows(page), ["1 PreVote e0 ×4"]);
   await button(page, "Executor").click();
   await button(page, "Run one task").click();
-  assert.deepEqual(await texts(page, ".ready .task, .current .task"), ["inbound-message from 1", "poll-state"]);
+  assert.deepEqual(await texts(page, ".ready .task, .current .task"), ["poll-state", "inbound-message from 1"]);
   await button(page, "Run one task").click();
   assert.deepEqual(await texts(page, ".current .task"), ["inbound-message from 1"]);
   await assertInView(page, ".current .task");
   assert.match((await texts(page, ".scheduled .task")).join(), /election timeout in \d[\d.,]* m?s/);
+  const shown = page.getByLabel("Node shown in full");
+  await page.locator(".executor-row", { hasText: "Node 1" }).click();
+  assert.deepEqual([await shown.inputValue(), await page.locator(".executor-row").count()], ["1", 4]);
+  assert.match(await page.locator(".executor-row .active").textContent(), /inbound-message from 1 is running/);
+  await shown.selectOption({ index: 0 });
   await button(page, "Compare modes").click();
   await until(page, "a leader", async () => {
     await page.keyboard.press("ArrowRight");

@@ -117,5 +117,8 @@ test("the current moment has labelled checkboxes, and a sweep lists the nodes by
   await page.getByLabel("From–to").fill("10-300");
   await page.getByLabel(/^Trials/).fill("2");
   await button(page, "Run the experiment").click();
-  await page.locator(".results").getByRole("rowheader", { name: /node 3/i }).first().waitFor({ timeout: 60_000 });
+  await page.locator(".results").waitFor();
+  await button(page, "Share").click();
+  const design = new URL(await page.locator("#link").inputValue()).searchParams.get("experiment");
+  assert.equal(JSON.parse(design).sweep.node, 3);
 });

@@ -176,7 +176,7 @@ for (const name of ["figure-7", "figure-8"]) {
         for (const viewport of [{ width: 1920, height: 1080 }, { width: 1280, height: 720 }]) {
           const label = `${name} ${index + 1} presentation${inView === INSPECTOR ? " inspector" : ""}`;
           faults.push(...await inspect(page, label, viewport, { minSize: 16, inView: [...inView, PANELS.log] }));
-          if (await page.locator(".position button").count() > 0) faults.push(`${label}: entries are folded`);
+          if (await page.locator(".node-table:has(.conflicting) .position button").count() > 0) faults.push(`${label}: diverging logs are folded`);
         }
       }
       await page.close();

@@ -8,6 +8,13 @@ const TOPICS: [(&str, &[&str]); 2] = [
     ("reads", &["lease_and_restart", "lease_and_terms", "lease_and_transfer", "run_once"]),
 ];
 
+/// The topics of Figure 2 come first, followed by the later sections of the paper. Any others come last.
+const ORDER: [&str; 7] = ["election", "replication", "commit", "terms", "membership", "snapshots", "reads"];
+
+/// The rules of Figure 2 that can be disabled. Each precedes the variants in its topic.
+const BASIC: [&str; 6] =
+    ["one_vote", "compare_logs", "check_prev", "cut_at_conflict", "count_own_term", "refuse_old_term"];
+
 fn topic(name: &str, family: Family) -> &'static str {
     if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
         return topic;
@@ -24,19 +31,34 @@ fn topic(name: &str, family: Family) -> &'static str {
 pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)> {
     let variants = Variant::ALL.iter().map(|variant| variant.name());
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-    for name in [QUORUM].into_iter().chain(variants).chain(ProtocolSettings::rules(family)) {
+    let (basic, others): (Vec<_>, Vec<_>) =
+        ProtocolSettings::rules(family).into_iter().partition(|it| BASIC.contains(it));
+    for name in basic.into_iter().chain([QUORUM]).chain(variants).chain(others) {
         let topic = topic(name, family);
         match groups.iter_mut().find(|(other, _)| *other == topic) {
             Some((_, names)) => names.push(name),
             None => groups.push((topic, vec![name])),
         }
     }
+    groups.sort_by_key(|(topic, _)| ORDER.iter().take_while(|other| *other != topic).count());
     groups
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::common::view::wording::change;
+
+    #[test]
+    fn the_list_opens_with_the_election_rules_and_every_change_has_its_wording() {
+        for family in Family::ALL {
+            let groups = changes_by_topic(family);
+            assert_eq!(groups.iter().take(3).map(|it| it.0).collect::<Vec<_>>(), ["election", "replication", "commit"]);
+            for name in ProtocolSettings::possible_changes(family) {
+                assert!(change(name).contains(' '), "{name}");
+            }
+        }
+    }
 
     #[test]
     fn every_change_is_listed_once_under_the_topic_of_its_rule() {

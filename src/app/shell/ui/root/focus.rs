@@ -64,12 +64,13 @@ impl Root {
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
             // On a narrow screen, the chosen change is shown below all the cards.
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(choice)))
-                if choice.name != self.app.page().what_if.choice.name =>
+                if choice.name != self.app.page().what_if.choice.name || *choice == self.app.page().what_if.choice =>
             {
                 Some("#change")
             }
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::FindOut)) => Some("#change"),
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Add)) => Some(".step-form textarea"),
+            AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Include(_))) => Some(".step-form select"),
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit)) => Some(FEEDBACK),
             AppMsg::Assignment(msg) => focus_after(msg),
             AppMsg::Language(_) => Some(".languages [aria-pressed=true]"),

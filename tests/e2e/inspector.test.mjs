@@ -59,7 +59,7 @@ test("a finger reaches each of two overlapping arrows, and drags one", async (t)
   for (const [type, ...points] of [["touchStart", await onArrow(page, 1, 4)], ["touchMove", await centre(page, 4)], ["touchEnd"]]) {
     await devtools.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
   }
-  await button(page, "4 votes for 1").waitFor();
+  await button(page, "4 voted for 1").waitFor();
 });
 
 test("the keyboard alone elects a node, and the focus returns to the picture", async (t) => {

@@ -46,7 +46,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   assert.match(await page.locator(".card.rule").textContent(), /^Rule: a candidate becomes the leader/);
   await button(page, "Start the challenge").click();
   await page.getByText("Make node 4 the leader.").waitFor();
-  assert.ok(await page.locator("[data-action=write]").isDisabled());
+  assert.deepEqual(await page.locator(".tools button").allTextContents(), ["Restart", "Force timeout"]);
   await act(page, 4, /^Restart/);
   await act(page, 5, /^Restart/);
   await page.getByText("1 action and").waitFor();

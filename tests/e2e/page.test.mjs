@@ -112,7 +112,7 @@ test("why a write is not done, at the write itself", async () => {
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).locator("button.entry").last().click();
   const details = page.getByRole("region", { name: /^Entry 1/i });
-  assert.match(await details.locator(".says").textContent(), /To be committed, entry 1 must be stored on 3 voters/);
+  assert.match(await details.locator(".effect").textContent(), /To be committed, entry 1 must be stored on 3 voters/);
   await it.done();
 });
 

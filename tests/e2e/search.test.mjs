@@ -46,7 +46,7 @@ for (const viewport of SCREENS) {
     assert.match(await target(page), /KIP-853/);
     await page.getByText("This run uses Raft.").waitFor();
     await button(page, "Rules").click();
-    await page.locator(".rule-list", { hasNotText: "KIP-853" }).waitFor();
+    await page.locator(".panel .rule-list", { hasNotText: "KIP-853" }).waitFor();
 
     await follow(page, "caps leaderCommit", "Rule variants");
     assert.match(await page.locator(".changes [aria-pressed=true]").first().textContent(), /caps leaderCommit/);

@@ -123,8 +123,8 @@ test("among 25 nodes, arrows share their paths and can still be selected", async
   await pass(page, 700);
   assert.ok(await page.locator(".stage .trail").count() < 10);
   const [x, y] = await page.locator(".bundle:not(.answer) .trail").last().evaluate((path) => {
-    const at = path.getPointAtLength(0.47 * path.getTotalLength()).matrixTransform(path.getScreenCTM());
-    return [at.x, at.y];
+    const points = [0.45, 0.46, 0.47, 0.48].map((part) => path.getPointAtLength(part * path.getTotalLength()).matrixTransform(path.getScreenCTM()));
+    return points.map((at) => [at.x, at.y]).find((at) => document.elementFromPoint(...at).matches(".stage"));
   });
   await page.mouse.click(x, y);
   assert.equal(await page.locator(".message.chosen").count(), 1);

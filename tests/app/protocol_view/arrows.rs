@@ -40,10 +40,13 @@ fn a_label_stands_at_the_drawn_part_of_its_arrow_and_stays_there() {
         }
         let floor = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 390.0, 300.0));
         let layout = Arrows::new(&scene(session), floor, session.playhead_us(), &previous);
+        let hides_arrow = |label: &Label| {
+            layout.arrows.iter().any(|it| label.rect.distance(it.route.at(it.progress(session.playhead_us()))) < 1.0)
+        };
         for (arrow, label) in layout.arrows.iter().filter_map(|arrow| Some((arrow, arrow.label.as_ref()?))) {
             let before = previous.arrows.iter().find(|it| it.key() == arrow.key()).and_then(|it| it.label.as_ref());
             if let Some(before) = before.filter(|it| it.title == label.title) {
-                flickers += usize::from(before.rect != label.rect);
+                flickers += usize::from(before.rect != label.rect && !hides_arrow(before));
             } else {
                 let drawn =
                     (0..=50).map(|step| arrow.route.at(arrow.progress(session.playhead_us()) * f64::from(step) / 50.0));
@@ -58,12 +61,12 @@ fn a_label_stands_at_the_drawn_part_of_its_arrow_and_stays_there() {
             .iter()
             .filter_map(|old| Some((old, layout.arrows.iter().find(|it| it.flight == old.flight)?)))
         {
-            flickers += usize::from(old.label.is_some() && new.label.is_none());
+            flickers += usize::from(old.label.as_ref().is_some_and(|it| !hides_arrow(it)) && new.label.is_none());
         }
         previous = layout;
     });
     assert!(labels > 1_000, "{labels}");
-    // A label is displaced only if the client appears on it, or its arrow becomes shorter.
+    // Otherwise a label is displaced only if the client appears on it, or its arrow becomes shorter.
     assert!(flickers * 100 < labels, "{flickers} of {labels}");
 }
 

@@ -64,9 +64,11 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_s
     };
     let can_drag = card.primary.is_some()
         && card.event.as_ref().is_some_and(|it| it.when == When::Pending && message_of(it.name).is_some());
+    // While the user steps from message to message, the buttons stay in place.
+    let is_steady = card.event.is_some() && card.rules.is_empty() && card.details.is_none() && run.is_sandbox();
     html! {
         <>
-            <section class={classes!("inspector", card.is_selected.then_some("selected"))} tabindex="0"
+            <section class={classes!("inspector", card.is_selected.then_some("selected"), is_steady.then_some("steady"))} tabindex="0"
                 aria-labelledby="inspector-title" onkeydown={keys(card, on)}>
                 <div class="inspector-bar">
                     <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>{ card.title.clone() }</h2>
@@ -103,8 +105,8 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_s
                     <ol class="rule-list" aria-label={label!("rules-applied")}>{ for card.rules.iter().map(rule) }</ol>
                 }
             </section>
-            if can_drag && card.rules.is_empty() && run.is_sandbox() {
-                <p class="note drag-hint">{ label!("inspector-drag") }</p>
+            if is_steady {
+                <p class="note drag-hint">{ if can_drag { label!("inspector-drag") } else { String::new() } }</p>
             }
         </>
     }

@@ -62,7 +62,7 @@ impl EventView {
             Some(_) => ("inspector-response-title", "inspector-response"),
             None => ("inspector-request-title", "inspector-request"),
         };
-        let end = |id| if client_number(id).is_some() { language().who(id) } else { language().mark(id) };
+        let end = |id| if client_number(from.max(to)).is_some() { language().who(id) } else { language().mark(id) };
         view.title = text(tr!(title, rpc = rpc.name, from = end(from), to = end(to)));
         view.headings = [label!(heading), text(language().who(to))];
         view.rows = comparisons(session, sim, message);

@@ -106,15 +106,17 @@ fn the_deciding_vote_can_be_changed_from_the_timeline() {
     let mut visit = two_candidates();
     visit.deliver(&[(1, 5), (5, 1)]);
     let names =
-        ["1 times out", "2 times out", "3 votes for 1", "4 votes for 2", "1 gets 3’s vote", "5 votes for 1", "1 wins"];
+        ["1 times out", "2 times out", "3 voted for 1", "4 voted for 2", "1 gets 3’s vote", "5 voted for 1", "1 wins"];
     assert_eq!(visit.event_names(), names);
     let vote = visit.page.timeline_events().unwrap().remove(5);
     visit.send(Effect::InspectAt(vote.step, vote.subject.unwrap()));
     for action in ["Rewind", "Drop"] {
         visit.send(visit.inspection().actions.into_iter().find(|it| it.text == action).unwrap().effect);
     }
+    let narration = visit.page.narration().unwrap();
+    assert!(narration.brief.is_empty() && narration.full.plain(&[]).contains("dropped"), "{narration:?}");
     visit.deliver(&[(2, 5), (5, 2), (4, 2)]);
-    assert_eq!(visit.event_names()[5..], ["1→5 dropped", "5 votes for 2", "2 gets 5’s vote", "2 wins"]);
+    assert_eq!(visit.event_names()[5..], ["1→5 dropped", "5 voted for 2", "2 gets 5’s vote", "2 wins"]);
 }
 
 #[test]

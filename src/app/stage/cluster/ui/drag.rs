@@ -37,6 +37,8 @@ struct Gesture {
     messages: Vec<FlightName>,
     /// A drag that starts beside the arrows draws a partition instead.
     can_drag: bool,
+    /// The client and a partition handle their own clicks.
+    can_select: bool,
     /// Where the pointer is, once it has left the start.
     dragged_to: Option<Point>,
     is_down: bool,
@@ -60,14 +62,15 @@ impl DragProps {
         let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.is_primary() && it.button() == 0)?;
         let target = event.target_dyn_into::<Element>()?;
         let within = |selector| target.closest(selector).ok().flatten();
-        if within(".stage") != self.motion.stage().cast() || within(".node, .client, .partition").is_some() {
+        if within(".stage") != self.motion.stage().cast() || within(".node").is_some() {
             return None;
         }
         let (start, reach) =
             (self.position(event)?, if pointer.pointer_type() == "mouse" { MOUSE_REACH } else { FINGER_REACH });
         let (messages, can_drag) =
-            (self.motion.messages_at(start, reach), within(".message, .message-label").is_some());
-        Some(Gesture { start, reach, messages, can_drag, dragged_to: None, is_down: true })
+            (self.motion.messages_at(start, reach), within(".message, .message-label, .client").is_some());
+        let can_select = within(".client, .partition").is_none();
+        Some(Gesture { start, reach, messages, can_drag, can_select, dragged_to: None, is_down: true })
     }
 
     /// The centre and the radius of the area in which a message can be dropped.
@@ -133,7 +136,9 @@ impl Component for MessageDrag {
                 }
             }
             (name, gesture) => {
-                if let Some(gesture) = gesture.take().filter(|it| name == "click" && it.dragged_to.is_none()) {
+                if let Some(gesture) =
+                    gesture.take().filter(|it| name == "click" && it.can_select && it.dragged_to.is_none())
+                {
                     self.tap(&gesture, props);
                 }
             }

@@ -29,7 +29,7 @@ const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 /// What a label may cover.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Fit {
-    /// It keeps clear of the other arrows.
+    /// It keeps clear of the other routes.
     Clear,
     /// It may lie on its own arrow or a little further away, and cross others, but covers no arrowhead.
     Tight,
@@ -82,7 +82,7 @@ impl Obstacles {
         self.arrows.iter().enumerate().all(|(index, &(route, drawn))| {
             let is_beyond = |least: f64, part: f64| rect.distance(route.at(part)) > least;
             let head = drawn - 7.0 / route.length().max(14.0);
-            let is_clear = || (0..=12).all(|step| is_beyond(GAP + 1.0, drawn * f64::from(step) / 12.0));
+            let is_clear = || (0..=16).all(|step| is_beyond(GAP + 1.0, f64::from(step) / 16.0));
             is_beyond(3.0, head) && (index == own || fit == Fit::Tight || is_clear())
         })
     }
@@ -118,17 +118,21 @@ impl Obstacles {
     }
 }
 
-/// Labels the arrows that have room. A label then stays in place until its message arrives.
+/// Labels the arrows that have room. A label then stays in place until its message arrives, unless it
+/// would hide a new arrow.
 pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
     let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
+    let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
+    let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
     for arrow in arrows.iter_mut() {
         let Some(label) = arrow.label.take() else { continue };
         // After a step back, the arrow may no longer reach its label.
         let reach = distance(arrow.route.from, arrow.route.at(arrow.progress(at_us))) + 1.0;
         let is_current = Wording::new(&arrow.flight, scene, &[]).texts.contains(&label.title);
-        arrow.is_new =
-            !(is_current && distance(arrow.route.from, label.anchor) <= reach && obstacles.is_free(&label.rect));
+        let hides_arrow = new_heads.iter().any(|&at| label.rect.distance(at) < 1.0);
+        arrow.is_new = hides_arrow
+            || !(is_current && distance(arrow.route.from, label.anchor) <= reach && obstacles.is_free(&label.rect));
         if !arrow.is_new {
             obstacles.rects.push(label.rect);
             labelled.push(arrow.flight.clone());

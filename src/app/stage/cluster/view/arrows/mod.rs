@@ -57,7 +57,8 @@ impl Arrows {
             };
             flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
             if flights.len() > LANES.into() {
-                layout.overflow.push((outermost.at(0.5), flights.len() - usize::from(LANES)));
+                let (x, y) = outermost.at(0.5);
+                layout.overflow.push(((x, y.min(floor.ground().height - 8.0)), flights.len() - usize::from(LANES)));
                 flights.truncate(LANES.into());
             }
             let before = |flight: &Flight| known.get(&key(flight));

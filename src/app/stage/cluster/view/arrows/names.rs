@@ -37,7 +37,7 @@ fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
 impl Wording {
     /// `labelled` are the messages of the scene that have a label already.
     pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
-        let (mut texts, mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
+        let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
             let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
             let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
@@ -55,6 +55,7 @@ impl Wording {
         if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {
             texts = texts.iter().filter(|it| !it.is_empty()).map(|text| format!("{text} · {status}")).collect();
             texts.push(status);
+            mark = "";
         }
         texts.dedup();
         Self { texts, mark: mark.to_owned() }

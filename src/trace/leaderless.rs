@@ -7,8 +7,8 @@ use super::import::{Format, Trace};
 use super::violation::{Hint, Stall};
 use crate::raft::ReplicaId;
 
-/// Longer than any election timeout with which the lab's tests can pass reliably.
-const IDLE_US: u64 = 2_000_000;
+/// Longer than a generous election timeout of 3 s. The lab's tests wait about 5 s for a leader.
+const IDLE_US: u64 = 3_200_000;
 
 /// The nodes of a complete recording whose election timer should have expired long before its end.
 pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) -> Vec<Hint> {
@@ -24,7 +24,7 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
     // An idle minority beside a working leader explains no failure.
     let is_minority = !hints.is_empty() && 2 * hints.len() < activities.len();
     let outage = || listed_elections(trace, calls).pop().filter(|row| row.leader.is_none())?.cause_event;
-    if is_minority && outage().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US) {
+    if is_minority && outage().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US / 2) {
         Vec::new()
     } else {
         hints

@@ -57,7 +57,7 @@ const STATEMENTS: &[Statement] = &[
     (r#"(?:core: |"@message":")marked as sealed"#, |it| it.note(Note::ShuttingDown)),
     (r#"(?:core: |"@message":")vault is sealed"#, |it| it.event(What::Stop)),
     (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |it| it.event(What::Stop)),
-    (r#"(?:server: |consul: |"@message":")New leader elected(?:: (?<name>[^\s=]+)$)?"#, |it| {
+    (r#"(?:server: |consul: |"@message":")New leader elected(?:: (?<name>[^\s=]+) *$)?"#, |it| {
         let leader = it.get("name").or_else(|| it.field("payload")).filter(|_| !it.line.contains("agent.client"))?;
         Some(Draft { leader: Some(leader), ..it.note(Note::Announced)? })
     }),

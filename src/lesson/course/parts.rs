@@ -39,7 +39,8 @@ impl Course {
     }
 
     /// The steps of each part, and its lesson's title or its own text.
-    pub(crate) fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
+    #[doc(hidden)]
+    pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
         self.steps.chunk_by(|step, next| step.part == next.part).scan(0, |end, steps| {
             let Step { title, words, .. } = &steps[0];
             let text = title.as_ref().unwrap_or(if words.says.is_empty() { &words.asks } else { &words.says });

@@ -1,7 +1,7 @@
 //! Holds the state of the features, and lends it to them.
 
 use super::places::{Navigation, PanelState};
-use crate::app::common::model::environment::{Outside, Units};
+use crate::app::common::model::environment::Outside;
 use crate::app::common::model::preferences::{self, Choices};
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
@@ -69,8 +69,6 @@ pub struct Page {
     pub(crate) share: Recording,
     pub(crate) state_editor: StateEditor,
     pub(crate) toolbar: Toolbar,
-    /// The lessons that walkthroughs include; empty until they have loaded in the current language.
-    pub(crate) units: Units,
     pub(crate) what_if: WhatIf,
 }
 
@@ -102,7 +100,6 @@ impl Page {
             share: Recording::default(),
             state_editor: StateEditor::restore(outside),
             toolbar: Toolbar::default(),
-            units: Units::default(),
             what_if: WhatIf::restore(outside),
         };
         page.look.is_close = page.choices.is_close;
@@ -118,8 +115,8 @@ impl Page {
     }
 
     pub(super) fn control(&mut self) -> RunControl<'_> {
-        let Self { runs, time, look, protocol, school, units, toolbar, beside, later_us, notice, .. } = self;
-        RunControl { runs, time, look, protocol, school, units, toolbar, beside, later_us, notice }
+        let Self { runs, time, look, protocol, school, lessons, toolbar, beside, later_us, notice, .. } = self;
+        RunControl { runs, time, look, protocol, school, units: &lessons.units, toolbar, beside, later_us, notice }
     }
 
     /// The current run; `None` while an imported log is open.

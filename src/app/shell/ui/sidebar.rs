@@ -77,7 +77,7 @@ fn panel(page: &Page, on: &Callbacks) -> Option<Html> {
         Overlay::Membership => membership::ui::panel(context),
         Overlay::Walkthrough => walkthrough::ui::editor::panel(
             &page.author,
-            &page.units,
+            &page.lessons.units,
             send,
             &on.page.reform(PageMsg::Walkthrough),
             &on.page.reform(PageMsg::Document),

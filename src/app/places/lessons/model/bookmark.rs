@@ -2,7 +2,7 @@
 
 use super::attempts::{AttemptKey, load_saved_run};
 use super::progress::LessonProgress;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::{Outside, Units};
 use crate::app::places::assignments::model::challenges;
 use crate::app::stage::run::model::course::School;
 use crate::app::stage::saved_runs::model::current::Runs;
@@ -22,6 +22,8 @@ pub struct Resumption {
 /// What has been written so far, so that only changes are written.
 #[derive(Clone, Debug, Default)]
 pub struct Bookmark {
+    /// The lessons that walkthroughs include; empty until they have loaded in the current language.
+    pub units: Units,
     /// The name of the shared goal that was started last.
     pub goal: String,
     /// The assignment and the student to whom the lesson's challenge belongs.

@@ -219,7 +219,7 @@ impl App {
     pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
         if let Some(units) = units {
             self.page.school.translate_units(&units);
-            self.page.units = units.clone();
+            self.page.lessons.units = units.clone();
             return (self.places.units, self.places.download) = (units, Download::Complete);
         }
         self.places.download = Download::Absent;

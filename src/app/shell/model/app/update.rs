@@ -126,7 +126,7 @@ impl App {
 
     fn change_language(&mut self, code: &str) {
         self.outside.route.other.set("lang", Some(code));
-        self.page.units = Units::default();
+        self.page.lessons.units = Units::default();
         self.places.download =
             if self.page.school.open_course().is_some() { Download::Wanted } else { Download::Absent };
         self.request_lessons();

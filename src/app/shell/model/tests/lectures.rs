@@ -236,14 +236,14 @@ fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
     let mut tab = BrowserTab::sandbox();
     tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
     for _ in 0..3 {
-        let lesson = suggestion(&tab.page().author.draft, &tab.page().units).unwrap();
+        let lesson = suggestion(&tab.page().author.draft, &tab.page().lessons.units).unwrap();
         tab.send(PageMsg::Walkthrough(AuthorMsg::Include(lesson)));
     }
     tab.reload();
     let (draft, names) = (&tab.page().author.draft, ["who-leads", "two-ask-at-once", "write-done"]);
     assert_eq!(draft.steps, names.map(Step::of_lesson));
     assert_eq!(
-        minutes(draft, &tab.page().units),
+        minutes(draft, &tab.page().lessons.units),
         names.map(|it| usize::from(unit(it).lesson.minutes)).iter().sum::<usize>()
     );
     tab.send(PageMsg::Walkthrough(AuthorMsg::Preview));

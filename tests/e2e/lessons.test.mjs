@@ -122,7 +122,8 @@ test("an answer moves no choice, and the primary button follows the text", async
   await button(page, "yes").click();
   await until(page, "the answer", async () => await solid(page).count() > 0);
   assert.deepEqual(await columns(), before);
-  assert.match(await page.locator(".feedback.incorrect .headline").textContent(), /“no”/);
+  assert.match(await page.locator(".feedback.incorrect .headline").textContent(), /You said “yes”/);
+  assert.match(await page.locator(".choices .so").textContent(), /^no/);
   const [choices, next] = [await page.locator(".choices").boundingBox(), await solid(page).boundingBox()];
   assert.ok(next.y - choices.y - choices.height < 20);
   await it.done();

@@ -106,6 +106,9 @@ pub(crate) fn outcomes(args: &OutcomesArgs, out: &mut Output) -> Result<Verdict>
         format!("{name} ({} of {} runs). {}", it["count"], report["runs"], text(&it["text"]))
     };
     let mut lines: Vec<String> = items(&report["outcomes"]).map(possible).collect();
+    if report["no_election"] != 0 {
+        lines.push(format!("No election ({} of {} runs).", report["no_election"], report["runs"]));
+    }
     lines.extend(items(&report["excluded"]).map(|it| format!("Node {}: {}", it["node"], text(&it["text"]))));
     lines.push(
         if report["is_exhaustive"] == true { "The list is complete." } else { "Other outcomes may be possible." }

@@ -90,3 +90,23 @@ answer-entry-differs = The leader, { $nodes }, does not have the entry and may o
 answer-entry-no-leader = There is no leader to commit the entry.
 answer-entry-at-risk = The entry could be overwritten: { $nodes } can win an election without it.
 answer-entry-on-winners = Every node that can currently win an election has the entry.
+answer-entry-older = It is from an older { $term_word }, so the leader commits it only together with an entry from { $term }.
+answer-can-commit = { $count ->
+        [one] The entry
+       *[other] The entries
+    } can still be committed, for example with { $leader } as the leader.
+answer-can-commit-repaired = { $count ->
+        [one] The entry
+       *[other] The entries
+    } can still be committed, for example with all nodes running and connected, and { $leader } as the leader.
+answer-never-commits = { $count ->
+        [one] The entry
+       *[other] The entries
+    } can never be committed: no node can be elected with { $count ->
+        [one] it
+       *[other] them
+    }, because { $nodes } would reject that node’s log.
+answer-commit-undetermined = No way to commit { $count ->
+        [one] the entry
+       *[other] the entries
+    } was found, but none is ruled out.

@@ -37,6 +37,7 @@ rejection-own-vote--kept-vote = its votedFor names the voter itself, and a new t
 rejection-voted--kept-vote = its votedFor names { $other }, and a new term does not clear it
 because-votes-cast--kept-vote = This node needs { $need } votes, but the votedFor of { $voters } names another node. The node may win a later election.
 raft-elected--stale-votes = { $node } has counted enough votes, which can include votes from earlier elections. It becomes the { GLOSSARY("leader", "leader") } of { $term } and sends AppendEntries to the other nodes.
+preview-late-vote--stale-votes = { $node } grants the vote
 
 ## Log comparisons
 
@@ -70,8 +71,10 @@ brief-committed--self-count = At least { $need } nodes, counting the leader, hav
 brief-committed-entry--self-count = At least { $need } nodes, counting the leader, have { $entry }. It is committed.
 raft-older-term--on-all = The entry at { $index } is on enough nodes, but is from { $term }. It commits with an entry from { $current }, or once every node has all of { $node }’s earlier entries.
 because-older-term--on-all = { $entry } is on enough nodes, but is from an older { $term_word }. It commits with the { $entry_word } of { $leader } at { $start }, or once every node has the whole log before that.
+answer-entry-older--on-all = It is from an older { $term_word }. It commits with an entry from { $term }, or once every node has all of the leader’s earlier entries.
 raft-commit-learned--unverified-commit = { $node } advances its commitIndex to { $index } without knowing that its { GLOSSARY("log", "log") } matches the leader’s.
 raft-up-to-date--always-truncates = { $node } has nothing to append, and keeps no uncommitted entry after those of the request. Its last index is { $last }.
+preview-truncates--always-truncates = { $node } truncates its log
 
 ## Membership changes and leadership transfer
 
@@ -79,3 +82,22 @@ raft-members--committed-configuration = { $node } appends a configuration entry 
 raft-joint-voters--one-majority = { $old } and { $voters } form one voter set, of which any { GLOSSARY("majority", "majority") } decides.
 raft-transfer-waits--early-transfer = { $node } starts a leadership transfer to { $to } and stops accepting commands. It does not wait for the target to catch up.
 raft-timeout-now-sent--early-transfer = { $node } sends TimeoutNow to { $to }, whether or not that node’s { GLOSSARY("log", "log") } is up to date.
+
+## A timer that is fired by hand
+
+brief-timeout--forced = { $node } is forced to time out, so it starts an election.
+brief-pre-vote-starts--forced = { $node } is forced to time out. It requests pre-votes and stays in { $term }.
+raft-pre-vote-starts--forced = { $node } becomes a pre-candidate and requests pre-votes while remaining in { $term }.
+raft-election-starts--forced = { $node } becomes a { GLOSSARY("candidate", "candidate") } in { $term }, votes for itself and requests { GLOSSARY("vote", "votes") }.
+raft-election-restarts--forced = { $node } starts a new election in { $term }, votes for itself and requests { GLOSSARY("vote", "votes") }.
+raft-quorum-lost--forced = { $node } has heard from too few voters since its last check. It steps down and stays in { $term }.
+raft-no-vote--forced = { $node } does not start an election because it is not a voter.
+kraft-fetch-timeout--forced = { $node } stops following { $leader }. It becomes prospective and requests pre-votes while remaining in { $epoch }.
+kraft-named-successor--forced = After the leader’s resignation, { $node } becomes prospective and requests pre-votes while remaining in { $epoch }.
+kraft-election-expired--forced = { $node } abandons its election. It becomes prospective again and requests pre-votes.
+kraft-pre-vote-starts--forced = { $node } becomes prospective and requests pre-votes while remaining in { $epoch }.
+kraft-pre-vote-expired--forced = { $node } abandons its pre-vote. It becomes unattached and stays in { $epoch }.
+kraft-quorum-lost--forced = { $node } resigns as the leader of { $epoch }.
+kraft-request-timed-out--forced = { $node } abandons its request to { $peer } and can retry it.
+kraft-backoff-over--forced = { $node } ends its retry backoff for { $peer }.
+kraft-shutdown-expired--forced = { $node } stops without completing its graceful shutdown.

@@ -106,7 +106,7 @@ caption-fault = fault
 
 ## The effect of a next event
 
-preview-vote = { $node } grants: { $candidate } has { $votes } of { $need }
+preview-vote = { $node } votes for { $candidate }, which has received { $votes } of { $need } so far
 preview-late-vote = { $node } grants, but the vote is no longer needed
 preview-pre-vote = { $node } grants the pre-vote
 preview-log-behind = { $node } rejects the candidate’s log
@@ -114,16 +114,23 @@ preview-has-leader = { $node } does not vote: a leader is active
 preview-own-vote = { $node } rejects: it voted for itself
 preview-other-vote = { $node } rejects: it voted for { $other }
 preview-term-taken = { $node } rejects: it is already in { $term }
-preview-rejects = { $node } rejects it
+preview-rejects = { $node } rejects the request
 preview-stops = { $node } stops
 preview-busy = { $node } is busy, so it waits
 preview-leader = { $node } becomes the leader
 preview-candidate = { $node } starts an election for { $term }
 preview-prospective = { $node } requests pre-votes
-preview-count = { $node } has counted { $votes } of { $need }
+preview-count = { $node } receives the vote and has { $votes } of { $need }
+preview-count-pre-vote = { $node } receives the pre-vote and has { $votes } of { $need }
+preview-count-rejection = { $node } receives a rejection
+preview-abandons-election = { $node } abandons its election
+preview-abandons-pre-vote = { $node } abandons its pre-vote
+preview-it = it
+preview-both = { $first }; { $second }
+preview-violation = safety is violated: { $effect }
 preview-steps-down = { $node } steps down
 preview-truncates = { $node } deletes conflicting { $entries_word }
-preview-appends = { $node }’s log grows to { $entry }
+preview-appends = { $node } extends its log to { $entry }
 preview-commits = { $node } marks { $entry } as committed
 preview-follows = { $node } follows { $leader }
 preview-term = { $node } adopts { $term }
@@ -145,13 +152,37 @@ outcome-leads = { $node } is the leader
 outcome-split = Split vote
 outcome-no-winner = No winner
 outcome-cannot-win = { $nodes } cannot win
+outcome-cannot-win-now = { $nodes } cannot win now
+outcome-no-election = No election
+outcome-no-candidate = No new election begins within { $duration }.
+outcome-votes-after-timeouts = If the voters stop hearing from the leader, it can be elected by { $nodes }.
+outcome-votes-after-catching-up = If its log catches up first, it can be elected by { $nodes }.
+outcome-votes-other-timing = With a different timing of messages and timers, it can be elected by { $nodes }.
 outcome-undetermined = { $nodes }: undetermined
 outcome-votes = It can get the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes } first.
-outcome-votes-divided = { $nodes } divide the votes, and none gets a majority.
-outcome-votes-late = Too few votes arrive before the next timeout.
+outcome-votes-divided = { $nodes } divide the votes, and none gets enough.
+outcome-any-votes-divided = Several candidates divide the votes, and none gets enough.
+outcome-unreachable = { $nodes } { $count ->
+        [one] requests
+       *[other] request
+    } votes, but cannot reach enough voters.
+outcome-any-unreachable = No candidate can reach enough voters.
+outcome-log-rejected = { $nodes } { $count ->
+        [one] requests votes, but is rejected for its log
+       *[other] request votes, but are rejected for their logs
+    }.
+outcome-any-log-rejected = A candidate is rejected for its log.
+outcome-ignored = Voters that still hear from a leader ignore { $nodes }.
+outcome-any-ignored = Voters that still hear from a leader ignore the candidates.
+outcome-votes-late = Too few votes arrive in time.
+outcome-next-leader = Next leader: { $list }.
+outcome-next-share = { $node } ({ $share })
+outcome-next-none = none within { $duration }
+outcome-no-next-leader = No new leader follows within { $duration }.
+outcome-assumption = Nodes and links stay as they are, but messages can be late or lost, and timers can expire in any order.
 outcome-sampled = This happened in a random run.
 outcome-down = A node that is down starts no election.
 outcome-paused = A paused node counts no votes.
@@ -164,10 +195,9 @@ outcome-log-behind = { $nodes } { $count ->
        *[other] have more up-to-date logs
     }, which leaves too few votes.
 outcome-not-found = No way to win was found, but none is ruled out.
-outcome-exhaustive = No order of messages and timeouts gives another outcome.
+outcome-exhaustive = No other node can win.
 outcome-not-exhaustive = The search was not exhaustive.
 outcome-shares = Shares are from { $runs } runs with this network and these timers.
-outcome-shares-without-election = In { $count } of { $runs } runs with this network and these timers, no election began.
 
 ## The history of a state
 

@@ -31,6 +31,7 @@ rejection-own-vote--kept-vote = 它的 votedFor 是它自己，而新任期不�
 rejection-voted--kept-vote = 它的 votedFor 是{ $other }，而新任期不会清空 votedFor
 because-votes-cast--kept-vote = 它需要 { $need } 票，但{ $voters } 的 votedFor 是其他节点。它仍有可能赢得之后的选举。
 raft-elected--stale-votes = { $node } 已计得足够的选票，其中可能有先前选举的选票。它成为{ $term } 的{ GLOSSARY("leader", "领导者") }，并向其他节点发送 AppendEntries。
+preview-late-vote--stale-votes = { $node } 同意投票
 
 ## Log comparisons
 
@@ -61,8 +62,10 @@ brief-committed--self-count = 包括领导者在内，至少 { $need } 个节点
 brief-committed-entry--self-count = 包括领导者在内，至少 { $need } 个节点已有{ $entry }，它已提交。
 raft-older-term--on-all = { $index } 的条目已在足够多的节点上，但它属于{ $term }。它会随{ $current } 的条目提交，或在每个节点都有{ $node } 的全部旧条目后提交。
 because-older-term--on-all = { $entry } 已在足够多的节点上，但它属于旧{ $term_word }。它会随{ $leader } 在{ $start } 的{ $entry_word }提交，或在每个节点都有此前的全部日志后提交。
+answer-entry-older--on-all = 它属于旧{ $term_word }，将与{ $term } 的条目一起提交，或在所有节点都拥有领导者之前的全部条目时提交。
 raft-commit-learned--unverified-commit = { $node } 将 commitIndex 推进到{ $index }，但并未确认自己的{ GLOSSARY("log", "日志") }与领导者一致。
 raft-up-to-date--always-truncates = { $node } 无需追加条目，也不保留该请求之后的未提交条目。最后索引为 { $last }。
+preview-truncates--always-truncates = { $node } 截断日志
 
 ## Membership changes and leadership transfer
 
@@ -70,3 +73,22 @@ raft-members--committed-configuration = { $node } 在{ $index } 追加新配置�
 raft-joint-voters--one-majority = { $old } 与{ $voters } 合为一组投票者，其中任一{ GLOSSARY("majority", "多数派") }即可决定。
 raft-transfer-waits--early-transfer = { $node } 开始将领导权转移给{ $to }，并停止接受命令。它不等待对方追上日志。
 raft-timeout-now-sent--early-transfer = 无论{ $to } 的{ GLOSSARY("log", "日志") }是否最新，{ $node } 都向它发送 TimeoutNow。
+
+## A timer that is fired by hand
+
+brief-timeout--forced = { $node } 被强制超时，发起选举。
+brief-pre-vote-starts--forced = { $node } 被强制超时。它请求预投票，仍留在 { $term }。
+raft-pre-vote-starts--forced = { $node } 成为预候选人并请求预投票，仍处于{ $term }。
+raft-election-starts--forced = { $node } 成为{ $term } 的{ GLOSSARY("candidate", "候选人") }，投票给自己并请求{ GLOSSARY("vote", "选票") }。
+raft-election-restarts--forced = { $node } 在{ $term } 重新发起选举，投票给自己并请求{ GLOSSARY("vote", "选票") }。
+raft-quorum-lost--forced = { $node } 自上次检查以来联系到的投票者太少。它退位，仍处于{ $term }。
+raft-no-vote--forced = { $node } 不是投票者，因此不发起选举。
+kraft-fetch-timeout--forced = { $node } 不再跟随{ $leader }。它成为预候选人并请求预投票，仍处于{ $epoch }。
+kraft-named-successor--forced = 领导者已退位。{ $node } 成为预候选人并请求预投票，仍处于{ $epoch }。
+kraft-election-expired--forced = { $node } 放弃本次选举，重新成为预候选人并请求预投票。
+kraft-pre-vote-starts--forced = { $node } 成为预候选人并请求预投票，仍处于{ $epoch }。
+kraft-pre-vote-expired--forced = { $node } 放弃预投票，进入未关联状态，仍处于{ $epoch }。
+kraft-quorum-lost--forced = { $node } 从{ $epoch } 退位。
+kraft-request-timed-out--forced = { $node } 放弃发给{ $peer } 的请求，可以重试。
+kraft-backoff-over--forced = { $node } 结束对{ $peer } 的重试退避。
+kraft-shutdown-expired--forced = { $node } 未完成优雅关闭，直接停止。

@@ -48,7 +48,19 @@ export interface Outcomes {
   /** The term of the election in progress. */
   term: number | null;
   /** `nodes` are voters that can elect the winner, or the candidates of a split vote. `fragment` plays the outcome. */
-  outcomes: { code: "wins" | "split_vote" | "no_winner"; node: number | null; nodes: number[]; text: string; count: number; fragment: string | null }[];
+  outcomes: {
+    code: "wins" | "split_vote" | "no_winner";
+    node: number | null;
+    nodes: number[];
+    /** Set for `no_winner`, which is listed once for each reason. */
+    reason: "unreachable" | "log_rejected" | "leader_active" | "votes_missing" | null;
+    text: string;
+    /** These counts and `no_election` add up to `runs`. */
+    count: number;
+    /** Without a winner: the nodes that were elected next, the most frequent first. */
+    next_leaders: { node: number; count: number }[];
+    fragment: string | null;
+  }[];
   excluded: { node: number; code: string; args: Record<string, unknown>; text: string; count: number }[];
   is_exhaustive: boolean;
   runs: number;

@@ -85,7 +85,7 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
     let mut explain = |offset: u64, entry: Entry| {
         let known = explained.entry(offset).or_default();
         let place = known.iter().position(|(it, _)| is_same(*it, entry)).unwrap_or_else(|| {
-            known.push((entry, answerer.entry(offset, entry)));
+            known.push((entry, answerer.entry(offset, entry, None)));
             known.len() - 1
         });
         known[place].1.clone()

@@ -26,11 +26,11 @@ impl Prospect {
     }
 }
 
-pub(super) fn is_running(sim: &Sim, id: ReplicaId) -> bool {
+pub(crate) fn is_running(sim: &Sim, id: ReplicaId) -> bool {
     sim.replica(id).is_some() && !sim.is_paused(id)
 }
 
-pub(super) fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
+pub(crate) fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
     !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM
 }
 

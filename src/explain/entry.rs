@@ -96,3 +96,20 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> Because {
         None => Because::Unknown,
     }
 }
+
+/// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from there on.
+pub(super) fn divergence(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
+    while start < end {
+        let middle = start.midpoint(end);
+        match (entry_on(sim, leader, middle), entry_on(sim, id, middle)) {
+            (Some(one), Some(other)) if is_same(one, other) => start = middle + 1,
+            _ => end = middle,
+        }
+    }
+    start
+}
+
+/// Whether the rule of §5.4.2 is disabled, so that enough replicas also commit an entry of an earlier term.
+pub(crate) fn commits_older_by_count(sim: &Sim) -> bool {
+    sim.settings().protocol.switched_off().iter().any(|rule| ["count_own_term", "own_epoch"].contains(rule))
+}

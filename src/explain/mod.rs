@@ -7,6 +7,7 @@
 
 mod ask;
 mod because;
+pub(crate) mod dead_end;
 pub(crate) mod durability;
 mod election;
 mod entry;
@@ -20,10 +21,10 @@ pub use ask::{Question, ask};
 pub use because::Because;
 pub use election::{Prospect, prospect, reach};
 pub(crate) use election::{
-    deposing_voters, has_active_leader, has_quorum, is_timer_cancelled, suppressing_leader, unaware_voters,
-    wiped_voters,
+    delivers, deposing_voters, has_active_leader, has_quorum, is_running, is_timer_cancelled, suppressing_leader,
+    unaware_voters, wiped_voters,
 };
-pub(crate) use entry::{acknowledged, committed_entry, is_same, stored_log};
+pub(crate) use entry::{acknowledged, commits_older_by_count, committed_entry, is_same, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
 pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
@@ -159,6 +160,16 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let calls = trace.iter().filter_map(call).collect();
     let sent = trace.iter().filter(|event| matches!(event.what, What::Sent { .. })).count();
     Explanation { trigger, why, then, fault, refused, calls, sent, is_open }
+}
+
+/// Whether a step fired a node's timer by hand, directly or by running the timer's task.
+pub(crate) fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
+    let runs_timer = || trace.iter().any(|it| matches!(it.what, What::Task { kind: TaskKind::Timer(_), .. }));
+    trace.iter().any(|event| match event.what {
+        What::Command(Command::RunNow { event: EventName::Timer { .. } }) => true,
+        What::Command(Command::RunNow { event: EventName::Task { .. } }) => runs_timer(),
+        _ => false,
+    })
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 //! only on the state and on the last change, so that going back to a moment shows the same headline.
 
 use super::election::{has_quorum, votes_cast};
-use super::entry::{entry_on, is_same, voting_holders};
+use super::entry::{divergence, voting_holders};
 use crate::raft::{
     AnyNote, Entry, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Theme, Verdict, Votes,
 };
@@ -232,18 +232,6 @@ const fn write(offset: u64, entry: Entry) -> Option<Write> {
         Payload::Set { key, value } => Some(Write { key, value, offset }),
         _ => None,
     }
-}
-
-/// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from there on.
-fn divergence(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
-    while start < end {
-        let middle = start.midpoint(end);
-        match (entry_on(sim, leader, middle), entry_on(sim, id, middle)) {
-            (Some(one), Some(other)) if is_same(one, other) => start = middle + 1,
-            _ => end = middle,
-        }
-    }
-    start
 }
 
 /// The uncommitted write to report. That is usually the first one, but entries of earlier terms stay uncommitted while logs are

@@ -1,84 +1,140 @@
-//! How an election can end: who can win it, whether it can end without a winner, and how often each happens.
+//! How an election can end: who can win it, why it can end without a winner, and how often each happens.
 //!
-//! With a candidate, the question is how its term ends. Each outcome then has a strategy that produces it, and a node is
-//! excluded only by an argument that holds for every order of messages and timeouts. Without a candidate, the question
-//! is who can win the next election, which `explain` answers.
+//! Everything here assumes that nodes and links stay as they are, while messages can be late or lost and timers can
+//! expire in any order. Each outcome has a run that produces it, and `ballots` classifies all of these runs alike.
+//!
+//! With a candidate, the question is how its term ends, and a node is excluded only by an argument that holds for all
+//! such runs. Without one, the question is who can be elected next; a node without a run has its present obstacle.
 
+mod ballots;
+mod no_winner;
 mod obstacle;
+mod script;
 mod shares;
-mod strategy;
+mod win;
 
+pub use ballots::{Defeat, Outcome};
 pub use obstacle::Obstacle;
-pub use shares::{Outcome, RUNS, Shares, shares};
+pub use shares::{RUNS, Share, Shares, shares, wait_us};
 
-use crate::explain::{Because, is_timer_cancelled, prospect};
+use crate::explain::{Because, is_timer_cancelled, prospect, reach};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
-use strategy::open_term;
+use ballots::open_term;
+use no_winner::no_winner;
+use obstacle::Proofs;
+use win::win;
+
+/// The run that produces an outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Example {
+    /// The node times out first, as its prospect assumes.
+    Campaign(ReplicaId),
+    /// The script that elects the node in this term.
+    Win(ReplicaId, u32),
+    /// The script that elects no node.
+    NoWinner,
+    /// The random continuation with this seed.
+    Sample(u32),
+}
+
+impl Example {
+    /// The session, continued up to the outcome.
+    #[must_use]
+    pub fn play(self, session: &Session) -> Option<Session> {
+        match self {
+            Self::Campaign(id) => session.ending_at(session.position()).demonstrate(Demonstration::Election(id)),
+            Self::Win(id, term) => win(session, id, term)?.run.replay(session),
+            Self::NoWinner => no_winner(session)?.run.replay(session),
+            Self::Sample(seed) => shares::example(session, seed),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Possibility {
+    pub outcome: Outcome,
+    /// Voters that can elect the winner, or the candidates that lose in the example.
+    pub nodes: ReplicaSet,
+    pub example: Example,
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcomes {
     /// The term of the election in progress.
     pub term: Option<u32>,
-    /// Each possible winner, with voters that can elect it.
-    pub winners: Vec<(ReplicaId, ReplicaSet)>,
-    /// If the election can end without a winner: the candidates that can split the vote, or none if it takes lost messages.
-    pub no_winner: Option<ReplicaSet>,
+    /// The winners come first.
+    pub possible: Vec<Possibility>,
     pub excluded: Vec<(ReplicaId, Obstacle)>,
-    /// Whether nothing else can happen without a further action on a node or a link.
+    /// Whether it is decided for every node if it can win, and for the election if it can end without a winner.
     pub is_exhaustive: bool,
 }
 
-/// Whether a node can win the next election, if no election is in progress.
-fn next_winner(session: &Session, id: ReplicaId) -> Result<ReplicaSet, Obstacle> {
-    let sim = session.sim();
+impl Outcomes {
+    /// Adds what happened in random runs. Such a run is also the better example of an election without a winner.
+    #[must_use]
+    pub fn with(&self, shares: &Shares) -> Self {
+        let mut all = self.clone();
+        for &Share { outcome, nodes, seed, .. } in &shares.outcomes {
+            all.excluded.retain(|&(id, _)| outcome != Outcome::Winner(id));
+            all.possible.retain(|it| it.outcome != outcome || it.example != Example::NoWinner);
+            if all.possible.iter().all(|it| it.outcome != outcome) {
+                all.possible.push(Possibility { outcome, nodes, example: Example::Sample(seed) });
+            }
+        }
+        all.possible.sort_by_key(|it| it.outcome);
+        all
+    }
+}
+
+fn winner_of(session: &Session, id: ReplicaId, term: u32) -> Option<Possibility> {
+    let (outcome, nodes) = win(session, id, term)?.ballots.outcome();
+    Some(Possibility { outcome, nodes, example: Example::Win(id, term) })
+}
+
+/// Whether a node can be elected next, if no election is in progress.
+fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle> {
+    let (sim, example) = (session.sim(), Example::Campaign(id));
     let prospect = prospect(sim, session.playhead_us(), id);
     // The prospect covers neither the states after a violation nor messages that wait for work.
     let is_doubtful = !sim.violations().is_empty() || sim.ids().any(|id| sim.has_unfinished_work(id));
-    match prospect.because {
-        Because::IsDown => Err(Obstacle::Down),
-        Because::IsPaused => Err(Obstacle::Paused),
-        Because::Nothing if is_doubtful && session.demonstrate(Demonstration::Election(id)).is_none() => {
-            Err(Obstacle::NotFound)
+    let obstacle = match prospect.because {
+        Because::IsDown => return Err(Obstacle::Down),
+        Because::IsPaused => return Err(Obstacle::Paused),
+        because @ (Because::Leads | Because::IsObserver | Because::TooFewInReach { .. }) => {
+            return Err(Obstacle::Now(because));
         }
-        Because::Nothing if !is_timer_cancelled(sim, id) => Ok(prospect.votes),
-        because => Err(Obstacle::Now(because)),
-    }
+        Because::Nothing if is_timer_cancelled(sim, id) => Obstacle::Now(Because::Nothing),
+        Because::Nothing if is_doubtful && example.play(session).is_none() => Obstacle::NotFound,
+        Because::Nothing => return Ok(Possibility { outcome: Outcome::Winner(id), nodes: prospect.votes, example }),
+        because => Obstacle::Now(because),
+    };
+    let peers = reach(sim, id, sim.votes(id).unwrap_or_default().voters);
+    let term = peers.iter().chain([id]).filter_map(|it| Some(sim.status(it)?.epoch + 1)).max();
+    let term = term.filter(|&term| Proofs::new(session, term).obstacle(id).is_none());
+    term.and_then(|term| winner_of(session, id, term)).ok_or(obstacle)
 }
 
 #[must_use]
 pub fn outcomes(session: &Session) -> Outcomes {
     let (sim, term) = (session.sim(), open_term(session.sim()));
-    let (mut winners, mut excluded) = (Vec::new(), Vec::new());
+    let election = term.map(|term| (term, Proofs::new(session, term)));
+    let (mut possible, mut excluded) = (Vec::new(), Vec::new());
     for id in sim.ids() {
-        let verdict = match term {
+        let verdict = match &election {
             None => next_winner(session, id),
-            Some(term) => match obstacle::proven(sim, id, term) {
-                Some(obstacle) => Err(obstacle),
-                None => strategy::win(session, id, term).map(|(_, voters)| voters).ok_or(Obstacle::NotFound),
-            },
+            Some((_, proofs)) if let Some(obstacle) = proofs.obstacle(id) => Err(obstacle),
+            Some((term, _)) => winner_of(session, id, *term).ok_or(Obstacle::NotFound),
         };
         match verdict {
-            Ok(voters) => winners.push((id, voters)),
+            Ok(possibility) => possible.push(possibility),
             Err(obstacle) => excluded.push((id, obstacle)),
         }
     }
-    let no_winner = strategy::no_winner(session).map(|(_, candidates)| candidates);
+    let undecided = no_winner(session).map(|it| it.ballots.outcome());
+    possible.extend(undecided.map(|(outcome, nodes)| Possibility { outcome, nodes, example: Example::NoWinner }));
     let is_exhaustive = excluded.iter().all(|(_, it)| !matches!(it, Obstacle::NotFound | Obstacle::Now(_)))
-        && (no_winner.is_some() || sim.replicas() == 1)
+        && (undecided.is_some() || sim.replicas() == 1)
         && session.scheduled().is_empty();
-    Outcomes { term, winners, no_winner, excluded, is_exhaustive }
-}
-
-/// The run, continued until it has an outcome. If no strategy produces that, the first of the random runs that does.
-#[must_use]
-pub fn play(session: &Session, outcome: Outcome) -> Option<Session> {
-    let scripted = match (outcome, open_term(session.sim())) {
-        (Outcome::Winner(id), Some(term)) => strategy::win(session, id, term).and_then(|(run, _)| run.replay(session)),
-        (Outcome::Winner(id), None) => {
-            next_winner(session, id).ok().and_then(|_| session.demonstrate(Demonstration::Election(id)))
-        }
-        (Outcome::NoWinner, _) => strategy::no_winner(session).and_then(|(run, _)| run.replay(session)),
-    };
-    scripted.or_else(|| shares::example(session, outcome))
+    Outcomes { term, possible, excluded, is_exhaustive }
 }

@@ -1,9 +1,10 @@
 //! Arguments that a node cannot win a term, whatever the order of messages and timeouts.
 
-use crate::explain::Because;
 use crate::explain::durability::has_guarantees;
-use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
-use crate::sim::{PPM, Sim};
+use crate::explain::{Because, delivers, is_running};
+use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
+use crate::session::Session;
+use crate::sim::{Action, Command, Sim};
 use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
@@ -16,7 +17,7 @@ pub enum Obstacle {
     Voted {
         candidate: ReplicaId,
     },
-    /// It has reached the term without being a candidate, so its next election is for a later one.
+    /// It cannot become a candidate in the term, so its next election is for a later one.
     PastTerm,
     /// These voters have voted otherwise, or cannot exchange messages with it.
     TooFewVotes {
@@ -34,77 +35,161 @@ pub enum Obstacle {
     NotFound,
 }
 
-/// Whether no log can change before `term` or a later term has a leader.
-fn are_logs_fixed(sim: &Sim, term: u32) -> bool {
-    let mut running = sim.ids().filter(|&id| sim.replica(id).is_some()).filter_map(|id| sim.status(id));
-    let is_harmless = |to, message: &crate::sim::Mail| {
-        let summary = message.summary();
-        let is_empty_request = (summary.traffic(), summary.verdict) == (Traffic::Quiet, Verdict::Asks);
-        sim.replica(to).is_none() || is_empty_request || summary.traffic() == Traffic::Votes
-    };
-    running.all(|it| {
-        it.epoch >= term || it.epoch + 1 == term && !matches!(it.role, RoleKind::Leader | RoleKind::Candidate)
-    }) && sim.leader().is_none()
-        && sim.flights().all(|(key, flight)| is_harmless(key.to, &flight.message))
+/// What the arguments about one term have in common.
+pub(super) struct Proofs<'a> {
+    sim: &'a Sim,
+    term: u32,
+    is_raft: bool,
+    /// Whether no node's voter set can change.
+    are_voters_fixed: bool,
+    /// The nodes that have received messages and not handled them yet.
+    queueing: ReplicaSet,
+    /// The nodes whose messages wait for their disks.
+    withholding: ReplicaSet,
+    /// The nodes whose logs can change before they reach the term.
+    changing: ReplicaSet,
 }
 
-pub(super) fn proven(sim: &Sim, id: ReplicaId, term: u32) -> Option<Obstacle> {
-    let Some(replica) = sim.replica(id) else { return Some(Obstacle::Down) };
-    if sim.is_paused(id) {
-        return Some(Obstacle::Paused);
-    }
-    let (status, tally) = (sim.status(id)?, sim.votes(id)?);
-    let is_candidate = (status.role, status.epoch) == (RoleKind::Candidate, term);
-    if status.epoch >= term && !is_candidate {
-        let vote = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
-        return Some(vote.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
-    }
-    let is_standard = has_guarantees(sim) && sim.settings().protocol.changes().is_empty();
-    let are_logs_fixed = are_logs_fixed(sim, term);
-    // A node that can still receive entries can also get another configuration.
-    if !is_standard || sim.ids().any(|id| sim.has_unfinished_work(id)) || !is_candidate && !are_logs_fixed {
-        return None;
-    }
-    if !is_candidate && !replica.may_campaign() {
-        return Some(Obstacle::NotAVoter);
-    }
-    let delivers = |from, to| !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM;
-    let is_in_flight = |from, to, verdict| {
-        sim.flights().any(|(key, flight)| {
-            let summary = flight.message.summary();
-            (key.from, key.to) == (from, to)
-                && (summary.traffic(), summary.verdict, summary.epoch) == (Traffic::Votes, verdict, term)
-        })
-    };
-    // A Raft candidate sends each request once.
-    let can_ask = !is_candidate || sim.settings().protocol.family() != Family::PAPER;
-    let has_granted = |voter| {
-        voter == id || is_candidate && tally.granted.contains(voter) || is_in_flight(voter, id, Verdict::Granted)
-    };
-    let is_free = |voter| {
-        let is_unused =
-            |it: crate::raft::Status| it.epoch < term || it.epoch == term && it.voted.is_none_or(|it| it == id);
-        sim.replica(voter).is_some()
-            && !sim.is_paused(voter)
-            && sim.status(voter).is_some_and(is_unused)
-            && delivers(voter, id)
-            && (can_ask && delivers(id, voter) || is_in_flight(id, voter, Verdict::Asks))
-    };
-    let voters = tally.voters;
-    let left: ReplicaSet = voters.all().iter().filter(|&voter| has_granted(voter) || is_free(voter)).collect();
-    if let Some(set) = voters.lacking(left) {
-        let left = left.intersection(set.all());
-        return Some(Obstacle::TooFewVotes {
-            unavailable: set.all().without(left),
-            left: left.len(),
-            need: set.majority(),
+impl<'a> Proofs<'a> {
+    pub fn new(session: &'a Session, term: u32) -> Self {
+        let sim = session.sim();
+        let is_raft = sim.settings().protocol.family() == Family::PAPER;
+        let has_changed_members = session.actions().iter().any(|it| {
+            it.step < session.position() && matches!(it.command, Action::Command(Command::ChangeMembers { .. }))
         });
+        // An observer of a dynamic quorum can join by itself.
+        let can_join = !is_raft && sim.ids().any(|id| !sim.is_voter(id));
+        let agree = sim.ids().filter_map(|id| sim.votes(id)).all(|it| it.voters == sim.voters());
+        let work = |id| sim.node_work(id, sim.now_us());
+        let mut proofs = Self {
+            sim,
+            term,
+            is_raft,
+            are_voters_fixed: !sim.settings().protocol.changes_voters() || agree && !has_changed_members && !can_join,
+            queueing: sim.ids().filter(|&id| work(id).inbox > 0 || !work(id).ready.is_empty()).collect(),
+            withholding: sim.ids().filter(|&id| work(id).withheld > 0).collect(),
+            changing: ReplicaSet::default(),
+        };
+        proofs.changing = proofs.changing_logs();
+        proofs
     }
-    let is_ahead = |&voter: &ReplicaId| {
-        let has_voted =
-            has_granted(voter) || sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id)));
-        are_logs_fixed && !has_voted && sim.log(voter).map(Log::last) > sim.log(id).map(Log::last)
-    };
-    let ahead: ReplicaSet = left.iter().filter(is_ahead).collect();
-    (!voters.is_majority(left.without(ahead))).then_some(Obstacle::LogBehind { ahead })
+
+    fn has(&self, id: ReplicaId, test: impl FnOnce(Status) -> bool) -> bool {
+        self.sim.status(id).is_some_and(test)
+    }
+
+    fn changing_logs(&self) -> ReplicaSet {
+        let Self { sim, term, .. } = *self;
+        let may_lead_earlier = |it: Status| {
+            it.epoch + 1 < term || it.epoch < term && matches!(it.role, RoleKind::Leader | RoleKind::Candidate)
+        };
+        let sources: ReplicaSet = sim
+            .ids()
+            .filter(|&id| is_running(sim, id) && (self.has(id, may_lead_earlier) || self.withholding.contains(id)))
+            .collect();
+        let carrying = sim.flights().filter(|(_, flight)| {
+            let it = flight.message.summary();
+            match it.traffic() {
+                Traffic::Entries => !self.is_raft || it.verdict == Verdict::Asks,
+                // An empty Fetch response can truncate.
+                Traffic::Quiet => !self.is_raft && it.verdict != Verdict::Asks,
+                _ => false,
+            }
+        });
+        let receiving = self.queueing.union(carrying.map(|(key, _)| key.to).collect());
+        let can_change = |id| receiving.contains(id) || sources.iter().any(|it| it == id || delivers(sim, it, id));
+        sim.ids().filter(|&id| self.has(id, |it| it.epoch < term) && can_change(id)).collect()
+    }
+
+    /// Whether an election message of this kind may be on its way: withheld, in flight or queued.
+    fn is_pending(&self, from: ReplicaId, to: ReplicaId, verdict: Verdict, term: u32) -> bool {
+        let mut flights = self.sim.flights().filter(|(key, _)| (key.from, key.to) == (from, to));
+        self.queueing.contains(to)
+            || self.withholding.contains(from) && delivers(self.sim, from, to)
+            || flights.any(|(_, flight)| {
+                let it = flight.message.summary();
+                (it.traffic(), it.verdict, it.epoch) == (Traffic::Votes, verdict, term)
+            })
+    }
+
+    /// Whether a node in the previous term can enter this one only by learning of it.
+    fn skips_term(&self, id: ReplicaId, status: Status) -> bool {
+        let (sim, tally) = (self.sim, self.sim.votes(id).unwrap_or_default());
+        // A KRaft voter responds to a pre-vote with its own epoch, which the prospective node then adopts.
+        let may_pre_vote = |&voter: &ReplicaId| {
+            is_running(sim, voter) && self.has(voter, |it| it.epoch < self.term)
+                || status.role == RoleKind::Prospective
+                    && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, status.epoch))
+        };
+        status.epoch + 1 == self.term
+            && match status.role {
+                RoleKind::Leader if self.is_raft => !sim.settings().protocol.has_check_quorum(),
+                RoleKind::Leader | RoleKind::Resigned => true,
+                _ if self.is_raft || !sim.settings().protocol.has_pre_vote() => false,
+                _ => !tally.voters.is_majority(sim.ids().filter(may_pre_vote).collect()),
+            }
+    }
+
+    /// Whether a voter's log is more up-to-date than a node's, and stays so until the term.
+    fn stays_ahead(&self, voter: ReplicaId, id: ReplicaId) -> bool {
+        let [theirs, own] = [voter, id].map(|it| self.sim.log(it).map(Log::last));
+        // No leader before this term deletes an entry of the previous one.
+        let only_grows = theirs.is_some_and(|(last, _)| last + 1 == self.term);
+        theirs > own && !self.changing.contains(id) && (only_grows || !self.changing.contains(voter))
+    }
+
+    pub fn obstacle(&self, id: ReplicaId) -> Option<Obstacle> {
+        let Self { sim, term, .. } = *self;
+        let Some(replica) = sim.replica(id) else { return Some(Obstacle::Down) };
+        if sim.is_paused(id) {
+            return Some(Obstacle::Paused);
+        }
+        let (status, tally) = (replica.status(), replica.votes());
+        let is_candidate = (status.role, status.epoch) == (RoleKind::Candidate, term);
+        if status.epoch >= term && !is_candidate {
+            let vote = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
+            return Some(vote.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
+        }
+        let is_standard = has_guarantees(sim) && sim.settings().protocol.changes().is_empty();
+        // A node that can still receive entries can also get another configuration.
+        if !is_standard || !self.are_voters_fixed && self.changing.contains(id) {
+            return None;
+        }
+        if !is_candidate && !replica.may_campaign() {
+            return Some(Obstacle::NotAVoter);
+        }
+        let may_have_voted = |voter| {
+            voter == id
+                || is_candidate && self.has(voter, |it| it.epoch > term || (it.epoch, it.voted) == (term, Some(id)))
+        };
+        let has_granted = |voter| {
+            voter == id
+                || may_have_voted(voter)
+                    && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, term))
+        };
+        // A Raft candidate sends each request once.
+        let can_ask = !is_candidate || !self.is_raft;
+        let is_free = |voter| {
+            is_running(sim, voter)
+                && self.has(voter, |it| it.epoch < term || it.epoch == term && it.voted.is_none_or(|it| it == id))
+                && delivers(sim, voter, id)
+                && (can_ask && delivers(sim, id, voter)
+                    || is_candidate && self.is_pending(id, voter, Verdict::Asks, term))
+        };
+        let voters = tally.voters;
+        let left: ReplicaSet = voters.all().iter().filter(|&voter| has_granted(voter) || is_free(voter)).collect();
+        if let Some(set) = voters.lacking(left) {
+            let left = left.intersection(set.all());
+            return Some(Obstacle::TooFewVotes {
+                unavailable: set.all().without(left),
+                left: left.len(),
+                need: set.majority(),
+            });
+        }
+        let ahead: ReplicaSet = left.iter().filter(|&it| !may_have_voted(it) && self.stays_ahead(it, id)).collect();
+        if !voters.is_majority(left.without(ahead)) {
+            return Some(Obstacle::LogBehind { ahead });
+        }
+        self.skips_term(id, status).then_some(Obstacle::PastTerm)
+    }
 }

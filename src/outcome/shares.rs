@@ -1,7 +1,7 @@
 //! How often each outcome happens when the run continues with other random numbers.
 
-use super::strategy::{candidates, open_term};
-use crate::raft::ReplicaId;
+use super::ballots::{Ballots, Outcome, candidates, open_term};
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Session, elected};
 use crate::sim::{Action, Placed, Sim};
 use serde::{Deserialize, Serialize};
@@ -10,90 +10,137 @@ use serde::{Deserialize, Serialize};
 pub const RUNS: u32 = 1_000;
 /// No further run starts after this many events.
 const EVENTS_MAX: u64 = 2_000_000;
-/// A run waits this many of the longest timeouts for an election to begin, and as long for it to end.
-const TIMEOUTS_MAX: u64 = 2;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
-    Winner(ReplicaId),
-    NoWinner,
+/// How long a run waits for an election to begin, then for it to end, and then for a leader.
+#[must_use]
+pub fn wait_us(session: &Session) -> u64 {
+    2 * session.base().protocol.longest_timeout_us()
 }
 
+/// The runs with one outcome.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Share {
+    pub outcome: Outcome,
+    pub count: u32,
+    /// The seed of the first of them.
+    pub seed: u32,
+    /// The winner's voters in that run, or the losing candidates.
+    pub nodes: ReplicaSet,
+    /// Whether all runs have these `nodes`.
+    pub has_same_nodes: bool,
+    /// Without a winner: how often each node is the next to be elected, by its index.
+    pub next: Vec<u32>,
+}
+
+/// The counts and `no_election` add up to `runs`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shares {
     pub runs: u32,
-    /// The runs that each node won, by its index.
-    pub wins: Vec<u32>,
-    pub no_winner: u32,
+    pub outcomes: Vec<Share>,
     /// The runs in which no election began.
     pub no_election: u32,
 }
 
 impl Shares {
     #[must_use]
-    pub fn count(&self, outcome: Outcome) -> u32 {
-        match outcome {
-            Outcome::Winner(id) => self.wins.get(id.index()).copied().unwrap_or(0),
-            Outcome::NoWinner => self.no_winner,
-        }
+    pub fn of(&self, outcome: Outcome) -> Option<&Share> {
+        self.outcomes.iter().find(|it| it.outcome == outcome)
     }
 }
 
-/// One continuation, and the position at which it is decided.
-fn sample(session: &Session, seed: u32) -> (Option<Outcome>, u64) {
-    let mut sim: Sim = session.sim().clone();
-    let wait_us = TIMEOUTS_MAX * session.base().protocol.longest_timeout_us();
-    let (mut term, mut end_us) = (open_term(&sim), session.playhead_us() + wait_us);
-    let _ = sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Action::Reseed { seed }));
-    while sim.next_due_us() <= end_us && sim.steps() < session.position() + EVENTS_MAX && sim.step() {
-        match (term, elected(&sim)) {
-            (_, Some((id, won))) if term.is_none_or(|term| term == won) => {
-                return (Some(Outcome::Winner(id)), sim.steps());
-            }
-            (None, _) => {
-                term = open_term(&sim);
-                end_us = term.map_or(end_us, |_| sim.now_us() + wait_us);
-            }
-            (Some(term), _) => {
-                let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|it| it.epoch < term);
-                if candidates(&sim, term).is_empty() && !sim.ids().any(is_behind) {
-                    break;
-                }
+/// One random continuation.
+struct Sample<'a> {
+    session: &'a Session,
+    sim: Sim,
+    /// The first node that it has elected, and its term.
+    elected: Option<(ReplicaId, u32)>,
+}
+
+impl<'a> Sample<'a> {
+    fn new(session: &'a Session, seed: u32) -> Self {
+        let mut sim = session.sim().clone();
+        let _ = sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Action::Reseed { seed }));
+        Self { session, sim, elected: None }
+    }
+
+    fn events(&self) -> u64 {
+        self.sim.steps() - self.session.position()
+    }
+
+    /// Runs until `is_done` holds after an event, or for [`wait_us`].
+    fn run_until(&mut self, mut is_done: impl FnMut(&Self) -> bool) {
+        let end_us = self.sim.now_us() + wait_us(self.session);
+        while self.sim.next_due_us() <= end_us && self.events() < EVENTS_MAX && self.sim.step() {
+            self.elected = self.elected.or_else(|| elected(&self.sim));
+            if is_done(self) {
+                break;
             }
         }
     }
-    (term.map(|_| Outcome::NoWinner), sim.steps())
-}
 
-/// The continuations with the seeds from 0 on, within the limit of events.
-fn samples(session: &Session, runs: u32) -> impl Iterator<Item = (u32, Option<Outcome>, u64)> {
-    (0..runs).scan(0, |events, seed| {
-        let (outcome, end) = (*events < EVENTS_MAX).then(|| sample(session, seed))?;
-        *events += end - session.position();
-        Some((seed, outcome, end))
-    })
+    /// Runs to the end of the election in progress, or of the next one. `None` if none begins.
+    fn decide(&mut self) -> Option<(Outcome, ReplicaSet)> {
+        if open_term(&self.sim).is_none() {
+            self.run_until(|it| it.elected.is_some() || open_term(&it.sim).is_some());
+        }
+        let term = self.elected.map(|(_, term)| term).or_else(|| open_term(&self.sim))?;
+        let mut ballots = Ballots::new(&self.sim, term);
+        if self.elected.is_some() {
+            ballots.observe(&self.sim);
+            return Some(ballots.outcome());
+        }
+        self.run_until(|Sample { sim, elected, .. }| {
+            ballots.observe(sim);
+            let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|it| it.epoch < term);
+            let is_closed = || elected.is_some_and(|(_, won)| won > term) || !sim.ids().any(is_behind);
+            ballots.winner.is_some() || candidates(sim, term).is_empty() && is_closed()
+        });
+        Some(ballots.outcome())
+    }
+
+    fn next_leader(&mut self) -> Option<ReplicaId> {
+        if self.elected.is_none() {
+            self.run_until(|it| it.elected.is_some());
+        }
+        self.elected.map(|(id, _)| id)
+    }
 }
 
 /// Messages in flight and running timers stay. Their remaining latencies, and all later random numbers, differ.
 #[must_use]
 pub fn shares(session: &Session, runs: u32) -> Shares {
-    let mut shares = Shares { wins: vec![0; session.sim().replicas().into()], ..Shares::default() };
-    for (_, outcome, _) in samples(session, runs) {
-        shares.runs += 1;
-        match outcome {
-            Some(Outcome::Winner(id)) => shares.wins[id.index()] += 1,
-            Some(Outcome::NoWinner) => shares.no_winner += 1,
-            None => shares.no_election += 1,
+    let (mut shares, mut events) = (Shares::default(), 0);
+    while shares.runs < runs && events < EVENTS_MAX {
+        let mut sample = Sample::new(session, shares.runs);
+        if let Some((outcome, nodes)) = sample.decide() {
+            let index = shares.outcomes.iter().position(|it| it.outcome == outcome).unwrap_or_else(|| {
+                let next = vec![0; session.sim().replicas().into()];
+                shares.outcomes.push(Share { outcome, count: 0, seed: shares.runs, nodes, has_same_nodes: true, next });
+                shares.outcomes.len() - 1
+            });
+            let share = &mut shares.outcomes[index];
+            share.count += 1;
+            share.has_same_nodes &= share.nodes == nodes;
+            if matches!(outcome, Outcome::NoWinner(_))
+                && let Some(leader) = sample.next_leader()
+            {
+                share.next[leader.index()] += 1;
+            }
+        } else {
+            shares.no_election += 1;
         }
+        shares.runs += 1;
+        events += sample.events();
     }
     shares
 }
 
-/// The first of those runs that has an outcome.
-pub(super) fn example(session: &Session, outcome: Outcome) -> Option<Session> {
-    let (seed, _, end) = samples(session, RUNS).find(|&(_, found, _)| found == Some(outcome))?;
+/// The continuation with a seed, up to its outcome.
+pub(super) fn example(session: &Session, seed: u32) -> Option<Session> {
+    let mut sample = Sample::new(session, seed);
+    sample.decide()?;
     let mut run = session.ending_at(session.position());
     run.act_without_undo(Action::Reseed { seed }).ok()?;
-    while run.position() < end && run.step() {}
+    while run.position() < sample.sim.steps() && run.step() {}
     Some(run)
 }

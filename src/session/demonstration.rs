@@ -1,9 +1,9 @@
-//! Continues a run so that a chosen node starts an election, or overwrites the entries that it lacks. Only faults that
-//! Raft tolerates are used: timeouts, delayed or lost messages, crashes and restarts.
+//! Continues a run so that a chosen node starts an election, commits its log, or overwrites the entries that it lacks.
+//! Only faults that Raft tolerates are used: timeouts, delayed or lost messages, crashes and restarts.
 
 use super::Session;
 use super::driver::{Budget, Driver, in_flight, is_working};
-use crate::explain::{Because, holders, is_loyal_until_timer, prospect};
+use crate::explain::{Because, holders, is_loyal_until_timer, prospect, stored_log};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, Marked, NextEvent, PPM, Sim};
 
@@ -163,6 +163,25 @@ impl Campaign {
 impl Session {
     /// A continuation in which `node` leads and every voter has its log, or `is_enough` holds before that.
     pub(crate) fn takeover(&self, node: ReplicaId, is_enough: impl Fn(&Sim) -> bool) -> Option<Self> {
+        self.as_leader(node, |campaign| campaign.replicate(&is_enough))
+    }
+
+    /// A continuation in which `node` leads and commits all entries of its log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn commit_log_of(&self, node: ReplicaId) -> Option<Self> {
+        let end = stored_log(self.sim(), node)?.end_offset();
+        let is_committed = |sim: &Sim| sim.status(node).and_then(|it| it.committed) >= Some(end);
+        self.ending_at(self.position()).as_leader(node, |campaign| {
+            if campaign.replicate(&is_committed) {
+                campaign.run_until(|sim| is_committed(sim) || role(sim, node) != Some(RoleKind::Leader));
+            }
+            is_committed(campaign.run.sim())
+        })
+    }
+
+    /// A continuation in which `node` leads, and then `achieve` succeeds.
+    fn as_leader(&self, node: ReplicaId, achieve: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
         [false, true].into_iter().find_map(|is_thorough| {
             let mut campaign = Campaign { run: self.detached(), node, is_undisturbed: false };
             campaign.remove_obstacles(is_thorough);
@@ -173,7 +192,7 @@ impl Session {
                 }
                 campaign.elect(ELECTIONS_MAX, false);
             }
-            (campaign.leads() && campaign.replicate(&is_enough)).then_some(campaign.run)
+            (campaign.leads() && achieve(&mut campaign)).then_some(campaign.run)
         })
     }
 

@@ -11,7 +11,6 @@ pub(crate) struct DryRun {
     now_us: u64,
     /// `None` lets the next event happen.
     moves: Vec<Option<Placed>>,
-    elected: Option<(ReplicaId, u32)>,
 }
 
 /// The node that the last event has elected, and its term.
@@ -26,12 +25,12 @@ pub(crate) fn elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
 
 impl DryRun {
     pub fn new(session: &Session) -> Self {
-        Self { sim: session.sim().clone(), now_us: session.playhead_us(), moves: Vec::new(), elected: None }
+        Self { sim: session.sim().clone(), now_us: session.playhead_us(), moves: Vec::new() }
     }
 
-    /// The last node that a move has elected, and its term.
-    pub const fn elected(&self) -> Option<(ReplicaId, u32)> {
-        self.elected
+    /// Lets time pass, but not beyond the next event.
+    pub fn wait_until(&mut self, at_us: u64) {
+        self.now_us = self.now_us.max(at_us.min(self.sim.next_due_us()));
     }
 
     pub fn commands(&self) -> impl Iterator<Item = Placed> {
@@ -42,7 +41,10 @@ impl DryRun {
     pub fn replay(&self, session: &Session) -> Option<Session> {
         let mut run = session.ending_at(session.position());
         let is_replayed = self.moves.iter().all(|placed| match placed {
-            Some(placed) => run.apply(placed.command),
+            Some(placed) => {
+                run.set_playhead(placed.at_us);
+                run.apply(placed.command)
+            }
             None => run.step(),
         });
         is_replayed.then_some(run)
@@ -55,7 +57,7 @@ impl DryRun {
         };
         if has_moved {
             self.moves.push(placed);
-            (self.now_us, self.elected) = (self.sim.now_us(), elected(&self.sim).or(self.elected));
+            self.now_us = self.sim.now_us();
         }
         has_moved
     }

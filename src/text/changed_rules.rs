@@ -1,12 +1,14 @@
 //! Chooses the wording of a run with changed rules.
 //!
 //! A standard message can be false under a changed rule. `changed_rules.ftl` then has a counterpart, whose id is that of
-//! the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection.
+//! the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection. An event whose timer is
+//! fired by hand has counterparts too, because no timeout has expired in it.
 
 use crate::raft::{ProtocolSettings, QUORUM};
 
 /// Each suffix, with the changes that select it. If a message has several counterparts, the earlier one is used.
 const SUFFIXES: &[(&str, &[&str])] = &[
+    ("forced", &[]),
     ("unverified-match", &["match_from_log_end", "use_stale_responses", "check_prev"]),
     ("self-count", &["removed_does_not_count"]),
     ("observers", &["only_voters"]),
@@ -41,6 +43,11 @@ impl Rules {
         let selected =
             SUFFIXES.iter().enumerate().filter(|(_, (_, names))| changes.iter().any(|it| names.contains(it)));
         Self(selected.map(|(bit, _)| 1 << bit).sum())
+    }
+
+    /// Also selects the first suffix.
+    pub const fn forced(self) -> Self {
+        Self(self.0 | 1)
     }
 
     /// The id of the counterpart that replaces a message, if one exists.

@@ -5,14 +5,20 @@ use super::language::{Answers, Events};
 use super::page::{Around, PageTexts};
 use super::phrases::Phrases;
 use super::sentence::Sentence;
-use crate::explain::{Because, Change, Explanation, Headline, Question, Reason};
+use crate::explain::{Because, Change, Explanation, Headline, Question, Reason, is_forced_timeout};
 use crate::raft::{AnyNote, ReplicaId};
-use crate::sim::Violation;
+use crate::sim::{TraceEvent, Violation};
 
 #[expect(clippy::disallowed_methods, reason = "the locale carries the rules")]
 impl Phrases<'_> {
     fn locale(self) -> Locale {
         Locale(self.0.code(), self.2)
+    }
+
+    /// For the sentences about the step with this trace.
+    #[must_use]
+    pub fn in_step(self, trace: &[TraceEvent]) -> Self {
+        if is_forced_timeout(trace) { Self(self.0, self.1, self.2.forced()) } else { self }
     }
 
     pub fn note(self, id: ReplicaId, note: &AnyNote) -> Sentence {

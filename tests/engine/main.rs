@@ -23,6 +23,7 @@ mod audit;
 mod branches;
 mod causes;
 mod classic;
+mod descriptions;
 mod determinism;
 mod disks;
 mod elections;

@@ -144,6 +144,21 @@ test("an experiment gives the numbers that the command gave, and opens its trial
   await assert.rejects(experiment({ signal: AbortSignal.abort() }), { name: "AbortError" });
 });
 
+test("no text of a run with separate quorum sizes speaks of a majority or of an expired timeout that was forced", async () => {
+  const { Simulation } = await importFile(pkg, "node.js");
+  const run = new Simulation({ format: 1, protocol: { classic: { quorum: { election: 2, commit: 2 } } }, replicas: 5 });
+  run.elect(1);
+  const write = run.apply({ append: { replica: 1, key: 0, value: "1", count: 1 } });
+  const questions = ["why_nobody_elected", { why_not_elected: { node: 2 } }, { why_not_committed: { offset: 1 } }];
+  const answers = questions.map((question) => run.ask(question));
+  run.settle();
+  const trace = run.trace(1, run.position());
+  const results = [write, answers, trace, trace.map((_, index) => run.explain(index + 1)), run.state(), run.pending(),
+    run.outcomes(5), run.needs(), run.violations(), run.mermaid(1, run.position())];
+  assert.ok(trace.some(({ notes }) => notes.some(({ text }) => text.includes("an election quorum"))));
+  assert.doesNotMatch(JSON.stringify(results), / majority|timeout expired/);
+});
+
 test("names that others use stay for ever [quick]", async () => {
   const path = inside("tests/golden/names.txt");
   const now = await said();

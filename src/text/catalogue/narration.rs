@@ -70,7 +70,7 @@ pub fn headline(locale: Locale, words: &Words, headline: &Headline) -> Sentence 
             } else {
                 text!(locale, "headline-node-count", count)
             };
-            if count < need {
+            if count < need && !is_old {
                 say!(locale, "headline-replicating", write = written(locale, write), nodes, need)
             } else if is_old {
                 say!(locale, "headline-older-term", write = written(locale, write), nodes, term_word = words.epoch)

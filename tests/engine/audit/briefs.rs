@@ -172,7 +172,8 @@ const BRIEFS: &[(&str, Check)] = &[
     ("{nodes}’s election timeout expires, so the node starts an election.", |it| {
         it.campaigns() && it.has_timed_out()
     }),
-    ("{nodes} timed out. It requests pre-votes and stays in term {n}.", |it| {
+    ("{nodes} is forced to time out, so it starts an election.", |it| it.campaigns()),
+    ("{nodes} (?:timed out|is forced to time out). It requests pre-votes and stays in term {n}.", |it| {
         // A node that is shutting down can stop in the same event.
         status(it.sim, it.node(0)).is_none_or(|status| status.role == RoleKind::Prospective) && it.is_in_term(1)
     }),

@@ -488,7 +488,7 @@ const CHANGED: [&str; 16] = [
     "whether or not",
 ];
 
-fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
+pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
     let What::Note(note) = event.what else { return None };
     let explanation = Explanation {
         trigger: Trigger::Task { replica: event.replica, kind: None },

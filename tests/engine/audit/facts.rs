@@ -93,6 +93,11 @@ pub fn suffices(sim: &Sim, some: &Nodes, sets: &[Nodes], to_commit: bool) -> boo
     sets.iter().all(|set| (some & set).len() >= needed(sim, set, to_commit))
 }
 
+/// Whether the rule of §5.4.2 is disabled.
+pub fn counts_older_entries(sim: &Sim) -> bool {
+    sim.settings().protocol.changes().iter().any(|it| matches!(*it, "count_own_term" | "own_epoch"))
+}
+
 pub fn headline(session: &Session) -> String {
     in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim())
 }

@@ -1,8 +1,8 @@
 //! Every count, node and quorum in a headline is true of the state.
 
 use super::facts::{
-    Nodes, Template, has_role, holders, id, in_standard_terms, leaders, log, majority, named_nodes, needed,
-    newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
+    Nodes, Template, counts_older_entries, has_role, holders, id, in_standard_terms, leaders, log, majority,
+    named_nodes, needed, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use super::{disks, losses, stalls};
@@ -40,6 +40,11 @@ impl Write {
             .zip(&self.needed)
             .map(|(set, &need)| [(set & &self.voting_holders).len(), set.len(), need])
             .collect()
+    }
+
+    /// Whether more copies would commit it.
+    fn has_target(&self, sim: &Sim) -> bool {
+        !self.has_quorum() && (!self.is_old || counts_older_entries(sim))
     }
 
     fn has_quorum(&self) -> bool {
@@ -86,7 +91,7 @@ impl Claim<'_> {
     fn counts_copies(&self, write: &Write) -> bool {
         let (phrase, [on_nodes, on_voters]) = (&self.parts[1], [write.holders.len(), write.voting_holders.len()]);
         let is_plain = !phrase.contains("voter");
-        write.voter_sets.len() == 1
+        (write.voter_sets.len() == 1 || write.is_old && !is_plain)
             && match numbers(phrase)[..] {
                 [all, voters] => (all, voters) == (on_nodes, on_voters),
                 // Any node counts only if every node is a voter.
@@ -110,12 +115,19 @@ impl Claim<'_> {
         )
     }
 
+    /// Whether the named nodes are all that have this role in their term.
+    fn names_all(&self, role: RoleKind) -> bool {
+        let sim = self.sim;
+        self.nodes(0) == those(sim, |node| has_role(sim, node, role) && term(sim, node) == term(sim, self.node()))
+    }
+
     fn has_tally(&self, role: RoleKind) -> bool {
-        self.tally(self.node(), role) == Some((1..self.parts.len()).map(|index| self.number(index)).collect())
+        self.names_all(role)
+            && self.tally(self.node(), role) == Some((1..self.parts.len()).map(|index| self.number(index)).collect())
     }
 
     fn are(&self, role: RoleKind) -> bool {
-        self.nodes(0).len() > 1 && self.nodes(0).iter().all(|&node| has_role(self.sim, node, role))
+        self.nodes(0).len() > 1 && self.names_all(role)
     }
 
     fn is_split(&self) -> bool {
@@ -173,7 +185,7 @@ const HEADLINES: [(&str, Check); 21] = [
     ("Split vote: no candidate can win the election for term {n}.", |it| it.is_split()),
     ("{*} is on {n} of {n} old voters and {n} of {n} new voters. It needs {n} old and {n} new to commit.", |it| {
         let [a, b, c, d, e, f] = [1, 2, 3, 4, 5, 6].map(|index| it.number(index));
-        it.write().is_some_and(|write| !write.has_quorum() && write.counts() == [[a, b, e], [c, d, f]])
+        it.write().is_some_and(|write| write.has_target(it.sim) && write.counts() == [[a, b, e], [c, d, f]])
     }),
     ("{*} is on a majority of both the old and the new voters.", |it| {
         it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && !write.is_old)
@@ -187,7 +199,7 @@ const HEADLINES: [(&str, Check); 21] = [
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
     }),
     ("{*} is on {*},? but is from an older term.", |it| {
-        it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && write.is_old)
+        it.write().is_some_and(|write| it.counts_copies(&write) && write.is_old)
     }),
     ("{*} is committed.", |it| {
         let commits = |node| {
@@ -212,8 +224,9 @@ fn is_unapplied(it: &Claim<'_>) -> bool {
 }
 
 fn needs_more_copies(it: &Claim<'_>) -> bool {
-    it.write()
-        .is_some_and(|write| it.counts_copies(&write) && !write.has_quorum() && write.counts()[0][2] == it.number(2))
+    it.write().is_some_and(|write| {
+        it.counts_copies(&write) && write.has_target(it.sim) && write.counts()[0][2] == it.number(2)
+    })
 }
 
 /// Whether the numbers in the line below the headline are those of one voter set, where it gives a majority.

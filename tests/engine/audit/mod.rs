@@ -7,6 +7,7 @@ mod briefs;
 mod cases;
 mod chains;
 mod changes;
+mod commits;
 mod decisions;
 mod disks;
 mod facts;
@@ -14,6 +15,9 @@ mod forecasts;
 mod headlines;
 mod inspector;
 mod losses;
+mod moments;
+mod outcomes;
+mod previews;
 mod replicas;
 mod report;
 mod reported;
@@ -23,6 +27,7 @@ mod tables;
 mod traffic;
 mod verdicts;
 mod violations;
+mod wording;
 
 use crate::properties::random::Random;
 use crate::seeds::seeds;
@@ -48,6 +53,9 @@ fn audit_events(record: impl Into<Run>, report: &mut Report) {
         replicas.observe(session.sim());
         if !session.last_trace().extended.is_empty() {
             disks::audit_event(&session, &before, report);
+        }
+        if !session.base().protocol.changes().is_empty() {
+            wording::audit_event(&session, report);
         }
         // These checks compare a decision with its effects in the same event.
         let is_comparable = !disks::is_split_by_work(&session) && !disks::has_reverted(&session);

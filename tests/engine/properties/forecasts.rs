@@ -20,7 +20,7 @@ fn an_entry_on_a_majority_is_safe_only_without_a_more_up_to_date_rival() {
     );
     assert_eq!(
         verdicts("1 2 4; 1 2 4; 1 2 4; 1; 1 3")[1..],
-        ["Entry 2 (term 2): safe", "Entry 2 (term 3): can be overwritten", "Entry 3 (term 4): safe"]
+        ["Entry 2 (term 2): safe", "Entry 2 (term 3): can never be committed", "Entry 3 (term 4): safe"]
     );
 }
 

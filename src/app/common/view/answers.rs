@@ -1,10 +1,12 @@
 //! Full answers about elections and log entries: a reason code together with the facts of the cluster behind it.
 
+use super::commit_chance::Chance;
 use crate::explain::durability::has_guarantees;
 use crate::explain::slow_work::{Slowness, slowness};
 use crate::explain::{
-    Because, Prospect, Question, Reason, acknowledged, commit_status, deposing_voters, has_active_leader, holders,
-    is_superseded, is_timer_cancelled, prospect, suppressing_leader, unaware_voters, wiped_voters,
+    Because, Prospect, Question, Reason, acknowledged, commit_status, commits_older_by_count, deposing_voters,
+    has_active_leader, holders, is_superseded, is_timer_cancelled, prospect, suppressing_leader, unaware_voters,
+    wiped_voters,
 };
 use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
 use crate::sim::{Sim, WorkKind};
@@ -137,8 +139,8 @@ impl<'a> Answerer<'a> {
         self.say.join(std::iter::once(summary).chain(groups.into_iter().map(line)))
     }
 
-    /// Which nodes hold an entry, and why it is or is not committed.
-    pub(crate) fn entry(&self, offset: u64, entry: Entry) -> Sentence {
+    /// Which nodes hold an entry, why it is or is not committed, and its chance.
+    pub(crate) fn entry(&self, offset: u64, entry: Entry, chance: Option<Chance>) -> Sentence {
         let (sim, say) = (self.sim, self.say);
         let (holders, because) = (holders(sim, offset, entry), commit_status(sim, offset, entry));
         let general = || say.because(Question::WhyNotCommitted { offset }, &because);
@@ -149,11 +151,15 @@ impl<'a> Answerer<'a> {
                 let message = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
                 tr!(for self.say, message).by("Raft §5.4.3")
             }
+            _ if matches!(chance, Some(Chance::Never(_))) => Sentence::default(),
             (Because::NotInTheLeadersLog { leader }, _) => {
                 say.about("answer-entry-differs", ReplicaSet::only(leader)).by("Raft §5.3")
             }
             (Because::NoLeader { .. }, _) => {
                 say.join([tr!(for self.say, "answer-entry-no-leader"), self.risk(holders)]).by("Raft §5.4")
+            }
+            (Because::TooFewHaveIt { .. }, Some((_, term))) if entry.epoch < term && !commits_older_by_count(sim) => {
+                tr!(for say, "answer-entry-older", term_word = say.1.epoch, term = say.term(term)).by("Raft §5.4.2")
             }
             (Because::TooFewHaveIt { .. }, Some((leader, _))) => {
                 let wiped = sim.replica(leader).map(|it| wiped_voters(sim, it)).filter(|wiped| !wiped.is_empty());
@@ -162,8 +168,13 @@ impl<'a> Answerer<'a> {
             }
             _ => general(),
         };
+        let chance = chance.map(|it| it.describe(say, 1)).unwrap_or_default();
         let (name, term, nodes) = (say.entry(offset), say.term(entry.epoch), say.nodes(holders));
-        say.join([tr!(for self.say, "answer-entry-on", entry = name, term = term, nodes = nodes).capital(), status])
+        say.join([
+            tr!(for self.say, "answer-entry-on", entry = name, term = term, nodes = nodes).capital(),
+            status,
+            chance,
+        ])
     }
 
     /// Whether the next leader could be a node other than `holders`.

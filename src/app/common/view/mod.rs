@@ -4,6 +4,7 @@ pub mod answers;
 pub mod changes;
 pub mod checks;
 pub mod codes;
+pub mod commit_chance;
 pub mod counterexample;
 pub mod disk_work;
 pub mod flights;

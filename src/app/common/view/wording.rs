@@ -1,9 +1,10 @@
 //! Text about a run, with its protocol's terms and its node names.
 
 use super::answers::{Answerer, Candidacy};
+use super::commit_chance::Chances;
 use crate::explain::Trigger;
 use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
-use crate::raft::{QUORUM, ReplicaId, Variant};
+use crate::raft::{Entry, QUORUM, ReplicaId, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::Violation;
 use crate::sim::{Action, StepTrace};
@@ -88,10 +89,8 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sente
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
         && explanation.calls.is_empty()
         && explanation.refused.is_none();
-    #[expect(clippy::disallowed_methods, reason = "the extended events are added here")]
-    let effects =
-        (trace.action().is_none() && !is_told_by_notes || has_effects).then(|| sentence(session, &explanation));
-    let phrases = phrases(session);
+    let phrases = phrases(session).in_step(trace.events);
+    let effects = (trace.action().is_none() && !is_told_by_notes || has_effects).then(|| phrases.step(&explanation));
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
 }
@@ -157,7 +156,7 @@ pub fn answer(session: &Session, question: Question) -> Sentence {
         Question::WhyNotElected { replica } => answerer(session).candidacy(replica).says,
         Question::WhyNobodyElected => answerer(session).standings(),
         Question::WhyNotCommitted { offset } if let Some(entry) = entry_at(session.sim(), offset) => {
-            answerer(session).entry(offset, entry)
+            entry_answer(session, offset, entry)
         }
         _ => phrases(session).because(question, &because(session, question)),
     }
@@ -170,11 +169,12 @@ pub fn node_reason(session: &Session, id: ReplicaId) -> Sentence {
     phrases(session).reason(reason(session.sim(), id))
 }
 
-/// Describes the entry that a node holds at an offset: which nodes have it, and why it is or is not committed.
+/// Describes the entry that a node holds at an offset: which nodes have it, why it is or is not committed, and whether
+/// it still can be.
 #[must_use]
 pub fn entry(session: &Session, id: ReplicaId, offset: u64) -> Option<Sentence> {
     let entry = entry_on(session.sim(), id, offset)?;
-    Some(answerer(session).entry(offset, entry))
+    Some(entry_answer(session, offset, entry))
 }
 
 /// For each node, whether it can win an election now and with whose votes.
@@ -182,6 +182,10 @@ pub fn entry(session: &Session, id: ReplicaId, offset: u64) -> Option<Sentence> 
 pub fn who_can_win(session: &Session) -> Vec<Candidacy> {
     let answerer = answerer(session);
     session.sim().ids().map(|id| answerer.candidacy(id)).collect()
+}
+
+fn entry_answer(session: &Session, offset: u64, entry: Entry) -> Sentence {
+    answerer(session).entry(offset, entry, Chances::new(session).of(offset, entry))
 }
 
 fn answerer(session: &Session) -> Answerer<'_> {

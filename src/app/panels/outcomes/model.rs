@@ -4,7 +4,7 @@ use crate::app::common::model::environment::Outside;
 use crate::app::common::model::worker::{Job, Task};
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::effect::Effect;
-use crate::outcome::{self, Outcome, Shares};
+use crate::outcome::{Example, Outcome, Shares};
 use crate::session::{Demonstration, Session};
 use crate::text::{Failure, Notice};
 use crate::tr;
@@ -14,20 +14,20 @@ const POSITION_MAX: u64 = 200_000;
 
 #[derive(Clone, Copy, Debug)]
 pub enum ShowMe {
-    Outcome(Outcome),
+    Outcome(Outcome, Example),
     Forecast(Demonstration),
 }
 
 impl ShowMe {
     pub fn play(self, session: &Session) -> Effect {
         let name = match self {
-            Self::Outcome(Outcome::Winner(node)) => tr!("outcome-wins", node = language().who(node)),
-            Self::Outcome(Outcome::NoWinner) => tr!("outcome-no-winner"),
+            Self::Outcome(Outcome::Winner(node), _) => tr!("outcome-wins", node = language().who(node)),
+            Self::Outcome(Outcome::NoWinner(_), _) => tr!("outcome-no-winner"),
             Self::Forecast(Demonstration::Election(node)) => tr!("branch-election", node = language().who(node)),
             Self::Forecast(Demonstration::Overwrite { by, .. }) => tr!("branch-overwrite", node = language().who(by)),
         };
         let run = match self {
-            Self::Outcome(outcome) => outcome::play(session, outcome),
+            Self::Outcome(_, example) => example.play(session),
             Self::Forecast(demonstration) => session.demonstrate(demonstration),
         };
         let Some(run) = run else { return Effect::Notify(Notice::Failed(Failure::NoDemonstration)) };

@@ -17,28 +17,19 @@ fn show(subject: &str, msg: Option<ShowMe>, on: &Callback<ShowMe>) -> Html {
     }
 }
 
-/// Only an outcome that always or never happened reads 100% or 0%.
-fn percent(count: u32, runs: u32) -> String {
-    match (count * 200 + runs) / (2 * runs) {
-        0 if count > 0 => "<1%".to_owned(),
-        100 if count < runs => ">99%".to_owned(),
-        percent => format!("{percent}%"),
-    }
-}
-
 pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
     let Some(Cards { title, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
     };
-    let card = |Card { title, reason, outcome, attempt, share }: &Card| {
-        let msg = outcome.map(ShowMe::Outcome).or(attempt.map(ShowMe::Forecast));
+    let card = |Card { title, reason, outcome, attempt, share, percent }: &Card| {
+        let msg = outcome.map(|it| ShowMe::Outcome(it.outcome, it.example)).or(attempt.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
                 <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
-                if outcome.is_some() {
+                if outcome.is_some() || share.is_some() {
                     <span class="share">
                         if let Some((count, runs)) = *share {
-                            { percent(count, runs) }
+                            { percent.clone() }
                             <progress value={count.to_string()} max={runs.to_string()} aria-hidden="true" />
                         }
                     </span>

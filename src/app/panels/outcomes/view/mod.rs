@@ -1,14 +1,19 @@
 //! What can still happen in a state: who can win an election, and what can become of each entry.
 
 pub mod outcomes;
+mod percent;
+mod reasons;
 pub mod report;
 
 use crate::app::common::view::answers::Candidacy;
+use crate::app::common::view::commit_chance::{Chance, Chances};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::durability::{
     Segment, committed_end, has_guarantees, is_protected, is_provable, restarted, segments,
 };
-use crate::explain::{Because, committed_entry, holders, is_superseded, is_timer_cancelled, prospect, stored_log};
+use crate::explain::{
+    Because, committed_entry, entry_on, holders, is_superseded, is_timer_cancelled, prospect, stored_log,
+};
 use crate::raft::{Log, ReplicaSet};
 use crate::session::{Demonstration, Session};
 use crate::text::{Sentence, capital};
@@ -130,7 +135,10 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         reason: wording::plain(session, &reason),
         demonstration,
     };
+    let chances = Chances::new(session);
     let uncommitted = |it: &EntryOutlook| {
+        let last = *it.offsets.end();
+        let chance = it.holders.iter().find_map(|id| entry_on(sim, id, last)).and_then(|entry| chances.of(last, entry));
         let count = it.offsets.end() - it.offsets.start() + 1;
         let (verdict, reason, demonstration) = match it.outlook {
             Outlook::Safe => (label!("outlook-safe"), tr!("outlook-safe-reason", count = count), None),
@@ -148,6 +156,13 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
                 (label!("outlook-overwritable"), reason.capital(), Some(run))
             }
             _ => (label!("outlook-undetermined"), tr!("outlook-undetermined-reason"), None),
+        };
+        let (verdict, reason) = match chance {
+            Some(never @ Chance::Never(_)) => (label!("outlook-superseded"), never.describe(phrases, count)),
+            Some(chance) if it.outlook != Outlook::Safe => {
+                (verdict, phrases.join([reason, chance.describe(phrases, count)]))
+            }
+            _ => (verdict, reason),
         };
         let subject =
             label!("outlook-subject", entries = range(&it.offsets), term = phrases.term(it.term), verdict = verdict);

@@ -1,127 +1,103 @@
 //! The outcomes of an election as cards.
 
-use super::{Forecast, elections};
+use super::percent::percentages;
+use super::reasons::Reasons;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Because;
-use crate::outcome::{Obstacle, Outcome, Outcomes, Shares};
+use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, wait_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
-use crate::text::{Phrases, Sentence};
+use crate::text::Sentence;
 use crate::{label, tr};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
     pub title: String,
     pub reason: String,
-    /// `None` for the nodes that cannot win.
-    pub outcome: Option<Outcome>,
+    /// `None` for the nodes that cannot win, and for the runs without an election.
+    pub outcome: Option<Possibility>,
     /// An election that one of those nodes loses.
     pub attempt: Option<Demonstration>,
-    /// The runs with this outcome, and all runs.
+    /// The runs that end in this way, and all runs.
     pub share: Option<(u32, u32)>,
+    pub percent: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cards {
     pub title: String,
     pub cards: Vec<Card>,
-    /// Whether the list is complete, and where the shares come from.
+    /// The assumption, whether the list is complete, and where the shares come from.
     pub note: String,
 }
 
-fn obstacle(say: Phrases<'_>, obstacle: Obstacle) -> Sentence {
-    match obstacle {
-        Obstacle::Down => tr!("outcome-down"),
-        Obstacle::Paused => tr!("outcome-paused"),
-        Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
-        Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
-        Obstacle::PastTerm => tr!("outcome-past-term", term_word = say.1.epoch),
-        Obstacle::TooFewVotes { unavailable, left, need } => {
-            tr!("outcome-too-few", nodes = say.nodes(unavailable), left = left, need = need)
+fn plain(session: &Session, sentence: Sentence) -> String {
+    wording::plain(session, &sentence.capital())
+}
+
+fn possible(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, shares: Option<&Shares>) -> Vec<Card> {
+    let card = |&it: &Possibility| {
+        let share = shares.and_then(|shares| shares.of(it.outcome));
+        let title = match it.outcome {
+            Outcome::Winner(id) => plain(session, tr!("outcome-wins", node = language().who(id))),
+            Outcome::NoWinner(Defeat::SplitVote) => label!("outcome-split"),
+            Outcome::NoWinner(_) => label!("outcome-no-winner"),
+        };
+        Card {
+            title,
+            reason: reasons.possible(it, share),
+            outcome: Some(it),
+            share: shares.map(|all| (share.map_or(0, |it| it.count), all.runs)),
+            ..Card::default()
         }
-        Obstacle::LogBehind { ahead } => say.about("outcome-log-behind", ahead),
-        Obstacle::Now(_) | Obstacle::NotFound => tr!("outcome-not-found"),
-    }
-}
-
-/// The sentence for each node of `outcomes`, by its index.
-pub(super) fn reasons(session: &Session, outcomes: &Outcomes) -> Vec<Forecast> {
-    if outcomes.term.is_none() {
-        return elections(session);
-    }
-    let say = wording::phrases(session);
-    let reason = |id: ReplicaId| match outcomes.winners.iter().find(|(winner, _)| *winner == id) {
-        Some(&(_, voters)) => say.about("outcome-votes", voters),
-        None => outcomes.excluded.iter().find(|it| it.0 == id).map(|it| obstacle(say, it.1)).unwrap_or_default(),
     };
-    let row =
-        |id| Forecast { subject: String::new(), reason: wording::plain(session, &reason(id)), demonstration: None };
-    session.sim().ids().map(row).collect()
+    let no_election = shares.filter(|it| it.no_election > 0).map(|it| Card {
+        title: label!("outcome-no-election"),
+        reason: label!("outcome-no-candidate", duration = wording::phrases(session).duration(wait_us(session))),
+        share: Some((it.no_election, it.runs)),
+        ..Card::default()
+    });
+    let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election).collect();
+    let counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
+    cards.iter_mut().zip(percentages(&counts)).for_each(|(card, percent)| card.percent = percent);
+    // The unlikely outcomes come last: those of no random run, and the win of a node that has yet to time out.
+    let is_late = |id| session.sim().status(id).is_some_and(|it| outcomes.term.is_some_and(|term| it.epoch < term));
+    cards.sort_by_key(|card| {
+        let is_late = matches!(card.outcome.map(|it| it.outcome), Some(Outcome::Winner(id)) if is_late(id));
+        (matches!(card.share, Some((0, _))), is_late)
+    });
+    cards
 }
 
-pub(super) fn no_winner(session: &Session, candidates: ReplicaSet) -> (String, String) {
-    if candidates.is_empty() {
-        return (label!("outcome-no-winner"), label!("outcome-votes-late"));
-    }
-    let reason = wording::phrases(session).about("outcome-votes-divided", candidates);
-    (label!("outcome-split"), wording::plain(session, &reason))
+/// In an election, the nodes with the same obstacle share a card.
+fn excluded(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>) -> Vec<Card> {
+    let say = wording::phrases(session);
+    let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
+        let alike = outcomes.excluded.iter().filter(|it| it.0 == id || outcomes.term.is_some() && it.1 == obstacle);
+        let nodes: ReplicaSet = alike.map(|it| it.0).collect();
+        nodes.iter().next().filter(|&first| first == id)?;
+        let title = match obstacle {
+            Obstacle::Now(Because::Leads) => tr!("outcome-leads", node = language().who(id)),
+            Obstacle::Now(_) => say.about("outcome-cannot-win-now", nodes),
+            Obstacle::NotFound => say.about("outcome-undetermined", nodes),
+            _ => say.about("outcome-cannot-win", nodes),
+        };
+        let (reason, attempt) = reasons.excluded(id, obstacle);
+        Some(Card { title: plain(session, title), reason, attempt, ..Card::default() })
+    };
+    outcomes.excluded.iter().filter_map(card).collect()
 }
 
 #[must_use]
 pub fn cards(session: &Session, outcomes: &Outcomes, shares: Option<&Shares>) -> Cards {
-    let (say, rows) = (wording::phrases(session), reasons(session, outcomes));
-    let plain = |sentence: Sentence| wording::plain(session, &sentence.capital());
-    let sampled = shares.filter(|it| it.no_election < it.runs);
-    let possible = |outcome, title, reason| Card {
-        title,
-        reason,
-        outcome: Some(outcome),
-        attempt: None,
-        share: sampled.map(|it| (it.count(outcome), it.runs)),
-    };
-    let has_happened = |outcome| shares.is_some_and(|it| it.count(outcome) > 0);
-    let wins =
-        |id, reason| possible(Outcome::Winner(id), plain(tr!("outcome-wins", node = language().who(id))), reason);
-    let mut cards: Vec<Card> =
-        outcomes.winners.iter().map(|&(id, _)| wins(id, rows[id.index()].reason.clone())).collect();
-    let (surprising, excluded): (Vec<_>, Vec<_>) =
-        outcomes.excluded.iter().partition(|it| has_happened(Outcome::Winner(it.0)));
-    cards.extend(surprising.into_iter().map(|&(id, _)| wins(id, label!("outcome-sampled"))));
-    if outcomes.no_winner.is_some() || has_happened(Outcome::NoWinner) {
-        let (title, reason) = no_winner(session, outcomes.no_winner.unwrap_or_default());
-        cards.push(possible(Outcome::NoWinner, title, reason));
-    }
-    // A node that is not yet a candidate must time out first, so it comes after the likelier outcomes.
-    let is_late = |id| session.sim().status(id).is_some_and(|it| outcomes.term.is_some_and(|term| it.epoch < term));
-    let (late, mut cards): (Vec<_>, Vec<_>) =
-        cards.into_iter().partition(|card| matches!(card.outcome, Some(Outcome::Winner(id)) if is_late(id)));
-    cards.extend(late);
-    // In an election, the nodes with the same obstacle share a card.
-    let is_alike = |one: &(ReplicaId, Obstacle), other: &(ReplicaId, Obstacle)| {
-        one.0 == other.0 || outcomes.term.is_some() && one.1 == other.1
-    };
-    for &first in &excluded {
-        let nodes: ReplicaSet = excluded.iter().filter(|it| is_alike(it, first)).map(|it| it.0).collect();
-        if nodes.iter().next() == Some(first.0) {
-            let Forecast { reason, demonstration: attempt, .. } = rows[first.0.index()].clone();
-            let title = match first.1 {
-                Obstacle::Now(Because::Leads) => tr!("outcome-leads", node = language().who(first.0)),
-                Obstacle::NotFound => say.about("outcome-undetermined", nodes),
-                _ => say.about("outcome-cannot-win", nodes),
-            };
-            cards.push(Card { title: plain(title), reason, outcome: None, attempt, share: None });
-        }
-    }
+    let outcomes = &outcomes.with(shares.unwrap_or(&Shares::default()));
+    let (say, reasons) = (wording::phrases(session), Reasons::new(session, outcomes));
     let completeness = if outcomes.is_exhaustive { tr!("outcome-exhaustive") } else { tr!("outcome-not-exhaustive") };
-    let source = shares.map(|it| match it.no_election {
-        0 => tr!("outcome-shares", runs = it.runs),
-        count => tr!("outcome-shares-without-election", runs = it.runs, count = count),
-    });
+    let source = shares.map(|it| tr!("outcome-shares", runs = it.runs)).unwrap_or_default();
+    let title = outcomes.term.map_or_else(|| tr!("outcome-next"), |it| tr!("outcome-term", term = say.term(it)));
     Cards {
-        title: outcomes
-            .term
-            .map_or_else(|| label!("outcome-next"), |it| plain(tr!("outcome-term", term = say.term(it)))),
-        cards,
-        note: plain(say.join([completeness].into_iter().chain(source))),
+        title: plain(session, title),
+        cards: [possible(session, outcomes, &reasons, shares), excluded(session, outcomes, &reasons)].concat(),
+        note: plain(session, say.join([tr!("outcome-assumption"), completeness, source])),
     }
 }

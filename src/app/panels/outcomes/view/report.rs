@@ -1,35 +1,47 @@
 //! The outcomes of an election for the package and the command.
 
-use super::outcomes::{no_winner, reasons};
+use super::reasons::{Reasons, next_leaders};
 use crate::app::common::view::codes;
-use crate::outcome::{self, Obstacle, Outcome, play, shares};
+use crate::outcome::{self, Defeat, Obstacle, Outcome, Possibility, shares};
+use crate::raft::ReplicaSet;
 use crate::session::Session;
 use serde_json::{Value, json};
 
 /// With `runs` of 0, there are no shares.
 #[must_use]
 pub fn outcomes(session: &Session, runs: u32) -> Value {
-    let (found, shares) = (outcome::outcomes(session), shares(session, runs));
-    let rows = reasons(session, &found);
-    let possible = |outcome, code, node, nodes, text: &str| {
-        let fragment = play(session, outcome).map(|run| run.run().to_link());
-        json!({ "code": code, "node": node, "nodes": nodes, "text": text, "count": shares.count(outcome), "fragment": fragment })
-    };
-    let winners = found
-        .winners
-        .iter()
-        .map(|&(id, voters)| possible(Outcome::Winner(id), "wins", Some(id), voters, &rows[id.index()].reason));
-    let undecided = found.no_winner.map(|candidates| {
-        let code = if candidates.is_empty() { "no_winner" } else { "split_vote" };
-        possible(Outcome::NoWinner, code, None, candidates, &no_winner(session, candidates).1)
+    let shares = shares(session, runs);
+    let found = outcome::outcomes(session).with(&shares);
+    let reasons = Reasons::new(session, &found);
+    let possible = found.possible.iter().map(|&it @ Possibility { outcome, nodes, example }| {
+        let (code, node, nodes, reason) = match outcome {
+            Outcome::Winner(id) => ("wins", Some(id), nodes, None),
+            Outcome::NoWinner(Defeat::SplitVote) => ("split_vote", None, nodes, None),
+            Outcome::NoWinner(reason) => ("no_winner", None, ReplicaSet::default(), Some(reason)),
+        };
+        let share = shares.of(outcome);
+        let next =
+            share.into_iter().flat_map(next_leaders).map(|(node, count)| json!({ "node": node, "count": count }));
+        json!({
+            "code": code,
+            "node": node,
+            "nodes": nodes,
+            "reason": reason,
+            "text": reasons.possible(it, share),
+            "count": share.map_or(0, |it| it.count),
+            "next_leaders": next.collect::<Value>(),
+            "fragment": example.play(session).map(|run| run.run().to_link()),
+        })
     });
+    // A node that has won a random run is among the outcomes, so the count of the others is 0.
     let excluded = found.excluded.iter().map(|&(id, obstacle)| {
-        let (code, args) = if let Obstacle::Now(because) = obstacle { codes::reason(&because) } else { codes::reason(&obstacle) };
-        json!({ "node": id, "code": code, "args": args, "text": rows[id.index()].reason, "count": shares.count(Outcome::Winner(id)) })
+        let (code, args) =
+            if let Obstacle::Now(because) = obstacle { codes::reason(&because) } else { codes::reason(&obstacle) };
+        json!({ "node": id, "code": code, "args": args, "text": reasons.excluded(id, obstacle).0, "count": 0 })
     });
     json!({
         "term": found.term,
-        "outcomes": winners.chain(undecided).collect::<Value>(),
+        "outcomes": possible.collect::<Value>(),
         "excluded": excluded.collect::<Value>(),
         "is_exhaustive": found.is_exhaustive,
         "runs": shares.runs,

@@ -2,10 +2,10 @@
 
 use super::disks;
 use crate::app::common::view::wording;
-use crate::explain::{Change, Write};
+use crate::explain::{Change, Write, is_forced_timeout};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed, Sim, TraceEvent, What, client_id};
+use crate::sim::{Command, Sim, TraceEvent, What, client_id};
 use crate::text::{Around, Sentence};
 use crate::tr;
 
@@ -37,8 +37,6 @@ fn place(change: Change) -> Option<ReplicaId> {
 }
 
 pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
-    let at_step = |placed: &&Placed<Action>| placed.step == step || placed.step + 1 == step;
-    let is_by_hand = |placed: &Placed<Action>| matches!(placed.command, Action::Command(Command::RunNow { .. }));
     let sim = session.sim();
     let voters = match change {
         // A leader of a later term may have another configuration.
@@ -76,7 +74,8 @@ pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
         ),
         is_whole: sim.is_whole(),
         // A run from a link or a lesson brings commands that are not the visitor's. Then there is nothing to undo.
-        is_by_hand: session.to_undo().is_some() && session.actions().iter().rev().find(at_step).is_some_and(is_by_hand),
+        is_by_hand: session.to_undo().is_some()
+            && session.trace_at(step).is_some_and(|it| is_forced_timeout(it.events)),
     }
 }
 
@@ -131,7 +130,7 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
 fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
     let language = wording::language();
     let words = wording::words(session);
-    let phrases = wording::phrases(session);
+    let phrases = wording::phrases(session).in_step(trace);
     let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
@@ -148,15 +147,15 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
         }
         Change::Campaigns(id) => {
             let (note, role) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
-            let message = match role.to {
-                RoleKind::Candidate if is_pre_vote => "brief-pre-vote-won",
-                _ if has(|what| matches!(what, What::Delivered { .. })) => return Some(phrases.note(id, &note)),
-                RoleKind::Prospective => "brief-pre-vote-starts",
+            let (node, term) = (language.who(id), phrases.term(role.epoch));
+            match role.to {
+                RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
+                _ if has(|what| matches!(what, What::Delivered { .. })) => phrases.note(id, &note),
+                RoleKind::Prospective => tr!(for phrases, "brief-pre-vote-starts", node = node, term = term),
                 // A follower that fetches has a fetch timeout instead of an election timeout.
-                _ if words.pulls && !around.is_by_hand => "brief-timed-out",
+                _ if words.pulls && !is_forced_timeout(trace) => tr!("brief-timed-out", node = node, term = term),
                 _ => return None,
-            };
-            tr!(message, node = language.who(id), term = phrases.term(role.epoch))
+            }
         }
         Change::Elected { leader, .. } if is_joint(leader) => about("brief-elected-jointly", leader),
         // No single count describes the two majorities of a joint configuration.
@@ -203,5 +202,5 @@ pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[Trace
     let around = around(session, step, change);
     let loss = session.trace_at(step).and_then(|trace| disks::loss(wording::phrases(session), trace));
     loss.or_else(|| specific_brief(session, change, trace, &around))
-        .unwrap_or_else(|| wording::phrases(session).brief(change, &around))
+        .unwrap_or_else(|| wording::phrases(session).in_step(trace).brief(change, &around))
 }

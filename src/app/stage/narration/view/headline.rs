@@ -8,8 +8,8 @@ use super::lost_write::LostWrite;
 use super::stall;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
-use crate::explain::{Change, Headline, Write, headline, holders};
-use crate::raft::{Payload, ReplicaId, ReplicaSet, Voters};
+use crate::explain::{Change, Headline, Write, commits_older_by_count, headline, holders};
+use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::session::Session;
 use crate::sim::{Property, Sim, Violation};
 use crate::text::{Part, Phrases, Sentence, Thing};
@@ -52,7 +52,7 @@ fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> O
         tr!("headline-mixed-count", all = all.len(), count = voting.len())
     };
     Some(match (joint_counts(voters, voting), voters.is_majority(voting), is_old) {
-        (Some([[old, old_size, old_need], [new, new_size, new_need]]), false, _) => tr!(
+        (Some([[old, old_size, old_need], [new, new_size, new_need]]), false, false) => tr!(
             "headline-joint-replicating",
             write = write,
             old = old,
@@ -64,9 +64,9 @@ fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> O
         ),
         (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
         (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
-        (None, false, _) => tr!("headline-needs-voters", write = write, nodes = copies, need = voters.majority()),
+        (None, false, false) => tr!("headline-needs-voters", write = write, nodes = copies, need = voters.majority()),
         (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = copies),
-        (None, true, true) => tr!("headline-voters-older-term", write = write, nodes = copies, term_word = term_word),
+        (_, _, true) => tr!("headline-voters-older-term", write = write, nodes = copies, term_word = term_word),
     })
 }
 
@@ -121,20 +121,33 @@ pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentenc
     Some(violation(sim, phrases).unwrap_or_else(general))
 }
 
+/// Names all candidates of a candidate's term, if there are several.
+fn rivals(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Option<Sentence> {
+    let (term, need) = (sim.status(candidate)?.epoch, sim.votes(candidate)?.voters.majority());
+    let is_rival = |&id: &ReplicaId| {
+        sim.replica(id).is_some() && sim.status(id).is_some_and(|it| (it.role, it.epoch) == (RoleKind::Candidate, term))
+    };
+    let candidates: ReplicaSet = sim.ids().filter(is_rival).collect();
+    let needs_same = |id| sim.votes(id).is_some_and(|it| it.voters.both().is_none() && it.voters.majority() == need);
+    (candidates.len() > 1).then(|| {
+        if candidates.iter().all(needs_same) {
+            phrases.headline(&Headline::Rivals { candidates, need })
+        } else {
+            phrases.about("headline-joint-candidates", candidates)
+        }
+    })
+}
+
 fn specific(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
-    let is_joint = |id| sim.votes(id).is_some_and(|tally| tally.voters.both().is_some());
     match *headline {
         Headline::Broken { .. } => violation(sim, phrases).map(Sentence::capital),
         Headline::Waits { write, is_old, .. } => replication(sim, phrases, write, is_old),
-        Headline::Asks { candidate, .. } => {
-            joint_tally(sim, "headline-joint-candidate", candidate).map(Sentence::capital)
-        }
+        Headline::Asks { candidate, .. } => rivals(sim, phrases, candidate)
+            .or_else(|| joint_tally(sim, "headline-joint-candidate", candidate).map(Sentence::capital)),
         Headline::PreVote { candidates, .. } if candidates.len() == 1 => {
             joint_tally(sim, "headline-joint-pre-vote", candidates.iter().next()?).map(Sentence::capital)
         }
-        Headline::Rivals { candidates, .. } if candidates.iter().any(is_joint) => {
-            Some(phrases.about("headline-joint-candidates", candidates))
-        }
+        Headline::Rivals { candidates, .. } => rivals(sim, phrases, candidates.iter().next()?),
         _ => None,
     }
 }
@@ -161,6 +174,9 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     let headline = match (headline(sim, last), last) {
         (first @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
             appended(sim, node).unwrap_or(first)
+        }
+        (Headline::Waits { write, on, need, .. }, _) if on < need && commits_older_by_count(sim) => {
+            Headline::Waits { write, on, need, is_old: false }
         }
         (headline, _) => headline,
     };

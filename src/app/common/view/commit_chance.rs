@@ -1,0 +1,76 @@
+//! Whether an uncommitted entry can still be committed. "Yes" rests on a run that commits it, and "never" on a proof.
+
+use crate::explain::dead_end::blocking_voters;
+use crate::explain::{committed_entry, entry_on, holders, is_running, is_same, is_superseded, stored_log};
+use crate::raft::{Entry, Log, ReplicaId, ReplicaSet};
+use crate::session::Session;
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+use std::cell::OnceCell;
+use std::cmp::Reverse;
+
+/// The number of holders that are tried as the leader.
+const ATTEMPTS_MAX: usize = 2;
+
+#[derive(Clone, Copy)]
+pub enum Chance {
+    /// With `needs_repairs`, the run that shows it has restarted nodes or restored links.
+    Possible {
+        leader: ReplicaId,
+        needs_repairs: bool,
+    },
+    /// These voters reject every holder.
+    Never(ReplicaSet),
+    Undetermined,
+}
+
+impl Chance {
+    /// For `count` consecutive entries.
+    pub fn describe(self, say: Phrases<'_>, count: u64) -> Sentence {
+        match self {
+            Self::Possible { leader, needs_repairs } => {
+                let message = if needs_repairs { "answer-can-commit-repaired" } else { "answer-can-commit" };
+                tr!(for say, message, count = count, leader = say.0.who(leader))
+            }
+            Self::Never(ahead) => {
+                tr!(for say, "answer-never-commits", count = count, nodes = say.nodes(ahead)).by("Raft §5.4.1")
+            }
+            Self::Undetermined => tr!(for say, "answer-commit-undetermined", count = count),
+        }
+    }
+}
+
+/// Shares one continuation for each node between the entries of a moment.
+pub struct Chances<'a> {
+    session: &'a Session,
+    runs: Vec<OnceCell<Option<Session>>>,
+}
+
+impl<'a> Chances<'a> {
+    pub fn new(session: &'a Session) -> Self {
+        Self { session, runs: session.sim().ids().map(|_| OnceCell::new()).collect() }
+    }
+
+    /// `None` if the entry, or one that conflicts with it, is committed.
+    pub fn of(&self, offset: u64, entry: Entry) -> Option<Chance> {
+        let sim = self.session.sim();
+        if committed_entry(sim, offset).is_some() || is_superseded(sim, offset, entry) {
+            return None;
+        }
+        if let Some(ahead) = blocking_voters(sim, offset, entry) {
+            return Some(Chance::Never(ahead));
+        }
+        let mut nodes: Vec<_> = holders(sim, offset, entry).iter().collect();
+        let leader = sim.leader().map(|(id, _)| id);
+        nodes.sort_by_key(|&id| {
+            Reverse((leader == Some(id), sim.is_voter(id), stored_log(sim, id).map(Log::last), is_running(sim, id)))
+        });
+        let commits = |&id: &ReplicaId| {
+            let run = self.runs[id.index()].get_or_init(|| self.session.commit_log_of(id)).as_ref();
+            run.and_then(|run| entry_on(run.sim(), id, offset)).is_some_and(|it| is_same(it, entry))
+        };
+        let needs_repairs = !sim.is_whole() || !sim.ids().all(|id| is_running(sim, id));
+        let found = nodes.into_iter().take(ATTEMPTS_MAX).find(commits);
+        Some(found.map_or(Chance::Undetermined, |leader| Chance::Possible { leader, needs_repairs }))
+    }
+}

@@ -1,0 +1,107 @@
+//! The sentences that explain each outcome, and each node that has none.
+
+use super::percent::percentages;
+use super::{Forecast, elections};
+use crate::app::common::view::wording::{self, language};
+use crate::explain::{Because, prospect};
+use crate::outcome::{Defeat, Example, Obstacle, Outcome, Outcomes, Possibility, Share, wait_us};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::session::{Demonstration, Session};
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+use std::cmp::Reverse;
+
+fn obstacle(say: Phrases<'_>, obstacle: Obstacle) -> Sentence {
+    match obstacle {
+        Obstacle::Down => tr!("outcome-down"),
+        Obstacle::Paused => tr!("outcome-paused"),
+        Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
+        Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
+        Obstacle::PastTerm => tr!("outcome-past-term", term_word = say.1.epoch),
+        Obstacle::TooFewVotes { unavailable, left, need } => {
+            tr!("outcome-too-few", nodes = say.nodes(unavailable), left = left, need = need)
+        }
+        Obstacle::LogBehind { ahead } => say.about("outcome-log-behind", ahead),
+        Obstacle::Now(_) | Obstacle::NotFound => tr!("outcome-not-found"),
+    }
+}
+
+/// `candidates` is `None` if they differ between the runs.
+fn defeat(say: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
+    let (named, general) = match defeat {
+        Defeat::Unreachable => ("outcome-unreachable", "outcome-any-unreachable"),
+        Defeat::LogRejected => ("outcome-log-rejected", "outcome-any-log-rejected"),
+        Defeat::LeaderActive => ("outcome-ignored", "outcome-any-ignored"),
+        Defeat::SplitVote => ("outcome-votes-divided", "outcome-any-votes-divided"),
+        Defeat::VotesMissing => return tr!("outcome-votes-late"),
+    };
+    candidates.map_or_else(|| tr!(general), |nodes| say.about(named, nodes))
+}
+
+/// The nodes that are elected after a term without a winner, the most frequent first.
+pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
+    let mut all: Vec<_> = (0..).map(ReplicaId).zip(share.next.iter().copied()).filter(|it| it.1 > 0).collect();
+    all.sort_by_key(|&(_, count)| Reverse(count));
+    all
+}
+
+pub(super) struct Reasons<'a> {
+    session: &'a Session,
+    say: Phrases<'a>,
+    /// The prospect of each node, unless an election is in progress.
+    prospects: Vec<Forecast>,
+}
+
+impl<'a> Reasons<'a> {
+    pub fn new(session: &'a Session, outcomes: &Outcomes) -> Self {
+        let prospects = if outcomes.term.is_none() { elections(session) } else { Vec::new() };
+        Self { session, say: wording::phrases(session), prospects }
+    }
+
+    fn next_leader(&self, share: &Share) -> Sentence {
+        let (leaders, duration) = (next_leaders(share), self.say.duration(wait_us(self.session)));
+        if leaders.is_empty() {
+            return tr!("outcome-no-next-leader", duration = duration);
+        }
+        let mut items: Vec<_> = leaders.into_iter().map(|(id, count)| (language().who(id), count)).collect();
+        let none = share.count - share.next.iter().sum::<u32>();
+        items.extend((none > 0).then(|| (tr!("outcome-next-none", duration = duration), none)));
+        let percents = percentages(&items.iter().map(|it| it.1).collect::<Vec<_>>());
+        let items =
+            items.into_iter().zip(percents).map(|((node, _), it)| tr!("outcome-next-share", node = node, share = it));
+        let list = items.reduce(|list, next| tr!("answer-list", list = list, next = next));
+        tr!("outcome-next-leader", list = list.unwrap_or_default())
+    }
+
+    pub fn possible(&self, Possibility { outcome, nodes, example }: Possibility, share: Option<&Share>) -> String {
+        let say = self.say;
+        let text = match (outcome, example) {
+            (Outcome::NoWinner(reason), _) => say.join([
+                defeat(say, reason, share.is_none_or(|it| it.has_same_nodes).then_some(nodes)),
+                share.map(|it| self.next_leader(it)).unwrap_or_default(),
+            ]),
+            (_, Example::Campaign(id)) => return self.prospects[id.index()].reason.clone(),
+            (_, Example::Sample(_)) => tr!("outcome-sampled"),
+            _ if self.prospects.is_empty() => say.about("outcome-votes", nodes),
+            (Outcome::Winner(id), _) => say.about(self.precondition(id), nodes),
+        };
+        wording::plain(self.session, &text)
+    }
+
+    /// The message for a node that would lose an election now, but can win one.
+    fn precondition(&self, id: ReplicaId) -> &'static str {
+        match prospect(self.session.sim(), self.session.playhead_us(), id).because {
+            Because::OthersFollow { .. } | Because::LeaseActive { .. } => "outcome-votes-after-timeouts",
+            Because::LogBehind { .. } => "outcome-votes-after-catching-up",
+            _ => "outcome-votes-other-timing",
+        }
+    }
+
+    /// Also returns an election that the node loses, if none is in progress.
+    pub fn excluded(&self, id: ReplicaId, why: Obstacle) -> (String, Option<Demonstration>) {
+        match self.prospects.get(id.index()) {
+            Some(row) if why != Obstacle::NotFound => (row.reason.clone(), row.demonstration),
+            _ => (wording::plain(self.session, &obstacle(self.say, why)), None),
+        }
+    }
+}

@@ -1,0 +1,161 @@
+//! Follows the votes of one term through a run, and says how the term ended.
+
+use crate::explain::{is_running, reach};
+use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::sim::{Sim, What};
+use serde::{Deserialize, Serialize};
+
+/// Why a candidate loses. A term without a winner has the reason of the candidate that came closest, which is the last
+/// in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Defeat {
+    /// It cannot exchange messages with enough voters.
+    Unreachable,
+    /// Too many voters reject its log.
+    LogRejected,
+    /// Too many voters ignore it, because they hear from a leader.
+    LeaderActive,
+    /// The votes that it needs go to other candidates.
+    SplitVote,
+    /// Requests or votes are late or lost.
+    VotesMissing,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Outcome {
+    Winner(ReplicaId),
+    NoWinner(Defeat),
+}
+
+/// The nodes that are candidates in a term.
+pub(super) fn candidates(sim: &Sim, term: u32) -> ReplicaSet {
+    let is_candidate = |it: crate::raft::Status| (it.role, it.epoch) == (RoleKind::Candidate, term);
+    sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(is_candidate)).collect()
+}
+
+/// The highest term that has a candidate, unless that term or a later one has a leader.
+pub(super) fn open_term(sim: &Sim) -> Option<u32> {
+    let running = sim.ids().filter(|&id| sim.replica(id).is_some()).filter_map(|id| sim.status(id));
+    let term = running.filter(|it| it.role == RoleKind::Candidate).map(|it| it.epoch).max()?;
+    let mut statuses = sim.ids().filter_map(|id| sim.status(id));
+    (!statuses.any(|it| it.epoch >= term && it.leader.is_some())).then_some(term)
+}
+
+/// How the voters have responded to one node.
+#[derive(Clone, Copy, Default)]
+struct Candidacy {
+    /// `None` unless the node was seen as a candidate.
+    voters: Option<Voters>,
+    reachable: ReplicaSet,
+    cast: ReplicaSet,
+    received: ReplicaSet,
+    rejecting_log: ReplicaSet,
+}
+
+#[derive(Clone)]
+pub(super) struct Ballots {
+    pub term: u32,
+    pub winner: Option<ReplicaId>,
+    /// By the index of the node.
+    nodes: Vec<Candidacy>,
+    /// The voters that have ignored a request.
+    loyal: ReplicaSet,
+    /// Whether a vote is for one term, and excludes any other in it.
+    is_vote_final: bool,
+}
+
+impl Ballots {
+    /// Reads the responses so far from the state.
+    pub fn new(sim: &Sim, term: u32) -> Self {
+        let (protocol, nodes) = (&sim.settings().protocol, vec![Candidacy::default(); sim.replicas().into()]);
+        let is_changed = |name| protocol.changes().contains(&name);
+        let is_vote_final = !is_changed("one_vote") && !is_changed("keep_vote_across_terms");
+        let compares_logs = !is_changed("compare_logs") && !protocol.changes_log_comparison();
+        let mut ballots = Self { term, winner: None, nodes, loyal: ReplicaSet::default(), is_vote_final };
+        let in_term = || sim.ids().filter_map(|id| Some((id, sim.status(id).filter(|it| it.epoch == term)?.voted)));
+        for (voter, candidate) in in_term().filter_map(|(id, voted)| Some((id, voted?))) {
+            ballots.nodes[candidate.index()].cast.insert(voter);
+        }
+        for id in candidates(sim, term).iter() {
+            ballots.add_candidate(sim, id);
+            let is_ahead = |it| compares_logs && sim.log(it).map(Log::last) > sim.log(id).map(Log::last);
+            ballots.nodes[id.index()].rejecting_log =
+                in_term().filter(|&(it, voted)| voted.is_none() && is_ahead(it)).map(|(it, _)| it).collect();
+        }
+        ballots
+    }
+
+    fn add_candidate(&mut self, sim: &Sim, id: ReplicaId) {
+        let (node, tally) = (&mut self.nodes[id.index()], sim.votes(id).unwrap_or_default());
+        node.voters = Some(tally.voters);
+        node.reachable = if is_running(sim, id) { reach(sim, id, tally.voters) } else { ReplicaSet::default() };
+        node.received = tally.granted.union(ReplicaSet::only(id));
+        node.cast = node.cast.union(node.received);
+    }
+
+    /// Adds the last event of `sim`.
+    pub fn observe(&mut self, sim: &Sim) {
+        for event in sim.last_step() {
+            if let What::Note(note) = event.what {
+                self.add_note(sim, event.replica, note);
+            }
+        }
+    }
+
+    fn add_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
+        match note.role_change().filter(|it| it.epoch == self.term).map(|it| it.to) {
+            Some(RoleKind::Candidate) => self.add_candidate(sim, id),
+            Some(RoleKind::Leader) => self.winner = self.winner.or(Some(id)),
+            _ => {}
+        }
+        let term = || sim.status(id).map_or(0, |it| it.epoch);
+        match (note.ballot(), note.vote()) {
+            _ if note.is_pre_vote() => {}
+            (Some(Ballot::HasLeader), _) if term() < self.term && !candidates(sim, self.term).is_empty() => {
+                self.loyal.insert(id);
+            }
+            (ballot, Some((other, is_granted))) if term() == self.term => match ballot {
+                Some(Ballot::Granted) => self.nodes[other.index()].cast.insert(id),
+                Some(Ballot::LogBehind) => self.nodes[other.index()].rejecting_log.insert(id),
+                None if is_granted => self.nodes[id.index()].received.insert(other),
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
+    fn those(&self, test: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
+        (0..).zip(&self.nodes).filter(|(_, it)| test(it)).map(|(index, _)| ReplicaId(index)).collect()
+    }
+
+    fn defeat(&self, node: &Candidacy) -> Option<Defeat> {
+        let (voters, mut left) = (node.voters?, node.reachable);
+        let cast = self.nodes.iter().filter(|_| self.is_vote_final).flat_map(|it| it.cast.iter()).collect();
+        let losses = [
+            (Defeat::Unreachable, ReplicaSet::default()),
+            (Defeat::LogRejected, node.rejecting_log),
+            (Defeat::LeaderActive, self.loyal),
+            (Defeat::SplitVote, cast),
+        ];
+        let decisive = losses.into_iter().find(|&(_, lost)| {
+            left = left.without(lost);
+            !voters.is_majority(left.union(node.cast))
+        });
+        Some(decisive.map_or(Defeat::VotesMissing, |(defeat, _)| defeat))
+    }
+
+    /// The outcome if the term ends now, with the winner's voters or else the candidates that lose in this way.
+    pub fn outcome(&self) -> (Outcome, ReplicaSet) {
+        if let Some(id) = self.winner {
+            let Candidacy { voters, received, .. } = self.nodes[id.index()];
+            return (Outcome::Winner(id), received.intersection(voters.unwrap_or_default().all()));
+        }
+        let defeat = self.nodes.iter().filter_map(|it| self.defeat(it)).max().unwrap_or(Defeat::VotesMissing);
+        let nodes = match defeat {
+            Defeat::SplitVote => self.those(|it| !it.cast.is_empty()),
+            _ => self.those(|it| self.defeat(it) == Some(defeat)),
+        };
+        (Outcome::NoWinner(defeat), nodes)
+    }
+}

@@ -1,0 +1,179 @@
+//! A preview says what its event then does, and begins with the most important effect.
+
+use super::facts::{Template, has_role, id, log, needed, nodes, status, term, voter_sets};
+use super::report::Report;
+use crate::properties::random::Random;
+use raftwerk::raft::{Replica, RoleKind, Status, Verdict};
+use raftwerk::reports::{next_events, previews};
+use raftwerk::session::Session;
+use raftwerk::sim::{Command, Sim, What};
+use raftwerk::view::say;
+use std::sync::LazyLock;
+
+/// A clause without its subject.
+struct Claim<'a> {
+    before: &'a Sim,
+    after: &'a Sim,
+    node: u8,
+    was: Status,
+    is: Status,
+    /// The number of the protocol's first entry.
+    first: u64,
+    numbers: Vec<u64>,
+}
+
+impl Claim<'_> {
+    fn other(&self) -> u8 {
+        self.numbers[0].try_into().expect("a node")
+    }
+
+    fn sent(&self) -> impl Iterator<Item = Verdict> {
+        let events = self.after.last_step().iter();
+        events.filter_map(|it| if let What::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None })
+    }
+
+    /// A response can wait for a sync.
+    fn responds(&self, verdict: Verdict) -> bool {
+        self.sent().any(|it| it == verdict) || self.after.node_work(id(self.node), self.after.now_us()).withheld > 0
+    }
+
+    /// Whether the last two numbers are the votes that have reached a node, and those that it needs.
+    fn is_tally(&self, node: u8, role: RoleKind) -> bool {
+        let (Some(tally), [.., have, need]) = (self.after.votes(id(node)), &self.numbers[..]) else { return false };
+        let sets = voter_sets(self.after, node);
+        has_role(self.after, node, role)
+            && (&nodes(tally.granted) & &nodes(tally.voters.all())).len() as u64 == *have
+            && (sets.len() > 1 || needed(self.after, &sets[0], false) as u64 == *need)
+    }
+
+    fn leaves(&self, role: RoleKind) -> bool {
+        self.was.role == role && self.is.role != role
+    }
+
+    fn enters_term(&self) -> bool {
+        self.is.epoch > self.was.epoch && u64::from(self.is.epoch) == self.numbers[0]
+    }
+
+    fn has_lost_entries(&self) -> bool {
+        let [old, new] = [self.before, self.after].map(|sim| log(sim, self.node));
+        (new.start().end_offset..old.end_offset())
+            .any(|it| old.get(it).map(|it| it.epoch) != new.get(it).map(|it| it.epoch))
+    }
+
+    fn is_routine(&self) -> bool {
+        let state = |it: Status| (it.epoch, it.end_offset, it.committed.unwrap_or(0));
+        state(self.was) >= state(self.is) && (self.is.voted.is_none() || self.is.voted == self.was.voted)
+    }
+
+    /// The words with which the preview must begin.
+    fn lead(&self) -> &'static str {
+        match self.is.role {
+            _ if self.leaves(RoleKind::Leader) => "steps down",
+            RoleKind::Leader if self.was.role != RoleKind::Leader => "becomes the leader",
+            RoleKind::Leader if self.is.committed > self.was.committed.max(Some(0)) => "marks",
+            RoleKind::Candidate if self.is.epoch > self.was.epoch => "starts an election",
+            RoleKind::Follower | RoleKind::Unattached if self.leaves(RoleKind::Candidate) => "abandons",
+            _ => "",
+        }
+    }
+}
+
+type Check = fn(&Claim<'_>) -> bool;
+
+const CLAUSES: &[(&str, Check)] = &[
+    ("votes for node {n}, which has received {n} of {n} so far", |it| {
+        it.responds(Verdict::Granted)
+            && it.is_tally(it.other(), RoleKind::Candidate)
+            && term(it.after, it.other()) == it.is.epoch
+    }),
+    ("grants(?:, but the vote is no longer needed| the vote)", |it| it.responds(Verdict::Granted)),
+    ("grants the pre-vote", |it| it.responds(Verdict::Granted)),
+    ("rejects the candidate’s log", |it| it.responds(Verdict::Refused)),
+    ("rejects the request", |it| it.responds(Verdict::Refused)),
+    ("does not vote: a leader is active", |it| it.is.voted == it.was.voted),
+    ("rejects: it voted for itself", |it| it.responds(Verdict::Refused) && it.is.voted == Some(id(it.node))),
+    ("rejects: it voted for node {n}", |it| it.responds(Verdict::Refused) && it.is.voted == Some(id(it.other()))),
+    ("rejects: it is already in term {n}", |it| {
+        it.responds(Verdict::Refused) && u64::from(it.is.epoch) == it.numbers[0]
+    }),
+    ("receives the vote and has {n} of {n}", |it| it.is_tally(it.node, RoleKind::Candidate)),
+    ("receives the pre-vote and has {n} of {n}", |it| it.is_tally(it.node, RoleKind::Prospective)),
+    ("receives a rejection", |it| it.after.votes(id(it.node)).is_some_and(|it| !it.refused.is_empty())),
+    ("becomes the leader", |it| it.is.role == RoleKind::Leader && it.was.role != it.is.role),
+    ("starts an election for term {n}", |it| it.enters_term() && it.is.role == RoleKind::Candidate),
+    ("requests pre-votes", |it| it.is.role == RoleKind::Prospective),
+    ("steps down", |it| it.leaves(RoleKind::Leader)),
+    ("abandons its election", |it| it.leaves(RoleKind::Candidate)),
+    ("abandons its pre-vote", |it| it.leaves(RoleKind::Prospective)),
+    ("(?:deletes conflicting entries|deletes conflicting records|truncates its log)", |it| {
+        // Without this rule, a follower can delete entries and append them again.
+        it.has_lost_entries() || it.after.settings().protocol.changes().contains(&"cut_at_conflict")
+    }),
+    ("extends its log to (?:entry|record) {n}", |it| {
+        it.is.end_offset > it.was.end_offset && it.is.end_offset + it.first == it.numbers[0] + 1
+    }),
+    ("marks (?:entry|record) {n} as committed", |it| {
+        it.is.committed > it.was.committed && it.is.committed == Some(it.numbers[0] + 1 - it.first)
+    }),
+    ("follows node {n}", |it| it.is.leader == Some(id(it.other()))),
+    ("adopts term {n}", |it| it.enters_term()),
+    ("is busy, so it waits", |it| it.is_routine() && it.after.busy(id(it.node)).is_some()),
+    ("updates a follower’s progress", |it| {
+        let peers = |sim: &Sim| sim.replica(id(it.node)).and_then(Replica::peers);
+        it.is_routine() && peers(it.before) != peers(it.after)
+    }),
+    ("resets its timer", |it| it.is_routine() && it.before.campaign(id(it.node)) != it.after.campaign(id(it.node))),
+    ("sends {n} messages?", |it| it.is_routine() && it.sent().count() as u64 == it.numbers[0]),
+    ("no log or vote changes", |it| it.is_routine() && !it.has_lost_entries()),
+];
+
+fn audit_preview(session: &Session, before: &Sim, node: u8, preview: &str, report: &mut Report) {
+    static TEMPLATES: LazyLock<Vec<Template>> =
+        LazyLock::new(|| CLAUSES.iter().map(|it| Template::new(it.0)).collect());
+    let (after, text) = (session.sim(), preview.replace("epoch", "term"));
+    let detail = || format!("{preview} {:?} {:?}", after.settings().protocol.changes(), after.last_step());
+    let violating = text.strip_prefix("safety is violated: node ");
+    if violating.is_some() != (after.violations().len() > before.violations().len()) {
+        report.fault(session, "a preview is wrong about safety".into(), detail);
+    }
+    let text = violating.unwrap_or(&text).trim_start_matches(&format!("{node} "));
+    let Some((was, is)) = status(before, node).zip(status(after, node)) else {
+        if text != "stops" {
+            report.fault(session, "a preview omits that the node stops".into(), detail);
+        }
+        return;
+    };
+    let mut claim = Claim { before, after, node, was, is, first: say::words(session).first, numbers: Vec::new() };
+    if !text.starts_with(claim.lead()) {
+        report.fault(session, format!("a preview does not begin with: {}", claim.lead()), detail);
+    }
+    for clause in text.split("; it ") {
+        let found = TEMPLATES.iter().zip(CLAUSES).find_map(|(template, row)| Some((template.read(clause)?, row)));
+        let (parts, (name, check)) = found.unwrap_or_else(|| panic!("an unknown preview: {preview}"));
+        claim.numbers = parts.iter().map(|it| it.parse().expect("a number")).collect();
+        report.reach(name, || preview.to_owned());
+        if !check(&claim) {
+            report.fault(session, format!("false: {name}"), detail);
+        }
+    }
+}
+
+/// Runs random pending events by hand.
+pub fn audit(mut session: Session, random: &mut Random, report: &mut Report) {
+    let rows = random.pick(&[2, 6, 16]);
+    for _ in 0..40 {
+        let events = next_events(&session, rows).0;
+        let index = random.below(events.len().max(1).try_into().expect("few events")) as usize;
+        let Some(event) = events.get(index) else { return };
+        let (text, before) = (previews(&session, std::slice::from_ref(event)).remove(0), session.sim().clone());
+        session.forget_others();
+        if session.act(Command::RunNow { event: event.name }).is_ok() && !text.is_empty() {
+            audit_preview(&session, &before, event.name.place().0 + 1, &text, report);
+            super::wording::audit_event(&session, report);
+        }
+    }
+}
+
+pub fn expected() -> impl Iterator<Item = String> {
+    CLAUSES.iter().map(|it| it.0.to_owned())
+}

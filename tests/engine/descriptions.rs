@@ -1,0 +1,90 @@
+//! The exact wording of previews, headlines and answers at moments where a simpler sentence would mislead.
+
+use crate::outcomes::{THREE_LOGS, time_out};
+use crate::properties::script::{id, open_link, raft};
+use raftwerk::reports::{next_events, previews};
+use raftwerk::scenario::Run;
+use raftwerk::session::Session;
+use raftwerk::view::narration::narration;
+use raftwerk::view::protocol::forecast::entries;
+use raftwerk::view::protocol::narration::last_event;
+use raftwerk::view::say;
+use serde_json::json;
+
+#[track_caller]
+fn assert_preview(session: &Session, expected: &str) {
+    let all = previews(session, &next_events(session, 40).0);
+    assert!(all.iter().any(|it| it == expected), "{all:#?}");
+}
+
+#[test]
+fn the_narration_quotes_a_voter_under_the_changed_rule() {
+    let session = open_link("1.ARWKuRGAMBADtSczEFIBLTPEdEJH1ODEukTP7GI4GTIepihJUF3q2JzrDJuQCKgKmvuf1xHGe3_PvgA5JsDeg");
+    let text = last_event(&session).plain(&[]);
+    assert!(text.contains("(last term 2, last index 1) is shorter than the voter’s"), "{text}");
+}
+
+#[test]
+fn a_preview_begins_with_the_end_of_a_leadership() {
+    let session = open_link(
+        "1.AQWAzQlAYBjH_z-PJ0K5-ShnRxuYxhAWMJOk1GsAGxjDxUEJI9ads9XRY6VkRO5qyXAd64LCMsoNiRqsQNCYSYkk75phmtNe337CG67qBwxMYtcw",
+    );
+    assert_preview(&session, "1 steps down; it rejects the candidate’s log");
+}
+
+#[test]
+fn a_vote_counts_only_once_it_is_received() {
+    let session = open_link("1.AAEDAQQA3AsBuBcC9AMPAAAFAQEIAwClkGsBl86mnAgQoXMDw");
+    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 of 3 required votes.");
+    assert_preview(&session, "5 receives the vote and has 2 of 3");
+    let voter = (1..5).find(|&it| session.sim().status(id(it)).unwrap().voted.is_none()).unwrap();
+    assert_preview(&session, &format!("{voter} votes for node 5, which has received 1 of 3 so far"));
+}
+
+#[test]
+fn a_forced_timeout_does_not_expire() {
+    let mut session = raft(5, json!({}));
+    time_out(&mut session, 1);
+    assert_eq!(
+        last_event(&session).plain(&[]),
+        "Node 1 is forced to time out. Node 1 becomes a candidate in term 1, votes for itself and requests votes."
+    );
+    let shared = Session::from_run(session.run()).unwrap();
+    assert_eq!(narration(&shared, false).brief.plain(&[]), "Node 1 is forced to time out, so it starts an election.");
+}
+
+#[test]
+fn the_headline_names_both_candidates_when_one_is_ahead() {
+    let mut session = raft(5, json!({}));
+    time_out(&mut session, 1);
+    time_out(&mut session, 2);
+    while [1, 2].iter().all(|&it| session.sim().votes(id(it)).unwrap().granted.len() == 1) && session.step() {}
+    assert_eq!(narration(&session, false).headline.plain(&[]), "Nodes 1 and 2 are candidates. Each needs 3 votes.");
+}
+
+#[test]
+fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
+    let run = Run::from_json(include_str!("../../scenarios/figure-8d.json")).unwrap();
+    let (mut session, mut headlines) = (Session::from_run(run.rewound()).unwrap(), Vec::new());
+    while session.has_future() && session.step_and_look() {
+        if session.leader().is_some_and(|(_, term)| term >= 4) {
+            headlines.push(narration(&session, false).headline.plain(&[]));
+        }
+    }
+    assert!(headlines.iter().any(|it| it == "y = 2 is on 2 nodes but is from an older term."), "{headlines:#?}");
+    assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("must be on")), "{headlines:#?}");
+}
+
+#[test]
+fn an_entry_on_one_node_can_still_commit_only_if_that_node_can_be_elected() {
+    let session = open_link(THREE_LOGS);
+    for (node, offset, expected) in [
+        (1, 1, "can never be committed: no node can be elected with it, because B, C would reject that node’s log."),
+        (2, 3, "can still be committed, for example with B as the leader."),
+        (3, 2, "can still be committed, for example with C as the leader."),
+    ] {
+        let text = say::plain(&session, &say::entry(&session, id(node), offset).unwrap());
+        assert!(text.ends_with(expected), "{text}");
+        assert!(entries(&session).iter().any(|it| it.reason.ends_with(expected)));
+    }
+}

@@ -9,23 +9,39 @@ why-superseded = Why can { $entry } never commit?
 why-loss = Why did { $node } lose { $entry }?
 why-read = Why did the read at { $node } return its value?
 why-commit = Why is { $entry } committed?
+why-uncommitted = Why is { $entry } not committed yet?
+why-election = Why is { $node } seeking votes?
+why-rivals = Why are { $nodes } competing in { $term }?
+why-no-leader = Why is there no leader?
 why-step-down = Why did { $node } step down?
 why-leader = Why was { $node } elected?
 why-event = Why did the last event happen?
 why-others = Other questions
-why-replay = Replay without { $numbers }
-why-untested = The run is too long to test every fault that this chain depends on.
+why-replay = Replay without { $causes }
+why-testing = Replaying the run to test the causes…
+why-untested = There is too much to replay, so no cause is established.
 why-diagram = The events that led here
 why-count = { $count } of { $total }
 why-causes = Causes
 why-all-events = All events
-branch-without = Without event { $events }
+branch-without = Without { $causes }
 
 ## The links of a chain
 
 cause-forced = { $node } is forced to time out, and starts an election for { $term }.
-cause-timed-out = { $node } starts an election for { $term }.
+cause-timed-out = { $node } hears from no leader, and starts an election for { $term }.
+cause-timeout-now = { $node } receives TimeoutNow from { $leader }, and starts an election for { $term } at once.
+cause-successor = { $node } starts an election for { $term }, after { $leader } has announced its resignation with EndQuorumEpoch.
+cause-pre-vote = { $node } times out, and requests pre-votes.
+cause-pre-vote-forced = { $node } is forced to time out, and requests pre-votes.
+cause-pre-vote-successor = { $node } requests pre-votes, after { $leader } has announced its resignation with EndQuorumEpoch.
+cause-leaderless = No running node is seeking votes; the next election begins when a voter times out.
+cause-voters = The { $count ->
+        [one] only voter is
+       *[other] voters are
+    } { $nodes }.
 cause-silence = { $node } starts an election for { $term }, { $duration } after it last heard from its leader, { $leader }.
+cause-no-fetch = { $node } has stopped getting Fetch responses from its leader, { $leader }, and starts an election for { $term }.
 cause-voted-again = { $node } votes a second time in { $term }, now for { $candidate }.
 cause-voted-although = { $node } votes for { $candidate } in { $term }, although its own log is more up-to-date.
 cause-voted-empty = { $node } votes for { $candidate } in { $term }; both logs are empty.
@@ -38,6 +54,11 @@ cause-elected-without = { $node } becomes the leader of { $term } without { $ent
 cause-elected-stale = { $node } counts { $voter }’s delayed vote from { $earlier }, and becomes the leader of { $term }.
 cause-stepped-down = { $node } learns of { $term } from { $from }, and steps down.
 cause-appended = { $node } appends { $entry } as the leader of { $term }.
+cause-reconfigured = { $node } appends { $entry } as the leader of { $term }; its voters were { $old } until now.
+cause-waiting = The leader, { $node }, knows of { $count } of the { $need } required replicas; { $entry } is stored on { $nodes }.
+cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is stored on { $nodes }.
+cause-waiting-older = Although { $entry } is stored on { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
+cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is stored on { $nodes }.
 cause-sent = { $node } sends { $to } an AppendEntries with prevLogIndex { $previous }, { $count } { $count ->
         [one] entry
        *[other] entries
@@ -52,24 +73,115 @@ cause-committed-against = { $node } commits { $entry }, which conflicts with { $
 cause-learned = { $node } learns that { $entry } is committed.
 cause-learned-against = { $node } marks its own { $entry } as committed, although the committed { $position } is { $other }.
 cause-learned-rejected = { $node } rejects the request, yet marks its own { $entry } as committed, although the committed { $position } is { $other }.
-cause-truncated = { $node } deletes { $entry } on a message from { $from }.
+cause-truncated = { $node } deletes { $entry } on a message from its leader, { $from }.
 cause-wiped = { $node } restarts with an empty disk, and so loses { $entry }.
 cause-backup = { $node } restarts from a backup that lacks { $entry }.
 cause-damaged = { $node } restarts with a damaged log, and so loses { $entry }.
-cause-unsynced = { $node } loses { $entry } in a crash, because it was not on the disk.
+cause-unsynced = { $node } loses { $entry } in a crash, because it was not synced to the disk yet.
 cause-read = { $node } answers the read from its state machine: { $result }.
 cause-read-stale = { $node } answers the read without having applied { $entry }: { $result }.
-cause-dropped = { $count } messages are dropped.
-cause-blocked = { $count } one-way links are blocked.
+cause-dropped = { $count } { $count ->
+        [one] message is
+       *[other] messages are
+    } dropped on { $links }.
+cause-blocked = messages are blocked on { $links }
+cause-crash = { $node } crashes.
+cause-restored = { $node } restarts from a backup, and so forgets what it has written since.
+cause-restarted-damaged = { $node } restarts without the end of its damaged log.
+cause-partition = The network is partitioned into { $sides }.
+cause-from-start = From the start, { $state }.
+cause-from-now = From now on, { $state }.
+cause-loss-rate = { $percent }% of the messages are lost on { $links }
+cause-latency = a message takes up to { $duration } on { $links }
+cause-sync-time = a disk sync takes { $duration } on { $nodes }
+cause-background-sync-time = a disk sync takes { $duration } on { $nodes }, in the background
+cause-apply-time = applying one { $entry_word } takes { $duration } on { $nodes }
+cause-snapshot-time = writing a snapshot takes { $duration } on { $nodes }
+cause-sync-interval = writes on { $nodes } are acknowledged at once, but synced only every { $duration }
+cause-timeout-range = each election timeout is between { $min } ms and { $max } ms
+cause-local-reads = Reads are local: a node answers without asking the leader or a majority.
+cause-lease-reads = Reads use a lease: the leader answers without asking a majority until the lease ends by its own clock.
+cause-changed-rules = This run does not follow the standard rules: { $rules }.
+cause-rule = “{ $name }”
 cause-stalled = { $symptom }: { $cause }.
 
-cause-without = Without this, { $result }.
-cause-without-any = Without any one of { $numbers }, { $result }.
-cause-without-all = Each of { $numbers } would suffice; without all of them, { $result }.
+## Messages that did not come
+
+unheard-down = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } down.
+unheard-paused = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } paused.
+unheard-syncing = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } waiting for a disk sync, and can neither send nor handle messages meanwhile.
+unheard-applying = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } busy applying { $entries_word }, and can neither send nor handle messages meanwhile.
+unheard-snapshot = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } busy writing a snapshot, and can neither send nor handle messages meanwhile.
+unheard-unsynced = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } still syncing, and messages that depend on the sync have to wait.
+unheard-partitioned = The partition drops { $messages } from { $nodes } to { $to }.
+unheard-blocked = The blocked { $count ->
+        [one] link drops
+       *[other] links drop
+    } { $messages } from { $nodes } to { $to }.
+unheard-lost = The network loses { $messages } from { $nodes } to { $to }.
+unheard-in-flight = { $count ->
+        [one] A message
+       *[other] Messages
+    } from { $nodes } to { $to } { $count ->
+        [one] is
+       *[other] are
+    } still in flight.
+unheard-unsent = { $nodes } sends nothing more to { $to } before the timeout.
+unheard-heartbeats = { $count } { $count ->
+        [one] heartbeat
+       *[other] heartbeats
+    }
+unheard-fetches = { $count } Fetch { $count ->
+        [one] request
+       *[other] requests
+    }
+unheard-responses = { $count } { $count ->
+        [one] response
+       *[other] responses
+    }
+unheard-messages = { $count } { $count ->
+        [one] message
+       *[other] messages
+    }
+unheard-any-message = every message
+
+## Verdicts and reasons
+
+cause-without = without this, { $result }
+cause-without-any = { $causes } act together; with any one of them removed, { $result }
+cause-without-all = with { $causes } removed, { $result }
+cause-any-suffice = of { $causes }, { $size ->
+        [one] each would suffice alone
+       *[other] any { $size } would suffice
+    }; with all removed, { $result }
+cause-suffices = { $causes } would suffice even without the run’s other faults
+cause-verdict = { $verdict }.
+cause-verdict-from = { $verdict } (replayed from event { $event }).
+cause-has-quorum = enough voters can communicate
+cause-no-wait = { $entry } commits within one more timeout
 cause-no-violation = safety holds
 cause-no-stall = the cluster does not stall
 cause-no-loss = { $entry } survives
-cause-no-election = { $node } is not elected
+cause-no-election = { $node } remains the leader
+cause-no-timeout = { $node } does not seek votes
 cause-no-step-down = { $node } does not step down
 cause-standard-decision = First difference: under the standard rules, { $decision }
 cause-standard-joint = The standard rules first differ here: { $node } would append a joint configuration.
@@ -79,6 +191,8 @@ cause-standard-no-answer = The standard rules first differ here: { $node } would
 cause-configuration = the configuration { $voters }
 cause-joint-configuration = the joint configuration
 cause-command = { $entry } ({ $command })
+cause-write-at = { $write } ({ $position }, { $term })
+cause-entry-of = { $entry } of { $term }
 # What separates two sentences, and what joins them as clauses.
 cause-full-stop = { ". " }
 cause-semicolon = { "; " }
@@ -86,6 +200,55 @@ cause-sessions = number of sessions
 cause-log-length = log length
 cause-voter-set = voter set
 cause-disk-assumption = Raft is safe only if each disk keeps the votes and the entries that its node has acknowledged.
+cause-rivals-reason = Each of these nodes became a candidate before it had voted for another. A candidate votes for itself, so the votes can split. Random timeouts make it unlikely that this repeats.
+cause-uncommitted-reason = This { $entry_word } was never committed, so losing it violates no guarantee. A new leader needs only the committed { $entries_word }, and its followers delete those that conflict with its log.
+cause-local-read-reason = Raft tolerates partitions and delays, but they can leave any node behind. A local read does not check for that. With ReadIndex, the node would not answer until a majority has confirmed the leader.
+cause-lease-assumption = A lease is safe only if no other leader is elected before it ends, which depends on the nodes’ clocks and timers. ReadIndex needs no such assumption.
+
+## The names of causes
+
+factor-crash = the { $count ->
+        [one] crash
+       *[other] crashes
+    } of { $nodes }
+factor-shutdown = the shutdown of { $nodes }
+factor-pause = the pause of { $nodes }
+factor-partition = the partition
+factor-blocked-links = the blocked { $count ->
+        [one] link
+       *[other] links
+    }
+factor-held-message = the held message
+factor-message-loss = the message loss
+factor-latency = the high latency
+factor-clock = the clock drift of { $nodes }
+factor-sync-time = the sync time of { $nodes }
+factor-apply-time = the apply time of { $nodes }
+factor-snapshot-time = the snapshot time of { $nodes }
+factor-disk-stall = the disk stall of { $nodes }
+factor-sync-interval = the sync interval of { $nodes }
+factor-data-loss = the data loss on { $nodes }
+factor-dropped-messages = the dropped { $count ->
+        [one] message
+       *[other] messages
+    }
+factor-delayed-message = the delay of the message
+factor-cancelled-task = the cancellation of a task on { $nodes }
+factor-forced-timeout = the forced timeout of { $nodes }
+factor-changed-timer = the timer change
+factor-transfer = the leadership transfer
+factor-resignation = the request to resign
+factor-membership-change = the membership change
+factor-at-event = { $name } at event { $event }
+factor-and = { $list } and { $last }
+factor-side = ({ $nodes })
+factor-all-links = all links
+factor-links = the { $count ->
+        [one] link
+       *[other] links
+    } { $links }
+factor-one-way = { $from } → { $to }
+factor-two-way = { $from } ⇄ { $to }
 
 ## Captions in the diagram
 
@@ -103,6 +266,10 @@ caption-violated = violation
 caption-stalled = stall
 caption-partition = partition
 caption-fault = fault
+caption-pre-vote = requests pre-votes
+caption-waiting = waits
+caption-request = request
+caption-setting = setting
 
 ## The effect of a next event
 

@@ -16,7 +16,7 @@ export interface RaftwerkError extends Error {
   path: string;
 }
 
-export type Topic = "violation" | "stall" | "loss" | "read" | "commit" | "step_down" | "leader" | "event";
+export type Topic = "violation" | "stall" | "loss" | "read" | "commit" | "step_down" | "leader" | "event" | "uncommitted" | "election";
 
 export interface CauseLink {
   /** The position after the event. */
@@ -32,14 +32,27 @@ export interface CauseLink {
   messages: { from: number; to: number; number: number; sent: string; delivered: string }[];
 }
 
+export interface Blame {
+  code: "each_needed" | "each_sufficient" | "some_sufficient" | "together" | "sufficient";
+  /** `steps` are the positions after a cause's actions, or "0" for an initial setting. */
+  causes: { code: string; steps: string[]; text: string }[];
+  /** Any this many of the causes produce the effect without another fault. */
+  sufficient: number | null;
+  effect: { code: string; args: Record<string, unknown> };
+  /** The position at which the replays leave the run, and the time at which they end. */
+  start: string;
+  end_us: string;
+  /** The fragments of the runs without each cause for `each_needed`, none for `sufficient`, and else one without all. */
+  replays: string[];
+}
+
 export interface Causes {
   about: Topic;
   /** All topics of this moment, the most pressing first. */
   topics: Topic[];
   question: string;
   links: CauseLink[];
-  /** `replays` are the fragments of the runs without each cause, or without all of them if each suffices. */
-  blame: { code: "each_needed" | "each_sufficient"; replays: string[] } | null;
+  blame: Blame | null;
   has_untested_faults: boolean;
   reason: string | null;
 }

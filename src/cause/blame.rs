@@ -1,146 +1,157 @@
-//! Decides which faults caused an effect, by replaying the run without them.
+//! Chooses the suspects of an effect, and runs the replays that a verdict needs, a slice at a time.
 
-use super::chain::{Blame, Effect, EntryId};
-use super::faults::{Fault, loses_data};
-use super::journal::Journal;
-use crate::explain::stall::{Past, diagnose};
-use crate::raft::{Log, RoleKind};
-use crate::session::Session;
-use crate::sim::{Action, Command, Marked};
+use super::builder::Builder;
+use super::chain::{Blame, Effect};
+use super::factor::{Factor, Kind, factors};
+use super::journal::Change;
+use super::replay::{Episode, Replay};
+use super::verdict::{CONTINUATIONS, Evidence, Set, Trial};
+use crate::sim::{Action, Command};
+use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The most events of all replays for one chain.
-pub const REPLAYED_EVENTS_MAX: u64 = 200_000;
-/// The most events after the time of the effect. A scripted run can have timeouts of an hour.
-const EXTRA_EVENTS_MAX: u64 = 2_000;
-/// The most faults that a chain names.
-const CAUSES_MAX: usize = 4;
+pub const REPLAYED_EVENTS_MAX: u64 = 500_000;
+/// What starting a replay costs, in events.
+const START_COST: u64 = 200;
+/// How many events earlier the replays may start, so that they omit a fault instead of ending it.
+const LEAD_MAX: u64 = 2_000;
 
-/// Replays the part of a run that ends at `end`.
-pub(super) struct Replayer<'a> {
-    pub session: &'a Session,
-    pub journal: &'a Journal,
-    pub effect: Effect,
-    pub end: u64,
-    /// The events that may still be replayed. It is 0 once a replay was cut short.
-    pub budget: u64,
+#[derive(Clone, Debug)]
+pub(super) struct Search {
+    pub episode: Episode,
+    factors: Vec<Factor>,
+    evidence: Evidence,
+    replay: Option<(Trial, Replay)>,
+    budget: u64,
 }
 
-fn has_effect(run: &Session, effect: Effect, since: u64) -> bool {
-    let (sim, marks) = (run.sim(), run.marks());
-    let roles = |node| {
-        marks.iter().filter(move |mark| mark.replica == node).filter_map(|mark| match mark.what {
-            Marked::Became { role, .. } => Some((mark.step, Some(role))),
-            Marked::Stopped => Some((mark.step, None)),
-            _ => None,
-        })
-    };
-    match effect {
-        Effect::Violation => !sim.violations().is_empty(),
-        Effect::Stall => diagnose(sim, Past { now_us: run.playhead_us(), marks, commands: run.actions() }).is_some(),
-        Effect::Loss(entry) => {
-            // Without a fault, a write can get another index and term.
-            let is_it = |offset, found: crate::raft::Entry| {
-                found.payload == entry.payload && (entry.is_write() || EntryId::new(offset, found) == entry)
-            };
-            let holds = |log: &Log| (0..log.end_offset()).any(|at| log.get(at).is_some_and(|it| is_it(at, it)));
-            !holds(sim.committed_log()) && !sim.leader().and_then(|(id, _)| sim.log(id)).is_some_and(holds)
-        }
-        Effect::Election(node) => roles(node).any(|(step, role)| step > since && role == Some(RoleKind::Leader)),
-        Effect::StepDown(node) => roles(node)
-            .zip(roles(node).skip(1))
-            .any(|((_, old), (step, new))| step > since && old == Some(RoleKind::Leader) && new.is_some()),
-    }
+pub(super) enum Progress {
+    Unfinished,
+    /// A limit was reached.
+    Abandoned,
+    Finished(Option<Blame>),
 }
 
-impl Replayer<'_> {
-    /// Runs the events that precede an instant, and the first `events` of that instant.
-    fn advance(&mut self, run: &mut Session, at_us: u64, events: u32, done: &mut u32) {
-        while self.budget > 0 {
-            let (due_us, now_us) = (run.next_due_us(), run.sim().now_us());
-            let is_due = due_us < at_us || due_us == at_us && (if now_us == at_us { *done } else { 0 }) < events;
-            if !is_due || !run.step_unseen() {
-                break;
-            }
-            *done = if due_us == now_us { *done + 1 } else { 1 };
-            self.budget -= 1;
-        }
-        if run.sim().now_us() < at_us {
-            *done = 0;
-        }
-        run.set_playhead(at_us);
+impl Builder<'_> {
+    pub fn factors(&self, steps: &Range<u64>) -> Vec<Factor> {
+        factors(self.session, &self.journal.refused, &|at_us| self.journal.position_at(at_us), steps)
     }
 
-    /// The run from the first of `faults`, with the same actions at the same times except for `omitted`. A restart that
-    /// lost data becomes a plain restart. It continues for one more timeout, so that a mere delay changes nothing.
-    pub fn replay(&mut self, start: &Fault, omitted: &[Fault]) -> Session {
-        let (session, end) = (self.session, self.end);
-        let first = session.actions()[start.start];
-        let mut run = session.ending_at(first.step);
-        let mut done = if run.sim().now_us() == first.at_us { self.journal.events_before(first.step + 1) } else { 0 };
-        for (index, placed) in session.actions().iter().enumerate().skip(start.start).take_while(|it| it.1.step < end) {
-            self.advance(&mut run, placed.at_us, self.journal.events_before(placed.step + 1), &mut done);
-            let action = if omitted.iter().any(|fault| fault.contains(&index)) {
-                let restart = Command::Restart { replica: placed.command.place(), is_wiped: false };
-                loses_data(placed.command).then_some(Action::Command(restart))
-            } else {
-                Some(placed.command)
-            };
-            // An action that has become impossible is left out.
-            let _ = action.map(|action| run.act_without_undo(action));
-        }
-        if self.effect == Effect::Stall {
-            self.advance(&mut run, session.playhead_us(), u32::MAX, &mut done);
-            return run;
-        }
-        let end_us = session.after_step(end).map_or(0, |sim| sim.now_us());
-        self.advance(&mut run, end_us, u32::MAX, &mut done);
-        let limit = (end_us + session.base().protocol.longest_timeout_us(), run.position() + EXTRA_EVENTS_MAX);
-        while self.budget > 0 && run.next_due_us() <= limit.0 && run.position() < limit.1 && run.step_unseen() {
-            self.budget -= 1;
-        }
-        run
+    pub fn has_observed(&self, factor: &Factor) -> bool {
+        !factor.is_slight(self.session.base()) && self.clues.iter().any(|clue| factor.fits(clue))
     }
 
-    /// Whether omitting some faults prevents the effect. A replay that exceeds the budget shows nothing.
-    fn prevents(&mut self, start: &Fault, omitted: &[Fault]) -> bool {
-        self.budget > 0 && {
-            let run = self.replay(start, omitted);
-            self.budget > 0 && !has_effect(&run, self.effect, self.session.actions()[start.start].step)
+    fn suspects(&self, factor: &Factor, effect: Effect, onset: u64, end: u64) -> bool {
+        use Kind::{BlockedLinks, Crash, MessageLoss, Partition, Pause, Shutdown};
+        match (effect, factor.kind) {
+            // Only a broken assumption can cause a violation. Raft tolerates all other faults.
+            (Effect::Violation, Kind::DataLoss | Kind::SyncInterval) => factor.acts(&(onset..end)),
+            (Effect::Violation, Kind::Clock) => self.has_observed(factor),
+            (Effect::Violation, _) => false,
+            _ if factor.is_slight(self.session.base()) => false,
+            _ if self.has_observed(factor) => true,
+            (Effect::NoQuorum, _) if factor.is_random() => false,
+            (Effect::NoQuorum, Crash | Shutdown | Pause | Partition | BlockedLinks | MessageLoss)
+            | (Effect::Stall, _) => factor.acts(&(end..end)),
+            (Effect::NoQuorum, _) | (_, Kind::MembershipChange) => false,
+            _ => factor.acts(&(onset..end)),
         }
     }
 
-    /// The suspects that the effect needs, or else a smallest group of which each would suffice.
-    pub fn blame(&mut self, suspects: &[Fault]) -> Option<Blame> {
-        let first = suspects.first()?;
-        // A replay by time can differ from the run, for example after an action within an event.
-        if self.prevents(first, &[]) {
-            return None;
-        }
-        let is_needed = |fault: &&Fault| self.prevents(fault, std::slice::from_ref(fault));
-        let mut faults: Vec<Fault> = suspects.iter().rev().filter(is_needed).cloned().collect();
-        faults.reverse();
-        // Raft tolerates the other faults, so a loss of data is the cause of a violation.
-        let is_data_loss = |fault: &Fault| {
-            let step = self.session.actions()[fault.start].step + 1;
-            self.session.sim().disk_losses().iter().any(|loss| loss.step == step)
+    /// Whether an effect follows from the faults alone, whoever leads and whenever the messages arrive.
+    fn is_static(&self, effect: Effect) -> bool {
+        let is_gradual =
+            |action| matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Shutdown { .. }));
+        effect == Effect::NoQuorum
+            && !self.session.sim().has_lost_a_disk()
+            && !self.session.actions().iter().any(|it| is_gradual(it.command))
+    }
+
+    /// Where the replays leave the run. An earlier start could change who leads, and so what each later action means.
+    fn start_of_replays(&self, suspects: &[Factor], effect: Effect, onset: u64) -> u64 {
+        let is_static = self.is_static(effect);
+        let election = self.journal.last(onset, &|fact| !is_static && matches!(fact.change, Change::Elected { .. }));
+        let earliest = election.map_or(0, |fact| fact.step).max(onset.saturating_sub(LEAD_MAX));
+        let starts = suspects.iter().filter_map(|factor| {
+            let first = factor.parts.iter().find(|part| part.acts(&(onset..u64::MAX))).unwrap_or(&factor.parts[0]);
+            let is_seen = self.has_observed(factor) || is_static;
+            first.step.checked_sub(1).filter(|&step| !factor.kind.lasts() || is_seen && step >= earliest)
+        });
+        starts.fold(onset, u64::min).max(self.floor())
+    }
+
+    /// `None` if there is no suspect. `end` is the position after the effect.
+    pub fn search(&self, effect: Effect, end: u64) -> Option<Search> {
+        let (session, journal) = (self.session, self.journal);
+        let onset = self.onset.min(end).max(self.floor());
+        let is_suspect = |factor: &Factor| self.suspects(factor, effect, onset, end);
+        let suspects: Vec<Factor> = self.factors(&(self.floor()..end)).into_iter().filter(is_suspect).collect();
+        suspects.first()?;
+        let start = self.start_of_replays(&suspects, effect, onset);
+        let mut factors = self.factors(&(start..end));
+        factors.retain(|it| it.kind != Kind::MembershipChange || is_suspect(it));
+        let set = |test: &dyn Fn(&Factor) -> bool| {
+            (0..Set::BITS).zip(&factors).filter(|(_, it)| test(it)).fold(0, |set, (index, _)| set | 1 << index)
         };
-        if self.effect == Effect::Violation && faults.iter().any(is_data_loss) {
-            faults.retain(is_data_loss);
-        }
-        let is_each_sufficient = faults.is_empty();
-        if is_each_sufficient && suspects.len() > 1 && self.prevents(first, suspects) {
-            faults = suspects.to_vec();
-            for suspect in suspects {
-                let rest: Vec<Fault> = faults.iter().filter(|fault| *fault != suspect).cloned().collect();
-                if rest.first().is_some_and(|start| self.prevents(start, &rest)) {
-                    faults = rest;
+        let evidence = Evidence {
+            all: set(&|_| true),
+            suspects: set(&is_suspect),
+            observed: set(&|it| is_suspect(it) && self.has_observed(it)),
+            random: set(&Factor::is_random),
+            is_exact: matches!(effect, Effect::NoQuorum | Effect::Violation),
+            continuations: if self.is_static(effect) { 2 } else { CONTINUATIONS },
+            results: BTreeMap::new(),
+        };
+        let budget = if factors.len() > Set::BITS as usize { 0 } else { REPLAYED_EVENTS_MAX };
+        Some(Search {
+            episode: Episode::new(session, journal, effect, start, end),
+            factors,
+            evidence,
+            replay: None,
+            budget,
+        })
+    }
+}
+
+impl Search {
+    fn select(&self, set: Set) -> Vec<Factor> {
+        (0..Set::BITS).zip(&self.factors).filter(|(index, _)| set >> index & 1 == 1).map(|(_, it)| it.clone()).collect()
+    }
+
+    /// Replays about this many events. The verdict does not depend on how the work is divided.
+    pub fn advance(&mut self, events: u64) -> Progress {
+        let stop = self.budget.saturating_sub(events);
+        while self.budget > stop {
+            if let Some((trial, replay)) = &mut self.replay {
+                let mut slice = self.budget - stop;
+                if let Some(has_effect) = replay.advance(&self.episode, &mut slice) {
+                    self.evidence.results.insert(*trial, has_effect);
+                    self.replay = None;
+                }
+                self.budget = stop + slice;
+                continue;
+            }
+            match self.evidence.verdict() {
+                Ok(verdict) => {
+                    let Episode { effect, ref start, end_us, .. } = self.episode;
+                    // The causes of a stall must include the one that the headline names.
+                    let agrees = |set: Set| effect != Effect::Stall || set & self.evidence.observed != 0;
+                    let blame = |(set, claim)| Blame {
+                        effect,
+                        claim,
+                        causes: self.select(set),
+                        start: start.position(),
+                        end_us,
+                    };
+                    return Progress::Finished(verdict.filter(|it| agrees(it.0)).map(blame));
+                }
+                Err(trial) => {
+                    self.replay = Some((trial, Replay::new(&self.episode, self.select(trial.0), trial.1)));
+                    self.budget = self.budget.saturating_sub(START_COST);
                 }
             }
-            if self.budget == 0 || faults.len() > CAUSES_MAX {
-                return None;
-            }
         }
-        faults.drain(..faults.len().saturating_sub(CAUSES_MAX));
-        (!faults.is_empty()).then_some(Blame { effect: self.effect, is_each_sufficient, faults, end: self.end })
+        if self.budget == 0 { Progress::Abandoned } else { Progress::Unfinished }
     }
 }

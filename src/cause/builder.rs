@@ -1,14 +1,14 @@
 //! Collects the links of a chain, and shortens it.
 
-use super::chain::{EntryId, Event, Hop, Link, SENTENCES_MAX};
-use super::faults::Dependency;
+use super::chain::{EntryId, Event, Hop, Link, Premise, SENTENCES_MAX};
+use super::factor::{Clue, Kind, node_of};
 use super::journal::{Change, Fact, Journal};
 use crate::raft::{ReplicaId, Value};
 use crate::session::Session;
-use crate::sim::{Action, Mail, Sim};
-use std::ops::RangeInclusive;
+use crate::sim::{Action, Mail, Sim, StepTrace, What};
+use std::ops::Range;
 
-/// The weights of links. The last link and the causes are always kept.
+/// The weights of links. The last link and the essential ones are always kept.
 pub(super) const DETAIL: u8 = 0;
 pub(super) const CONTEXT: u8 = 1;
 pub(super) const ESSENTIAL: u8 = 2;
@@ -17,13 +17,37 @@ pub(super) struct Builder<'a> {
     pub session: &'a Session,
     pub journal: &'a Journal,
     pub links: Vec<Link>,
-    pub dependencies: Vec<Dependency>,
+    pub clues: Vec<Clue>,
+    /// Clues to factors that are shown, but that concern what followed the effect.
+    pub aftermath: Vec<Clue>,
+    /// The last position before anything that the chain depends on went wrong.
+    pub onset: u64,
+    /// The position after the election of the leader whose fate the chain follows.
+    pub leader_since: Option<u64>,
     pub entry: Option<EntryId>,
+}
+
+/// The node of an event, unless it concerns the whole cluster.
+fn place(trace: StepTrace<'_>) -> Option<ReplicaId> {
+    match (trace.action(), trace.events.first()) {
+        (Some(action), _) => node_of(action),
+        (None, Some(first)) if let What::Command(command) = first.what => node_of(command.into()),
+        (None, first) => first.map(|event| event.replica),
+    }
 }
 
 impl<'a> Builder<'a> {
     pub const fn new(session: &'a Session, journal: &'a Journal) -> Self {
-        Self { session, journal, links: Vec::new(), dependencies: Vec::new(), entry: None }
+        Self {
+            session,
+            journal,
+            links: Vec::new(),
+            clues: Vec::new(),
+            aftermath: Vec::new(),
+            onset: u64::MAX,
+            leader_since: None,
+            entry: None,
+        }
     }
 
     /// The cluster right after a step.
@@ -41,7 +65,7 @@ impl<'a> Builder<'a> {
     pub fn link(&mut self, step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> &mut Link {
         let is_same = |link: &Link| link.step == step && (link.event == event || event == Event::Other);
         let index = self.links.iter().rposition(is_same).unwrap_or_else(|| {
-            self.links.push(Link { step, node, event, hops: Vec::new(), is_cause: false, remark: None, weight });
+            self.links.push(Link::new(step, node, event, weight));
             self.links.len() - 1
         });
         let link = &mut self.links[index];
@@ -93,7 +117,7 @@ impl<'a> Builder<'a> {
         self.add_fact_at(step, weight);
         let hop = self.journal.hop(step, None);
         let mut node = hop.map(|hop| hop.to);
-        self.session.visit_traces(step, step, &mut |_, trace| node = node.or_else(|| super::faults::place(trace)));
+        self.session.visit_traces(step, step, &mut |_, trace| node = node.or_else(|| place(trace)));
         let link = self.link(step, node, Event::Other, weight);
         if link.hops.is_empty() {
             link.hops.extend(hop);
@@ -134,31 +158,42 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Records that the chain needs two nodes to have failed to communicate during some steps.
-    pub fn depend(&mut self, one: ReplicaId, other: ReplicaId, steps: RangeInclusive<u64>) {
-        self.dependencies.push(Dependency { nodes: [one, other], steps });
+    /// Records that factors of some kinds, at two nodes or between them, would explain a link.
+    pub fn observe(&mut self, kinds: &'static [Kind], nodes: [ReplicaId; 2], steps: Range<u64>) {
+        self.onset = self.onset.min(steps.start);
+        self.clues.push(Clue { kinds, nodes: Some(nodes), steps });
     }
 
-    /// The links in order, within the limit of sentences.
-    pub fn finish(mut self) -> Vec<Link> {
-        let mut order: Vec<usize> = (0..self.links.len()).collect();
-        order.sort_by_key(|&index| (self.links[index].step, index));
-        self.links = order.into_iter().map(|index| self.links[index].clone()).collect();
-        // A single voter appends and commits an entry in one step.
-        for index in 1..self.links.len() {
-            if let [Event::Committed { entry, .. }, Event::Appended { entry: appended }] =
-                [self.links[index - 1].event, self.links[index].event]
-                && entry == appended
-            {
-                self.links.swap(index - 1, index);
-            }
-        }
-        while self.links.len() + self.links.iter().filter(|link| link.remark.is_some()).count() > SENTENCES_MAX {
-            let earlier = self.links[..self.links.len() - 1].iter().enumerate();
-            let weakest = earlier.min_by_key(|(_, link)| (link.remark.is_some(), link.is_cause, link.weight));
-            let Some((index, _)) = weakest else { break };
-            self.links.remove(index);
-        }
-        self.links
+    pub fn add_premise(&mut self, kind: Premise, is_cause: bool) {
+        self.link(0, None, Event::Premise { kind }, ESSENTIAL).is_cause |= is_cause;
     }
+
+    /// The earliest position at which a replay may leave the run.
+    pub fn floor(&self) -> u64 {
+        self.leader_since.unwrap_or(0).max(self.journal.start)
+    }
+}
+
+/// The links in order, without the least important ones that exceed the limit of sentences.
+pub(super) fn shorten(links: Vec<Link>) -> Vec<Link> {
+    // Sorting keys instead of links keeps the page's code small.
+    let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
+    order.sort();
+    let mut links: Vec<Option<Link>> = links.into_iter().map(Some).collect();
+    let mut links: Vec<Link> = order.into_iter().filter_map(|(_, index)| links[index].take()).collect();
+    // A single voter appends and commits an entry in one step.
+    for index in 1..links.len() {
+        if let [Event::Committed { entry, .. }, Event::Appended { entry: appended, .. }] =
+            [links[index - 1].event, links[index].event]
+            && entry == appended
+        {
+            links.swap(index - 1, index);
+        }
+    }
+    while links.len() + links.iter().filter(|link| link.remark.is_some()).count() > SENTENCES_MAX {
+        let optional = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
+        let Some((index, _)) = optional.min_by_key(|(_, link)| link.weight) else { break };
+        links.remove(index);
+    }
+    links
 }

@@ -1,11 +1,11 @@
 //! A chain of causes. The names of its variants and fields are the codes and arguments that programs see.
 
 use super::deviation::Difference;
-use super::faults::Fault;
-use crate::raft::{AnyKind, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
+use super::factor::{Factor, Kind};
+use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use serde::Serialize;
 
-/// Each link is one sentence, and so is each remark.
+/// Each link is one sentence, and so is each remark. Only causes and essential links can exceed this number.
 pub const SENTENCES_MAX: usize = 6;
 
 /// What a chain explains. It is always the latest occurrence, except for the first violation.
@@ -21,16 +21,31 @@ pub enum Topic {
     Leader,
     /// The last event.
     Event,
+    /// A write in the leader's log that is not committed yet.
+    Uncommitted,
+    /// The election in progress, or the lack of a leader.
+    Election,
 }
 
 impl Topic {
-    pub const ALL: [Self; 8] =
-        [Self::Violation, Self::Stall, Self::Loss, Self::Read, Self::Commit, Self::StepDown, Self::Leader, Self::Event];
+    pub const ALL: [Self; 10] = [
+        Self::Violation,
+        Self::Stall,
+        Self::Loss,
+        Self::Read,
+        Self::Commit,
+        Self::StepDown,
+        Self::Leader,
+        Self::Event,
+        Self::Uncommitted,
+        Self::Election,
+    ];
 
     /// Its name in URLs, in the package and on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
-        ["violation", "stall", "loss", "read", "commit", "step_down", "leader", "event"][self as usize]
+        ["violation", "stall", "loss", "read", "commit", "step_down", "leader", "event", "uncommitted", "election"]
+            [self as usize]
     }
 
     #[must_use]
@@ -81,6 +96,36 @@ pub struct Response {
     pub term: u32,
 }
 
+/// Why a message did not come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Obstacle {
+    Down,
+    Paused,
+    Syncing,
+    Applying,
+    WritingSnapshot,
+    /// A sync in the background has not ended.
+    Unsynced,
+    Partitioned,
+    Blocked,
+    Lost,
+    InFlight,
+    Unsent,
+}
+
+/// A setting of the protocol. No action can change it, so no replay omits it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Premise {
+    LocalReads,
+    LeaseReads,
+    /// The heartbeat interval, or the time that a Fetch waits at the leader.
+    IdleInterval,
+    TimeoutRange,
+    ChangedRules,
+}
+
 /// What happened at a link's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -91,6 +136,42 @@ pub enum Event {
         leader: Option<ReplicaId>,
         silent_us: u64,
         is_forced: bool,
+        /// The leader whose TimeoutNow or EndQuorumEpoch request has cut the wait short.
+        told_by: Option<ReplicaId>,
+    },
+    RequestedPreVotes {
+        is_forced: bool,
+        told_by: Option<ReplicaId>,
+    },
+    /// Since position `since`, `nodes` were unable to send, or their messages to `to` did not arrive. `messages` were lost.
+    Unheard {
+        obstacle: Obstacle,
+        nodes: ReplicaSet,
+        to: ReplicaSet,
+        messages: usize,
+        since: u64,
+    },
+    /// A leader stepped down within its term. Programs know it as `other`.
+    #[serde(rename = "other")]
+    Resigned {
+        term: u32,
+        #[serde(skip)]
+        note: AnyNote,
+    },
+    /// The leader of `term` knows that `counted` store an uncommitted entry, and needs `need` of `voters`.
+    Waiting {
+        entry: EntryId,
+        term: u32,
+        holders: ReplicaSet,
+        counted: ReplicaSet,
+        voters: ReplicaSet,
+        need: u32,
+    },
+    /// No running node is a leader or seeks votes.
+    Leaderless,
+    /// The voters at this position.
+    Voters {
+        voters: ReplicaSet,
     },
     /// `is_second` says that the node had voted for another candidate in this term.
     Voted {
@@ -113,9 +194,10 @@ pub enum Event {
         later_term: u32,
         from: ReplicaId,
     },
-    /// A leader created an entry.
+    /// A leader created an entry. A configuration `replaces` the voters that the leader had before.
     Appended {
         entry: EntryId,
+        replaces: Option<ReplicaSet>,
     },
     /// A leader sent an AppendEntries request.
     Sent {
@@ -155,9 +237,21 @@ pub enum Event {
         applied: u64,
         misses: Option<EntryId>,
     },
-    /// The user injected a fault with this many consecutive actions.
+    /// The user injected a fault with this many actions.
     Fault {
         actions: usize,
+        kind: Kind,
+    },
+    Request {
+        kind: Kind,
+    },
+    /// An initial setting of the network or the disks.
+    Setting {
+        kind: Kind,
+    },
+    #[serde(rename = "setting")]
+    Premise {
+        kind: Premise,
     },
     Violated,
     Stalled,
@@ -193,11 +287,31 @@ pub struct Link {
     pub node: Option<ReplicaId>,
     pub event: Event,
     pub hops: Vec<Hop>,
-    /// Whether it is one of the faults of [`Chain::blame`].
+    /// The messages that it reports as lost. `delivered` is the position after the loss.
+    pub lost: Vec<Hop>,
+    /// The fault, request or setting that it describes.
+    pub factor: Option<Factor>,
+    /// Whether it is one of the causes of [`Chain::blame`], or a setting of the protocol that is at fault.
     pub is_cause: bool,
     pub remark: Option<Remark>,
     /// A chain that is too long drops the links with the lowest weight.
     pub(super) weight: u8,
+}
+
+impl Link {
+    pub(super) const fn new(step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> Self {
+        Self {
+            step,
+            node,
+            event,
+            hops: Vec::new(),
+            lost: Vec::new(),
+            factor: None,
+            is_cause: false,
+            remark: None,
+            weight,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -212,22 +326,70 @@ pub struct Chain {
     pub has_untested_faults: bool,
 }
 
-/// What a replay is searched for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What a replay is searched for. None depends on which node happens to win an election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Effect {
     Violation,
+    /// No voter is connected to a majority.
+    NoQuorum,
     Stall,
-    Loss(EntryId),
-    Election(ReplicaId),
-    StepDown(ReplicaId),
+    Loss {
+        entry: EntryId,
+    },
+    /// The entry does not commit within one more timeout.
+    Wait {
+        entry: EntryId,
+    },
+    /// The leader of this term stops leading, or any node is elected after it.
+    Election {
+        node: ReplicaId,
+        term: u32,
+    },
+    /// The node seeks votes, or leaves this term.
+    Timeout {
+        node: ReplicaId,
+        term: u32,
+    },
+    StepDown {
+        node: ReplicaId,
+        term: u32,
+    },
+}
+
+/// What the replays have established about a set of causes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Claim {
+    /// Omitting any one prevents the effect.
+    EachNeeded,
+    /// Omitting all prevents the effect, and any this many produce it without any other factor.
+    AnySufficient(u32),
+    /// Omitting all prevents the effect.
+    Together,
+    /// They produce the effect without any other factor, but other factors can produce it too.
+    Sufficient,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Blame {
     pub effect: Effect,
-    /// Whether each of the faults would suffice alone. Otherwise the effect needs each of them.
-    pub is_each_sufficient: bool,
-    pub(super) faults: Vec<Fault>,
-    /// The position after the effect.
-    pub(super) end: u64,
+    pub claim: Claim,
+    /// In the order of the run. Never empty.
+    pub causes: Vec<Factor>,
+    /// The position at which the replays leave the run.
+    pub start: u64,
+    /// The time at which they end.
+    pub end_us: u64,
+}
+
+impl Blame {
+    /// The sets of causes without which the effect does not occur.
+    #[must_use]
+    pub fn remedies(&self) -> Vec<&[Factor]> {
+        match self.claim {
+            Claim::EachNeeded => self.causes.chunks(1).collect(),
+            Claim::AnySufficient(_) | Claim::Together => vec![&self.causes],
+            Claim::Sufficient => Vec::new(),
+        }
+    }
 }

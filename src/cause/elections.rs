@@ -1,8 +1,8 @@
-//! The chains of a leader and of a step-down.
+//! The chain of a leader.
 
-use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{EntryId, Event, Hop, Response};
-use super::journal::{Change, Fact};
+use super::builder::{Builder, DETAIL, ESSENTIAL};
+use super::chain::{Effect, EntryId, Event, Hop, Response};
+use super::journal::{Change, Fact, Trigger};
 use crate::raft::{ReplicaId, ReplicaSet};
 
 /// How many votes a chain about a leader shows.
@@ -64,13 +64,15 @@ impl<'a> Builder<'a> {
     }
 
     pub fn add_campaign(&mut self, fact: &Fact, weight: u8) {
-        let Change::Campaigned { term, contact, is_forced, .. } = fact.change else { return };
+        let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger }) = fact.change else { return };
+        let Trigger { contact, is_forced, told_by: request, .. } = trigger;
+        let (leader, told_by) = (contact.map(|it| it.leader), request.map(|hop| hop.from));
         let silent_us = contact.map_or(0, |it| fact.at_us - it.at_us);
-        let event = Event::StartedElection { term, leader: contact.map(|it| it.leader), silent_us, is_forced };
-        self.add_with(fact, event, weight, None);
-        if let Some(contact) = contact.filter(|_| !is_forced) {
-            self.depend(contact.leader, fact.node, contact.step..=fact.step);
-        }
+        let event = match fact.change {
+            Change::Campaigned { term, .. } => Event::StartedElection { term, leader, silent_us, is_forced, told_by },
+            _ => Event::RequestedPreVotes { is_forced, told_by },
+        };
+        self.add_with(fact, event, weight, request);
     }
 
     pub fn add_vote(&mut self, fact: &Fact, weight: u8) {
@@ -106,30 +108,17 @@ impl<'a> Builder<'a> {
         self.add_with(election.won, event, weight, hops);
     }
 
-    pub fn explain_leader(&mut self, fact: &Fact) {
-        let Change::Elected { term } = fact.change else { return };
-        let Some(election) = self.election(Some(fact.node), term, fact.step) else { return };
-        election.campaign.into_iter().for_each(|campaign| self.add_campaign(campaign, ESSENTIAL));
+    pub fn explain_leader(&mut self, fact: &Fact) -> Option<Effect> {
+        let Change::Elected { term } = fact.change else { return None };
+        let election = self.election(Some(fact.node), term, fact.step)?;
+        let previous = election.campaign.and_then(|it| self.leadership(term.checked_sub(1)?, it.step));
+        if let Some(campaign) = election.campaign {
+            previous.into_iter().for_each(|leader| self.add_motive(campaign, leader));
+            self.add_campaign(campaign, ESSENTIAL);
+        }
         let shown = &election.votes[election.votes.len().saturating_sub(VOTES_SHOWN)..];
         shown.iter().for_each(|vote| self.add_vote(vote.granted, DETAIL));
         self.add_win(&election, None, shown.iter().map(|vote| vote.granted.node).collect(), ESSENTIAL);
-    }
-
-    pub fn explain_step_down(&mut self, fact: &Fact) {
-        let Change::SteppedDown { term, later_term } = fact.change else { return };
-        let own = self.election(Some(fact.node), term, fact.step);
-        own.iter().for_each(|own| self.add_win(own, None, ReplicaSet::default(), DETAIL));
-        let Some(hop) = self.journal.hop(fact.step, None).filter(|_| later_term > term) else {
-            // CheckQuorum, a resignation or a removal.
-            let since = own.map_or(0, |own| own.won.step);
-            self.session.sim().ids().for_each(|other| self.depend(fact.node, other, since..=fact.step));
-            return self.thread(fact.step, ESSENTIAL, 0);
-        };
-        let successor = self.election(None, later_term, hop.sent);
-        let is_first = |it: &Fact| matches!(it.change, Change::Campaigned { term, .. } if term == later_term);
-        let campaign = successor.as_ref().and_then(|it| it.campaign).or_else(|| self.journal.first(&is_first));
-        campaign.into_iter().for_each(|campaign| self.add_campaign(campaign, ESSENTIAL));
-        successor.iter().for_each(|successor| self.add_win(successor, None, ReplicaSet::default(), CONTEXT));
-        self.add(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);
+        previous.map(|leader| Effect::Election { node: leader.node, term: leader.term })
     }
 }

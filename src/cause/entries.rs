@@ -1,10 +1,11 @@
 //! The chains of a commit, of a lost entry and of a read.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{EntryId, Event, Hop, Loss, Response};
+use super::chain::{EntryId, Event, Hop, Loss, Premise, Response};
+use super::factor::Kind;
 use super::journal::{Change, Fact, writes};
 use crate::explain::{entry_on, holders};
-use crate::raft::{Replica, ReplicaId, ReplicaSet, Verdict};
+use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
 use crate::sim::{Action, Command, Sim, What};
 
 /// How many followers a chain about a commit shows.
@@ -45,13 +46,20 @@ impl<'a> Builder<'a> {
         let fact = self.creation(entry)?;
         // The entries of an initial state have no such event.
         if !holders(&self.state(fact.step - 1), entry.offset, entry.entry()).is_empty()
-            || self.state(fact.step).status(fact.node)?.epoch != entry.term
+            || self
+                .state(fact.step)
+                .status(fact.node)
+                .is_none_or(|it| it.epoch != entry.term || it.leader.is_some_and(|id| id != fact.node))
             || self.action(fact.step) == Some(Command::NumberEntries.into())
         {
             return None;
         }
         let request = self.journal.hop(fact.step, None).filter(|hop| hop.from.0 >= self.session.sim().replicas());
-        self.add_with(fact, Event::Appended { entry }, weight, request);
+        let is_configuration = matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. });
+        let voters = |step| self.state(step).votes(fact.node).map(|it| it.voters);
+        let before = is_configuration.then(|| voters(fact.step - 1)).flatten();
+        let replaces = before.filter(|it| it.both().is_none() && Some(*it) != voters(fact.step)).map(|it| it.all());
+        self.add_with(fact, Event::Appended { entry, replaces }, weight, request);
         Some(fact)
     }
 
@@ -118,7 +126,8 @@ impl<'a> Builder<'a> {
             (_, None) => return self.thread(fact.step, weight, 0),
         };
         if !matches!(how, Loss::Truncated(_)) {
-            self.depend(fact.node, fact.node, fact.step..=fact.step);
+            let kinds: &[Kind] = if how == Loss::Unsynced { &[Kind::SyncInterval] } else { &[Kind::DataLoss] };
+            self.observe(kinds, [fact.node; 2], fact.step - 1..fact.step);
         }
         self.add(fact, Event::Lost { entry, how }, weight);
     }
@@ -156,13 +165,14 @@ impl<'a> Builder<'a> {
         let lacks = |(fact, _): &(&Fact, u32)| self.entry_of(fact.node, entry.offset, fact.step) != Some(entry);
         let Some((fact, term)) = later.take(ELECTIONS_MAX).find(lacks) else { return };
         let Some(election) = self.election(Some(fact.node), term, fact.step) else { return };
-        election.campaign.into_iter().for_each(|campaign| self.add_campaign(campaign, DETAIL));
+        if let Some(campaign) = election.campaign {
+            self.leadership(entry.term, campaign.step).into_iter().for_each(|leader| self.add_motive(campaign, leader));
+            self.add_campaign(campaign, DETAIL);
+        }
         let existed = appended.is_none_or(|it| it.step < fact.step);
         self.add_win(&election, existed.then_some(entry), ReplicaSet::default(), ESSENTIAL);
         if let Some(appended) = appended {
-            for voter in election.voters.iter() {
-                self.depend(appended.node, voter, appended.step..=fact.step.max(appended.step));
-            }
+            self.onset = self.onset.min(appended.step - 1);
         }
     }
 
@@ -182,7 +192,9 @@ impl<'a> Builder<'a> {
             if rival == entry {
                 self.add_commit(fact, entry, None, ESSENTIAL);
             } else if is_truncated && (offset == entry.offset || rival.term > entry.term) {
-                self.add_commit(fact, rival, Some(entry), CONTEXT);
+                // A reader must see that a retry of the same write has succeeded.
+                let is_retry = entry.is_write() && rival.payload == entry.payload;
+                self.add_commit(fact, rival, Some(entry), if is_retry { ESSENTIAL } else { CONTEXT });
             }
         }
         removal.into_iter().for_each(|fact| self.add_loss(fact, entry, ESSENTIAL));
@@ -207,6 +219,11 @@ impl<'a> Builder<'a> {
             for fact in commit.into_iter().chain(learned) {
                 self.add_commit(fact, entry, None, weight);
             }
+        }
+        if self.session.base().has_local_reads() {
+            self.add_premise(Premise::LocalReads, misses.is_some());
+        } else if self.session.base().protocol.has_leases() && self.session.base().protocol.changes().is_empty() {
+            self.add_premise(Premise::LeaseReads, false);
         }
         self.add(fact, Event::Read { key, value, applied, misses }, ESSENTIAL);
     }

@@ -2,10 +2,14 @@
 
 use super::chain::{EntryId, Hop};
 use crate::explain::{entry_on, is_same, stored_log};
-use crate::raft::{Answer, AnyNote, Ask, Entry, Log, LogEnd, Payload, ReplicaId, RoleKind, TaskKind, Theme, TimerKind};
+use crate::raft::{
+    Answer, AnyKind, AnyNote, Ask, Entry, Log, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet, RoleKind,
+    TaskKind, Theme, TimerKind, Traffic, Verdict,
+};
 use crate::session::Session;
-use crate::sim::{Command, EventName, Sim, What};
+use crate::sim::{Command, EventName, ExtendedNote, Sim, What};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// A chain is found among at most this many of the latest events.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -16,6 +20,19 @@ pub(super) struct Contact {
     pub leader: ReplicaId,
     pub step: u64,
     pub at_us: u64,
+    /// The position after the leader sent that message.
+    pub sent: u64,
+}
+
+/// What preceded a node's request for votes or pre-votes.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Trigger {
+    pub contact: Option<Contact>,
+    /// The last contact that carried entries or stood in for them. Other messages do not reset a fetch timer.
+    pub replication: Option<Contact>,
+    pub is_forced: bool,
+    /// A TimeoutNow or EndQuorumEpoch request.
+    pub told_by: Option<Hop>,
 }
 
 #[derive(Clone, Debug)]
@@ -23,9 +40,13 @@ pub(super) enum Change {
     Campaigned {
         term: u32,
         log: LogEnd,
-        contact: Option<Contact>,
-        is_forced: bool,
+        trigger: Trigger,
     },
+    RequestedPreVotes {
+        trigger: Trigger,
+    },
+    Started,
+    Stopped,
     Voted {
         candidate: ReplicaId,
         term: u32,
@@ -40,6 +61,7 @@ pub(super) enum Change {
     SteppedDown {
         term: u32,
         later_term: u32,
+        note: AnyNote,
     },
     Gained(Vec<EntryId>),
     Lost(Vec<EntryId>),
@@ -71,7 +93,11 @@ pub(super) struct Journal {
     pub facts: Vec<Fact>,
     /// Each step that handled a message, with that message.
     hops: Vec<(u64, Hop)>,
-    /// The step of each action, and the number of events that preceded it at the same instant.
+    /// The leader at its start, with its term.
+    pub first_leader: Option<(ReplicaId, u32)>,
+    /// The positions after the actions that a node refused.
+    pub refused: Vec<u64>,
+    /// For each position, its time and the number of events so far at that instant.
     instants: Vec<(u64, u32)>,
 }
 
@@ -82,8 +108,8 @@ struct Node {
     term: u32,
     committed: u64,
     is_leader: bool,
-    contact: Option<Contact>,
-    is_forced: bool,
+    is_running: bool,
+    trigger: Trigger,
     /// The messages that have arrived and wait for the node's work.
     inbox: Vec<Hop>,
     /// The end of the last entry whose own result the node has sent to a client.
@@ -105,6 +131,19 @@ fn log_end(log: &[Entry]) -> LogEnd {
     LogEnd { epoch: log.last().map_or(0, |entry| entry.epoch), end: log.len() as u64 }
 }
 
+pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
+    matches!(message.traffic(), Traffic::Entries | Traffic::Quiet)
+}
+
+fn is_resignation(hop: &Hop) -> bool {
+    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Ending, Verdict::Asks)
+}
+
+/// The stable code of the reason for a change of role, in either protocol.
+pub(super) fn reason_code(note: AnyNote) -> String {
+    serde_json::json!(note)["became"]["cause"].as_str().unwrap_or_default().to_owned()
+}
+
 impl Recorder {
     fn push(&mut self, sim: &Sim, node: ReplicaId, change: Change) {
         self.journal.facts.push(Fact { step: sim.steps(), at_us: sim.now_us(), node, change });
@@ -118,10 +157,14 @@ impl Recorder {
         if self.instant.0 != sim.now_us() {
             self.instant = (sim.now_us(), 0);
         }
-        if is_action {
-            self.journal.instants.push((step, self.instant.1));
-        } else if step > 0 {
-            self.instant.1 += 1;
+        self.instant.1 += u32::from(!is_action && step > 0);
+        self.journal.instants.push(self.instant);
+        let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
+        if is_action
+            && (matches!(trace.events.last().map(|it| it.what), Some(What::Refused(_)))
+                || trace.notes().any(stays_down))
+        {
+            self.journal.refused.push(step);
         }
         for event in trace.events {
             self.read(sim, event.replica, event.what);
@@ -139,6 +182,7 @@ impl Recorder {
         }
         if is_first {
             self.journal.facts.clear();
+            self.journal.first_leader = sim.leader();
         }
     }
 
@@ -166,7 +210,8 @@ impl Recorder {
                     .extend(self.nodes[id.index()].inbox.extract_if(.., is_handled).map(|hop| (step, hop)));
             }
             What::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
-                self.nodes[replica.index()].is_forced = matches!(timer.kind, TimerKind::Election | TimerKind::Fetch);
+                self.nodes[replica.index()].trigger.is_forced =
+                    matches!(timer.kind, TimerKind::Election | TimerKind::Fetch);
             }
             What::Command(Command::Ask { ask: Ask::Read { key }, .. } | Command::ClientRead { key, .. }) => {
                 self.keys.retain(|&other| other != key);
@@ -181,21 +226,25 @@ impl Recorder {
         let node = &mut self.nodes[id.index()];
         let (log, term) = (log_end(&node.log), node.term);
         if let Some(role) = note.role_change() {
-            let (contact, is_forced) = (node.contact, node.is_forced);
-            // A forced timeout starts the pre-vote, and so the election that follows it.
-            node.is_forced &= role.to == RoleKind::Prospective;
-            if role.from.is_none() {
-                node.contact = None;
+            let is_told =
+                |hop: &Hop| is_resignation(hop) || role.to == RoleKind::Candidate && reason_code(note) == "told";
+            node.trigger.told_by = self.journal.hop(sim.steps(), None).filter(is_told).or(node.trigger.told_by);
+            let trigger = node.trigger;
+            // What starts the pre-vote also starts the election that follows it.
+            if role.to != RoleKind::Prospective {
+                node.trigger =
+                    role.from.map(|_| Trigger { is_forced: false, told_by: None, ..trigger }).unwrap_or_default();
             }
             if role.from == Some(RoleKind::Leader) {
-                self.push(sim, id, Change::SteppedDown { term, later_term: role.epoch });
+                self.push(sim, id, Change::SteppedDown { term, later_term: role.epoch, note });
             }
             match role.to {
                 RoleKind::Candidate => {
-                    self.push(sim, id, Change::Campaigned { term: role.epoch, log, contact, is_forced });
+                    self.push(sim, id, Change::Campaigned { term: role.epoch, log, trigger });
                 }
+                RoleKind::Prospective => self.push(sim, id, Change::RequestedPreVotes { trigger }),
                 RoleKind::Leader => {
-                    self.nodes[id.index()].contact = None;
+                    self.nodes[id.index()].trigger = Trigger::default();
                     self.push(sim, id, Change::Elected { term: role.epoch });
                 }
                 _ => {}
@@ -230,10 +279,18 @@ impl Recorder {
         if let Some((step, hop)) =
             heard.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
         {
-            node.contact = Some(Contact { leader: hop.from, step: *step, at_us: sim.now_us() });
+            node.trigger.contact = Some(Contact { leader: hop.from, step: *step, at_us: sim.now_us(), sent: hop.sent });
+            if is_replication(hop.summary) {
+                node.trigger.replication = node.trigger.contact;
+            }
+            node.trigger.told_by =
+                Some(*hop).filter(is_resignation).or(node.trigger.told_by.filter(|it| it.from == hop.from));
         }
         if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|it| it.next_due_us() > sim.now_us()) {
             node.inbox.clear();
+        }
+        if std::mem::replace(&mut node.is_running, is_running) != is_running {
+            self.push(sim, id, if is_running { Change::Started } else { Change::Stopped });
         }
         if !lost.is_empty() {
             self.push(sim, id, Change::Lost(lost));
@@ -292,8 +349,33 @@ impl Journal {
         earlier.take_while(|&&(at, _)| at == step).map(|&(_, hop)| hop).find(|hop| from.is_none_or(|id| id == hop.from))
     }
 
-    /// The number of events that preceded the action of a step at its instant.
-    pub fn events_before(&self, step: u64) -> u32 {
-        self.instants.binary_search_by_key(&step, |&(at, _)| at).map_or(0, |index| self.instants[index].1)
+    /// The senders of the messages of some kind that a node handled during some steps.
+    pub fn senders(
+        &self,
+        to: ReplicaId,
+        steps: &Range<u64>,
+        test: &dyn Fn(MessageSummary<AnyKind>) -> bool,
+    ) -> ReplicaSet {
+        let hops = self.hops.iter().filter(|(step, hop)| *step > steps.start && *step <= steps.end && hop.to == to);
+        hops.filter(|(_, hop)| test(hop.summary)).map(|it| it.1.from).collect()
+    }
+
+    fn instant(&self, step: u64) -> (u64, u32) {
+        let index = usize::try_from(step.saturating_sub(self.start)).unwrap_or(usize::MAX);
+        self.instants.get(index).or(self.instants.last()).copied().unwrap_or_default()
+    }
+
+    pub fn time_us(&self, step: u64) -> u64 {
+        self.instant(step).0
+    }
+
+    /// The number of events up to a position that happened at its instant. Actions do not count.
+    pub fn events_at(&self, step: u64) -> u32 {
+        self.instant(step).1
+    }
+
+    /// The last position before a time, or else the first.
+    pub fn position_at(&self, at_us: u64) -> u64 {
+        self.start + self.instants.partition_point(|it| it.0 < at_us).saturating_sub(1) as u64
     }
 }

@@ -2,10 +2,14 @@
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event};
+use super::factor::Kind;
 use super::journal::{Change, Fact};
+use super::obstacles::Awaited;
 use crate::explain::{entry_on, holders};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Property, Violation};
+
+const FORGETTING: &[Kind] = &[Kind::DataLoss, Kind::SyncInterval];
 
 impl Builder<'_> {
     pub fn explain_violation(&mut self, violation: Violation) {
@@ -24,8 +28,6 @@ impl Builder<'_> {
             _ => None,
         };
         if self.links.iter().all(|link| link.step != step) {
-            // Without a chain of its own, any fault of the node may matter.
-            self.depend(replica, other.unwrap_or(replica), 0..=step);
             if let Some(entry) = offset.and_then(|offset| self.entry_of(other.unwrap_or(replica), offset, step)) {
                 self.add_append(entry, DETAIL);
                 if property == Property::ExactlyOnce {
@@ -36,6 +38,12 @@ impl Builder<'_> {
             let hops = self.journal.hop(step, None);
             self.link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
             hops.into_iter().for_each(|hop| self.add_origin(hop));
+        }
+        // If the chain shows no loss of data, any such loss may matter.
+        if !self.clues.iter().any(|clue| clue.kinds.iter().any(|kind| FORGETTING.contains(kind))) {
+            for loss in self.session.sim().disk_losses().iter().filter(|loss| loss.step <= step) {
+                self.observe(FORGETTING, [loss.replica; 2], loss.step.saturating_sub(1)..step);
+            }
         }
     }
 
@@ -75,9 +83,18 @@ impl Builder<'_> {
                     steps.extend(election.campaign.map(|fact| fact.step));
                 }
             }
-            self.add_win(election, None, both.into_iter().collect(), CONTEXT);
+            self.add_win(election, None, both.into_iter().collect(), ESSENTIAL);
         }
-        self.depend(both?, both?, *steps.iter().min()?..=*steps.iter().max()?);
+        let (voter, between) = (both?, *steps.iter().min()?..*steps.iter().max()?);
+        let stop = self.journal.last(between.end, &|it| it.node == voter && matches!(it.change, Change::Stopped));
+        if let Some(stop) = stop.filter(|it| it.step > between.start) {
+            if self.state(stop.step).sync_interval_us(voter) > 0 {
+                self.thread(stop.step, ESSENTIAL, 0);
+            }
+            for voter in elections[0].voters.intersection(elections[1].voters).iter() {
+                self.observe(FORGETTING, [voter; 2], between.clone());
+            }
+        }
         Some(())
     }
 
@@ -102,7 +119,14 @@ impl Builder<'_> {
         let witness = loss.map(|fact| fact.node).or_else(|| witnesses.iter().next());
         if let Some(fact) = loss {
             self.add_store(fact.node, entry, fact.step, DETAIL);
-            self.add_loss(fact, entry, ESSENTIAL);
+            // A voter that still had the entry would have rejected the candidate.
+            for id in sim.ids() {
+                let is_lacking =
+                    entry_on(&sim, id, entry.offset).is_none_or(|it| EntryId::new(entry.offset, it) != entry);
+                if let Some(fact) = self.loss(id, entry, election.won.step).filter(|_| is_lacking) {
+                    self.add_loss(fact, entry, ESSENTIAL);
+                }
+            }
         } else if let Some(last) = sim.log(leader).and_then(|log| {
             (0..log.end_offset()).rev().filter_map(|at| Some(EntryId::new(at, log.get(at)?))).find(|it| it.term < term)
         }) {
@@ -155,6 +179,15 @@ impl Builder<'_> {
         Some(())
     }
 
+    /// The position at which the last candidate last heard from the previous leader.
+    fn lease_start(&self, step: u64) -> u64 {
+        let contact = |fact: &Fact| match fact.change {
+            Change::Campaigned { trigger, .. } => trigger.contact,
+            _ => None,
+        };
+        self.journal.last(step, &|fact| contact(fact).is_some()).and_then(contact).map_or(0, |it| it.sent)
+    }
+
     fn explain_stale_read(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
         let read = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Read { .. }));
         let (read, entry) = (read.filter(|fact| fact.step == step)?, self.committed(offset, step)?);
@@ -166,7 +199,16 @@ impl Builder<'_> {
                 self.add_win(&election, None, ReplicaSet::default(), CONTEXT);
             }
             self.add_commit(fact, entry, None, ESSENTIAL);
-            self.depend(fact.node, node, fact.step..=step);
+            if self.session.base().protocol.has_leases() {
+                self.session
+                    .sim()
+                    .ids()
+                    .for_each(|id| self.observe(&[Kind::Clock], [id; 2], self.lease_start(step)..step));
+            }
+            if fact.node != node && fact.step < step && self.session.base().protocol.changes().is_empty() {
+                let period = self.period(fact.node, fact.step..step - 1);
+                self.add_obstacles(&period, period.find(node, Awaited::Heartbeat).into_iter().collect());
+            }
         }
         self.explain_read(read, Some(entry));
         Some(())

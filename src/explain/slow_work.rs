@@ -38,16 +38,35 @@ pub(crate) fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<
     (sim.disk_settings(id).wait_us(kind) > 0).then_some(Slowness::Duration(kind))
 }
 
-/// The [current slowness](current_slowness), or else the one that the next write will meet.
-pub(crate) fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
+/// The longest delay that a node's work in progress or its next write causes, if that is long. Future applies and
+/// snapshots count only if the cluster `commits`.
+pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, commits: bool) -> Option<(u64, Slowness)> {
+    let current = current_slowness(sim, now_us, id);
     let is_stalled = sim.stalled_until_us(id, now_us).is_some() && sim.sync_interval_us(id) == 0;
-    let mut kinds = [WorkKind::Sync, WorkKind::Apply, WorkKind::Snapshot].into_iter();
-    let is_slow = |&kind: &WorkKind| {
-        let is_used = kind != WorkKind::Snapshot || sim.latest_snapshot(id).is_some();
-        is_used && u64::from(sim.disk_settings(id).wait_us(kind)) >= threshold_us(sim).max(1)
+    if is_stalled || current == Some(Slowness::Stalled) {
+        return is_running(sim, id).then_some((u32::MAX.into(), Slowness::Stalled));
+    }
+    let of = |kind| {
+        let (slowness, wait_us) = (Slowness::Duration(kind), u64::from(sim.disk_settings(id).wait_us(kind)));
+        if current == Some(slowness) {
+            let node = sim.node_work(id, now_us);
+            let waited_us = node.ready.first().map_or(0, |task| now_us - task.due_us);
+            let busy_us = node.busy.filter(|it| it.kind == kind).map_or(0, |it| it.end_us - it.start_us);
+            return Some((wait_us.max(waited_us).max(busy_us), slowness));
+        }
+        let is_used = match kind {
+            WorkKind::Apply => commits && sim.committed_log().end_offset() > 0,
+            WorkKind::Snapshot => commits && sim.latest_snapshot(id).is_some(),
+            _ => true,
+        };
+        (is_used && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
     };
-    let expected = if is_stalled { Some(Slowness::Stalled) } else { kinds.find(is_slow).map(Slowness::Duration) };
-    current_slowness(sim, now_us, id).or(expected.filter(|_| is_running(sim, id)))
+    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(of).max_by_key(|it| it.0)
+}
+
+/// The reason for a node's [longest delay](delay_us).
+pub(crate) fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
+    delay_us(sim, now_us, id, true).map(|it| it.1)
 }
 
 impl SlowNodes {

@@ -1,6 +1,6 @@
 //! A run as data.
 
-use crate::raft::classic::{ClassicSettings, Revision};
+use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
 use crate::sim::{Action, Command, Extensions, LinkConditions, Placed, Plan};
@@ -169,6 +169,10 @@ impl Run {
             ProtocolSettings::Classic(settings) => settings.off.set_revision(raft),
         }
         self
+    }
+
+    pub(crate) fn has_local_reads(&self) -> bool {
+        matches!(&self.protocol, ProtocolSettings::Classic(settings) if settings.reads == Reads::Local)
     }
 
     /// The run of a visitor without a link: a first election of the paper's Raft, slow enough to follow.

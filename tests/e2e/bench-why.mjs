@@ -27,11 +27,21 @@ async function medianMs(prepare, result) {
   return times.sort((a, b) => a - b)[2].toFixed(0);
 }
 
-/** A leader is isolated and replaced early in a run of 10,000 events, so each replay covers most of it. */
+/** A leader is isolated and replaced early in a run of 10,000 events. */
 async function longRun(/** @type {import("playwright-core").Page} */ page) {
   const faults = [{ crash: { replica: 1 } }, { restart: { replica: 1 } }, { partition: { groups: [[1, 2]] } }, "heal", { partition: { groups: [[3, 4]] } }];
   const plans = faults.map((command, index) => ({ at_us: String((index + 1) * 20_000_000), command }));
   await openScenario(page, { title: "Example", replicas: 5, plans, view: { position: "10000" } });
+  await page.waitForFunction(() => !document.querySelector("progress"));
+  return button(page, "Why?");
+}
+
+/** Slow links stall nine nodes that also lose messages and have other faults, so the verdict needs many replays. */
+async function manySuspects(/** @type {import("playwright-core").Page} */ page) {
+  const conditions = { latency_min_us: 4_000_000, latency_max_us: 4_000_000, loss_ppm: 200_000, duplicate_ppm: 0, reorder_ppm: 0 };
+  const faults = [{ crash: { replica: 1 } }, { crash: { replica: 2 } }, { set_clock: { replica: 3, rate_ppm: 1_100_000 } }, { set_link: { conditions } }];
+  const plans = faults.map((command, index) => ({ at_us: String((index + 1) * 20_000_000), command }));
+  await openScenario(page, { title: "Example", replicas: 9, plans, view: { position: "10000" } });
   await page.waitForFunction(() => !document.querySelector("progress"));
   return button(page, "Why?");
 }
@@ -51,7 +61,10 @@ async function table(/** @type {import("playwright-core").Page} */ page) {
   return button(page, "How could these logs arise?");
 }
 
-console.log(`A chain in a run of 10,000 events: ${await medianMs(longRun, ".chain")} ms (target 200 ms)`);
+for (const [name, prepare] of Object.entries({ "five faults": longRun, "nine nodes and five suspects": manySuspects })) {
+  const [chain, verdict] = [await medianMs(prepare, ".chain"), await medianMs(prepare, '[aria-busy="false"] > .chain')];
+  console.log(`A chain in a run of 10,000 events with ${name}: ${chain} ms (target 200 ms); its verdict: ${verdict} ms (target 1,000 ms)`);
+}
 console.log(`The outcomes for five nodes: ${await medianMs(election, ".winners li")} ms (target 200 ms); with shares: ${await medianMs(election, ".share progress")} ms`);
 console.log(`A history of Figure 7: ${await medianMs(table, "main:not(:has(.state-editor)) .node")} ms (target 2,000 ms)`);
 await browser.close();

@@ -14,6 +14,7 @@ const visit = setUp();
 const real = { real: true, reducedMotion: "reduce", viewport: { width: 1366, height: 650 } };
 const texts = (page, selector) => page.locator(selector).allTextContents();
 const fire = (page, id) => forceTimeout(page, id);
+const verdict = (page) => page.locator('[aria-busy="false"] > .chain').waitFor();
 
 async function assertAccessible(page, selector) {
   await page.evaluate(load("axe-core").source);
@@ -25,6 +26,7 @@ test("a lost write names the wiped disk, leads to its events, and replays safely
   const page = await visit(t, LOST_WRITE, { ...real, permissions: ["clipboard-read", "clipboard-write"] });
   await button(page, "Why?").click();
   assert.equal(await headline(page), "Why was x = 1 lost?");
+  await verdict(page);
   const chain = await texts(page, ".chain li");
   assert.deepEqual(await texts(page, ".chain .cause"), ["Node 1 restarts with an empty disk, and so loses x = 1.Without this, safety holds."]);
   await assertAccessible(page, "main");
@@ -34,9 +36,9 @@ test("a lost write names the wiped disk, leads to its events, and replays safely
   await button(page, "Share").click();
   await button(page, "Copy link").first().click();
   const other = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), real);
-  await other.locator(".chain").waitFor();
+  await verdict(other);
   assert.deepEqual(await texts(other, ".chain li"), chain);
-  await button(other, /^Replay without/).click();
+  await button(other, "Replay without the data loss on node 1").click();
   await other.getByText("The previous branch is saved.").first().waitFor();
   assert.equal(await other.locator(".chain").count(), 0);
 });

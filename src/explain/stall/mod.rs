@@ -7,13 +7,20 @@ mod connectivity;
 mod diagnosis;
 mod protocol;
 mod symptom;
+mod timing;
 
 use crate::sim::Sim;
 pub(crate) use diagnosis::{Cause, JointSet, Past, Repair, Stall, Symptom};
+pub(crate) use symptom::WINDOW_TIMEOUTS;
 
 /// The stall of a cluster in which too few voters are running.
 pub(crate) fn without_quorum(sim: &Sim) -> Option<Stall> {
     connectivity::cause(sim).map(|cause| Stall { symptom: Symptom::CannotCommit, cause })
+}
+
+/// Whether a cluster makes no progress, for whatever reason.
+pub(crate) fn has_symptom(sim: &Sim, past: Past<'_>) -> bool {
+    connectivity::prevents_commits(sim) || symptom::observe(sim, past).is_some()
 }
 
 pub(crate) fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {

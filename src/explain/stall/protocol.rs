@@ -1,32 +1,14 @@
-//! Causes of a stall in a cluster that has a connected majority: logs, configurations, timing and lost messages.
+//! Causes of a stall in a cluster that has a connected majority: logs, configurations, clients and disruptive nodes.
 
 use super::connectivity::{is_connected, link_repair, repair};
 use super::diagnosis::{Cause, Past, Symptom};
 use super::symptom::is_election;
+use super::timing::{self, has_cancelled_timer, links, nodes};
 use crate::explain::because::Because;
 use crate::explain::durability::committed_end;
-use crate::explain::election::{is_running, prospect, reach, unaware_voters};
-use crate::explain::slow_work::{SlowNodes, slowness};
-use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Timing};
-use crate::sim::{Marked, PPM, Sim, client_id};
-
-/// The lowest loss that is named as a cause, in parts per million.
-const LOSS_MIN_PPM: u32 = PPM / 10;
-
-fn nodes(sim: &Sim, test: impl Fn(ReplicaId) -> bool) -> Option<ReplicaSet> {
-    Some(sim.ids().filter(|&id| is_running(sim, id) && test(id)).collect::<ReplicaSet>()).filter(|set| !set.is_empty())
-}
-
-/// The directed links between the running voters and leaders.
-fn links(sim: &Sim) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
-    let leads = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
-    let members = nodes(sim, |id| sim.is_voter(id) || leads(id)).unwrap_or_default();
-    members.iter().flat_map(move |from| members.iter().filter(move |&to| to != from).map(move |to| (from, to)))
-}
-
-fn has_cancelled_timer(sim: &Sim, id: ReplicaId) -> bool {
-    sim.raft_client(id).is_some_and(|it| it.waking().count() < it.replica().timers().armed().count())
-}
+use crate::explain::election::{is_running, prospect, unaware_voters};
+use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::sim::{Marked, Sim, client_id};
 
 /// Follows a client's attempts: to the leader that a node names, or else to the next node.
 fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
@@ -120,47 +102,6 @@ fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     })
 }
 
-/// A slow leader, or slow voters without which no node is connected to a majority.
-fn of_slow_work(sim: &Sim, now_us: u64) -> Option<Cause> {
-    let leader = sim.leader().map(|(leader, _)| leader);
-    let of = |id| slowness(sim, now_us, id).filter(|_| sim.is_voter(id) || leader == Some(id));
-    let (voters, slow) = (sim.committers(), nodes(sim, |id| of(id).is_some())?);
-    let can_lead = |id| !slow.contains(id) && voters.is_majority(reach(sim, id, voters).without(slow));
-    let can_commit = leader.map_or_else(|| nodes(sim, |id| sim.is_voter(id) && can_lead(id)).is_some(), can_lead);
-    SlowNodes::find(sim, of).filter(|_| !can_commit).map(Cause::SlowWork)
-}
-
-/// A timeout that is too short for the network, or for the interval at which the leader is heard.
-fn of_timeouts(sim: &Sim, symptom: Symptom) -> Option<Cause> {
-    let Timing { shortest_timeout_ms: timeout, idle_interval_ms, idle_timeout_ms, .. } =
-        sim.settings().protocol.timing();
-    let latency = |from, to| u64::from(sim.link(from, to).latency_max_us);
-    let round_trip = links(sim).map(|(from, to)| latency(from, to) + latency(to, from)).max().unwrap_or(0) / 1_000;
-    // A KRaft follower abandons a Fetch that times out. A Raft leader accepts a response however late it is.
-    let only_waits = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
-    if round_trip >= timeout.into() && only_waits {
-        Some(Cause::SlowAcknowledgements { round_trip })
-    } else if round_trip >= timeout.into() {
-        Some(Cause::Latency { round_trip, timeout })
-    } else {
-        (u64::from(idle_interval_ms) + round_trip >= idle_timeout_ms.into())
-            .then_some(Cause::IdleInterval { interval: idle_interval_ms, timeout: idle_timeout_ms })
-    }
-}
-
-fn of_loss(sim: &Sim) -> Option<Cause> {
-    let clients = (0..).zip(sim.clients()).flat_map(|(client, _)| sim.ids().map(move |id| (client_id(client), id)));
-    let highest = links(sim).chain(clients).map(|(from, to)| sim.link(from, to).loss_ppm).max()?;
-    (highest >= LOSS_MIN_PPM).then(|| Cause::Loss { percent: highest.div_ceil(PPM / 100) })
-}
-
-/// Candidates that time out within one message delay of each other split the vote.
-fn of_split_votes(sim: &Sim) -> Option<Cause> {
-    let spread = sim.settings().protocol.timing().timeout_spread_ms?;
-    let latency_ms = links(sim).map(|(from, to)| sim.link(from, to).latency_max_us).max()? / 1_000;
-    (spread <= 2 * latency_ms).then_some(Cause::NarrowTimeouts { spread })
-}
-
 /// The first cause that applies. Those that can be proven come before those that only make progress unlikely.
 pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause> {
     let certain = match symptom {
@@ -168,12 +109,5 @@ pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause
         Symptom::NoLeader => of_candidates(sim, past.now_us),
         Symptom::UnstableLeader | Symptom::CannotCommit => None,
     };
-    certain
-        .or_else(|| of_disruption(sim, past))
-        .or_else(|| of_slow_work(sim, past.now_us))
-        .or_else(|| of_timeouts(sim, symptom))
-        .or_else(|| nodes(sim, |id| has_cancelled_timer(sim, id)).map(Cause::CancelledTimers))
-        .or_else(|| of_loss(sim))
-        .or_else(|| nodes(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5).map(Cause::Clocks))
-        .or_else(|| of_split_votes(sim).filter(|_| symptom == Symptom::NoLeader))
+    certain.or_else(|| of_disruption(sim, past)).or_else(|| timing::cause(sim, past.now_us, symptom))
 }

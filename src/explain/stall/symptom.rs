@@ -10,7 +10,7 @@ use crate::sim::{ClientState, Command, Mark, Marked, Sim};
 const GRACE_TIMEOUTS: u64 = 3;
 /// Leadership is unstable after this many elections within `WINDOW_TIMEOUTS` of the longest timeouts.
 const ELECTIONS_MAX: usize = 3;
-const WINDOW_TIMEOUTS: u64 = 10;
+pub(crate) const WINDOW_TIMEOUTS: u64 = 10;
 
 const fn is_work(action: &Action) -> bool {
     matches!(

@@ -1,26 +1,16 @@
 //! Checks each link of a chain of causes against the states and the messages of the run.
 
+use super::blame::{self, node, number};
+use super::report::Report;
 use raftwerk::cause::Topic;
-use raftwerk::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use raftwerk::reports::causes;
-use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Sim, TraceEvent, What};
+use raftwerk::sim::{Command, Fate, Sim, TraceEvent, What, WorkKind};
 use serde_json::Value;
-
-/// The number of kinds of links.
-pub const CODES: usize = 15;
 
 /// The state and the trace after each step.
 struct Past(Vec<(Sim, Vec<TraceEvent>)>);
-
-fn number(value: &Value) -> u64 {
-    value.as_u64().or_else(|| value.as_str()?.parse().ok()).unwrap_or_else(|| panic!("{value} is a number"))
-}
-
-fn node(value: &Value) -> ReplicaId {
-    ReplicaId(u8::try_from(number(value) - 1).unwrap())
-}
 
 fn nodes(value: &Value) -> ReplicaSet {
     value.as_array().unwrap().iter().map(node).collect()
@@ -77,9 +67,43 @@ impl Past {
                 .any(|it| matches!(it.what, What::Delivered { from, number, .. } if is_it(from, it.replica, number)))
     }
 
+    fn check_obstacle(&self, args: &Value, step: usize) -> bool {
+        let (sim, from, to) = (&self.0[step].0, nodes(&args["nodes"]), nodes(&args["to"]));
+        let period = &self.0[usize::try_from(number(&args["since"])).unwrap()..=step];
+        let each =
+            |test: &dyn Fn(&Sim, ReplicaId) -> bool| from.iter().all(|id| period.iter().any(|it| test(&it.0, id)));
+        let works = |kind| each(&|sim, id| sim.node_work(id, sim.now_us()).busy.is_some_and(|it| it.kind == kind));
+        let lost = |wanted| {
+            let is_it = |event: &&TraceEvent| match event.what {
+                What::Sent { to: end, fate, .. } => {
+                    fate == wanted && to.iter().any(|it| it == end) && from.iter().any(|it| it == event.replica)
+                }
+                What::Command(Command::Drop { .. }) => wanted == Fate::Lost,
+                _ => false,
+            };
+            period.iter().flat_map(|it| &it.1).filter(is_it).count() as u64 >= number(&args["messages"])
+        };
+        match args["obstacle"].as_str().unwrap() {
+            "down" => each(&|sim, id| sim.replica(id).is_none()),
+            "paused" => each(&Sim::is_paused),
+            "syncing" => works(WorkKind::Sync),
+            "applying" => works(WorkKind::Apply),
+            "writing_snapshot" => works(WorkKind::Snapshot),
+            "unsynced" => each(&|sim, id| sim.node_work(id, sim.now_us()).background_sync.is_some()),
+            "partitioned" => lost(Fate::Cut) && to.iter().all(|to| each(&|sim, id| sim.groups().are_apart(id, to))),
+            "blocked" => lost(Fate::Cut) && to.iter().all(|to| each(&|sim, id| sim.is_cut(id, to))),
+            "lost" => lost(Fate::Lost) && number(&args["messages"]) > 0,
+"unsent" => !period[1..].iter().flat_map(|it| &it.1).any(|event| matches!(event.what, What::Sent { to: end, .. } if from.iter().eq([event.replica]) && to.iter().eq([end]))),
+            "in_flight" => {
+                from.iter().all(|id| to.iter().all(|to| sim.flights().any(|(it, _)| (it.from, it.to) == (id, to))))
+            }
+            other => panic!("{other} has no check"),
+        }
+    }
+
     fn check_link(&self, link: &Value, session: &Session) -> bool {
         let (step, args) = (usize::try_from(number(&link["step"])).unwrap(), &link["args"]);
-        let ((before, _), (after, trace)) = (&self.0[step - 1], &self.0[step]);
+        let ((before, _), (after, trace)) = (&self.0[step.saturating_sub(1)], &self.0[step]);
         let (id, term, entry) = (|| node(&link["node"]), || number(&args["term"]), &args["entry"]);
         let became = |role| {
             let is_it = |note: raftwerk::raft::AnyNote| {
@@ -116,7 +140,7 @@ impl Past {
             "started_election" => {
                 let heard_us = after.now_us() - number(&args["silent_us"]);
                 let follows = |sim: &Sim| sim.status(id()).is_some_and(|it| it.leader == Some(node(&args["leader"])));
-                became(RoleKind::Candidate)
+                became(RoleKind::Candidate) && (args["told_by"].is_null() || link["messages"][0]["from"] == args["told_by"])
                     && (args["leader"].is_null() || states().any(|sim| sim.now_us() == heard_us && follows(sim)))
             }
             "voted" => {
@@ -160,6 +184,7 @@ impl Past {
             "appended" => {
                 let entry_term = number(&entry["term"]);
                 holds(before, id(), entry) != Some(true)
+                    && (args["replaces"].is_null() || before.votes(id()).is_some_and(|it| it.voters.all() == nodes(&args["replaces"])))
                     && holds(after, id(), entry) != Some(false)
                     && after.status(id()).is_some_and(|it| {
                         u64::from(it.epoch) == entry_term && it.role != RoleKind::Follower || it.leader.is_none()
@@ -195,10 +220,24 @@ impl Past {
                     write => is_ambiguous || write.is_some() != args["value"].is_null(),
                 }
             }
-            "fault" => session.actions().iter().any(|it| {
-                it.step + 1 == step as u64
-                    && it.command.as_command().is_none_or(|it| it.is_fault() || it.names_an_event())
+            "fault" | "request" | "setting" => blame::has_factor(session, step as u64, args["kind"].as_str().unwrap()),
+            "unheard" => self.check_obstacle(args, step),
+            "requested_pre_votes" => trace.iter().any(|it| {
+                it.replica == id() && matches!(it.what, What::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Prospective))
             }),
+            "waiting" => {
+                let (offset, voters) = (number(&entry["offset"]), nodes(&args["voters"]));
+                let peers = after.replica(id()).and_then(Replica::peers).unwrap_or_default();
+                let counted = peers.iter().filter(|it| it.is_voter && voters.contains(it.id) && it.matched > Some(offset));
+                has_role(after, id(), RoleKind::Leader, term())
+                    && commit(after, id()) <= offset
+                    && nodes(&args["counted"]) == counted.map(|it| it.id).collect()
+                    && (is_ambiguous || nodes(&args["holders"]) == after.ids().filter(|&it| holds(after, it, entry) == Some(true)).collect())
+            }
+            "leaderless" => after.ids().filter_map(|it| after.replica(it)).all(|it| {
+                !matches!(it.status().role, RoleKind::Leader | RoleKind::Candidate | RoleKind::Prospective)
+            }),
+            "voters" => nodes(&args["voters"]) == after.voters().all(),
             "violated" => after.violations().first().is_some_and(|it| it.step == step as u64),
             "stalled" | "other" => true,
             code => panic!("{code} has no check"),
@@ -206,41 +245,61 @@ impl Past {
     }
 }
 
-/// Whether a replay lacks what its chain explains.
-fn is_prevented(chain: &Value, replay: &Session) -> bool {
-    let last = chain["links"].as_array().unwrap().last().unwrap();
-    match chain["about"].as_str().unwrap() {
-        "violation" => replay.sim().violations().is_empty(),
-        "leader" => !has_role(replay.sim(), node(&last["node"]), RoleKind::Leader, number(&last["args"]["term"])),
-        "stall" => causes(replay, Some(Topic::Stall)).is_none(),
-        _ => true,
-    }
+/// A chain as a reader sees it.
+pub fn text(chain: &Value) -> String {
+    let plain = |it: &Value| it.as_str().unwrap_or_default().to_owned();
+    let link = |it: &Value| {
+        let mark = if it["is_cause"] == true { " [cause]" } else { "" };
+        format!("  {}{mark}: {} {}", plain(&it["step"]), plain(&it["text"]), plain(&it["remark"]))
+    };
+    let links = chain["links"].as_array().unwrap().iter().map(link);
+    let untested = (chain["has_untested_faults"] == true).then(|| "No cause is established.".to_owned());
+    let lines = [plain(&chain["question"])].into_iter().chain(links).chain(untested).chain([plain(&chain["reason"])]);
+    lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Audits the chain of every topic, and returns the codes of their links.
-pub fn audit(session: &Session) -> Vec<String> {
+/// Audits the chain of every topic, and returns them, the most pressing first.
+pub fn audit(session: &Session, report: &mut Report) -> Vec<Value> {
     let Some(first) = causes(session, None) else { return Vec::new() };
-    let (past, mut codes) = (Past::of(session), Vec::new());
-    let context = |chain: &Value| format!("{chain:#}\n#{}", session.run().to_link());
-    for topic in first["topics"].as_array().unwrap() {
-        let chain = causes(session, Topic::named(topic.as_str().unwrap()))
-            .unwrap_or_else(|| panic!("{topic}: {}", context(&first)));
-        let links = chain["links"].as_array().unwrap();
-        let texts = links.iter().flat_map(|link| [&link["text"], &link["remark"]]).filter_map(Value::as_str);
-        let is_one_sentence = |text: &str| !text.contains(". ") && !text.contains("othing has happened");
-        assert!(texts.clone().count() <= 6 && texts.clone().all(is_one_sentence), "{}", context(&chain));
-        assert!(links.is_sorted_by_key(|link| number(&link["step"])), "{}", context(&chain));
-        for link in links {
-            let step = usize::try_from(number(&link["step"])).unwrap();
-            let has_true_messages = link["messages"].as_array().unwrap().iter().all(|it| past.check_message(it, step));
-            assert!(has_true_messages && past.check_link(link, session), "{link}\n{}", context(&chain));
-            assert!(link["text"].as_str().is_some_and(|text| text.len() > 10), "{link}\n{}", context(&chain));
-            codes.push(link["code"].as_str().unwrap().to_owned());
-        }
-        for fragment in chain["blame"]["replays"].as_array().into_iter().flatten() {
-            let replay = Session::from_run(Run::from_link(fragment.as_str().unwrap()).unwrap().unwrap()).unwrap();
-            assert!(replay.difference().is_none() && is_prevented(&chain, &replay), "{}", context(&chain));
+    let (past, mut chains) = (Past::of(session), vec![first.clone()]);
+    for topic in &first["topics"].as_array().unwrap()[1..] {
+        match causes(session, Topic::named(topic.as_str().unwrap())) {
+            Some(chain) => chains.push(chain),
+            None => report.fault(session, format!("{topic} has no chain"), String::new),
         }
     }
-    codes
+    let states: Vec<&Sim> = past.0.iter().map(|(sim, _)| sim).collect();
+    for chain in &chains {
+        let links = chain["links"].as_array().unwrap();
+        let mut texts = links.iter().flat_map(|link| [&link["text"], &link["remark"]]).filter_map(Value::as_str);
+        let is_one_sentence =
+            |text: &str| text.len() > 10 && !text.contains(". ") && !text.contains("othing has happened");
+        let is_event = |link: &&Value| {
+            !["fault", "request", "setting", "unheard", "lost"].contains(&link["code"].as_str().unwrap())
+        };
+        if links.iter().filter(is_event).count() > 8
+            || !texts.all(is_one_sentence)
+            || !links.is_sorted_by_key(|link| number(&link["step"]))
+        {
+            report.fault(session, "a malformed chain".into(), || text(chain));
+        }
+        for link in links {
+            let (step, code) = (usize::try_from(number(&link["step"])).unwrap(), link["code"].as_str().unwrap());
+            let has_true_messages = link["messages"].as_array().unwrap().iter().all(|it| past.check_message(it, step));
+            report.reach(code, || link["text"].to_string());
+            if !has_true_messages || !past.check_link(link, session) {
+                report.fault(session, format!("a false link: {code}"), || format!("{link}\n{}", text(chain)));
+            }
+        }
+        if let Err(fault) = blame::audit(session, &states, chain, report) {
+            report.fault(session, fault, || text(chain));
+        }
+    }
+    chains
+}
+
+pub fn expected() -> impl Iterator<Item = String> {
+    let codes = "started_election requested_pre_votes voted elected stepped_down appended sent stored committed learned_commit \
+        lost read unheard waiting leaderless voters fault request setting violated stalled other";
+    codes.split(' ').map(str::to_owned)
 }

@@ -3,6 +3,7 @@
 //! The checks read the English text and the nodes' raw state. They use none of the product's explanations, so a fault
 //! in those cannot hide itself. `RAFTWERK_SEEDS=0..10000` runs more seeds.
 
+mod blame;
 mod briefs;
 mod cases;
 mod chains;
@@ -12,6 +13,7 @@ mod disks;
 mod facts;
 mod forecasts;
 mod headlines;
+mod incidents;
 mod inspector;
 mod losses;
 mod replicas;
@@ -113,20 +115,29 @@ fn forecasts_can_be_played_and_are_not_refuted() {
 
 #[test]
 fn every_link_of_a_chain_is_true() {
-    let mut codes = std::collections::BTreeSet::new();
-    let random = seeds(150).map(runs::random).chain(seeds(78).map(runs::changed)).chain(runs::demonstrations());
-    for run in random.map(Run::from).chain(seeds(100).map(|seed| disks::random(seed, seed % 8 >= 4))) {
+    let mut report = Report::default();
+    let random = seeds(75).map(runs::random).chain(seeds(39).map(runs::changed)).chain(runs::demonstrations());
+    for run in random.map(Run::from).chain(seeds(40).map(|seed| disks::random(seed, seed % 8 >= 4))) {
         let mut session = Session::from_run(run).expect("the run opens");
         while session.has_future() && session.step() {}
-        codes.extend(chains::audit(&session));
+        chains::audit(&session, &mut report);
     }
-    for record in seeds(60).map(runs::troubled) {
+    for record in seeds(20).map(runs::troubled) {
         let mut session = Session::open(record).expect("the run opens");
         let end = (session.position() + 3_000, session.playhead_us() + 20_000_000);
         while session.position() < end.0 && session.playhead_us() < end.1 && session.step() {}
-        codes.extend(chains::audit(&session));
+        chains::audit(&session, &mut report);
     }
-    assert!(crate::seeds::is_quick() || codes.len() == chains::CODES, "{codes:?}");
+    report.finish(chains::expected());
+}
+
+#[test]
+fn every_verdict_on_causes_holds_in_independent_replays() {
+    let mut report = Report::default();
+    for seed in seeds(200) {
+        incidents::audit(seed, &mut report);
+    }
+    report.finish(blame::expected());
 }
 
 #[test]

@@ -13,7 +13,7 @@ use raftwerk::sim::{Command, LinkConditions, Marked, PPM, Sim, client_id};
 use std::sync::LazyLock;
 
 /// The first is a prediction; the others describe the recent past.
-const SYMPTOMS: [&str; 4] =
+pub const SYMPTOMS: [&str; 4] =
     ["No new write can commit", "No leader is being elected", "No leader lasts", "Writes are not committing"];
 
 /// A run has stalled if it makes no progress for this many of its longest timeouts.
@@ -45,7 +45,7 @@ fn has_quorum(sim: &Sim, node: u8, is_connected: impl Fn(u8, u8) -> bool) -> boo
 }
 
 /// Whether no leader or voter is connected to a majority, by the newest configuration.
-fn none_has_quorum(sim: &Sim, is_connected: impl Fn(u8, u8) -> bool + Copy) -> bool {
+pub fn none_has_quorum(sim: &Sim, is_connected: impl Fn(u8, u8) -> bool + Copy) -> bool {
     let is_current = |node| sim.votes(id(node)).is_some_and(|it| it.voters == sim.voters()) && is_voter(sim, node);
     those(sim, |node| is_current(node) && has_quorum(sim, node, is_connected)).is_empty()
 }

@@ -1,12 +1,16 @@
 //! The open explanation. It belongs to the moment at which the user asked, and stays while they visit its events.
 
-use crate::app::panels::why::view::text::{causes, numbers};
+use crate::app::panels::why::view::focus::inquire;
+use crate::app::panels::why::view::remarks::cause_names;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
-use crate::cause::{Chain, Inquiry, Topic};
+use crate::cause::{Inquiry, Investigation, Topic};
 use crate::label;
 use crate::session::Session;
 use std::rc::Rc;
+
+/// How many events are replayed before the browser gets a turn.
+const SLICE_EVENTS: u64 = 15_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WhyMsg {
@@ -16,15 +20,17 @@ pub enum WhyMsg {
     Ask(Topic),
     /// Shows all events in the diagram, or only those of the chain.
     ShowAll(bool),
-    /// Plays the run without the cause at this index, in a new branch.
+    /// Plays the run without the causes of the remedy at this index, in a new branch.
     Replay(usize),
+    /// Continues the replays that test the causes.
+    Continue,
 }
 
 #[derive(Clone, Debug)]
 pub struct Explanation {
     pub inquiry: Rc<Inquiry>,
     pub topics: Vec<Topic>,
-    pub chain: Chain,
+    pub answer: Investigation,
     pub shows_all: bool,
     /// The branch and its number of actions. The explanation ends when either changes.
     origin: (u32, usize),
@@ -50,14 +56,19 @@ pub fn parse_question(text: &str) -> Option<(Topic, u64)> {
 impl Why {
     /// The value of the URL parameter.
     pub fn parameter(&self) -> Option<String> {
-        self.open.as_ref().map(|it| format!("{}-{}", it.chain.topic.name(), it.inquiry.session().position()))
+        self.open.as_ref().map(|it| format!("{}-{}", it.answer.chain.topic.name(), it.inquiry.session().position()))
+    }
+
+    /// Whether it waits for [`WhyMsg::Continue`].
+    pub fn is_testing(&self) -> bool {
+        self.open.as_ref().is_some_and(|it| !it.answer.is_finished())
     }
 
     fn explain(&mut self, topic: Option<Topic>, session: &Session) -> Option<()> {
-        let inquiry = Rc::new(Inquiry::new(session));
+        let inquiry = Rc::new(inquire(session));
         let topics = inquiry.topics();
-        let chain = topic.iter().chain(&topics).find_map(|&topic| inquiry.chain(topic))?;
-        self.open = Some(Explanation { inquiry, topics, chain, shows_all: false, origin: origin(session) });
+        let answer = topic.iter().chain(&topics).find_map(|&topic| inquiry.investigate(topic))?;
+        self.open = Some(Explanation { inquiry, topics, answer, shows_all: false, origin: origin(session) });
         Some(())
     }
 
@@ -79,15 +90,18 @@ impl Why {
     pub fn update(&mut self, msg: WhyMsg, session: &Session) -> Option<Effect> {
         match (msg, &mut self.open) {
             (WhyMsg::Open, _) => return self.explain(None, session).map(|()| Effect::Show(Overlay::Why)),
-            (WhyMsg::Ask(topic), Some(open)) => open.chain = open.inquiry.chain(topic)?,
+            (WhyMsg::Ask(topic), Some(open)) => open.answer = open.inquiry.investigate(topic)?,
             (WhyMsg::ShowAll(shows_all), Some(open)) => open.shows_all = shows_all,
-            (WhyMsg::Replay(index), Some(Explanation { inquiry, chain, .. })) => {
-                let blame = chain.blame.as_ref()?;
-                let (step, run) = inquiry.without(blame, index)?;
-                let omitted = causes(chain).enumerate().filter(|&(at, _)| blame.is_each_sufficient || at == index);
-                let name =
-                    label!("branch-without", events = numbers(omitted.map(|(_, number)| chain.links[number - 1].step)));
-                return Some(Effect::PlayBranch { from: Some(step), run: Box::new(run), name });
+            (WhyMsg::Continue, Some(open)) => open.answer.advance(SLICE_EVENTS),
+            (WhyMsg::Replay(index), Some(Explanation { answer, .. })) => {
+                let blame = answer.chain.blame.as_ref()?;
+                let causes = *blame.remedies().get(index)?;
+                let name = label!("branch-without", causes = cause_names(session, blame, causes));
+                return Some(Effect::PlayBranch {
+                    from: Some(blame.start),
+                    run: Box::new(answer.without(causes)?),
+                    name,
+                });
             }
             (_, None) => {}
         }

@@ -8,7 +8,9 @@ use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::sequence;
 use crate::app::panels::why::model::{Explanation, WhyMsg};
 use crate::app::panels::why::view::diagram::diagram;
-use crate::app::panels::why::view::text::{causes, numbers, question, reason, remark, sentence, title};
+use crate::app::panels::why::view::focus::inquire;
+use crate::app::panels::why::view::remarks::{cause_names, reason, remark};
+use crate::app::panels::why::view::text::{question, sentence, title};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -57,8 +59,8 @@ pub struct CausesProps {
 #[component]
 pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
     let list = use_memo(link.clone(), |link| {
-        let inquiry = Inquiry::new(&Session::from_run(Run::from_link(link).ok()??).ok()?);
-        let chain = inquiry.topics().into_iter().find_map(|topic| inquiry.chain(topic))?;
+        let inquiry = inquire(&Session::from_run(Run::from_link(link).ok()??).ok()?);
+        let chain = inquiry.topics().into_iter().find_map(|topic| inquiry.investigate(topic))?.finish().chain;
         Some(sentences(&inquiry, &chain, None))
     });
     (*list).clone().unwrap_or_default()
@@ -69,18 +71,17 @@ pub fn panel(
     &PanelContext { session, send: on, .. }: &PanelContext<'_>,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
-    let (inquiry, chain) = (&*open.inquiry, &open.chain);
+    let (inquiry, chain) = (&*open.inquiry, &open.answer.chain);
     let button = |class: &'static str, text: String, msg| {
         html! { <button {class} type="button" onclick={send(msg, on_why)}>{ text }</button> }
     };
-    let replay = |(index, numbers): (usize, String)| {
-        let class = if index == 0 { "button primary" } else { "button" };
-        button(class, label!("why-replay", numbers = numbers), WhyMsg::Replay(index))
+    let replay = |(index, causes): (usize, String)| {
+        let class = if index == 0 { "button primary replay" } else { "button replay" };
+        button(class, label!("why-replay", causes = causes), WhyMsg::Replay(index))
     };
-    let replays: Vec<String> = match &chain.blame {
-        Some(blame) if blame.is_each_sufficient => vec![numbers(causes(chain))],
-        _ => causes(chain).map(|number| number.to_string()).collect(),
-    };
+    let replays =
+        chain.blame.iter().flat_map(|it| it.remedies().into_iter().map(|some| cause_names(session, it, some)));
+    let is_testing = !open.answer.is_finished();
     let other = |&topic: &Topic| {
         html! { <li>{ button("text-button", wording::plain(session, &question(inquiry, topic)), WhyMsg::Ask(topic)) }</li> }
     };
@@ -89,9 +90,12 @@ pub fn panel(
             <h1 class={classes!("headline", (chain.topic == Topic::Violation).then_some("alarm"))} tabindex="-1" aria-live="polite">
                 { wording::plain(session, &title(inquiry, chain)) }
             </h1>
-            { sentences(inquiry, chain, Some((session.position(), on))) }
+            <div aria-live="polite" aria-busy={is_testing.to_string()}>
+                { sentences(inquiry, chain, Some((session.position(), on))) }
+                if is_testing { <p class="note">{ label!("why-testing") }</p> }
+            </div>
             <p class="do">
-                { for replays.into_iter().enumerate().map(replay) }
+                { for replays.enumerate().map(replay) }
                 <button class="button" type="button" onclick={on.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
@@ -109,7 +113,7 @@ pub fn picture(
     rem: f64,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
-    let (causes, markers) = diagram(open.inquiry.session(), &open.chain, session.position());
+    let (causes, markers) = diagram(open.inquiry.session(), &open.answer.chain, session.position());
     let count = label!("why-count", count = causes.events.len(), total = open.inquiry.session().position());
     let (content, markers) = if open.shows_all {
         (sequence(session, run.protocol.event_count(size.0 / rem), run.look.hidden), Vec::new())

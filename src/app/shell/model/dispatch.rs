@@ -9,6 +9,7 @@ use crate::app::common::model::fields::Fields;
 use crate::app::panels::disks::model::actions as disk_actions;
 use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::new_cluster::model::settings::{switched, with_safeguard};
+use crate::app::panels::why::model::WhyMsg;
 use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::{Draws, Effect};
@@ -35,6 +36,10 @@ impl Page {
                 _ => return Draws::Nothing,
             },
             PageMsg::ShowMe(request) => self.apply_all(session.map(|it| request.play(it)), outside),
+            PageMsg::Why(WhyMsg::Continue) => {
+                session.and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
+                return if self.is_testing_causes() { Draws::Nothing } else { Draws::All };
+            }
             PageMsg::Why(msg) => {
                 self.time.stop();
                 let effect = session.and_then(|session| self.panels.why.update(msg, session));

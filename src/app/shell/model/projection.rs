@@ -86,6 +86,10 @@ impl Page {
         self.panels.why.open.as_ref().filter(|_| self.look.overlay() == Overlay::Why)
     }
 
+    pub(crate) fn is_testing_causes(&self) -> bool {
+        self.panels.why.is_testing()
+    }
+
     /// The text that describes the current moment.
     #[must_use]
     pub fn narration(&self) -> Option<Narration> {

@@ -105,7 +105,7 @@ impl<'a> Diagram<'a> {
             taken: Vec::new(),
         };
         diagram.place_markers(markers);
-        diagram.arrows = sequence.messages.iter().map(|message| (diagram.route(message), None)).collect();
+        diagram.arrows = sequence.messages.iter().map(|message| (diagram.detour(message, markers), None)).collect();
         diagram.place_texts(spacing);
         diagram
     }
@@ -188,6 +188,38 @@ impl<'a> Diagram<'a> {
             }
         };
         Route::straight(start, end)
+    }
+
+    /// Bends an arrow around the events of other nodes in an explanation, which would otherwise seem to forward it.
+    fn detour(&self, message: &Message, markers: &[Marker]) -> Route {
+        let straight = self.route(message);
+        if markers.is_empty() {
+            return straight;
+        }
+        let is_other = |id| id != message.id.0 && id != message.id.1;
+        let marked = markers.iter().zip(&self.markers).filter(|(it, _)| it.node.is_none_or(is_other));
+        let mut events: Vec<(Point, f64)> =
+            marked.map(|(_, &centre)| (centre, MARKER_RADIUS * self.font_size)).collect();
+        for other in &self.sequence.messages {
+            let Route { from, to, .. } = self.route(other);
+            events.extend(
+                [(other.id.0, from), (other.id.1, to)].into_iter().filter(|it| is_other(it.0)).map(|it| (it.1, 0.0)),
+            );
+        }
+        let wanted = 0.6 * self.font_size;
+        let clearance =
+            |route: &Route| events.iter().map(|&(at, radius)| route.distance(at) - radius).fold(wanted, f64::min);
+        let mut best = straight;
+        for distance in (1..=24).flat_map(|it| [it, -it]).map(|it| f64::from(it) * wanted) {
+            let route = straight.bowed(distance);
+            if clearance(&best) >= wanted {
+                break;
+            }
+            if (0.0..self.size.0).contains(&route.at(0.5).0) && clearance(&route) > clearance(&best) {
+                best = route;
+            }
+        }
+        best
     }
 
     /// Puts a text at the first free one of some places.

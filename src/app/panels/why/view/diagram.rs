@@ -5,7 +5,7 @@ use crate::app::common::view::rpc::{Namer, describe};
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::content::{self, End, Message, Sequence, lifelines};
 use crate::app::panels::sequence::view::geometry::Marker;
-use crate::cause::{Chain, Event, Hop, Link};
+use crate::cause::{Chain, Event, Hop, Link, Topic};
 use crate::session::Session;
 use crate::sim::{Action, Command};
 use crate::text::Sentence;
@@ -19,13 +19,17 @@ fn caption(session: &Session, link: &Link) -> Sentence {
         Event::Voted { .. } => tr!("caption-voted"),
         Event::Elected { lacks: Some(entry), .. } => tr!("caption-leader-without", entry = name(entry)),
         Event::Elected { term, .. } => tr!("caption-leader", term = say.term(term)),
-        Event::SteppedDown { .. } => tr!("caption-stepped-down"),
-        Event::Appended { entry } | Event::Stored { entry, .. } => tr!("caption-appended", entry = name(entry)),
+        Event::SteppedDown { .. } | Event::Resigned { .. } => tr!("caption-stepped-down"),
+        Event::Appended { entry, .. } | Event::Stored { entry, .. } => tr!("caption-appended", entry = name(entry)),
         Event::Committed { entry, .. } | Event::LearnedCommit { entry, .. } => {
             tr!("caption-committed", entry = name(entry))
         }
         Event::Lost { entry, .. } => tr!("caption-lost", entry = name(entry)),
-        Event::Sent { .. } => Sentence::default(),
+        Event::Sent { .. } | Event::Unheard { .. } | Event::Voters { .. } | Event::Leaderless => Sentence::default(),
+        Event::RequestedPreVotes { .. } => tr!("caption-pre-vote"),
+        Event::Waiting { .. } => tr!("caption-waiting"),
+        Event::Request { .. } => tr!("caption-request"),
+        Event::Setting { .. } | Event::Premise { .. } => tr!("caption-setting"),
         Event::Read { .. } => tr!("caption-read"),
         Event::Violated => tr!("caption-violated"),
         Event::Stalled => tr!("caption-stalled"),
@@ -49,6 +53,13 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
             hops.push(hop);
         }
     }
+    // Of the messages that were lost between two nodes, the last stands for all.
+    let delivered = hops.len();
+    for &hop in chain.links.iter().flat_map(|link| link.lost.iter().rev()) {
+        if hops[delivered..].iter().all(|it| (it.from, it.to) != (hop.from, hop.to)) {
+            hops.push(hop);
+        }
+    }
     let ends = hops.iter().flat_map(|hop| [hop.sent, hop.delivered]);
     let mut steps: Vec<u64> = chain.links.iter().map(|link| link.step).chain(ends).collect();
     steps.sort();
@@ -56,9 +67,15 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
 
     let mut lifelines = lifelines(session, steps[0], steps[steps.len() - 1]);
     let is_involved = |id| {
-        chain.links.iter().any(|link| link.node == Some(id)) || hops.iter().any(|hop| hop.from == id || hop.to == id)
+        let names = |link: &Link| matches!(link.event, Event::Unheard { nodes, to, .. } if nodes.union(to).iter().any(|it| it == id));
+        chain.links.iter().any(|link| link.node == Some(id) || names(link))
+            || hops.iter().any(|hop| hop.from == id || hop.to == id)
     };
-    if lifelines.len() > 3 && lifelines.iter().filter(|line| is_involved(line.id)).count() > 1 {
+    // A stall is about how many of all nodes are left.
+    if lifelines.len() > 3
+        && chain.topic != Topic::Stall
+        && lifelines.iter().filter(|line| is_involved(line.id)).count() > 1
+    {
         lifelines.retain(|line| is_involved(line.id));
     }
     for line in &mut lifelines {
@@ -70,17 +87,18 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
     }
 
     let namer = Namer::since(session, 0);
-    let message = |hop: &Hop| {
+    let message = |(index, hop): (usize, &Hop)| {
         let id = (hop.from, hop.to, hop.number);
         let rpc = namer.summary(id, &hop.summary);
         let description = describe(session, &rpc, hop.from, hop.to);
-        let (sent, end) = (Some(hop.sent), End::Delivered(hop.delivered));
+        let (sent, end) =
+            (Some(hop.sent), if index < delivered { End::Delivered(hop.delivered) } else { End::Lost(hop.delivered) });
         Message { id, rpc, description, term: hop.summary.epoch, is_heartbeat: false, sent, end }
     };
     let sequence = Sequence {
         lifelines,
         events: steps.iter().map(|&step| content::Event { step, at_us: 0, note: None }).collect(),
-        messages: hops.iter().map(message).collect(),
+        messages: hops.iter().enumerate().map(message).collect(),
         omitted: 0,
         here,
     };

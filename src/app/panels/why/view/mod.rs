@@ -2,5 +2,9 @@
 
 pub mod diagram;
 mod event;
+mod factors;
+pub mod focus;
+mod obstacles;
+pub mod remarks;
 pub mod report;
 pub mod text;

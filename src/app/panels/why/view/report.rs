@@ -1,17 +1,46 @@
 //! A chain of causes for the package and the command.
 
-use super::text::{reason, remark, sentence, title};
+use super::focus::inquire;
+use super::remarks::{cause_names, reason, remark};
+use super::text::{sentence, title};
 use crate::app::common::view::{codes, wording};
-use crate::cause::{Hop, Inquiry, Link, Remark, Topic};
+use crate::cause::{Blame, Claim, Factor, Hop, Investigation, Link, Remark, Topic};
 use crate::session::Session;
 use serde_json::{Value, json};
+
+fn blame(session: &Session, investigation: &Investigation, blame: &Blame) -> Value {
+    let (code, sufficient) = match blame.claim {
+        Claim::EachNeeded => ("each_needed", None),
+        Claim::AnySufficient(1) => ("each_sufficient", Some(1)),
+        Claim::AnySufficient(size) => ("some_sufficient", Some(size as usize)),
+        Claim::Together => ("together", None),
+        Claim::Sufficient => ("sufficient", Some(blame.causes.len())),
+    };
+    let cause = |factor: &Factor| {
+        let mut steps: Vec<String> = factor.parts.iter().map(|part| part.step.to_string()).collect();
+        steps.dedup();
+        json!({ "code": factor.kind, "steps": steps, "text": cause_names(session, blame, std::slice::from_ref(factor)) })
+    };
+    let replays = blame.remedies().into_iter().filter_map(|it| Some(investigation.without(it)?.run().to_link()));
+    let (effect, args) = codes::reason(&blame.effect);
+    json!({
+        "code": code,
+        "causes": blame.causes.iter().map(cause).collect::<Value>(),
+        "sufficient": sufficient,
+        "effect": { "code": effect, "args": args },
+        "start": blame.start.to_string(),
+        "end_us": blame.end_us.to_string(),
+        "replays": replays.collect::<Value>(),
+    })
+}
 
 /// The chain of a topic at the present moment, or of the most pressing one. `None` if there is no such chain.
 #[must_use]
 pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
-    let inquiry = Inquiry::new(session);
+    let inquiry = inquire(session);
     let (session, topics) = (inquiry.session(), inquiry.topics());
-    let chain = inquiry.chain(topic.or(topics.first().copied())?)?;
+    let investigation = inquiry.investigate(topic.or(topics.first().copied())?)?.finish();
+    let chain = &investigation.chain;
     let message = |hop: &Hop| {
         let (sent, delivered) = (hop.sent.to_string(), hop.delivered.to_string());
         json!({ "from": hop.from, "to": hop.to, "number": hop.number, "sent": sent, "delivered": delivered })
@@ -24,24 +53,19 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
             "code": code,
             "args": args,
             "text": wording::plain(session, &sentence(&inquiry, link)),
-            "remark": remark(session, &chain, link).map(|it| wording::plain(session, &it)),
+            "remark": remark(session, chain, link).map(|it| wording::plain(session, &it)),
             "is_cause": link.is_cause,
             "is_deviation": matches!(link.remark, Some(Remark::Deviation(_))),
             "messages": link.hops.iter().map(message).collect::<Value>(),
         })
     };
-    let blame = chain.blame.as_ref().map(|blame| {
-        let count = if blame.is_each_sufficient { 1 } else { super::text::causes(&chain).count() };
-        let replays = (0..count).filter_map(|index| Some(inquiry.without(blame, index)?.1.run().to_link()));
-        json!({ "code": if blame.is_each_sufficient { "each_sufficient" } else { "each_needed" }, "replays": replays.collect::<Value>() })
-    });
     Some(json!({
         "about": chain.topic.name(),
         "topics": topics.into_iter().map(Topic::name).collect::<Value>(),
-        "question": wording::plain(session, &title(&inquiry, &chain)),
+        "question": wording::plain(session, &title(&inquiry, chain)),
         "links": chain.links.iter().map(link).collect::<Value>(),
-        "blame": blame,
+        "blame": chain.blame.as_ref().map(|it| blame(session, &investigation, it)),
         "has_untested_faults": chain.has_untested_faults,
-        "reason": reason(session, &chain),
+        "reason": reason(session, chain),
     }))
 }

@@ -1,15 +1,16 @@
 //! The sentences of a chain of causes.
 
-use super::event::{clause, describe, rejection};
+use super::event::{clause, describe};
+use super::{factors, obstacles};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::headline::first_violation;
 use crate::app::stage::narration::view::stall;
-use crate::cause::{Chain, Difference, Effect, EntryId, Event, Inquiry, Link, Loss, Remark, Topic, Variable};
-use crate::raft::{Payload, QUORUM, ReplicaId, Value};
+use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic};
+use crate::raft::{Payload, ReplicaId, ReplicaSet, Value};
 use crate::session::Session;
-use crate::sim::{Action, Command, Property};
-use crate::text::{Part, Phrases, Sentence, Thing};
+use crate::sim::{Action, Property};
+use crate::text::{Part, Sentence, Thing};
 use crate::{label, tr};
 
 /// A write by its value, a configuration by its voters, and any other entry by its index.
@@ -30,12 +31,32 @@ pub(super) fn name(session: &Session, entry: EntryId) -> Sentence {
     }
 }
 
+/// The name with the index and the term, which tell two entries with the same content apart.
+fn full_name(session: &Session, entry: EntryId) -> Sentence {
+    let say = wording::phrases(session);
+    let (name, position, term) = (name(session, entry), say.entry(entry.offset), say.term(entry.term));
+    match entry.payload {
+        Payload::Set { .. } => tr!("cause-write-at", write = name, position = position, term = term),
+        _ => tr!("cause-entry-of", entry = name, term = term),
+    }
+}
+
+/// The full name if another committed entry has the same write or the same index as its name.
+pub(super) fn distinct_name(session: &Session, entry: EntryId) -> Sentence {
+    let (log, is_write) = (session.sim().committed_log(), matches!(entry.payload, Payload::Set { .. }));
+    let is_namesake = |at| {
+        let other = log.get(at).filter(|it| (at, it.epoch) != (entry.offset, entry.term));
+        other.is_some_and(|it| if is_write { it.payload == entry.payload } else { at == entry.offset })
+    };
+    if (0..log.end_offset()).any(is_namesake) { full_name(session, entry) } else { name(session, entry) }
+}
+
 /// The question of a topic.
 #[must_use]
 pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
     let (session, (node, entry)) = (inquiry.session(), inquiry.subject(topic));
     let who = language().who(node.unwrap_or(ReplicaId(0)));
-    let what = entry.map(|entry| name(session, entry)).unwrap_or_default();
+    let what = entry.map(|entry| distinct_name(session, entry)).unwrap_or_default();
     match (topic, session.sim().violations().first()) {
         (Topic::Violation, Some(violation)) => {
             tr!("why-violation", property = language().property(wording::words(session), violation.property).0)
@@ -45,10 +66,22 @@ pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
         (Topic::Loss, _) => tr!("why-loss", node = who, entry = what),
         (Topic::Read, _) => tr!("why-read", node = who),
         (Topic::Commit, _) => tr!("why-commit", entry = what),
+        (Topic::Uncommitted, _) => tr!("why-uncommitted", entry = what),
+        (Topic::Election, _) if node.is_none() => tr!("why-no-leader"),
+        (Topic::Election, _) => tr!("why-election", node = who),
         (Topic::StepDown, _) => tr!("why-step-down", node = who),
         (Topic::Leader, _) => tr!("why-leader", node = who),
         (Topic::Violation | Topic::Event, _) => tr!("why-event"),
     }
+}
+
+/// The term of the election that a chain is about, and its candidates, if it shows several.
+pub(super) fn rivals(chain: &Chain) -> Option<(u32, ReplicaSet)> {
+    let term_of = |link: &Link| if let Event::StartedElection { term, .. } = link.event { Some(term) } else { None };
+    let term = term_of(chain.links.last()?).filter(|_| chain.topic == Topic::Election)?;
+    let nodes: ReplicaSet =
+        chain.links.iter().filter(|link| term_of(link) == Some(term)).filter_map(|link| link.node).collect();
+    (nodes.len() > 1).then_some((term, nodes))
 }
 
 /// The question of a chain, which can name the write that a violation loses.
@@ -58,6 +91,10 @@ pub fn title(inquiry: &Inquiry, chain: &Chain) -> Sentence {
     match chain.entry.filter(|entry| matches!(entry.payload, Payload::Set { .. })) {
         Some(entry) if (chain.topic, property) == (Topic::Violation, Some(Property::LeaderCompleteness)) => {
             tr!("why-write-lost", entry = name(inquiry.session(), entry))
+        }
+        _ if let Some((term, nodes)) = rivals(chain) => {
+            let say = wording::phrases(inquiry.session());
+            tr!("why-rivals", nodes = say.nodes(nodes), term = say.term(term))
         }
         _ => question(inquiry, chain.topic),
     }
@@ -71,10 +108,54 @@ pub(super) fn action(session: &Session, step: u64) -> Option<Action> {
 pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
     let session = inquiry.session();
     let (say, who) = (wording::phrases(session), |id| language().who(id));
-    let (node, name) = (who(link.node.unwrap_or(ReplicaId(0))), |entry| name(session, entry));
+    let (node, name) = (who(link.node.unwrap_or(ReplicaId(0))), |entry| distinct_name(session, entry));
     match link.event {
+        Event::StartedElection { term, told_by: Some(leader), .. } => {
+            let message = if say.1.pulls { "cause-successor" } else { "cause-timeout-now" };
+            tr!(message, node = node, leader = who(leader), term = say.term(term))
+        }
+        Event::RequestedPreVotes { told_by: Some(leader), .. } => {
+            tr!("cause-pre-vote-successor", node = node, leader = who(leader))
+        }
+        Event::RequestedPreVotes { is_forced: true, .. } => tr!("cause-pre-vote-forced", node = node),
+        Event::RequestedPreVotes { .. } => tr!("cause-pre-vote", node = node),
+        Event::Unheard { obstacle, nodes, to, .. } => obstacles::sentence(session, obstacle, [nodes, to], &link.lost),
+        Event::Resigned { note, .. } => clause(say.note(link.node.unwrap_or(ReplicaId(0)), &note)),
+        Event::Waiting { entry, term, holders, counted, voters, need } => {
+            let is_standard = !session
+                .base()
+                .protocol
+                .changes()
+                .iter()
+                .any(|it| ["count_own_term", "own_epoch", "commit_if_on_all"].contains(it));
+            let message = match () {
+                () if holders.intersection(voters).len() >= need && entry.term < term && is_standard => {
+                    "cause-waiting-older"
+                }
+                () if counted.len() >= need => "cause-waiting-leader",
+                () if voters == session.sim().ids().collect() => "cause-waiting",
+                () => "cause-waiting-voters",
+            };
+            let (nodes, voters, term) = (say.nodes(holders), say.nodes(voters), say.term(term));
+            tr!(
+                message,
+                node = node,
+                entry = name(entry),
+                nodes = nodes,
+                count = counted.len(),
+                need = need,
+                voters = voters,
+                term = term,
+                entry_word = say.1.entry
+            )
+        }
+        Event::Leaderless => tr!("cause-leaderless"),
+        Event::Voters { voters } => say.about("cause-voters", voters),
         Event::StartedElection { term, is_forced: true, .. } => tr!("cause-forced", node = node, term = say.term(term)),
         Event::StartedElection { term, leader: None, .. } => tr!("cause-timed-out", node = node, term = say.term(term)),
+        Event::StartedElection { term, leader: Some(leader), .. } if say.1.pulls => {
+            tr!("cause-no-fetch", node = node, leader = who(leader), term = say.term(term))
+        }
         Event::StartedElection { term, leader: Some(leader), silent_us, .. } => {
             let duration = say.duration(silent_us / 1_000 * 1_000);
             tr!("cause-silence", node = node, leader = who(leader), duration = duration, term = say.term(term))
@@ -117,15 +198,25 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::SteppedDown { later_term, from, .. } => {
             tr!("cause-stepped-down", node = node, term = say.term(later_term), from = who(from))
         }
-        Event::Appended { entry } => {
-            tr!("cause-appended", node = node, entry = name(entry), term = say.term(entry.term))
+        Event::Appended { entry, replaces: Some(old) } => {
+            let (entry, term, old) =
+                (self::name(session, entry), say.term(entry.term), value(session, Value::Nodes(old)));
+            tr!("cause-reconfigured", node = node, entry = entry, term = term, old = old)
+        }
+        Event::Appended { entry, .. } => {
+            tr!("cause-appended", node = node, entry = self::name(session, entry), term = say.term(entry.term))
         }
         Event::Sent { to, prev_log_index: previous, entries, leader_commit: commit } => {
             tr!("cause-sent", node = node, to = who(to), previous = previous, count = entries, commit = commit)
         }
         Event::Stored { entry, from } => tr!("cause-stored", node = node, entry = name(entry), from = who(from)),
         Event::Committed { entry, against: Some(other), .. } => {
-            tr!("cause-committed-against", node = node, entry = name(entry), other = name(other))
+            tr!(
+                "cause-committed-against",
+                node = node,
+                entry = full_name(session, entry),
+                other = full_name(session, other)
+            )
         }
         Event::Committed { entry, term, miscounted: Some(response), .. } => {
             let (entry, follower) = (name(entry), who(response.from));
@@ -172,11 +263,10 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                 None => tr!("cause-read", node = node, result = result),
             }
         }
-        Event::Fault { actions } => match action(session, link.step) {
-            Some(Action::Command(Command::Drop { .. })) if actions > 1 => tr!("cause-dropped", count = actions),
-            Some(_) if actions > 1 => tr!("cause-blocked", count = actions),
-            action => action.map(|action| clause(wording::action_sentence(session, &action))).unwrap_or_default(),
-        },
+        Event::Fault { .. } | Event::Request { .. } | Event::Setting { .. } => {
+            link.factor.as_ref().map(|factor| factors::sentence(session, factor)).unwrap_or_default()
+        }
+        Event::Premise { kind } => factors::premise(session, kind),
         Event::Violated => first_violation(session.sim(), say).map(clause).unwrap_or_default(),
         Event::Stalled => inquiry.stall().map(|it| clause(stall::finding(say, it))).unwrap_or_default(),
         Event::Other => describe(session, link.step),
@@ -184,95 +274,8 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
     .capital()
 }
 
-/// The numbers of the links that are causes.
-pub fn causes(chain: &Chain) -> impl Iterator<Item = usize> {
-    (1..).zip(&chain.links).filter(|(_, link)| link.is_cause).map(|(number, _)| number)
-}
-
-#[must_use]
-pub fn numbers(all: impl Iterator<Item = impl ToString>) -> String {
-    all.map(|it| it.to_string())
-        .reduce(|list, next| label!("answer-list", list = list, next = next))
-        .unwrap_or_default()
-}
-
-fn difference(session: &Session, difference: &Difference) -> Sentence {
-    let words = wording::words(session);
-    match difference {
-        Difference::Decision(id, note) => {
-            tr!("cause-standard-decision", decision = clause(Phrases::standard(language(), words).note(*id, note)))
-        }
-        Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
-        Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
-        Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),
-        Difference::State(id, variables) => {
-            let [(name, standard), (_, actual)] = variables.map(|variable| {
-                let (name, it) = match variable {
-                    Variable::Term(term) => (words.fields[1].to_owned(), Value::Number(term.into())),
-                    Variable::Vote(vote) => (words.fields[3].to_owned(), Value::Node(vote)),
-                    Variable::Commit(end) => {
-                        (words.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
-                    }
-                    Variable::Matched(peer, end) => {
-                        (format!("{}[{}]", words.peers[0], wording::short(session, peer)), Value::Number(end))
-                    }
-                    Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
-                    Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
-                    Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
-                };
-                (name, value(session, it))
-            });
-            tr!("cause-standard-state", node = language().who(*id), name = name, standard = standard, actual = actual)
-        }
-        Difference::Other => tr!("cause-standard-other"),
-    }
-}
-
-#[must_use]
-pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence> {
-    if let Remark::Deviation(it) = link.remark.as_ref()? {
-        return Some(difference(session, it));
-    }
-    let blame = chain.blame.as_ref()?;
-    let result = match blame.effect {
-        Effect::Violation => tr!("cause-no-violation"),
-        Effect::Stall => tr!("cause-no-stall"),
-        Effect::Loss(entry) => tr!("cause-no-loss", entry = name(session, entry)),
-        Effect::Election(id) => tr!("cause-no-election", node = language().who(id)),
-        Effect::StepDown(id) => tr!("cause-no-step-down", node = language().who(id)),
-    };
-    Some(match causes(chain).count() {
-        1 => tr!("cause-without", result = result),
-        _ if blame.is_each_sufficient => tr!("cause-without-all", numbers = numbers(causes(chain)), result = result),
-        _ => tr!("cause-without-any", numbers = numbers(causes(chain)), result = result),
-    })
-}
-
 /// Why a changed rule is safe or unsafe in general.
 #[must_use]
 pub fn argument(change: &str) -> String {
     label!(&format!("argument-{}", change.replace('_', "-")))
-}
-
-/// The general reason behind a chain: what is wrong with a changed rule, or else the rule of the last event.
-#[must_use]
-pub fn reason(session: &Session, chain: &Chain) -> Option<String> {
-    let (protocol, last) = (&session.base().protocol, chain.links.last()?);
-    let is_deviation = |link: &Link| matches!(link.remark, Some(Remark::Deviation(_)));
-    match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
-        (Topic::Violation, [QUORUM], Some(sizes)) if chain.links.iter().any(is_deviation) => {
-            let (election, commit, nodes) = (sizes.election, sizes.commit, session.sim().replicas());
-            let text = label!("what-if-quorums-disjoint", nodes = nodes, election = election, commit = commit);
-            (!sizes.intersects(nodes)).then_some(text)
-        }
-        (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(argument(change)),
-        (Topic::Violation, ..) => session.sim().has_lost_a_disk().then(|| label!("cause-disk-assumption")),
-        (Topic::Stall | Topic::Read, ..) => None,
-        (Topic::Loss, ..) if !matches!(last.event, Event::Lost { .. }) => None,
-        _ => {
-            let mut rule = None;
-            session.visit_traces(last.step, last.step, &mut |_, trace| rule = wording::rule(session, trace));
-            rule.filter(|_| protocol.changes().is_empty()).map(str::to_owned)
-        }
-    }
 }

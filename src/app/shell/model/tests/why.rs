@@ -1,13 +1,20 @@
 //! *Why?* on a page without a browser.
 
 use super::Browser;
+use crate::app::common::view::message_filter::Spacing;
+use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS};
 use crate::app::panels::why::model::WhyMsg;
+use crate::app::panels::why::view::{diagram::diagram, focus::inquire};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
+use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::cause::Topic;
+use crate::raft::Family;
+use crate::scenario::Run;
 use crate::session::Session;
+use crate::sim::Command;
 
 /// Node 1 loses its disk, and is then elected without a committed write.
 const LOST_WRITE: &str =
@@ -33,11 +40,11 @@ fn an_explanation_stays_while_its_events_are_visited_and_its_link_restores_it() 
     let mut page = open(None);
     send(&mut page, PageMsg::Why(WhyMsg::Open));
     send(&mut page, PageMsg::Why(WhyMsg::Ask(Topic::Commit)));
-    let chain = page.explanation().unwrap().chain.clone();
+    let chain = page.explanation().unwrap().answer.chain.clone();
     send(&mut page, Effect::Time(TimeMsg::GoToStep(chain.links[0].step)));
-    assert_eq!((session(&page).position(), &page.explanation().unwrap().chain), (chain.links[0].step, &chain));
+    assert_eq!((session(&page).position(), &page.explanation().unwrap().answer.chain), (chain.links[0].step, &chain));
     assert_eq!(page.panels.why.parameter().as_deref(), Some("commit-71"));
-    assert_eq!(open(Some("commit-71")).explanation().unwrap().chain, chain);
+    assert_eq!(open(Some("commit-71")).explanation().unwrap().answer.chain, chain);
     for text in ["", "commit", "nonsense-71", "commit--1"] {
         assert!(open(Some(text)).explanation().is_none(), "{text}");
     }
@@ -48,9 +55,54 @@ fn the_replay_without_a_cause_is_a_safe_branch() {
     let mut page = open(None);
     let original = session(&page).branch();
     send(&mut page, PageMsg::Why(WhyMsg::Open));
+    assert!(page.is_testing_causes() && page.explanation().unwrap().answer.chain.links.iter().all(|it| !it.is_cause));
+    while page.is_testing_causes() {
+        send(&mut page, PageMsg::Why(WhyMsg::Continue));
+    }
     send(&mut page, PageMsg::Why(WhyMsg::Replay(0)));
     assert!(page.explanation().is_none() && session(&page).branch() != original);
     let mut replay = session(&page).clone();
     while replay.has_future() && replay.step() {}
     assert!(replay.position() > 71 && replay.sim().violations().is_empty() && !replay.sim().has_lost_a_disk());
+}
+
+fn failover(seed: u64) -> Session {
+    let mut session =
+        Session::from_run(Run { replicas: 5, seed, ..Run::of(Family::ALL[usize::from(seed < 20)]) }).unwrap();
+    while session.leader().is_none() && session.step() {}
+    session.act(Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: true }).unwrap();
+    while session.leader().is_none() && session.step() {}
+    session
+}
+
+#[test]
+fn the_verdict_does_not_depend_on_the_size_of_the_slices() {
+    let mut sliced = inquire(&failover(0)).investigate(Topic::Leader).unwrap();
+    let (whole, mut slices) = (sliced.clone().finish().chain, 0);
+    while !sliced.is_finished() {
+        sliced.advance(7);
+        slices += 1;
+    }
+    assert!(whole.blame.is_some() && slices > 100);
+    assert_eq!(sliced.chain, whole);
+}
+
+#[test]
+fn no_arrow_passes_through_an_event_of_another_node() {
+    let mut avoided = 0;
+    for seed in 0..40 {
+        let session = failover(seed);
+        let (sequence, markers) = diagram(&session, &inquire(&session).investigate(Topic::Leader).unwrap().chain, 0);
+        for size in [(340.0, 260.0), (820.0, 440.0), (1_350.0, 850.0)] {
+            let layout = Diagram::with_markers(&sequence, &markers, Spacing::ByEvent, size, 16.0);
+            for (message, (route, _)) in sequence.messages.iter().zip(&layout.arrows) {
+                let (own, radius) = ([Some(message.id.0), Some(message.id.1)], MARKER_RADIUS * layout.font_size);
+                for (_, &centre) in markers.iter().zip(&layout.markers).filter(|(it, _)| !own.contains(&it.node)) {
+                    assert!(route.distance(centre) > radius + 2.0, "seed {seed}, {size:?}: {}", message.description);
+                    avoided += usize::from(Route::straight(route.from, route.to).distance(centre) < radius);
+                }
+            }
+        }
+    }
+    assert!(avoided > 0, "no straight arrow would have met an event");
 }

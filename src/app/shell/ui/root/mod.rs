@@ -19,6 +19,7 @@ use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::protocol_view::model::panels::Contents;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::panels::share::ui::downloads;
+use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::ui::list;
@@ -98,6 +99,8 @@ pub struct Root {
     popup: Option<Popup>,
     is_loading_lessons: bool,
     grading: Option<Timeout>,
+    /// Starts the next slice of the replays for *Why?*.
+    testing_causes: Option<Timeout>,
     /// Present while work could not be stored.
     leave_guard: Option<EventListener>,
     _listeners: Vec<EventListener>,
@@ -138,6 +141,7 @@ impl Component for Root {
             popup: None,
             is_loading_lessons: false,
             grading: None,
+            testing_causes: None,
             leave_guard: None,
         };
         root.serve_model();
@@ -228,6 +232,10 @@ impl Root {
             let send = self.on.app.clone();
             spawn_local(async move { send.emit(AppMsg::LessonsLoaded(list::load().await)) });
         }
+        self.testing_causes = self.app.page().is_testing_causes().then(|| {
+            let send = self.on.page.clone();
+            Timeout::new(0, move || send.emit(PageMsg::Why(WhyMsg::Continue)))
+        });
         let can_grade = matches!(&places.practice_page, Some(PracticePage::Assignment(page)) if places.assignments.can_grade(page, &places.units));
         self.grading = can_grade.then(|| {
             let (send, slice_ms) =

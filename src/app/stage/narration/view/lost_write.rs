@@ -22,7 +22,7 @@ enum Status {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct LostWrite {
+pub(crate) struct LostWrite {
     offset: u64,
     entry: Entry,
     status: Status,
@@ -74,7 +74,7 @@ fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
 }
 
 impl LostWrite {
-    pub(super) fn find(session: &Session) -> Option<Self> {
+    pub(crate) fn find(session: &Session) -> Option<Self> {
         let sim = session.sim();
         if !has_guarantees(sim) || sim.clients().iter().any(|client| client.every_us() > 0) {
             return None;

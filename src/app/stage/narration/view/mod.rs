@@ -4,6 +4,6 @@ pub(crate) mod brief;
 mod disks;
 pub(crate) mod headline;
 pub mod last_event;
-mod lost_write;
+pub(crate) mod lost_write;
 pub(crate) mod stall;
 pub mod summary;

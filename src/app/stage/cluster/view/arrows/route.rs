@@ -27,6 +27,11 @@ impl Route {
         Self { from, control: along(from, to, 0.5), to }
     }
 
+    /// The route with its middle moved to the right by this distance.
+    pub(crate) fn bowed(self, distance: f64) -> Self {
+        Self { control: (self.control.0 + 2.0 * distance, self.control.1), ..self }
+    }
+
     /// `None` if one end is a client that is not drawn.
     pub(super) fn new(scene: &Scene, floor: &Floor, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((a, _), (b, _), radius) = (floor.end(scene, from)?, floor.end(scene, to)?, floor.radius);

@@ -1,5 +1,7 @@
 //! Chains of causes name the fault that decides, and explain every counterexample.
 
+mod reported;
+
 use crate::audit::runs::demonstrations;
 use crate::common::new_run;
 use crate::properties::random::Random;
@@ -166,7 +168,11 @@ fn faults_that_would_each_suffice_are_named_together() {
     let session = play(Family::PAPER, 1, &faults, 12_000);
     let chain = causes(&session, Some(Topic::Leader)).unwrap();
     assert_eq!((named(&session, &chain), &chain["blame"]["code"]), (vec![6_000, 6_010], &"each_sufficient".into()));
-    assert!(text(&chain).contains("Each of 1, 2 would suffice; without all of them, node "), "{}", text(&chain));
+    assert!(
+        text(&chain).contains("Of the partition and the crash of node 1, each would suffice alone;"),
+        "{}",
+        text(&chain)
+    );
 }
 
 fn text(chain: &Value) -> String {
@@ -180,7 +186,7 @@ fn explained(link: &str, topic: Option<Topic>) -> String {
 }
 
 #[test]
-fn e21_a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
+fn a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
     let lost = explained(
         "1.AAEDAQAAAwECBQYeARQBAQEGwI23AQDAhD0AAAAGAAIADAMAAQEAAwAAAQABAQEBAgAAAAAGwmVhC3YjCEcA5PKNAwGA2on-AgzI2q0A",
         None,
@@ -197,7 +203,7 @@ fn e21_a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
 }
 
 #[test]
-fn c11_every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reason() {
+fn every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reason() {
     for record in demonstrations() {
         let mut session = Session::open(record).unwrap();
         while session.sim().violations().is_empty() && session.has_future() && session.step() {}

@@ -1,0 +1,37 @@
+//! Turns the headline of a moment into the question that *Why?* answers first.
+
+use crate::app::common::view::changes::last_moment;
+use crate::app::stage::narration::view::lost_write::LostWrite;
+use crate::app::stage::narration::view::summary::narration;
+use crate::cause::{Focus, Inquiry, Topic};
+use crate::explain::{Headline, headline};
+use crate::session::Session;
+use crate::text::{Part, Thing};
+
+fn focus(session: &Session) -> Focus {
+    let shown = narration(session, true);
+    let offset = shown.headline.parts.iter().find_map(|part| match part {
+        Part::Thing(Thing::Entry(offset), _) => Some(*offset),
+        _ => None,
+    });
+    let (topic, node) = match headline(session.sim(), last_moment(session).map(|(_, change, _)| change)) {
+        Headline::Broken { .. } => (Topic::Violation, None),
+        Headline::TooFew { .. } => (Topic::Stall, None),
+        Headline::Waits { .. } => (Topic::Uncommitted, None),
+        Headline::Nobody => (Topic::Election, None),
+        Headline::Asks { candidate, .. } => (Topic::Election, Some(candidate)),
+        Headline::Rivals { candidates, .. }
+        | Headline::PreVote { candidates, .. }
+        | Headline::SplitVote { candidates, .. } => (Topic::Election, candidates.iter().next()),
+        _ if offset.is_none() => (Topic::Leader, None),
+        _ if LostWrite::find(session).is_some() => (Topic::Loss, None),
+        Headline::Done(_) | Headline::Leaders(_) | Headline::Leads { .. } => (Topic::Commit, None),
+    };
+    Focus { topic, offset, node }
+}
+
+/// Asks about the present moment of a run.
+#[must_use]
+pub fn inquire(session: &Session) -> Inquiry {
+    Inquiry::new(session, focus(session))
+}

@@ -1,0 +1,45 @@
+//! The sentence about messages that did not come.
+
+use crate::app::common::view::wording;
+use crate::cause::{Hop, Obstacle};
+use crate::raft::{ReplicaSet, Traffic, Verdict};
+use crate::session::Session;
+use crate::text::Sentence;
+use crate::tr;
+
+/// "3 heartbeats", or "3 messages" if they are of several kinds.
+fn messages(session: &Session, lost: &[Hop]) -> Sentence {
+    let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, wording::words(session).pulls) {
+        (Traffic::Quiet, Verdict::Asks, false) => "unheard-heartbeats",
+        (Traffic::Quiet, Verdict::Asks, true) => "unheard-fetches",
+        (_, Verdict::Asks, _) => "unheard-messages",
+        _ => "unheard-responses",
+    };
+    let common = lost.iter().map(noun).reduce(|one, next| if one == next { one } else { "unheard-messages" });
+    tr!(common.unwrap_or("unheard-any-message"), count = lost.len())
+}
+
+pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
+    let message = match obstacle {
+        Obstacle::Down => "unheard-down",
+        Obstacle::Paused => "unheard-paused",
+        Obstacle::Syncing => "unheard-syncing",
+        Obstacle::Applying => "unheard-applying",
+        Obstacle::WritingSnapshot => "unheard-snapshot",
+        Obstacle::Unsynced => "unheard-unsynced",
+        Obstacle::Partitioned => "unheard-partitioned",
+        Obstacle::Blocked => "unheard-blocked",
+        Obstacle::Lost => "unheard-lost",
+        Obstacle::Unsent => "unheard-unsent",
+        Obstacle::InFlight => "unheard-in-flight",
+    };
+    let (say, count) = (wording::phrases(session), nodes.len().max(to.len()));
+    tr!(
+        message,
+        nodes = say.nodes(nodes),
+        to = say.nodes(to),
+        count = count,
+        messages = messages(session, lost),
+        entries_word = say.1.entries
+    )
+}

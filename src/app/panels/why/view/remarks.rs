@@ -1,0 +1,148 @@
+//! What a chain concludes: its verdict on causes, the difference to the standard rules, and the general reason.
+
+use super::event::{clause, rejection};
+use super::factors::names;
+use super::text::{argument, distinct_name, rivals};
+use crate::app::common::view::values::value;
+use crate::app::common::view::wording::{self, language};
+use crate::cause::{
+    Blame, Chain, Claim, Difference, Effect, Event, Factor, Link, Loss, Premise, Remark, Topic, Variable,
+};
+use crate::raft::{AnyNote, QUORUM, RoleKind, Theme, Value};
+use crate::session::Session;
+use crate::sim::{Property, What};
+use crate::text::{Phrases, Sentence};
+use crate::{label, tr};
+
+fn difference(session: &Session, difference: &Difference) -> Sentence {
+    let words = wording::words(session);
+    match difference {
+        Difference::Decision(id, note) => {
+            tr!("cause-standard-decision", decision = clause(Phrases::standard(language(), words).note(*id, note)))
+        }
+        Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
+        Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
+        Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),
+        Difference::State(id, variables) => {
+            let [(name, standard), (_, actual)] = variables.map(|variable| {
+                let (name, it) = match variable {
+                    Variable::Term(term) => (words.fields[1].to_owned(), Value::Number(term.into())),
+                    Variable::Vote(vote) => (words.fields[3].to_owned(), Value::Node(vote)),
+                    Variable::Commit(end) => {
+                        (words.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
+                    }
+                    Variable::Matched(peer, end) => {
+                        (format!("{}[{}]", words.peers[0], wording::short(session, peer)), Value::Number(end))
+                    }
+                    Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
+                    Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
+                    Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
+                };
+                (name, value(session, it))
+            });
+            tr!("cause-standard-state", node = language().who(*id), name = name, standard = standard, actual = actual)
+        }
+        Difference::Other => tr!("cause-standard-other"),
+    }
+}
+
+#[must_use]
+pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence> {
+    if let Remark::Deviation(it) = link.remark.as_ref()? {
+        return Some(difference(session, it));
+    }
+    let blame = chain.blame.as_ref()?;
+    let result = match blame.effect {
+        Effect::Violation => tr!("cause-no-violation"),
+        Effect::Stall => tr!("cause-no-stall"),
+        Effect::NoQuorum => tr!("cause-has-quorum"),
+        Effect::Loss { entry } => tr!("cause-no-loss", entry = distinct_name(session, entry)),
+        Effect::Wait { entry } => tr!("cause-no-wait", entry = distinct_name(session, entry)),
+        Effect::Election { node, .. } => tr!("cause-no-election", node = language().who(node)),
+        Effect::Timeout { node, .. } => tr!("cause-no-timeout", node = language().who(node)),
+        Effect::StepDown { node, .. } => tr!("cause-no-step-down", node = language().who(node)),
+    };
+    let (causes, count) = (names(session, &blame.causes, &blame.causes), blame.causes.len());
+    let verdict = match blame.claim {
+        Claim::EachNeeded if count == 1 => tr!("cause-without", result = result),
+        Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = result),
+        Claim::AnySufficient(size) => tr!("cause-any-suffice", size = size, causes = causes, result = result),
+        Claim::Together => tr!("cause-without-all", causes = causes, result = result),
+        Claim::Sufficient => tr!("cause-suffices", causes = causes),
+    };
+    let is_ended = blame.start > 0 && blame.causes[0].step() <= blame.start;
+    Some(
+        if is_ended {
+            tr!("cause-verdict-from", verdict = verdict, event = blame.start)
+        } else {
+            tr!("cause-verdict", verdict = verdict)
+        }
+        .capital(),
+    )
+}
+
+/// The names of some of a verdict's causes.
+#[must_use]
+pub fn cause_names(session: &Session, blame: &Blame, some: &[Factor]) -> String {
+    wording::plain(session, &names(session, some, &blame.causes))
+}
+
+/// The rule behind a link. One event can apply several, such as adopting a term and then granting a vote.
+fn rule(session: &Session, link: &Link) -> Option<&'static str> {
+    let is_meant = |note: &AnyNote| match link.event {
+        Event::SteppedDown { .. } | Event::Resigned { .. } => {
+            note.role_change().is_some_and(|it| it.from == Some(RoleKind::Leader))
+        }
+        Event::StartedElection { .. } | Event::RequestedPreVotes { .. } => note.role_change().is_some(),
+        Event::Elected { .. } => note.role_change().is_some_and(|it| it.to == RoleKind::Leader),
+        Event::Committed { .. } => note.summary().theme == Theme::Commit,
+        _ => false,
+    };
+    let mut rule = None;
+    session.visit_traces(link.step, link.step, &mut |_, trace| {
+        let own = trace.events.iter().find_map(|event| match event.what {
+            What::Note(note) if is_meant(&note) => Some(language().rule_of(&note)),
+            _ => None,
+        });
+        rule = own.or_else(|| wording::rule(session, trace));
+    });
+    rule
+}
+
+/// The general reason behind a chain: what is wrong with a changed rule, or else the rule of the last event.
+#[must_use]
+pub fn reason(session: &Session, chain: &Chain) -> Option<String> {
+    let (protocol, last) = (&session.base().protocol, chain.links.last()?);
+    let is_deviation = |link: &Link| matches!(link.remark, Some(Remark::Deviation(_)));
+    let has = |kind| chain.links.iter().any(|link| link.event == Event::Premise { kind });
+    let violation = session.sim().violations().first();
+    let has_lost_data = violation.is_some_and(|it| session.sim().disk_losses().iter().any(|loss| loss.step <= it.step));
+    let is_stale_read = violation.is_some_and(|it| it.property == Property::LinearizableReads);
+    match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
+        (Topic::Violation, ..) if has(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
+        (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(label!("cause-disk-assumption")),
+        (Topic::Violation, [QUORUM], Some(sizes)) if chain.links.iter().any(is_deviation) => {
+            let (election, commit, nodes) = (sizes.election, sizes.commit, session.sim().replicas());
+            let text = label!("what-if-quorums-disjoint", nodes = nodes, election = election, commit = commit);
+            (!sizes.intersects(nodes)).then_some(text)
+        }
+        (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(argument(change)),
+        (Topic::Violation, ..) if has_lost_data => Some(label!("cause-disk-assumption")),
+        (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
+        (Topic::Violation | Topic::Stall | Topic::Read, ..) | (_, [_, ..], _) => None,
+        (Topic::Uncommitted, ..) if wording::words(session).pulls => Some(label!("kraft-why-high-watermark")),
+        (Topic::Uncommitted, ..) => Some(label!("raft-why-committed")),
+        (Topic::Loss, ..) => {
+            let (words, sim, entry) = (wording::words(session), session.sim(), chain.entry?);
+            let is_overwritten =
+                matches!(last.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. });
+            let is_safe =
+                violation.is_none() && sim.ever_committed(entry.offset).is_none_or(|it| it.epoch != entry.term);
+            (is_overwritten && is_safe)
+                .then(|| label!("cause-uncommitted-reason", entry_word = words.entry, entries_word = words.entries))
+        }
+        _ if rivals(chain).is_some() => Some(label!("cause-rivals-reason")),
+        _ if last.event == Event::Leaderless => None,
+        _ => rule(session, last).map(str::to_owned),
+    }
+}

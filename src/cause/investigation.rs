@@ -1,0 +1,125 @@
+//! A chain whose events are known at once, and whose causes are added when the replays have decided.
+
+use super::blame::{Progress, REPLAYED_EVENTS_MAX, Search};
+use super::builder::{Builder, CONTEXT, ESSENTIAL, shorten};
+use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, Topic};
+use super::factor::{Factor, Kind};
+use super::replay::Replay;
+use crate::raft::ReplicaSet;
+use crate::session::Session;
+
+#[derive(Clone, Debug)]
+pub struct Investigation {
+    pub chain: Chain,
+    /// The links without factors, before the chain was shortened.
+    links: Vec<Link>,
+    search: Option<Search>,
+    is_finished: bool,
+}
+
+/// The link that shows a factor, which is added if there is none.
+fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
+    let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
+    for link in links.iter_mut() {
+        // "Node 1 crashes" says more than "node 1 is down".
+        if let Event::Unheard { obstacle, nodes: subjects, .. } = &mut link.event
+            && matches!((*obstacle, kind), (Obstacle::Down, Kind::Crash) | (Obstacle::Paused, Kind::Pause))
+        {
+            *subjects = subjects.without(nodes);
+            link.node = subjects.iter().next();
+        }
+    }
+    links.retain(|link| match link.event {
+        Event::Unheard { nodes, .. } => !nodes.is_empty(),
+        event => (link.step, event, kind) != (step, Event::Other, Kind::Crash),
+    });
+    let tells_it = |link: &Link| {
+        link.step == step
+            && matches!(
+                (link.event, kind),
+                (Event::Lost { .. }, Kind::Crash | Kind::DataLoss)
+                    | (Event::StartedElection { .. }, Kind::ForcedTimeout)
+            )
+    };
+    let index = links.iter().position(tells_it).unwrap_or_else(|| {
+        let event = match () {
+            () if step == 0 => Event::Setting { kind },
+            () if kind.is_request() => Event::Request { kind },
+            () => Event::Fault { actions: factor.parts.len(), kind },
+        };
+        links.retain(|link| (link.step, link.event) != (step, Event::Other));
+        let node = nodes.iter().next().filter(|&id| nodes == ReplicaSet::only(id));
+        // A factor precedes the other links of its step.
+        let index = links.iter().take_while(|link| link.factor.is_some()).count();
+        links.insert(index, Link { factor: Some(factor.clone()), ..Link::new(step, node, event, CONTEXT) });
+        index
+    });
+    &mut links[index]
+}
+
+impl Investigation {
+    /// `end` is the position after the effect.
+    pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
+        let search = effect.and_then(|effect| builder.search(effect, end));
+        // Until causes are established, the chain shows the factors that it has seen at work, and claims nothing.
+        let (mut links, mut shown) = (builder.links.clone(), builder.links.clone());
+        let all = builder.factors(&(builder.journal.start..end));
+        let is_aftermath =
+            |it: &Factor| !it.is_slight(builder.session.base()) && builder.aftermath.iter().any(|clue| it.fits(clue));
+        for factor in all.iter().filter(|it| builder.has_observed(it) || is_aftermath(it)) {
+            // A violation has many events of its own, and a tolerated fault is only their context.
+            let is_context = topic == Topic::Violation && !matches!(factor.kind, Kind::DataLoss | Kind::SyncInterval);
+            let link = link_of(&mut shown, factor);
+            link.weight = if is_context { link.weight } else { ESSENTIAL };
+            if factor.kind.is_request() || is_aftermath(factor) {
+                link_of(&mut links, factor).weight = ESSENTIAL;
+            }
+        }
+        let chain =
+            Chain { topic, entry: builder.entry, links: shorten(shown), blame: None, has_untested_faults: false };
+        Self { chain, links, is_finished: search.is_none(), search }
+    }
+
+    #[must_use]
+    pub const fn is_finished(&self) -> bool {
+        self.is_finished
+    }
+
+    fn mark_causes(&mut self, blame: Blame) {
+        let mut links = std::mem::take(&mut self.links);
+        links.retain(|link| link.factor.as_ref().is_none_or(|it| !blame.causes.contains(it)));
+        for (number, factor) in (1..).zip(&blame.causes) {
+            let link = link_of(&mut links, factor);
+            (link.is_cause, link.weight) = (true, ESSENTIAL);
+            link.remark = (number == blame.causes.len()).then_some(Remark::Blame);
+        }
+        (self.chain.links, self.chain.blame) = (shorten(links), Some(blame));
+    }
+
+    /// Continues the replays for about this many events.
+    pub fn advance(&mut self, events: u64) {
+        match self.search.as_mut().filter(|_| !self.is_finished).map(|search| search.advance(events)) {
+            Some(Progress::Unfinished) => return,
+            Some(Progress::Abandoned) => self.chain.has_untested_faults = true,
+            Some(Progress::Finished(Some(blame))) => self.mark_causes(blame),
+            Some(Progress::Finished(None)) | None => {}
+        }
+        self.is_finished = true;
+    }
+
+    #[must_use]
+    pub fn finish(mut self) -> Self {
+        self.advance(REPLAYED_EVENTS_MAX);
+        self
+    }
+
+    /// The run without some of the chain's causes. It leaves the original run at [`Blame::start`].
+    #[must_use]
+    pub fn without(&self, causes: &[Factor]) -> Option<Session> {
+        let episode = &self.search.as_ref()?.episode;
+        let mut replay = Replay::new(episode, causes.to_vec(), 0);
+        replay.advance(episode, &mut { REPLAYED_EVENTS_MAX })?;
+        replay.run.look_back();
+        Some(replay.run)
+    }
+}

@@ -1,0 +1,92 @@
+//! The actions that take a factor out of a run.
+
+use super::factor::{Kind, high_latency_us};
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Action, Command, Groups, LinkConditions, PPM, client_id};
+
+fn healthy(run: &Run, kind: Kind, link: LinkConditions) -> LinkConditions {
+    let high_us = high_latency_us(run);
+    let (latency_min_us, latency_max_us) = match [run.links, LinkConditions::default()] {
+        _ if kind == Kind::MessageLoss => return LinkConditions { loss_ppm: 0, ..link },
+        [usual, _] | [_, usual] if usual.latency_max_us <= high_us => (usual.latency_min_us, usual.latency_max_us),
+        _ => (high_us / 8, high_us / 4),
+    };
+    LinkConditions { latency_min_us, latency_max_us, ..link }
+}
+
+/// What takes the place of an action when one of its factors is omitted. The action may have replaced an earlier fault
+/// of its kind, which must still end.
+pub(super) fn without(run: &Session, kind: Kind, mut action: Action) -> Option<Action> {
+    let (sim, id) = (run.sim(), action.place());
+    match (&mut action, kind) {
+        (_, Kind::DataLoss) => return Some(Command::Restart { replica: id, is_wiped: false }.into()),
+        (Action::SetDurations { durations, .. }, Kind::SyncTime) => durations.sync_us = 0,
+        (Action::SetDurations { durations, .. }, Kind::ApplyTime) => durations.apply_us = 0,
+        (Action::SetDurations { durations, .. }, _) => durations.snapshot_us = 0,
+        (Action::Command(Command::SetLink { conditions, .. }), _) => {
+            *conditions = healthy(run.base(), kind, *conditions);
+        }
+        _ if id.0 >= sim.replicas() && kind != Kind::BlockedLinks => return None,
+        (Action::StallDisk { duration_us, .. }, _) if sim.stalled_until_us(id, run.playhead_us()).is_some() => {
+            *duration_us = 0;
+        }
+        (Action::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(id) > 0 => *interval_us = 0,
+        (Action::Command(Command::SetClock { rate_ppm, .. }), _) if sim.clock(id).rate_ppm != PPM => *rate_ppm = PPM,
+        (Action::Command(Command::Partition { groups }), _) if *sim.groups() != Groups::default() => {
+            *groups = Groups::default();
+        }
+        (Action::Command(Command::SetCut { to, is_cut, .. }), _) if sim.has_link(id, *to) && sim.is_cut(id, *to) => {
+            *is_cut = false;
+        }
+        _ => return None,
+    }
+    Some(action)
+}
+
+/// Ends the loss or the latency that was set for all links, except where a link has another value by now.
+fn end_on_all_links(run: &Session, kind: Kind, set: LinkConditions) -> Vec<Action> {
+    let sim = run.sim();
+    let value = |it: LinkConditions| if kind == Kind::MessageLoss { it.loss_ppm } else { it.latency_max_us };
+    let ends = || sim.ids().chain((0..).take(sim.clients().len()).map(client_id));
+    let links =
+        || ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|&(from, to)| sim.has_link(from, to));
+    let wanted = |(from, to)| {
+        let now = sim.link(from, to);
+        if value(now) == value(set) { healthy(run.base(), kind, now) } else { now }
+    };
+    let Some(common) = links().find(|&(from, to)| value(sim.link(from, to)) == value(set)).map(wanted) else {
+        return Vec::new();
+    };
+    let others = links().filter(|&link| wanted(link) != common).map(|link| (Some(link), wanted(link)));
+    [(None, common)]
+        .into_iter()
+        .chain(others)
+        .map(|(link, conditions)| Command::SetLink { link, conditions }.into())
+        .collect()
+}
+
+/// What ends a factor that an earlier action has introduced.
+pub(super) fn end(run: &Session, kind: Kind, mut action: Action) -> Vec<Action> {
+    let (sim, replica) = (run.sim(), action.place());
+    match &mut action {
+        Action::Command(Command::Crash { .. } | Command::Shutdown { .. }) => {
+            return vec![Command::Restart { replica, is_wiped: false }.into()];
+        }
+        Action::Command(Command::Pause { .. }) => return vec![Command::Resume { replica }.into()],
+        Action::Command(Command::SetHeld { is_held, .. }) => {
+            *is_held = false;
+            return vec![action];
+        }
+        Action::Command(Command::SetLink { link: None, conditions }) => {
+            return end_on_all_links(run, kind, *conditions);
+        }
+        // Another factor of the same action may have been ended already.
+        Action::Command(Command::SetLink { link: Some((from, to)), conditions }) => *conditions = sim.link(*from, *to),
+        Action::SetDurations { durations, .. } if replica.0 < sim.replicas() => {
+            *durations = sim.disk_settings(replica).durations;
+        }
+        _ => {}
+    }
+    without(run, kind, action).into_iter().collect()
+}

@@ -1,0 +1,187 @@
+//! Replays the part of a run that led to an effect, without some factors and with other random numbers.
+
+use super::chain::{Effect, EntryId};
+use super::factor::{Factor, Kind, kinds};
+use super::journal::Journal;
+use super::repair;
+use crate::explain::stall::{Past, has_symptom, without_quorum};
+use crate::raft::{Log, RoleKind};
+use crate::session::Session;
+use crate::sim::{Action, Command, Marked};
+
+/// A replay continues for this many of the longest timeouts after the effect, so that a mere delay changes nothing.
+const EXTRA_TIMEOUTS: u64 = 3;
+/// The most events in that time, for each node. A scripted run can have timeouts of an hour.
+const EXTRA_EVENTS_PER_NODE: u64 = 600;
+
+#[derive(Clone, Copy, Debug)]
+struct Scripted {
+    action: Action,
+    /// The position after it in the original run.
+    step: u64,
+    at_us: u64,
+    /// The number of events that preceded it at the same instant.
+    events: u32,
+}
+
+/// What all replays for one effect have in common.
+#[derive(Clone, Debug)]
+pub(super) struct Episode {
+    pub effect: Effect,
+    /// The run up to the position at which the replays leave it.
+    pub start: Session,
+    /// The number of events at the instant of `start`.
+    events: u32,
+    script: Vec<Scripted>,
+    effect_us: u64,
+    pub end_us: u64,
+}
+
+impl Episode {
+    pub fn new(session: &Session, journal: &Journal, effect: Effect, start: u64, end: u64) -> Self {
+        let effect_us = if end == session.position() { session.playhead_us() } else { journal.time_us(end) };
+        let timeouts = match effect {
+            Effect::NoQuorum => 0,
+            Effect::Violation | Effect::Wait { .. } => 1,
+            _ => EXTRA_TIMEOUTS,
+        };
+        let end_us = effect_us + timeouts * session.base().protocol.longest_timeout_us();
+        // After the effect, faults still end, but no new ones begin.
+        let actions = session.actions().iter().filter(|it| it.step >= start && it.at_us <= end_us);
+        let script = actions
+            .filter(|it| it.step < end || kinds(session.base(), it.command).is_empty())
+            .map(|it| Scripted {
+                action: it.command,
+                step: it.step + 1,
+                at_us: it.at_us,
+                events: journal.events_at(it.step + 1),
+            })
+            .collect();
+        Self { effect, start: session.ending_at(start), events: journal.events_at(start), script, effect_us, end_us }
+    }
+
+    fn has_effect(&self, run: &Session) -> bool {
+        let (sim, marks) = (run.sim(), run.marks());
+        let new = &marks[marks.partition_point(|mark| mark.step <= self.start.position())..];
+        let mut roles = new.iter().filter_map(|mark| match mark.what {
+            Marked::Became { role, epoch } => Some((mark.replica, role, epoch)),
+            _ => None,
+        });
+        // A write can get another index in a replay. In another term, it is a retry.
+        let holds = |log: &Log, entry: EntryId| {
+            let first = self.start.sim().committed_log().end_offset().min(entry.offset);
+            (first..log.end_offset())
+                .any(|at| log.get(at).is_some_and(|it| (it.epoch, it.payload) == (entry.term, entry.payload)))
+        };
+        match self.effect {
+            Effect::Violation => !sim.violations().is_empty(),
+            Effect::NoQuorum => without_quorum(sim).is_some(),
+            Effect::Stall => has_symptom(sim, Past { now_us: run.playhead_us(), marks, commands: run.actions() }),
+            Effect::Wait { entry } => !holds(sim.committed_log(), entry),
+            Effect::Loss { entry } => {
+                let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
+                !holds(sim.committed_log(), entry) && !leader_log.is_some_and(|log| holds(log, entry))
+            }
+            Effect::Election { node, term } => {
+                sim.leader() != Some((node, term)) || roles.any(|it| it.1 == RoleKind::Leader && it.2 > term)
+            }
+            Effect::Timeout { node, term } => {
+                sim.status(node).is_some_and(|it| it.epoch > term)
+                    || roles.any(|it| it.0 == node && matches!(it.1, RoleKind::Prospective | RoleKind::Candidate))
+            }
+            Effect::StepDown { node, term } => {
+                // A leader that has been replaced steps down as soon as it learns of that.
+                roles.any(|it| it.0 == node || it.1 == RoleKind::Leader && it.2 > term)
+            }
+        }
+    }
+}
+
+/// A replay in progress.
+#[derive(Clone, Debug)]
+pub(super) struct Replay {
+    pub run: Session,
+    omitted: Vec<Factor>,
+    /// The number of scripted actions that are done.
+    actions: usize,
+    /// The number of events at the present instant.
+    events: u32,
+    /// The last position, once the time of the effect has passed.
+    limit: Option<u64>,
+}
+
+impl Replay {
+    /// An omitted factor that began before the episode ends at its start. Continuation 0 has the run's random numbers.
+    pub fn new(episode: &Episode, omitted: Vec<Factor>, continuation: u32) -> Self {
+        let (mut run, start) = (episode.start.clone(), episode.start.position());
+        if continuation > 0 {
+            let _ = run.act_without_undo(Action::Reseed { seed: u32::MAX - continuation });
+        }
+        for factor in &omitted {
+            for part in factor.parts.iter().filter(|part| part.acts(&(start..start))) {
+                repair::end(&run, factor.kind, part.action).into_iter().for_each(|it| _ = run.act_without_undo(it));
+            }
+        }
+        Self { run, omitted, actions: 0, events: episode.events, limit: None }
+    }
+
+    /// Runs the events that precede an instant, and the first `events` of that instant. `None` if the budget ends first.
+    fn run_to(&mut self, at_us: u64, events: u32, budget: &mut u64) -> Option<()> {
+        loop {
+            let (due_us, now_us) = (self.run.next_due_us(), self.run.sim().now_us());
+            let done = if due_us == now_us { self.events } else { 0 };
+            if (due_us, done) >= (at_us, events) || self.limit.is_some_and(|limit| self.run.position() >= limit) {
+                break;
+            }
+            *budget = budget.checked_sub(1)?;
+            if !self.run.step_unseen() {
+                break;
+            }
+            self.events = done + 1;
+        }
+        if self.run.sim().now_us() < at_us {
+            self.events = 0;
+        }
+        self.run.set_playhead(at_us);
+        Some(())
+    }
+
+    /// An action that has become impossible is left out.
+    fn perform(&mut self, Scripted { action, step, .. }: Scripted) {
+        let mut omitted = self.omitted.iter().filter(|it| it.parts.iter().any(|part| part.step == step));
+        let Some(action) = omitted.try_fold(action, |action, it| repair::without(&self.run, it.kind, action)) else {
+            return;
+        };
+        // A timer can have another number in this replay.
+        if self.run.act_without_undo(action).is_err()
+            && kinds(self.run.base(), action) == [Kind::ForcedTimeout]
+            && let Some(event) = self.run.sim().campaign(action.place())
+        {
+            let _ = self.run.act_without_undo(Command::RunNow { event });
+        }
+    }
+
+    fn play_to(&mut self, episode: &Episode, end_us: u64, budget: &mut u64) -> Option<()> {
+        while let Some(&next) = episode.script.get(self.actions).filter(|it| it.at_us <= end_us) {
+            self.run_to(next.at_us, next.events, budget)?;
+            *budget = budget.checked_sub(1)?;
+            self.perform(next);
+            self.actions += 1;
+        }
+        self.run_to(end_us, u32::MAX, budget)
+    }
+
+    /// Whether the replay has the effect. `None` if the budget of events ends first; another call then continues.
+    pub fn advance(&mut self, episode: &Episode, budget: &mut u64) -> Option<bool> {
+        if self.limit.is_none() {
+            self.play_to(episode, episode.effect_us, budget)?;
+            let is_final = !matches!(episode.effect, Effect::Wait { .. } | Effect::Loss { .. });
+            if is_final && episode.has_effect(&self.run) {
+                return Some(true);
+            }
+            self.limit = Some(self.run.position() + EXTRA_EVENTS_PER_NODE * u64::from(self.run.sim().replicas()));
+        }
+        self.play_to(episode, episode.end_us, budget)?;
+        Some(episode.has_effect(&self.run))
+    }
+}

@@ -1,0 +1,197 @@
+//! Why a leadership ended: the chains of a timeout and of a step-down.
+
+use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
+use super::chain::{Event, Obstacle, Premise};
+use super::factor::{Kind, kinds};
+use super::journal::{Change, Fact, is_replication, reason_code};
+use super::obstacles::Awaited;
+use crate::raft::{Family, ReplicaId, ReplicaSet};
+
+/// A node's time as the leader.
+#[derive(Clone, Copy)]
+pub(super) struct Leadership {
+    pub node: ReplicaId,
+    pub term: u32,
+    /// The position after its election, or else the start of the journal.
+    pub since: u64,
+}
+
+pub(super) const fn is_timeout(fact: &Fact) -> bool {
+    matches!(fact.change, Change::Campaigned { .. } | Change::RequestedPreVotes { .. })
+}
+
+impl<'a> Builder<'a> {
+    /// The leadership with the highest term up to `term` that began before a step.
+    pub fn leadership(&self, term: u32, step: u64) -> Option<Leadership> {
+        let elected =
+            self.journal.facts.iter().take_while(|fact| fact.step < step).filter_map(|fact| match fact.change {
+                Change::Elected { term } => Some(Leadership { node: fact.node, term, since: fact.step }),
+                _ => None,
+            });
+        let first = self.journal.first_leader.map(|(node, term)| Leadership { node, term, since: self.journal.start });
+        first.into_iter().chain(elected).filter(|it| it.term <= term).max_by_key(|it| it.term)
+    }
+
+    /// The step-down or the stop that ended a leadership.
+    pub fn end_of(&self, leader: Leadership) -> Option<&'a Fact> {
+        self.journal.first(&|fact| {
+            fact.node == leader.node
+                && fact.step > leader.since
+                && matches!(fact.change, Change::SteppedDown { .. } | Change::Stopped)
+        })
+    }
+
+    /// Observes the last accepted action of some kinds, up to a step.
+    pub fn observe_last(&mut self, wanted: &'static [Kind], node: Option<ReplicaId>, step: u64) {
+        let found = self.session.actions().iter().rfind(|it| {
+            it.step < step
+                && node.is_none_or(|id| id == it.command.place())
+                && !self.journal.refused.contains(&(it.step + 1))
+                && kinds(self.session.base(), it.command).iter().any(|kind| wanted.contains(kind))
+        });
+        if let Some(it) = found {
+            self.observe(wanted, [it.command.place(); 2], it.step..it.step + 1);
+        }
+    }
+
+    pub fn add_election_of(&mut self, leader: Leadership) {
+        if let Some(own) = self.election(Some(leader.node), leader.term, leader.since) {
+            self.add_win(&own, None, ReplicaSet::default(), DETAIL);
+        }
+    }
+
+    /// Adds the event that ended a leadership, and what led to it.
+    pub fn add_end(&mut self, fact: &Fact) {
+        if matches!(fact.change, Change::Stopped) {
+            self.thread(fact.step, ESSENTIAL, 0);
+            self.observe(&[Kind::Crash, Kind::Shutdown], [fact.node; 2], fact.step - 1..fact.step);
+        } else {
+            self.add_step_down(fact);
+        }
+    }
+
+    /// Adds what kept the leader's messages from a follower until its timer expired.
+    fn add_silence(&mut self, leader: Leadership, timeout: &Fact, since: u64) {
+        let protocol = &self.session.base().protocol;
+        let (timing, node) = (protocol.timing(), timeout.node);
+        let awaited = if protocol.family() == Family::PAPER { Awaited::Heartbeat } else { Awaited::Exchange };
+        let (period, steps) = (self.period(leader.node, since..timeout.step - 1), since..timeout.step);
+        let silent_ms = (timeout.at_us - self.journal.time_us(since)) / 1_000;
+        let is_early = since > leader.since && silent_ms < timing.idle_timeout_ms.into();
+        let finding = period.find(node, awaited).filter(|it| !is_early || it.obstacle != Obstacle::InFlight);
+        if is_early && finding.is_none() {
+            self.observe(&[Kind::Clock, Kind::ChangedTimer], [node; 2], steps);
+        } else if !is_early && finding.is_none_or(|it| it.obstacle == Obstacle::InFlight) {
+            if timing.idle_interval_ms >= timing.idle_timeout_ms {
+                return self.add_premise(Premise::IdleInterval, true);
+            }
+            if finding.is_none() {
+                self.observe(&[Kind::Clock, Kind::ChangedTimer, Kind::CancelledTask], [leader.node; 2], steps);
+            }
+        }
+        let finding = finding.or_else(|| period.silence(node).filter(|_| !is_early));
+        self.add_obstacles(&period, finding.into_iter().collect());
+    }
+
+    /// Adds why a node sought votes although `leader` had been elected.
+    pub fn add_motive(&mut self, campaign: &Fact, leader: Leadership) {
+        let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. }) = campaign.change else {
+            return;
+        };
+        let node = campaign.node;
+        self.leader_since.get_or_insert(leader.since);
+        let end = self.end_of(leader).filter(|it| it.step <= campaign.step);
+        if trigger.told_by.is_some() && self.session.base().protocol.family() == Family::PAPER {
+            return self.observe_last(&[Kind::Transfer], None, campaign.step);
+        }
+        let contact = trigger.replication.filter(|it| it.leader == leader.node && it.step > leader.since);
+        let restart = self.journal.last(campaign.step, &|it| it.node == node && matches!(it.change, Change::Started));
+        let heard = contact.map_or_else(|| restart.map_or(0, |it| it.step).max(leader.since), |it| it.step);
+        let timeout =
+            self.journal.first(&|it| it.node == node && it.step > heard && is_timeout(it)).unwrap_or(campaign);
+        let since = contact.map_or(heard, |it| it.sent);
+        let is_forced = |it: &Fact| matches!(it.change, Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. } if trigger.is_forced);
+        if node != leader.node {
+            self.onset = self.onset.min(since);
+        }
+        if is_forced(timeout) {
+            self.observe_last(&[Kind::ForcedTimeout], Some(node), timeout.step);
+        }
+        let has_ended = end.is_some_and(|it| it.step <= timeout.step);
+        // A crash just before the timeout does not explain the silence that preceded it.
+        let is_late = |it: &Fact| {
+            matches!(it.change, Change::Stopped) && it.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
+        };
+        if (!has_ended || end.is_some_and(is_late))
+            && !is_forced(timeout)
+            && node != leader.node
+            && since < timeout.step
+        {
+            self.add_silence(leader, timeout, since);
+        }
+        if let Some(end) = end.filter(|it| has_ended || matches!(it.change, Change::Stopped)) {
+            self.add_end(end);
+            restart.filter(|it| it.step > end.step).into_iter().for_each(|it| self.thread(it.step, CONTEXT, 0));
+        }
+    }
+
+    /// Adds what kept the voters' messages from a leader that then gave up.
+    fn add_lost_quorum(&mut self, leader: Leadership, fact: &Fact) {
+        let (journal, protocol) = (self.journal, &self.session.base().protocol);
+        let before = |us: u64| journal.position_at(fact.at_us.saturating_sub(us)).clamp(leader.since, fact.step - 1);
+        let recent = before(u64::from(protocol.timing().idle_timeout_ms) * 1_000)..fact.step - 1;
+        let voters = self.state(fact.step - 1).votes(fact.node).map(|it| it.voters.all()).unwrap_or_default();
+        let silent =
+            voters.without(journal.senders(fact.node, &recent, &is_replication)).without(ReplicaSet::only(fact.node));
+        let period = self.period(fact.node, before(protocol.longest_timeout_us())..recent.end);
+        let findings: Vec<_> = silent.iter().filter_map(|peer| period.find(peer, Awaited::Exchange)).collect();
+        if findings.is_empty() {
+            self.observe(&[Kind::Clock, Kind::ChangedTimer], [fact.node; 2], recent.start..fact.step);
+        }
+        let timing = protocol.timing();
+        if timing.idle_interval_ms >= timing.idle_timeout_ms {
+            self.add_premise(Premise::IdleInterval, false);
+        }
+        self.add_obstacles(&period, findings);
+        self.onset = self.onset.min(before(2 * protocol.longest_timeout_us()));
+    }
+
+    /// Adds a step-down and what led to it, and returns the leadership that it ends.
+    pub fn add_step_down(&mut self, fact: &Fact) -> Option<Leadership> {
+        let Change::SteppedDown { term, later_term, note } = fact.change else { return None };
+        let since = self.election(Some(fact.node), term, fact.step).map_or(self.journal.start, |it| it.won.step);
+        let leader = Leadership { node: fact.node, term, since: since.min(fact.step - 1) };
+        self.leader_since.get_or_insert(since);
+        let Some(hop) = self.journal.hop(fact.step, None).filter(|_| later_term > term) else {
+            match reason_code(note).as_str() {
+                "quorum_lost" => self.add_lost_quorum(leader, fact),
+                "removed" => self.observe_last(&[Kind::MembershipChange], Some(fact.node), fact.step),
+                "shutting_down" => self.observe_last(&[Kind::Shutdown], Some(fact.node), fact.step),
+                "resign_asked" => self.observe_last(&[Kind::Resignation, Kind::Transfer], Some(fact.node), fact.step),
+                _ => {}
+            }
+            self.add_with(fact, Event::Resigned { term, note }, ESSENTIAL, None);
+            return Some(leader);
+        };
+        let successor = self.journal.facts.iter().take_while(|it| it.step <= hop.sent).find_map(|it| match it.change {
+            Change::Elected { term: next } if next > term => self.election(Some(it.node), next, it.step),
+            _ => None,
+        });
+        let is_first = |it: &Fact| {
+            it.step < fact.step && matches!(it.change, Change::Campaigned { term, .. } if term == later_term)
+        };
+        let campaign = successor.as_ref().and_then(|it| it.campaign);
+        let campaign = campaign
+            .or_else(|| self.campaign(Some(hop.from), later_term, hop.sent))
+            .or_else(|| self.journal.first(&is_first));
+        if let Some(campaign) = campaign {
+            if campaign.step > since && self.end_of(leader).is_none_or(|end| end.step > campaign.step) {
+                self.add_motive(campaign, leader);
+            }
+            self.add_campaign(campaign, ESSENTIAL);
+        }
+        successor.iter().for_each(|successor| self.add_win(successor, None, ReplicaSet::default(), CONTEXT));
+        self.add(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);
+        Some(leader)
+    }
+}

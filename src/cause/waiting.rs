@@ -1,0 +1,194 @@
+//! The chains of what has not happened yet: a commit, an election, or any progress.
+
+use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
+use super::chain::{Effect, EntryId, Event, Premise};
+use super::factor::{Clue, Kind, kinds};
+use super::journal::{Change, Fact};
+use super::obstacles::Awaited;
+use super::succession::is_timeout;
+use crate::explain::slow_work::Slowness;
+use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, without_quorum};
+use crate::explain::{acknowledged, holders};
+use crate::raft::{ReplicaSet, Traffic, Verdict};
+use crate::sim::WorkKind;
+
+const STOPPED: &[Kind] = &[Kind::Crash, Kind::Shutdown, Kind::Pause];
+
+/// The factors that the headline's cause of a stall refers to.
+const fn named_by(cause: Cause) -> &'static [Kind] {
+    match cause {
+        Cause::TooFewRunning { .. } => STOPPED,
+        Cause::Partitioned => &[Kind::Partition],
+        Cause::Disconnected(repair)
+        | Cause::IsolatedLeader { repair, .. }
+        | Cause::OutdatedLog { repair, .. }
+        | Cause::Disruptive { repair, .. }
+        | Cause::DisconnectedClient { repair, .. } => match repair {
+            Repair::Start { .. } => STOPPED,
+            Repair::HealPartition => &[Kind::Partition],
+            Repair::RestoreLinks => &[Kind::BlockedLinks],
+            Repair::ReduceLoss => &[Kind::MessageLoss],
+        },
+        Cause::SlowWork(slow) => match slow.slowness {
+            Slowness::Stalled => &[Kind::DiskStall],
+            Slowness::Duration(WorkKind::Apply) => &[Kind::ApplyTime],
+            Slowness::Duration(WorkKind::Snapshot) => &[Kind::SnapshotTime],
+            Slowness::Duration(_) => &[Kind::SyncTime],
+        },
+        Cause::Latency { .. } | Cause::SlowAcknowledgements { .. } => &[Kind::Latency],
+        Cause::Loss { .. } => &[Kind::MessageLoss],
+        _ => &[],
+    }
+}
+
+impl Builder<'_> {
+    pub fn explain_stall(&mut self, stall: Stall) -> Effect {
+        let (session, end) = (self.session, self.session.position());
+        let (sim, is_quorum_lost) = (session.sim(), without_quorum(session.sim()).is_some());
+        self.clues.push(Clue { kinds: named_by(stall.cause), nodes: None, steps: end..end });
+        match stall.cause {
+            Cause::Clocks(nodes) => nodes.iter().for_each(|id| self.observe(&[Kind::Clock], [id; 2], end..end)),
+            Cause::CancelledTimers(nodes) => {
+                nodes.iter().for_each(|id| self.observe_last(&[Kind::CancelledTask], Some(id), end));
+            }
+            Cause::LostDisks(nodes) | Cause::Unrepaired { nodes, .. } => {
+                nodes.iter().for_each(|id| self.observe_last(&[Kind::DataLoss], Some(id), end));
+            }
+            Cause::RemovedNode(_) | Cause::UnawareVoters(_) => self.observe_last(&[Kind::MembershipChange], None, end),
+            Cause::IdleInterval { .. } => self.add_premise(Premise::IdleInterval, true),
+            Cause::NarrowTimeouts { .. } => self.add_premise(Premise::TimeoutRange, true),
+            _ => {}
+        }
+        if is_quorum_lost {
+            for wiped in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
+                self.observe_last(&[Kind::DataLoss], Some(wiped), end);
+            }
+            if sim.ids().any(|id| !sim.voters().contains(id)) {
+                self.link(end, None, Event::Voters { voters: sim.voters().all() }, ESSENTIAL);
+            }
+        } else {
+            let window_us = WINDOW_TIMEOUTS * session.base().protocol.longest_timeout_us();
+            let last_fault = session.actions().iter().rfind(|it| !kinds(session.base(), it.command).is_empty());
+            let window = self.journal.position_at(session.playhead_us().saturating_sub(window_us));
+            self.onset = self.onset.min(last_fault.map_or(0, |it| it.step).max(window));
+            if let Some(leader) = self.leadership(u32::MAX, u64::MAX).filter(|_| stall.symptom != Symptom::NoLeader) {
+                self.add_election_of(leader);
+            }
+            let onset = self.onset;
+            let campaign =
+                self.journal.last(end, &|it| it.step > onset && matches!(it.change, Change::Campaigned { .. }));
+            campaign.into_iter().for_each(|it| self.add_campaign(it, DETAIL));
+        }
+        self.link(end, None, Event::Stalled, ESSENTIAL);
+        if is_quorum_lost { Effect::NoQuorum } else { Effect::Stall }
+    }
+
+    /// An entry of the leader's log that is not committed.
+    pub fn explain_wait(&mut self, entry: EntryId) -> Option<Effect> {
+        let (session, end) = (self.session, self.session.position());
+        let (sim, (leader, term)) = (session.sim(), session.sim().leader()?);
+        self.entry = Some(entry);
+        let appended = self.add_append(entry, ESSENTIAL).map_or(0, |fact| fact.step);
+        let own = self.election(Some(leader), term, end);
+        let elected = own.as_ref().map_or(0, |it| it.won.step);
+        self.leader_since = Some(elected);
+        own.iter().filter(|_| entry.term < term).for_each(|it| self.add_win(it, None, ReplicaSet::default(), CONTEXT));
+        // An entry from an earlier term waits for the leader's first own entry.
+        let log = sim.log(leader)?;
+        let deciding = (entry.offset..log.end_offset()).find(|&at| log.get(at).is_some_and(|it| it.epoch == term));
+        let missing = sim.committers().all().without(acknowledged(sim, leader, deciding.unwrap_or(entry.offset)));
+        let recent_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
+        let since = appended.max(elected).max(self.journal.position_at(recent_us));
+        self.onset = since.saturating_sub(1);
+        let period = self.period(leader, since..end);
+        let holders = holders(sim, entry.offset, entry.entry());
+        let awaited = |peer| if holders.contains(peer) { Awaited::Response } else { Awaited::Delivery };
+        let peers = sim
+            .ids()
+            .filter(|&id| missing.contains(id) && (deciding.is_some() || !sim.committers().is_majority(holders)));
+        self.add_obstacles(&period, peers.filter_map(|peer| period.find(peer, awaited(peer))).collect());
+        let counted = acknowledged(sim, leader, entry.offset);
+        let lacking = sim.committers().lacking(counted);
+        let voters = lacking.unwrap_or_else(|| sim.committers());
+        let event = Event::Waiting {
+            entry,
+            term,
+            holders,
+            counted: counted.intersection(voters.all()),
+            voters: voters.all(),
+            need: voters.majority(),
+        };
+        self.link(end, Some(leader), event, ESSENTIAL);
+        Some(Effect::Wait { entry })
+    }
+
+    /// Adds what kept the voters' responses from a node's previous attempt, if too few came.
+    fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
+        let (node, is_alike) =
+            (fact.node, |it: &Fact| std::mem::discriminant(&it.change) == std::mem::discriminant(&fact.change));
+        let attempt = self.journal.last(fact.step - 1, &|it| it.node == node && it.step > since && is_alike(it))?;
+        let end = self.journal.first(&|it| it.node == node && it.step > attempt.step && is_timeout(it))?.step - 1;
+        let voters = self.state(attempt.step).votes(node)?.voters;
+        let responders = self.journal.senders(node, &(attempt.step..end + 1), &|it| {
+            it.traffic() == Traffic::Votes && it.verdict != Verdict::Asks
+        });
+        let (period, limit_us) = (self.period(node, attempt.step..end), self.session.base().protocol.vote_timeout_us());
+        // Responses that take this long belong to earlier attempts.
+        let is_late = |peer| {
+            let sim = self.session.sim();
+            let one_way = |from, to| {
+                u64::from(sim.link(from, to).latency_min_us)
+                    + u64::from(sim.disk_settings(from).wait_us(WorkKind::Sync))
+            };
+            one_way(node, peer) + one_way(peer, node) > limit_us
+        };
+        let peers = self.session.sim().ids().filter(|&id| id != node && voters.contains(id));
+        let silent: ReplicaSet = peers.filter(|&id| !responders.contains(id) || is_late(id)).collect();
+        if !voters.is_majority(voters.all().without(silent)) {
+            let (clues, onset) = (self.clues.len(), self.onset);
+            self.add_campaign(attempt, CONTEXT);
+            self.add_obstacles(
+                &period,
+                silent.iter().filter_map(|peer| period.find(peer, Awaited::Exchange)).collect(),
+            );
+            (self.aftermath, self.onset) = (self.clues.split_off(clues), onset);
+        }
+        Some(())
+    }
+
+    /// Why a node is seeking votes.
+    pub fn explain_campaign(&mut self, fact: &Fact) -> Option<Effect> {
+        let previous = match fact.change {
+            Change::Campaigned { term, .. } => self.leadership(term.saturating_sub(1), fact.step),
+            _ => self.leadership(u32::MAX, fact.step),
+        };
+        if let Some(leader) = previous {
+            self.add_election_of(leader);
+            self.add_motive(fact, leader);
+        }
+        self.add_campaign(fact, ESSENTIAL);
+        if let Change::Campaigned { term, .. } = fact.change {
+            let rivals: Vec<&Fact> =
+                self.session.sim().ids().filter_map(|id| self.campaign(Some(id), term, u64::MAX)).collect();
+            rivals
+                .into_iter()
+                .filter(|it| it.node != fact.node)
+                .take(2)
+                .for_each(|it| self.add_campaign(it, ESSENTIAL));
+        }
+        self.add_failed_attempt(fact, previous.map_or(0, |it| it.since));
+        previous.map(|leader| Effect::Timeout { node: fact.node, term: leader.term })
+    }
+
+    /// Why there is neither a leader nor a candidate.
+    pub fn explain_vacancy(&mut self) -> Option<Effect> {
+        let previous = self.leadership(u32::MAX, u64::MAX);
+        if let Some(leader) = previous {
+            self.leader_since = Some(leader.since);
+            self.add_election_of(leader);
+            self.end_of(leader).into_iter().for_each(|end| self.add_end(end));
+        }
+        self.link(self.session.position(), None, Event::Leaderless, ESSENTIAL);
+        previous.map(|leader| Effect::Election { node: leader.node, term: leader.term })
+    }
+}

@@ -1,0 +1,168 @@
+//! Runs whose causes are easy to get wrong.
+
+use super::{LEADER, crash, play, text, write};
+use crate::audit::runs::demonstrations;
+use crate::common::new_run;
+use crate::properties::script::Script;
+use raftwerk::cause::Topic;
+use raftwerk::raft::{Family, ReplicaId};
+use raftwerk::reports::causes;
+use raftwerk::scenario::Run;
+use raftwerk::session::Session;
+use raftwerk::sim::{Action, Command, Durations, SyncMode};
+use raftwerk::view::narration::narration;
+
+const FOUR_CRASHES: &str =
+    "1.AAEDAQQA3AsBuBcC9AMPAAAFAQIFBC0GAwYEwubqAcCaDMCaDMCaDAQAAQAAAgAAAwAABAAAAAAErII0qAi2AQDChvgHAYKJk_MKTIrAgQ";
+const POWER_FAILURE: &str = "1.AR2KIQ6DQBQF3_u_Dc22SWVTU80VegJOQ_AoAgi4A46EhBvgkCAxoDgCkiBQsIyYjBgqb5ifbD6y6htQyt38SH5pMUldCYAoD2ExLqOi-LtyWa1fCocgcH4KnimgXnO4eV3rB_vSP1IimTKHwxiX5gApsSR7Q";
+const LOCAL_READ: &str =
+    "1.AAEBAQELAwADAQIFBQAtGQELBQC9toQBwIQ9AMDPJAUDAQAAAQwBAAEBFwEBAwwBAAIBIAMAAAAABRyoXydiCFMAvYrmAQHIx8mBAgiZi_5A";
+const TRANSFER: &str = "1.AAEDAQQA3AsBuBcC9AMPAAADAQIFAR4Bg6mmAgEfAwEBAAAAAfoIRADDtt0DAd-m7wQHPtwzA";
+const SLOW_APPLY: &str = "1.AAEDAQQA3AsBuBcC9AMPAAADAQMFAR4Bg6mmAgEMAwABAQAAAAENCHUAg82OBgGIkeP4DwoBAoCS9AEQppc-g";
+const HALF_LOST: &str = "1.AAEDAQQA3AsBuBcC9AMPAAADAQIC4NQDwKkHoMIeAAAIGACRq90CAfrWtNAH9GUNLA";
+const RETRIED_WRITE: &str =
+    "1.AAEDAQQA3AsBuBcC9AMPAAAFAQIFBC0BTycEwubqAQCAm-4CgIl6BBcBAQUMBQABAQwBAAEBGAAAAASsBpsXCO0BAMKcxwcBjZCf0AQu1MJsg";
+const OLD_DISK_STALL: &str =
+    "1.AAEDAQQA3AsBuBcC9AMPAAAFBgIFA1ABogQDgJvuAgDgrrkOAyoFwJoMDAUAAQEABQAAAAADyiccCP8EAKOy1BIBwqbhuQsheWHrA";
+const SLOW_LINKS_AND_APPLY: &str = "1.AAEDAQQA3AsBuBcC9AMPAAADAQMCgJL0AYCS9AEAAAAI4wIAgI7OHAHGuKOYCgoBAoC1GA2bYzBg";
+const SLOW_LINKS_AND_SYNC: &str =
+    "1.AAEDAQQA3AsBuBcC9AMPAAADAQMFAgAcAgC9oLUBAgMBAAABBwCAkvQBgJL0AQAAAAAAAAIBpgikBAC9roMeAfL4nsECCgEBgLUYmaaXEA";
+const WAITING_WRITE: &str =
+    "1.AAEDAQQA3AsBuBcC9AMPAAAFAQIFAy0tAQPC5uoBgIl6AAMMBQABARcBAgEFDAUAAgEAAAADBS4dCGcAgvShAwHp-82YAwV-M-Xg";
+const FORCED_TIMEOUT: &str = "1.AAEDAQQA3AsBuBcC9AMPAAADAQIFAhgBAoCS9AEAAgMBAAAFAgEDBQAAAAACriQIGgCAkvQBAdywrtoMPUc4tA";
+
+fn open(link: &str) -> Session {
+    Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap()
+}
+
+/// Asserts the kinds of all causes of a chain, and parts of its text.
+#[track_caller]
+fn check(session: &Session, topic: Option<Topic>, kinds: &[&str], phrases: &[&str]) {
+    let chain = causes(session, topic).unwrap();
+    let links = chain["links"].as_array().unwrap().iter().filter(|link| link["is_cause"] == true);
+    let named: Vec<&str> = links.filter_map(|link| link["args"]["kind"].as_str().or(link["code"].as_str())).collect();
+    let text = text(&chain);
+    println!("{text}\n");
+    assert_eq!(named, kinds);
+    phrases.iter().for_each(|phrase| assert!(text.contains(phrase), "{phrase}"));
+}
+
+#[test]
+fn every_crash_is_named_with_the_number_that_suffices() {
+    check(&open(FOUR_CRASHES), None, &["crash"; 4], &["Of the crashes of nodes 1, 2, 3, 4, any 3 would suffice"]);
+    for family in Family::ALL {
+        let faults = [vec![(6_000, crash(0)), (12_000, crash(1)), (30_000, Command::Pause { replica: ReplicaId(4) })]];
+        let verdict = "The crash of node 1, the crash of node 2 and the pause of node 5 act together";
+        check(&play(family, 1, &faults, 31_000), None, &["crash", "crash", "pause"], &[verdict]);
+    }
+}
+
+#[test]
+fn a_power_failure_shows_the_loss_on_every_node_and_blames_the_sync_interval() {
+    let phrases = ["Node 1 loses x = 7", "Node 2 loses x = 7", "Node 3 loses x = 7", "synced only every"];
+    check(&open(POWER_FAILURE), None, &["sync_interval"], &phrases);
+}
+
+#[test]
+fn a_stale_local_read_is_blamed_on_the_read_mode() {
+    check(
+        &open(LOCAL_READ),
+        None,
+        &["local_reads"],
+        &["without asking the leader or a majority", "Raft tolerates partitions"],
+    );
+}
+
+#[test]
+fn a_request_can_be_the_cause() {
+    check(&open(TRANSFER), Some(Topic::Leader), &["transfer"], &["receives TimeoutNow from"]);
+    let session = play(Family::PAPER.other(), 1, &[vec![(6_000, Command::Resign { replica: LEADER })]], 12_000);
+    check(&session, Some(Topic::Leader), &["resignation"], &["EndQuorumEpoch"]);
+}
+
+#[test]
+fn an_initial_setting_can_be_the_cause_and_the_missing_heartbeat_is_accounted_for() {
+    check(
+        &open(SLOW_APPLY),
+        Some(Topic::StepDown),
+        &["apply_time"],
+        &["From the start, applying one entry takes 4", "busy applying"],
+    );
+    check(&open(HALF_LOST), Some(Topic::Leader), &["message_loss"], &["50% of the messages", "The network loses"]);
+}
+
+#[test]
+fn a_lost_write_is_told_apart_from_its_retry() {
+    let phrases = ["term 2), which conflicts with x = 1 (entry", "partitioned into (node"];
+    check(&open(RETRIED_WRITE), Some(Topic::Loss), &["partition"], &phrases);
+}
+
+#[test]
+fn a_fault_that_only_shifted_the_timing_is_no_cause() {
+    check(&open(OLD_DISK_STALL), Some(Topic::Leader), &["crash"], &[]);
+    for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..20).map(move |seed| (family, seed))) {
+        let mut session = Session::from_run(new_run(family, 5, seed)).unwrap();
+        assert!(session.elect(LEADER));
+        session.perform_all(&[Action::StallDisk { replica: LEADER, duration_us: 200_000 }, write(1).into()]).unwrap();
+        session.run_ms(if seed % 2 == 0 { 30_000 } else { 300 });
+        session.act(crash(0)).unwrap();
+        while session.leader().is_none() && session.step() {}
+        check(&session, Some(Topic::Leader), &["crash"], &["Without this, node 1 remains the leader."]);
+    }
+}
+
+#[test]
+fn the_headline_and_the_chain_blame_slow_links_and_not_a_harmless_disk() {
+    for session in [SLOW_LINKS_AND_APPLY, SLOW_LINKS_AND_SYNC].map(open) {
+        let headline = narration(&session, false).headline.plain(&[]);
+        assert!(headline.contains("a round trip takes up to 8000 ms"), "{headline}");
+        check(&session, None, &["latency"], &["a message takes up to 4", "on all links"]);
+    }
+}
+
+#[test]
+fn the_question_beside_a_waiting_write_is_why_it_waits() {
+    check(
+        &open(WAITING_WRITE),
+        None,
+        &["partition"],
+        &["Why is x = 2 not committed yet?", "2 of the 3 required replicas"],
+    );
+    for family in Family::ALL {
+        check(
+            &play(family, 1, &[vec![(6_000, write(1))]], 6_050),
+            None,
+            &[],
+            &["Why is x = 1 not committed yet?", "still in flight"],
+        );
+    }
+}
+
+#[test]
+fn a_step_down_ends_with_the_rule_about_higher_terms() {
+    check(
+        &open(FORCED_TIMEOUT),
+        Some(Topic::StepDown),
+        &["started_election"],
+        &["A node that sees a higher term adopts it"],
+    );
+}
+
+#[test]
+fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_no_cause() {
+    let cuts = (1..4).map(|from| (6_000, Command::SetCut { from: ReplicaId(from), to: LEADER, is_cut: true }));
+    let mut session = play(Family::PAPER, 1, &[cuts.collect()], 6_500);
+    let durations = Durations::new(0, 0, 0, SyncMode::Background);
+    session.perform_all(&[Action::SetDurations { replica: LEADER, durations }, write(1).into()]).unwrap();
+    session.run_ms(500);
+    check(&session, None, &["blocked_links"], &["the links 2 → 1, 3 → 1 and 4 → 1"]);
+}
+
+#[test]
+fn a_new_configuration_names_the_voters_that_it_replaces() {
+    let mut session =
+        Session::open(demonstrations().find(|it| it.protocol.changes() == ["change_after_own_entry"]).unwrap())
+            .unwrap();
+    while session.sim().violations().is_empty() && session.has_future() && session.step() {}
+    check(&session, None, &[], &["its voters were [1, 2, 3, 4] until now"]);
+}

@@ -52,7 +52,7 @@ pub fn EventStrip(EventStripProps { events, position, on }: &EventStripProps) ->
     let onwheel = {
         let strip = strip.clone();
         move |event: WheelEvent| {
-            strip.cast::<web_sys::Element>().iter().for_each(|it| it.scroll_by_with_x_and_y(event.delta_y(), 0.0))
+            strip.cast::<web_sys::Element>().iter().for_each(|it| it.scroll_by_with_x_and_y(event.delta_y(), 0.0));
         }
     };
     html! {

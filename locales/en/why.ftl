@@ -41,7 +41,7 @@ cause-voters = The { $count ->
        *[other] voters are
     } { $nodes }.
 cause-silence = { $node } starts an election for { $term }, { $duration } after it last heard from its leader, { $leader }.
-cause-no-fetch = { $node } has stopped getting Fetch responses from its leader, { $leader }, and starts an election for { $term }.
+cause-no-fetch = { $node } no longer follows its last leader, { $leader }, and starts an election for { $term }.
 cause-voted-again = { $node } votes a second time in { $term }, now for { $candidate }.
 cause-voted-although = { $node } votes for { $candidate } in { $term }, although its own log is more up-to-date.
 cause-voted-empty = { $node } votes for { $candidate } in { $term }; both logs are empty.
@@ -56,6 +56,7 @@ cause-stepped-down = { $node } learns of { $term } from { $from }, and steps dow
 cause-appended = { $node } appends { $entry } as the leader of { $term }.
 cause-reconfigured = { $node } appends { $entry } as the leader of { $term }; its voters were { $old } until now.
 cause-waiting = The leader, { $node }, knows of { $count } of the { $need } required replicas; { $entry } is stored on { $nodes }.
+cause-waiting-unsynced = The leader, { $node }, needs { $need } replicas and has not yet synced its own; { $entry } is in the log of { $nodes }.
 cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is stored on { $nodes }.
 cause-waiting-older = Although { $entry } is stored on { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
 cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is stored on { $nodes }.
@@ -172,6 +173,10 @@ cause-any-suffice = of { $causes }, { $size ->
         [one] each would suffice alone
        *[other] any { $size } would suffice
     }; with all removed, { $result }
+cause-any-suffice-election = of { $causes }, { $size ->
+        [one] each would suffice alone
+       *[other] any { $size } would suffice
+    } to make some node seek votes, possibly at another time; with all removed, { $result }
 cause-suffices = { $causes } would suffice even without the run’s other faults
 cause-verdict = { $verdict }.
 cause-verdict-from = { $verdict } (replayed from event { $event }).

@@ -6,6 +6,7 @@ use super::factor::{Kind, kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
 use super::obstacles::Awaited;
 use crate::raft::{Family, ReplicaId, ReplicaSet};
+use crate::sim::Command;
 
 /// A node's time as the leader.
 #[derive(Clone, Copy)]
@@ -189,6 +190,16 @@ impl<'a> Builder<'a> {
                 self.add_motive(campaign, leader);
             }
             self.add_campaign(campaign, ESSENTIAL);
+            // Without this event, the higher term would seem to cross a partition.
+            let between = campaign.step..hop.sent;
+            if let Some(heal) = self
+                .session
+                .actions()
+                .iter()
+                .rfind(|it| between.contains(&it.step) && it.command == Command::Heal.into())
+            {
+                self.thread(heal.step + 1, CONTEXT, 0);
+            }
         }
         successor.iter().for_each(|successor| self.add_win(successor, None, ReplicaSet::default(), CONTEXT));
         self.add(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);

@@ -60,6 +60,12 @@ impl Builder<'_> {
             _ => {}
         }
         if is_quorum_lost {
+            // A restored majority would still elect nobody.
+            let is_slow =
+                |from, to| 2 * u64::from(sim.link(from, to).latency_min_us) > session.base().protocol.vote_timeout_us();
+            if sim.ids().all(|from| sim.ids().all(|to| from == to || is_slow(from, to))) {
+                self.aftermath.push(Clue { kinds: &[Kind::Latency], nodes: None, steps: end..end });
+            }
             for wiped in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
                 self.observe_last(&[Kind::DataLoss], Some(wiped), end);
             }

@@ -66,6 +66,10 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
     let verdict = match blame.claim {
         Claim::EachNeeded if count == 1 => tr!("cause-without", result = result),
         Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = result),
+        // The replays accept any election in the next few timeouts, not only the one in the chain.
+        Claim::AnySufficient(size) if matches!(blame.effect, Effect::Timeout { .. }) => {
+            tr!("cause-any-suffice-election", size = size, causes = causes, result = result)
+        }
         Claim::AnySufficient(size) => tr!("cause-any-suffice", size = size, causes = causes, result = result),
         Claim::Together => tr!("cause-without-all", causes = causes, result = result),
         Claim::Sufficient => tr!("cause-suffices", causes = causes),

@@ -128,10 +128,14 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                 .changes()
                 .iter()
                 .any(|it| ["count_own_term", "own_epoch", "commit_if_on_all"].contains(it));
+            let syncing =
+                link.node.filter(|&id| session.sim().node_work(id, session.playhead_us()).background_sync.is_some());
+            let unsynced = syncing.and_then(|id| session.sim().first_unsynced(id, session.playhead_us()));
             let message = match () {
                 () if holders.intersection(voters).len() >= need && entry.term < term && is_standard => {
                     "cause-waiting-older"
                 }
+                () if unsynced.is_some_and(|first| first <= entry.offset) => "cause-waiting-unsynced",
                 () if counted.len() >= need => "cause-waiting-leader",
                 () if voters == session.sim().ids().collect() => "cause-waiting",
                 () => "cause-waiting-voters",

@@ -45,7 +45,7 @@ pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
     clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
 }
 
-/// The action of a step, or else its deciding note. It reads the same whether or not the event was run by hand.
+/// The action of a step, or else its deciding note. A delivery reads the same whether or not it was made by hand.
 pub(super) fn describe(session: &Session, step: u64) -> Sentence {
     let as_if_due = |event: &TraceEvent| match event.what {
         What::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
@@ -65,7 +65,7 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
                 wording::describe(session, trace, false)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
-            (_, Some((node, note))) => wording::phrases(session).note(node, &note),
+            (_, Some((node, note))) => wording::phrases(session).in_step(whole.events).note(node, &note),
             (_, None) => wording::describe(session, trace, false),
         };
     });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { act, action, ask, button, elect, forceTimeout, node, pass } from "./browser.mjs";
+import { act, action, ask, button, elect, forceTimeout, pass } from "./browser.mjs";
 import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, logs, openScenario, setUp } from "./visitor.mjs";
 

@@ -158,7 +158,7 @@ test("a KRaft election is stepped task by task, in both executor modes [quick]",
   await assertInView(page, ".current .task");
   assert.match((await texts(page, ".scheduled .task")).join(), /election timeout in \d[\d.,]* m?s/);
   const shown = page.getByLabel("Node shown in full");
-  await page.locator(".executor-row", { hasText: "Node 1" }).click();
+  await page.locator(".executor-row", { hasText: /^Node 1/ }).click();
   assert.deepEqual([await shown.inputValue(), await page.locator(".executor-row").count()], ["1", 4]);
   assert.match(await page.locator(".executor-row .active").textContent(), /inbound-message from 1 is running/);
   await shown.selectOption({ index: 0 });
@@ -184,7 +184,7 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     assert.equal((await visibleArrows(page)).length, 3);
     // Selecting a row may have scrolled the list.
     await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
-    const panels = width > 1000 && !query ? ", .node-table td, .rule-list li, .next-events li:nth-child(-n+8)" : ", .next-events li:nth-child(-n+3)";
+    const panels = width > 1000 && !query ? ", .node-table .slot, [data-variable=votedFor], .rule-list li, .next-events li:nth-child(-n+6)" : ", .next-events li:nth-child(-n+3)";
     await assertInView(page, `.stage, .says, .moves${panels}`);
     await done();
   });

@@ -1,6 +1,6 @@
 //! Describes one delivery or timeout: what it would do now, or what it did.
 
-use super::comparison::{Comparison, comparisons};
+use super::comparison::{Comparison, Topic, comparisons};
 use super::decision::{deciding, rule_name, verdict};
 use super::replay::Replay;
 use crate::app::common::view::flights::{find, message_of, subject_of};
@@ -9,6 +9,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::event_text;
 use crate::app::panels::events::view::preview::effect;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
+use crate::raft::Verdict;
 use crate::raft::checks::Check;
 use crate::session::Session;
 use crate::sim::{Command, EventName, FlightName, Sim, StepTrace, What, client_number};
@@ -71,8 +72,19 @@ impl EventView {
 
     fn with_reaction(mut self, session: &Session, replay: &Replay) -> Self {
         let (protocol, checks) = (&session.base().protocol, &replay.checks);
-        let deciding = deciding(protocol, checks);
-        for row in &mut self.rows {
+        let rejects = replay
+            .after
+            .last_step()
+            .iter()
+            .any(|it| matches!(it.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused));
+        // A disabled rule can still apply in part: a KRaft candidate keeps its vote for itself.
+        let is_unexplained = rejects && checks.iter().all(|it| verdict(protocol, it) != Some(false));
+        let disabled = checks.iter().find(|it| is_unexplained && it.passed == Some(false) && it.rule.switch.is_some());
+        let deciding = disabled.or_else(|| deciding(protocol, checks));
+        // If a task that was already due makes the voter a candidate first, its checks are not about the values shown.
+        let is_outdated = self.rows.iter().any(|row| row.topic == Topic::Vote)
+            && checks.iter().any(|it| rule_name(protocol, it.rule) == "start-election");
+        for row in self.rows.iter_mut().filter(|_| !is_outdated) {
             let is_own = |check: &Check| row.topic.rules().contains(&rule_name(protocol, check.rule));
             row.passed = checks.iter().filter(|it| is_own(it)).filter_map(|it| verdict(protocol, it)).min();
             row.is_deciding = deciding.is_some_and(is_own);

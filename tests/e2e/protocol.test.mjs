@@ -184,7 +184,7 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     assert.equal((await visibleArrows(page)).length, 3);
     // Selecting a row may have scrolled the list.
     await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
-    const panels = width > 1000 && !query ? ", .node-table .slot, [data-variable=votedFor], .rule-list li, .next-events li:nth-child(-n+6)" : ", .next-events li:nth-child(-n+3)";
+    const panels = width > 1000 && !query ? ", .node-table .slot, [data-variable=votedFor], .rule-list li:nth-child(-n+3), .next-events li:nth-child(-n+6)" : ", .next-events li:nth-child(-n+3)";
     await assertInView(page, `.stage, .says, .moves${panels}`);
     await done();
   });

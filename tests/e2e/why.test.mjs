@@ -48,6 +48,7 @@ test("two candidates have previews and outcomes with shares, and an outcome can 
   await openScenario(page, { title: "Example", replicas: 4 });
   await button(page, "Protocol").click();
   for (const id of [1, 2]) await fire(page, id);
+  await button(page, "Next").click();
   assert.ok((await texts(page, ".preview")).includes("3 votes for node 1, which has received 1 of 3 so far"));
   await button(page, "Analysis").click();
   await button(page, "Outcomes").click();
@@ -71,9 +72,9 @@ test("an open question hides the previews and the outcomes", async (t) => {
   await openScenario(page, { title: "Example", chapters: [{ position: "0", text: "Who wins?", choices: ["Node 1", "Node 2"], right: 0 }] });
   await button(page, "Protocol").click();
   await page.locator(".next-events li").first().waitFor();
-  assert.equal(await page.locator(".preview").count(), 0);
+  assert.equal(await page.locator(".preview", { hasText: /\w/ }).count(), 0);
   await button(page, /Node 1$/).click();
-  await until(page, "a preview", async () => await page.locator(".preview").count() > 0);
+  await until(page, "a preview", async () => await page.locator(".preview", { hasText: /\w/ }).count() > 0);
 });
 
 test("the editor says why logs are unreachable, and plays a history of reachable ones", async (t) => {

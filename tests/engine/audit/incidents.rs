@@ -28,7 +28,7 @@ fn settings(seed: u64, random: &mut Random) -> Run {
         0 | 1 => run.links.loss_ppm = random.pick(&[50_000, 300_000, 500_000]),
         2 => {
             (run.links.latency_min_us, run.links.latency_max_us, disk.durations.apply_us) =
-                (2_000_000, 4_000_000, 400_000)
+                (2_000_000, 4_000_000, 400_000);
         }
         3 => disk.durations.apply_us = 4_000_000,
         4 => disk.durations.sync_us = random.pick(&[400_000, 2_000_000]),

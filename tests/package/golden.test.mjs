@@ -14,7 +14,12 @@ const { Simulation } = raftwerk;
 const inRepository = (path) => new URL(`../../${path}`, import.meta.url);
 
 /** Up to 1.3, etcd's failed health checks were not read, which hid the cause of a lost quorum. */
-const HEALTH_CHECKS = ["judgeTrace of etcd.events was 282, is 292", "judgeTrace of etcd.others was 407, is 397"];
+const HEALTH_CHECKS = [
+  // The election's line has whole seconds, and follows a health check at 23:01:03.600.
+  "judgeTrace of etcd.elections.1.leaderless_ms was 877.146, is 1477.484",
+  "judgeTrace of etcd.events was 282, is 292",
+  "judgeTrace of etcd.others was 407, is 397",
+];
 
 /** Results that a later release changed on purpose. */
 const KNOWN_DIFFERENCES = {

@@ -126,7 +126,8 @@ fn is_shown(session: &Session, asked: Option<u32>, row: &Value, kind: &str) -> O
     let protocol = &sim.settings().protocol;
     let is_opaque = sim.has_lost_a_disk()
         || protocol.changes().iter().any(|it| it.contains("vote") && !it.contains("reset") || *it == "volatile_term")
-        || protocol.changes_log_comparison() && kind == "log_rejected";
+        // A candidate that accepts entries from an old leader no longer has the log that it advertised.
+        || (protocol.changes_log_comparison() || protocol.changes().contains(&"refuse_old_term")) && kind == "log_rejected";
     if let Some(node) = read::<Option<u8>>(&row["node"]) {
         let (won, voters) = (terms.find(|it| it.winners.contains(&node))?, read::<Nodes>(&row["nodes"]));
         let are_own = voters.iter().all(|it| won.votes.get(it).is_none_or(|&it| it == node));

@@ -488,7 +488,7 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   // The details stay open and follow the run: the leader still has to hear who has it.
   await action(page, "More").click();
   const why = page.locator(".inspector .effect");
-  for (let i = 0; i < 300 && !/older term/.test(await why.textContent()); i += 1) await stepEvent(page);
+  for (let i = 0; i < 300 && !/A majority has/.test(await why.textContent()); i += 1) await stepEvent(page);
   assert.match(await why.textContent(), /A majority has entry 2, which is from an older term/);
   await other.done();
 });

@@ -138,6 +138,8 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     const check = async (selector) => {
       await page.locator(selector).first().waitFor();
       await page.evaluate(load("axe-core").source);
+      // Colours are judged at the end of their transitions.
+      await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
       const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
       assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], page.url());
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth) <= page.viewportSize().width, page.url());

@@ -74,6 +74,8 @@ test("an open question hides the previews and the outcomes", async (t) => {
   await page.locator(".next-events li").first().waitFor();
   assert.equal(await page.locator(".preview", { hasText: /\w/ }).count(), 0);
   await button(page, /Node 1$/).click();
+  // The answer starts playback, during which there are no previews.
+  await button(page, "Pause").click();
   await until(page, "a preview", async () => await page.locator(".preview", { hasText: /\w/ }).count() > 0);
 });
 

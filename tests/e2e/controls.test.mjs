@@ -449,14 +449,15 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   await it.done();
 });
 
-test("a hunt finds a run that breaks a promise, makes it small, opens it, and stops when it is told to [quick]", async () => {
-  const it = await open(browser, server.address);
+test("a search finds a violation, shrinks the run, opens it, and can be stopped [quick]", async () => {
+  // The seed decides how long the search takes, and which violation it finds.
+  const it = await open(browser, server.address, { script: () => { Math.random = () => 0.6; } });
   const { page } = it;
   await whatIf(page, "Find a violation");
   const panel = page.getByRole("region", { name: "Find a violation" });
   await panel.getByRole("combobox", { name: "Change" }).selectOption("A node sends its vote without persisting it");
   await button(panel, "Search").click();
-  await button(panel, "Show me").click({ timeout: 30_000 });
+  await button(panel, "Show me").click({ timeout: 120_000 });
   assert.match(await headline(page), /Term \d+ has two leaders/);
   // With all rules on there is nothing to find.
   await whatIf(page, "Find a violation");

@@ -217,3 +217,4 @@ reason-waits = This node is waiting for a leader. If the node times out first, i
 reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.
+narration-client-searches = The client does not know who leads, so it tries { $node } first. It retries until it finds the leader or gives up.

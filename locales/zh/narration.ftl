@@ -159,3 +159,4 @@ reason-waits = 该节点正在等待领导者，若计时器先到期，它将�
 reason-minority = 该节点联系不上领导者，也联系不上多数派。
 reason-would-lose = 太多节点的日志更新，该节点无法当选。
 reason-resigned = 该节点已退位，正在请投票者选出继任者。
+narration-client-searches = 客户端不知道谁是领导者，所以先尝试{ $node }。它会不断重试，直到找到领导者或放弃。

@@ -31,7 +31,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   assert.equal(await headline(page), "There is no leader.");
   assert.equal(await page.locator(".node .fuse").count(), 5, "each follower shows its patience");
   assert.equal(await page.locator(".primary, .play.next").count(), 1, "one black button");
-  await button(page, "Run the election").click();
+  await button(page, "Start the cluster").click();
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
   assert.match(await says(page), /election timeout expires/);
   await until(page, "a leader", async () => /^Node \d is the leader in term 1\.$/.test(await headline(page)));
@@ -199,7 +199,7 @@ test("an election by keyboard alone, from the first button to the crash of the l
 test("by touch: an election, and a write", async () => {
   const it = await open(browser, server.address, { viewport: { width: 390, height: 844 }, hasTouch: true });
   const { page } = it;
-  await button(page, "Run the election").tap();
+  await button(page, "Start the cluster").tap();
   await until(page, "a leader", async () => (await leaders(page)).length === 1);
   const [leader] = await leaders(page);
   await node(page, leader.match(/\d/)[0]).tap();

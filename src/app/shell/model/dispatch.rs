@@ -159,6 +159,7 @@ impl Page {
         let panel = self.look.run_panel();
         if std::mem::replace(&mut self.panels.owner, panel) != panel {
             self.panels.fields = Fields::default();
+            self.notice.take_if(|it| panel == Overlay::Share && matches!(it, Notice::OtherFuture(_)));
             if !matches!(panel, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
                 self.panels.new_cluster = NewCluster::default();
             }

@@ -1,11 +1,14 @@
 //! Chooses the text for the current moment.
 
+use crate::app::common::view::wording::language;
 use crate::app::stage::narration::view::last_event::last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, narration, safeguard};
 use crate::app::stage::run::model::context::RunContext;
 use crate::session::Session;
-use crate::sim::{Command, What};
+use crate::sim::{Command, What, client_number};
+use crate::text::Sentence;
+use crate::tr;
 
 /// The option with which the sandbox offers to replay a stalled run.
 pub fn offered_safeguard(run: RunContext<'_>) -> Option<Safeguard> {
@@ -22,6 +25,17 @@ fn has_changed_no_node(session: &Session) -> bool {
     })
 }
 
+/// Says why a client has just sent its request to a node other than the leader.
+fn misdirected_request(session: &Session) -> Option<Sentence> {
+    let (leader, _) = session.leader().filter(|_| has_changed_no_node(session))?;
+    session.last_step().iter().find_map(|event| match event.what {
+        What::Sent { to, .. } if client_number(event.replica).is_some() && to != leader => {
+            Some(tr!("narration-client-searches", node = language().who(to)))
+        }
+        _ => None,
+    })
+}
+
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.time.is_going());
     let mut narration = if run.look.is_close && is_paused && session.begun() > 0 {
@@ -29,6 +43,9 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     } else {
         narration(session, is_paused && (run.time.is_single() || run.is_sandbox() && has_changed_no_node(session)))
     };
+    if let Some(reason) = misdirected_request(session).filter(|_| !run.look.is_close) {
+        narration.brief = reason;
+    }
     let addition = run.addition().filter(|_| narration.broken.is_none());
     if let Some(headline) = addition.and_then(|it| it.headline(session.position())) {
         (narration.headline, narration.lesson) = (headline, None);

@@ -15,7 +15,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::model::subject_actions::Offer;
 use crate::executor::NEVER;
-use crate::raft::{ReplicaId, Traffic, Verdict};
+use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Sim};
 use crate::text::Sentence;
@@ -77,9 +77,25 @@ fn continuation(sim: &Sim, event: &EventView) -> Option<Offer> {
             && summary(name).is_some_and(|it| it.verdict != Verdict::Asks)
     };
     let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::Quiet);
-    let next = all.into_iter().min_by_key(|&name| (!is_response(name), is_routine(name)))?;
+    let is_obsolete = |name: FlightName| {
+        let [sender, receiver] =
+            [name.0, name.1].map(|id| sim.ids().find(|&it| it == id).and_then(|id| sim.status(id)));
+        summary(name).is_some_and(|message| {
+            let has_moved_on =
+                message.kind.rpc() == Some("PreVote") && sender.is_some_and(|it| it.role != RoleKind::Prospective);
+            has_moved_on
+                || message.kind.has_term()
+                    && [sender, receiver].into_iter().flatten().any(|it| it.epoch > message.epoch)
+        })
+    };
+    let next = all.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_routine(name)))?;
     let text = if is_response(next) { label!("inspector-show-response") } else { label!("inspector-next-message") };
     Some(Offer::new(text, Effect::Inspect(next.into())))
+}
+
+fn holds_or_duplicates(offer: &Offer) -> bool {
+    let Effect::Perform(actions) = &offer.effect else { return false };
+    actions.iter().any(|it| matches!(it.as_command(), Some(Command::SetHeld { .. } | Command::Duplicate { .. })))
 }
 
 fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspection {
@@ -92,7 +108,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
         }
         (When::Pending, Some(message)) => {
             // Outside a challenge, holding and duplicating are under *More*.
-            let is_shown = |offer: &Offer| run.attempt().is_some() || !matches!(offer.key, Some('H' | 'U'));
+            let is_shown = |offer: &Offer| run.attempt().is_some() || !holds_or_duplicates(offer);
             let mut offers = run.actions_on(Chosen::Message(message)).into_iter().filter(is_shown);
             (card.primary, card.actions, card.pager) = (offers.next(), offers.collect(), pager(sim, message));
             if sim.is_paused(message.1) {

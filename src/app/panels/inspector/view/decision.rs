@@ -62,7 +62,16 @@ pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {
     check.passed.filter(|&passed| is_enforced(protocol, check) && (passed || !is_pending))
 }
 
-pub fn deciding<'a>(protocol: &ProtocolSettings, checks: &'a [Check]) -> Option<&'a Check> {
+/// `rejects` says that the node sent a rejection.
+pub fn deciding<'a>(protocol: &ProtocolSettings, checks: &'a [Check], rejects: bool) -> Option<&'a Check> {
+    // A disabled rule can still apply in part: a KRaft candidate keeps its vote for itself.
+    if rejects
+        && checks.iter().all(|it| verdict(protocol, it) != Some(false))
+        && let Some(disabled) = checks.iter().find(|it| it.passed == Some(false) && it.rule.switch.is_some())
+    {
+        return Some(disabled);
+    }
+
     checks.iter().filter(|check| is_enforced(protocol, check)).min_by_key(|check| {
         let rank = SIGNIFICANT.iter().position(|&name| name == rule_name(protocol, check.rule));
         match verdict(protocol, check) {

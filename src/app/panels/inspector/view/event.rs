@@ -77,10 +77,7 @@ impl EventView {
             .last_step()
             .iter()
             .any(|it| matches!(it.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused));
-        // A disabled rule can still apply in part: a KRaft candidate keeps its vote for itself.
-        let is_unexplained = rejects && checks.iter().all(|it| verdict(protocol, it) != Some(false));
-        let disabled = checks.iter().find(|it| is_unexplained && it.passed == Some(false) && it.rule.switch.is_some());
-        let deciding = disabled.or_else(|| deciding(protocol, checks));
+        let deciding = deciding(protocol, checks, rejects);
         // If a task that was already due makes the voter a candidate first, its checks are not about the values shown.
         let is_outdated = self.rows.iter().any(|row| row.topic == Topic::Vote)
             && checks.iter().any(|it| rule_name(protocol, it.rule) == "start-election");

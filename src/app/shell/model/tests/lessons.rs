@@ -207,7 +207,7 @@ fn only_the_allowed_actions_are_offered_and_accepted() {
     visit.play(Effect::Time(TimeMsg::GoToStep(4)));
     assert_eq!(visit.page.session().unwrap().digests(), before);
     visit.play(restart(4));
-    assert_eq!(visit.card().limits.unwrap(), "Allowed: Restart, Force timeout · 2 actions and 50 s left");
+    assert_eq!(visit.card().limits.unwrap(), "2 actions and 50 s left");
 }
 
 #[test]

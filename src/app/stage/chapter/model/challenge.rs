@@ -2,45 +2,18 @@
 
 use crate::app::common::view::wording;
 use crate::label;
-use crate::lesson::challenge::{Attempt, Outcome, Tool};
+use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::unit::ChallengeWords;
 use crate::session::Session;
 
-fn tool_name(tool: Tool) -> String {
-    label!(match tool {
-        Tool::Crash => "action-crash",
-        Tool::Restart => "action-restart",
-        Tool::Wipe => "action-restart-with-an-empty-disk",
-        Tool::Timeout => "action-force-timeout",
-        Tool::Partition => "challenge-partition",
-        Tool::Write => "action-write",
-        Tool::Read => "action-read",
-        Tool::Messages => "challenge-messages",
-        Tool::Transfer => "action-transfer-leadership",
-        Tool::Voters => "challenge-voters",
-        Tool::Snapshot => "details-take-a-snapshot",
-        Tool::Shutdown => "details-shut-down",
-        Tool::Resume => "action-resume",
-        Tool::Clock => "details-clock-rate",
-        Tool::Durations => "disks-set-durations",
-        Tool::SyncInterval => "disks-sync-interval",
-        Tool::Backup => "disks-back-up",
-    })
-}
-
-/// The allowed actions, and what is left of the actions and the time.
+/// What is left of the actions and the time.
 pub fn limits(attempt: &Attempt, session: &Session) -> String {
     let challenge = &attempt.challenge;
     let left_us = challenge.deadline_us().saturating_sub(session.playhead_us().max(challenge.start_us()));
     let seconds = left_us.div_ceil(1_000_000).to_string();
-    let left = match challenge.actions_left(session) {
+    match challenge.actions_left(session) {
         Some(count) => label!("challenge-actions-left", count = count, seconds = seconds),
         None => label!("challenge-time-left", seconds = seconds),
-    };
-    let tools = challenge.tools.iter().copied().map(tool_name);
-    match tools.reduce(|list, next| label!("name-list", list = list, next = next)) {
-        Some(tools) => label!("challenge-allowed", tools = tools, left = left),
-        None => left,
     }
 }
 

@@ -15,7 +15,7 @@ use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::scene::{Link, Scene};
 use crate::app::stage::cluster::view::shapes::{cross, moved, point};
 use crate::label;
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::FlightName;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -108,6 +108,8 @@ pub fn Stage(props: &StageProps) -> Html {
         html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
     });
     let hidden = layout.unplaced + filtered;
+    let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
+        && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
     let is_crowded = scene.nodes.len() > CROWDED;
     let has_elements = |it: &&Rc<Arrow>| {
         !is_crowded
@@ -119,7 +121,7 @@ pub fn Stage(props: &StageProps) -> Html {
     };
 
     html! {
-        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
+        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
             { cuts(floor, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
             { motion.bundles() }

@@ -37,6 +37,7 @@ impl MessageProps {
             own,
             manner,
             hue(flight.term),
+            flight.is_quiet.then_some("routine"),
             self.is_chosen.then_some("chosen"),
             self.is_pointed.then_some("pointed"),
             (flight.is_touched || flight.held.is_some()).then_some("yours")

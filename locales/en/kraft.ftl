@@ -11,6 +11,7 @@ kraft-resigns = { $node } resigns as the leader of { $epoch } and announces its 
 kraft-shutting-down = { $node } is shutting down. It resigns as the leader of { $epoch } and announces its preferred successors.
 kraft-removed = { $node }’s removal from the voter set is committed. The node resigns as the leader of { $epoch } and announces its preferred successors.
 kraft-quorum-lost = { $node } has not received Fetch requests from a { GLOSSARY("majority", "majority") } within 1.5 times the fetch timeout. It resigns as the leader of { $epoch }.
+kraft-restarts-as-candidate = { $node } restarts as a candidate in { $epoch }, which is the state on its disk.
 kraft-restarts-as-follower = { $node } starts as a { GLOSSARY("follower", "follower") } of { $leader }, its last known leader in { $epoch }.
 kraft-follows-again = { $node } did not win the pre-vote. It resumes following { $leader } in { $epoch }.
 kraft-follows = { $node } learns that { $leader } is the leader of { $epoch } and starts fetching from it.

@@ -55,11 +55,11 @@ cause-elected-stale = { $node } counts { $voter }’s delayed vote from { $earli
 cause-stepped-down = { $node } learns of { $term } from { $from }, and steps down.
 cause-appended = { $node } appends { $entry } as the leader of { $term }.
 cause-reconfigured = { $node } appends { $entry } as the leader of { $term }; its voters were { $old } until now.
-cause-waiting = The leader, { $node }, knows of { $count } of the { $need } required replicas; { $entry } is stored on { $nodes }.
+cause-waiting = The leader, { $node }, knows of { $count } of the { $need } required replicas; { $entry } is in the log of { $nodes }.
 cause-waiting-unsynced = The leader, { $node }, needs { $need } replicas and has not yet synced its own; { $entry } is in the log of { $nodes }.
-cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is stored on { $nodes }.
-cause-waiting-older = Although { $entry } is stored on { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
-cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is stored on { $nodes }.
+cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is in the log of { $nodes }.
+cause-waiting-older = Although { $entry } is in the log of { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
+cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is in the log of { $nodes }.
 cause-sent = { $node } sends { $to } an AppendEntries with prevLogIndex { $previous }, { $count } { $count ->
         [one] entry
        *[other] entries
@@ -71,6 +71,7 @@ cause-committed-minority = { $node } commits { $entry }, which is stored only on
 cause-committed-miscounted = { $node } commits { $entry } on a response from { $follower }, which does not store it.
 cause-committed-stale = { $node } commits { $entry } on a delayed response of { $earlier } from { $follower }, which does not store it.
 cause-committed-against = { $node } commits { $entry }, which conflicts with { $other }.
+cause-committed-namesake = { $node } commits a second { $entry }, whose content differs from the first.
 cause-learned = { $node } learns that { $entry } is committed.
 cause-learned-against = { $node } marks its own { $entry } as committed, although the committed { $position } is { $other }.
 cause-learned-rejected = { $node } rejects the request, yet marks its own { $entry } as committed, although the committed { $position } is { $other }.
@@ -81,6 +82,7 @@ cause-damaged = { $node } restarts with a damaged log, and so loses { $entry }.
 cause-unsynced = { $node } loses { $entry } in a crash, because it was not synced to the disk yet.
 cause-read = { $node } answers the read from its state machine: { $result }.
 cause-read-stale = { $node } answers the read without having applied { $entry }: { $result }.
+cause-term-decreased = { $node } acts in { $term }, although it had already reached a later one; safety is violated.
 cause-dropped = { $count } { $count ->
         [one] message is
        *[other] messages are
@@ -102,7 +104,7 @@ cause-sync-interval = writes on { $nodes } are acknowledged at once, but synced 
 cause-timeout-range = each election timeout is between { $min } ms and { $max } ms
 cause-local-reads = Reads are local: a node answers without asking the leader or a majority.
 cause-lease-reads = Reads use a lease: the leader answers without asking a majority until the lease ends by its own clock.
-cause-changed-rules = This run does not follow the standard rules: { $rules }.
+cause-changed-rules = This run has changed rules, which may or may not matter here: { $rules }.
 cause-rule = “{ $name }”
 cause-stalled = { $symptom }: { $cause }.
 
@@ -138,6 +140,7 @@ unheard-blocked = The blocked { $count ->
        *[other] links drop
     } { $messages } from { $nodes } to { $to }.
 unheard-lost = The network loses { $messages } from { $nodes } to { $to }.
+unheard-lost-fetch = The network loses { $messages } from { $nodes } to { $to }; a follower waits for its request timeout before it retries a Fetch.
 unheard-in-flight = { $count ->
         [one] A message
        *[other] Messages
@@ -151,6 +154,10 @@ unheard-heartbeats = { $count } { $count ->
        *[other] heartbeats
     }
 unheard-fetches = { $count } Fetch { $count ->
+        [one] request
+       *[other] requests
+    }
+unheard-vote-requests = { $count } vote { $count ->
         [one] request
        *[other] requests
     }
@@ -178,6 +185,7 @@ cause-any-suffice-election = of { $causes }, { $size ->
        *[other] any { $size } would suffice
     } to make some node seek votes, possibly at another time; with all removed, { $result }
 cause-suffices = { $causes } would suffice even without the run’s other faults
+cause-suffices-election = even without the run’s other faults, { $causes } would suffice to end { $node }’s leadership of { $term }
 cause-verdict = { $verdict }.
 cause-verdict-from = { $verdict } (replayed from event { $event }).
 cause-has-quorum = enough voters can communicate
@@ -185,7 +193,7 @@ cause-no-wait = { $entry } commits within one more timeout
 cause-no-violation = safety holds
 cause-no-stall = the cluster does not stall
 cause-no-loss = { $entry } survives
-cause-no-election = { $node } remains the leader
+cause-no-election = { $node } remains the leader of { $term }
 cause-no-timeout = { $node } does not seek votes
 cause-no-step-down = { $node } does not step down
 cause-standard-decision = First difference: under the standard rules, { $decision }
@@ -204,10 +212,11 @@ cause-semicolon = { "; " }
 cause-sessions = number of sessions
 cause-log-length = log length
 cause-voter-set = voter set
-cause-disk-assumption = Raft is safe only if each disk keeps the votes and the entries that its node has acknowledged.
-cause-rivals-reason = Each of these nodes became a candidate before it had voted for another. A candidate votes for itself, so the votes can split. Random timeouts make it unlikely that this repeats.
+cause-disk-assumption = Raft is safe only if each disk keeps its node’s { $term_word }, its vote and the { $entries_word } that it has acknowledged.
+cause-rivals-reason = Each of these nodes became a candidate before it had voted for another. A candidate votes for itself, so the votes can split. Random timeouts make a repeat unlikely, but only if messages and disk syncs take much less time than a timeout.
 cause-uncommitted-reason = This { $entry_word } was never committed, so losing it violates no guarantee. A new leader needs only the committed { $entries_word }, and its followers delete those that conflict with its log.
-cause-local-read-reason = Raft tolerates partitions and delays, but they can leave any node behind. A local read does not check for that. With ReadIndex, the node would not answer until a majority has confirmed the leader.
+cause-local-read-reason = Raft tolerates partitions, delays and restarts, but they can leave any node’s state machine behind. A local read does not check for that. With ReadIndex, the node would not answer until a majority has confirmed the leader.
+cause-watermark-reason = A new leader does not know how far its predecessor had committed. Under the standard rules, it has no high watermark until a majority has a record of its own epoch. Without that rule, it can report one that is too low.
 cause-lease-assumption = A lease is safe only if no other leader is elected before it ends, which depends on the nodes’ clocks and timers. ReadIndex needs no such assumption.
 
 ## The names of causes

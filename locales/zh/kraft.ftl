@@ -11,6 +11,7 @@ kraft-resigns = { $node } 从{ $epoch } 退位，并公布首选继任者。
 kraft-shutting-down = { $node } 正在关闭。它从{ $epoch } 退位，并公布首选继任者。
 kraft-removed = 移除{ $node } 的变更已提交。它从{ $epoch } 退位，并公布首选继任者。
 kraft-quorum-lost = { $node } 在 1.5 倍拉取超时内未收到{ GLOSSARY("majority", "多数派") }的 Fetch，从{ $epoch } 退位。
+kraft-restarts-as-candidate = { $node } 按磁盘上的状态，以{ $epoch } 的候选人身份重启。
 kraft-restarts-as-follower = { $node } 以{ GLOSSARY("follower", "跟随者") }身份启动，跟随它在{ $epoch } 已知的领导者{ $leader }。
 kraft-follows-again = { $node } 未赢得预投票，继续在{ $epoch } 跟随{ $leader }。
 kraft-follows = { $node } 得知{ $leader } 是{ $epoch } 的领导者，开始从它拉取。

@@ -23,7 +23,7 @@ fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::
 
 /// Everything that a step said, in order.
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
-    let phrases = wording::phrases(session).in_step(trace.events);
+    let phrases = wording::step_phrases(session, trace.events);
     let note = |event: &TraceEvent| match event.what {
         What::Note(it) => Some(noted(session, event.replica, &it, &phrases.note(event.replica, &it))),
         _ => None,

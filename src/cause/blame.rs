@@ -94,10 +94,12 @@ impl Builder<'_> {
         let set = |test: &dyn Fn(&Factor) -> bool| {
             (0..Set::BITS).zip(&factors).filter(|(_, it)| test(it)).fold(0, |set, (index, _)| set | 1 << index)
         };
+        let last_observed = factors.iter().rfind(|it| self.has_observed(it)).map_or(0, Factor::step);
         let evidence = Evidence {
             all: set(&|_| true),
             suspects: set(&is_suspect),
             observed: set(&|it| is_suspect(it) && self.has_observed(it)),
+            evident: set(&|it| effect == Effect::Stall || it.kind.disconnects() && it.step() < last_observed),
             random: set(&Factor::is_random),
             is_exact: matches!(effect, Effect::NoQuorum | Effect::Violation),
             continuations: if self.is_static(effect) { 2 } else { CONTINUATIONS },

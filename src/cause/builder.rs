@@ -3,7 +3,7 @@
 use super::chain::{EntryId, Event, Hop, Link, Premise, SENTENCES_MAX};
 use super::factor::{Clue, Kind, node_of};
 use super::journal::{Change, Fact, Journal};
-use crate::raft::{ReplicaId, Value};
+use crate::raft::{ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{Action, Mail, Sim, StepTrace, What};
 use std::ops::Range;
@@ -151,6 +151,11 @@ impl<'a> Builder<'a> {
     pub fn add_origin(&mut self, hop: Hop) {
         if hop.sent == 0 {
             return;
+        }
+        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::Asks)
+            && let Some(campaign) = self.campaign(Some(hop.from), hop.summary.epoch, hop.sent)
+        {
+            return self.add_campaign(campaign, DETAIL);
         }
         match self.append_request(hop) {
             Some(event) => _ = self.link(hop.sent, Some(hop.from), event, DETAIL),

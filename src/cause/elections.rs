@@ -63,8 +63,20 @@ impl<'a> Builder<'a> {
         Some(Election { won, term, campaign, votes, voters: members.map_or(voters, |all| voters.intersection(all)) })
     }
 
+    /// The position after a node's last restart up to a step, or else 0.
+    pub fn last_start(&self, node: ReplicaId, step: u64) -> u64 {
+        self.journal.last(step, &|it| it.node == node && matches!(it.change, Change::Started)).map_or(0, |it| it.step)
+    }
+
     pub fn add_campaign(&mut self, fact: &Fact, weight: u8) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger }) = fact.change else { return };
+        // A KRaft node that stopped as a candidate restarts as one, without a timeout.
+        if self.last_start(fact.node, fact.step) == fact.step
+            && self.state(fact.step).status(fact.node).is_some_and(|it| it.leader != Some(fact.node))
+        {
+            self.link(fact.step, Some(fact.node), Event::Other, weight);
+            return;
+        }
         let Trigger { contact, is_forced, told_by: request, .. } = trigger;
         let (leader, told_by) = (contact.map(|it| it.leader), request.map(|hop| hop.from));
         let silent_us = contact.map_or(0, |it| fact.at_us - it.at_us);

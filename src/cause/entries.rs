@@ -1,9 +1,10 @@
 //! The chains of a commit, of a lost entry and of a read.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{EntryId, Event, Hop, Loss, Premise, Response};
+use super::chain::{EntryId, Event, Hop, Loss, Obstacle, Premise, Response};
 use super::factor::Kind;
 use super::journal::{Change, Fact, writes};
+use super::obstacles::awaits_sync;
 use crate::explain::{entry_on, holders};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
 use crate::sim::{Action, Command, Sim, What};
@@ -173,7 +174,33 @@ impl<'a> Builder<'a> {
         self.add_win(&election, existed.then_some(entry), ReplicaSet::default(), ESSENTIAL);
         if let Some(appended) = appended {
             self.onset = self.onset.min(appended.step - 1);
+            if existed && appended.node != fact.node {
+                self.add_failed_replication(entry, appended, fact);
+            }
         }
+    }
+
+    /// Adds what kept an entry from the next leader, which need not be what caused the election.
+    fn add_failed_replication(&mut self, entry: EntryId, appended: &Fact, elected: &Fact) {
+        let has_left = |it: &Fact| {
+            it.step > appended.step
+                && (it.node == appended.node && matches!(it.change, Change::SteppedDown { .. } | Change::Stopped)
+                    || it.node == elected.node && matches!(it.change, Change::Campaigned { .. }))
+        };
+        let end = self.journal.first(&has_left).map_or(elected.step, |it| it.step.min(elected.step)) - 1;
+        let period = self.period(appended.node, appended.step..end);
+        let sim = self.state(end);
+        let finding = if awaits_sync(&sim, appended.node, entry.offset) && !sim.is_blocked(appended.node, elected.node)
+        {
+            period.state_of(appended.node)
+        } else {
+            period.find(elected.node, self.replication())
+        };
+        let is_new = |found| {
+            !self.links.iter().any(|link| matches!(link.event, Event::Unheard { obstacle, .. } if obstacle == found))
+        };
+        let finding = finding.filter(|it| it.obstacle != Obstacle::InFlight && is_new(it.obstacle));
+        self.add_obstacles(&period, finding.into_iter().collect());
     }
 
     /// `removal` is `None` if a node still holds the entry, although it conflicts with the committed log.

@@ -41,6 +41,11 @@ impl Kind {
         (self as u8) < Self::DataLoss as u8
     }
 
+    /// Whether it stops all messages of a node or a link.
+    pub(super) const fn disconnects(self) -> bool {
+        matches!(self, Self::Crash | Self::Shutdown | Self::Pause | Self::Partition | Self::BlockedLinks)
+    }
+
     pub(super) const fn is_request(self) -> bool {
         matches!(self, Self::Transfer | Self::Resignation | Self::MembershipChange)
     }

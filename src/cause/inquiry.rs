@@ -1,7 +1,7 @@
 //! The questions that a moment raises, and the chain that answers each.
 
-use super::builder::{Builder, ESSENTIAL};
-use super::chain::{Effect, EntryId, Event, Premise, Remark, Topic};
+use super::builder::{Builder, DETAIL, ESSENTIAL};
+use super::chain::{Effect, EntryId, Event, Link, Premise, Remark, Topic};
 use super::deviation;
 use super::investigation::Investigation;
 use super::journal::{Change, EVENTS_MAX, Fact, Journal};
@@ -198,7 +198,7 @@ impl Inquiry {
             }
             Topic::StepDown => {
                 let leader = builder.add_step_down(fact?)?;
-                builder.add_election_of(leader);
+                builder.add_election_of(leader, DETAIL);
                 return Some(Effect::StepDown { node: leader.node, term: leader.term });
             }
             Topic::Leader => return builder.explain_leader(fact?),
@@ -225,6 +225,22 @@ impl Inquiry {
         Some(())
     }
 
+    /// Whether the standard rules would give the same answer: a majority has an entry of its leader's term, or no
+    /// majority can communicate.
+    fn is_standard(&self, builder: &Builder<'_>, topic: Topic, effect: Option<Effect>) -> bool {
+        let is_ordinary_commit = |link: &Link| match link.event {
+            Event::Committed { entry, term, holders, miscounted: None, .. } if entry.term == term => link
+                .node
+                .and_then(|id| builder.state(link.step).votes(id))
+                .is_some_and(|it| it.voters.both().is_none() && it.voters.is_majority(holders)),
+            _ => false,
+        };
+        self.session.base().protocol.quorum().is_none()
+            && self.session.sim().violations().is_empty()
+            && (effect == Some(Effect::NoQuorum)
+                || topic == Topic::Commit && builder.links.iter().any(is_ordinary_commit))
+    }
+
     /// The chain of a topic, before any replay has tested its causes. `None` if the topic does not apply to this moment.
     #[must_use]
     pub fn investigate(&self, topic: Topic) -> Option<Investigation> {
@@ -232,7 +248,7 @@ impl Inquiry {
         let mut builder = Builder::new(session, &self.journal);
         let effect = self.follow(topic, &mut builder);
         let end = builder.links.iter().map(|link| link.step).max()?;
-        let is_changed = !session.base().protocol.changes().is_empty();
+        let is_changed = !session.base().protocol.changes().is_empty() && !self.is_standard(&builder, topic, effect);
         let is_marked =
             is_changed && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();
         // Once a changed rule has acted, a reader must not take the events for those of the standard protocol.

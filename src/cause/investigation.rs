@@ -34,12 +34,13 @@ fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
         event => (link.step, event, kind) != (step, Event::Other, Kind::Crash),
     });
     let tells_it = |link: &Link| {
-        link.step == step
-            && matches!(
-                (link.event, kind),
-                (Event::Lost { .. }, Kind::Crash | Kind::DataLoss)
-                    | (Event::StartedElection { .. }, Kind::ForcedTimeout)
-            )
+        link.factor.as_ref() == Some(factor)
+            || link.step == step
+                && matches!(
+                    (link.event, kind),
+                    (Event::Lost { .. }, Kind::Crash | Kind::DataLoss)
+                        | (Event::StartedElection { .. }, Kind::ForcedTimeout)
+                )
     };
     let index = links.iter().position(tells_it).unwrap_or_else(|| {
         let event = match () {
@@ -71,9 +72,18 @@ impl Investigation {
             let is_context = topic == Topic::Violation && !matches!(factor.kind, Kind::DataLoss | Kind::SyncInterval);
             let link = link_of(&mut shown, factor);
             link.weight = if is_context { link.weight } else { ESSENTIAL };
-            if factor.kind.is_request() || is_aftermath(factor) {
+            // The headline of a stall counts every stopped node, even if a replay cannot tell its faults apart.
+            if factor.kind.is_request() || is_aftermath(factor) || effect == Some(Effect::NoQuorum) {
                 link_of(&mut links, factor).weight = ESSENTIAL;
             }
+        }
+        let may_hinder = |it: &&Factor| {
+            effect == Some(Effect::Stall) && !it.is_slight(builder.session.base())
+                || topic == Topic::Election && (it.kind.disconnects() || it.kind == Kind::MessageLoss)
+        };
+        let now = builder.session.position();
+        for factor in all.iter().filter(may_hinder).filter(|it| it.acts(&(now..now))) {
+            link_of(&mut shown, factor);
         }
         let chain =
             Chain { topic, entry: builder.entry, links: shorten(shown), blame: None, has_untested_faults: false };

@@ -39,3 +39,4 @@ pub use factor::{Factor, Kind, Part};
 pub use inquiry::{Focus, Inquiry};
 pub use investigation::Investigation;
 pub use journal::EVENTS_MAX;
+pub(crate) use obstacles::awaits_sync;

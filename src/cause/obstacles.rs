@@ -3,7 +3,7 @@
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};
 use super::factor::Kind;
-use crate::raft::{ReplicaId, ReplicaSet, Traffic};
+use crate::raft::{Family, ReplicaId, ReplicaSet, Traffic, Verdict};
 use crate::sim::{Command, Fate, Sim, What, WorkKind};
 use std::ops::Range;
 
@@ -21,6 +21,13 @@ pub(super) enum Awaited {
     Delivery,
     /// The same for its response.
     Response,
+    /// The leader cannot send an entry before its own sync, so only lasting obstacles of the peer matter.
+    LeaderSync,
+}
+
+/// Whether a node has an entry in its log, but must still sync it before it can send or acknowledge it.
+pub(crate) fn awaits_sync(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
+    sim.sync_interval_us(id) == 0 && sim.first_unsynced(id, sim.now_us()).is_some_and(|first| first <= offset)
 }
 
 /// A state in which a node sends nothing.
@@ -47,6 +54,7 @@ pub(super) struct Period {
     outages: Vec<Outage>,
     lost: Vec<(Obstacle, Hop)>,
     sent: Vec<Hop>,
+    first: Sim,
     last: Sim,
 }
 
@@ -88,6 +96,19 @@ const fn sources(obstacle: Obstacle) -> &'static [Kind] {
 }
 
 impl Period {
+    /// Ignores all lost messages but the candidate's requests for votes and the responses to them.
+    pub fn of_votes(mut self) -> Self {
+        self.lost.retain(|(_, Hop { from, summary, .. })| {
+            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::Asks)
+        });
+        self
+    }
+
+    /// What holds up a node at the end of the period.
+    pub fn state_of(&self, id: ReplicaId) -> Option<Finding> {
+        Some(Finding { obstacle: outage(&self.last, id)?, ends: [id; 2], step: self.steps.end })
+    }
+
     /// The finding that the leader has sent a peer nothing.
     pub fn silence(&self, peer: ReplicaId) -> Option<Finding> {
         let ends = [self.leader, peer];
@@ -110,7 +131,7 @@ impl Period {
         };
         let blocked = || directions.iter().find_map(|&ends| Some(at_end(ends, barrier(&self.last, ends)?)));
         let sender = match awaited {
-            Awaited::Delivery => Some(leader),
+            Awaited::Delivery | Awaited::LeaderSync => Some(leader),
             Awaited::Response => Some(peer),
             Awaited::Heartbeat | Awaited::Exchange => None,
         };
@@ -119,25 +140,44 @@ impl Period {
             let (key, _) = flights.min_by_key(|(key, flight)| (Some(key.from) != sender, flight.sent_us))?;
             Some(at_end([key.from, key.to], Obstacle::InFlight))
         };
+        // On a link that is too slow, a message that was lost would have been late anyway.
+        let is_slow = |[from, to]: [ReplicaId; 2]| u64::from(self.last.link(from, to).latency_min_us) > self.length_us;
+        let lost =
+            || lost().map(|it| in_flight().filter(|_| it.obstacle == Obstacle::Lost && is_slow(it.ends)).unwrap_or(it));
         if sender.is_some() {
-            let state = |id| Some(at_end([id; 2], outage(&self.last, id)?));
+            let state = |id| self.state_of(id);
             let stopped = state(peer).filter(|it| it.obstacle == Obstacle::Down);
+            if awaited == Awaited::LeaderSync {
+                return stopped.or_else(blocked);
+            }
             let own = || state(leader).filter(|it| it.obstacle != Obstacle::Unsynced);
             return stopped.or_else(blocked).or_else(|| state(peer)).or_else(own).or_else(lost).or_else(in_flight);
         }
+        // Slow work explains nothing on a link that was blocked all along.
+        let is_cut_off =
+            directions.iter().any(|&ends| barrier(&self.first, ends).and(barrier(&self.last, ends)).is_some());
         let outage = |share: u64| {
-            let is_relevant = |it: &&Outage| it.node == peer || it.node == leader;
+            let is_relevant = |it: &&Outage| {
+                (it.node == peer || it.node == leader)
+                    && (!is_cut_off || matches!(it.obstacle, Obstacle::Down | Obstacle::Paused))
+            };
             let is_long = |it: &&Outage| {
                 it.total_us * share >= self.length_us && (it.obstacle != Obstacle::Unsynced || share > 2)
             };
             let it = self.outages.iter().filter(is_relevant).filter(is_long).max_by_key(|it| it.total_us)?;
             Some(Finding { obstacle: it.obstacle, ends: [it.node; 2], step: it.step })
         };
-        outage(2).or_else(lost).or_else(blocked).or_else(|| outage(4)).or_else(in_flight)
+        let late = || in_flight().filter(|it| is_slow(it.ends));
+        outage(2).or_else(lost).or_else(late).or_else(blocked).or_else(|| outage(4)).or_else(in_flight)
     }
 }
 
 impl Builder<'_> {
+    /// How entries and heartbeats reach a follower in this protocol.
+    pub fn replication(&self) -> Awaited {
+        if self.session.base().protocol.family() == Family::PAPER { Awaited::Heartbeat } else { Awaited::Exchange }
+    }
+
     pub fn period(&self, leader: ReplicaId, steps: Range<u64>) -> Period {
         let journal = self.journal;
         let steps = steps.start.max(steps.end.saturating_sub(EVENTS_MAX)).max(journal.start).min(steps.end)..steps.end;
@@ -172,7 +212,16 @@ impl Builder<'_> {
             }
         });
         let length_us = journal.time_us(steps.end + 1) - journal.time_us(steps.start);
-        Period { leader, last: self.state(steps.end), steps, length_us, outages, lost, sent }
+        Period {
+            leader,
+            first: self.state(steps.start),
+            last: self.state(steps.end),
+            steps,
+            length_us,
+            outages,
+            lost,
+            sent,
+        }
     }
 
     /// Adds one link for each group of similar findings.
@@ -186,7 +235,13 @@ impl Builder<'_> {
                 .lost
                 .iter()
                 .filter(|(it, hop)| *it == obstacle && nodes.contains(hop.from) && to.contains(hop.to));
-            let lost: Vec<Hop> = lost.map(|it| it.1).collect();
+            let mut lost: Vec<Hop> = lost.map(|it| it.1).collect();
+            // A count would also name links that have not dropped anything yet.
+            if similar.iter().any(|it| lost.iter().all(|hop| [hop.from, hop.to] != it.ends))
+                && similar.iter().all(|it| barrier(&period.last, it.ends) == Some(obstacle))
+            {
+                lost.clear();
+            }
             let step = similar.iter().map(|it| it.step).chain(lost.last().map(|hop| hop.delivered)).max().unwrap_or(0);
             for it in &similar {
                 // A slow link explains a message in flight, but a short disturbance long before the end does not.

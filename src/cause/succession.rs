@@ -1,6 +1,6 @@
 //! Why a leadership ended: the chains of a timeout and of a step-down.
 
-use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
+use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Event, Obstacle, Premise};
 use super::factor::{Kind, kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
@@ -55,17 +55,21 @@ impl<'a> Builder<'a> {
         }
     }
 
-    pub fn add_election_of(&mut self, leader: Leadership) {
+    pub fn add_election_of(&mut self, leader: Leadership, weight: u8) {
         if let Some(own) = self.election(Some(leader.node), leader.term, leader.since) {
-            self.add_win(&own, None, ReplicaSet::default(), DETAIL);
+            self.add_win(&own, None, ReplicaSet::default(), weight);
         }
     }
 
-    /// Adds the event that ended a leadership, and what led to it.
-    pub fn add_end(&mut self, fact: &Fact) {
+    /// Adds the event that ended a leadership, and what led to it. A stop is followed by the restart, up to a step.
+    pub fn add_end(&mut self, fact: &Fact, step: u64) {
         if matches!(fact.change, Change::Stopped) {
             self.thread(fact.step, ESSENTIAL, 0);
             self.observe(&[Kind::Crash, Kind::Shutdown], [fact.node; 2], fact.step - 1..fact.step);
+            let restart = self.last_start(fact.node, step);
+            if restart > fact.step {
+                self.link(restart, Some(fact.node), Event::Other, ESSENTIAL);
+            }
         } else {
             self.add_step_down(fact);
         }
@@ -75,11 +79,10 @@ impl<'a> Builder<'a> {
     fn add_silence(&mut self, leader: Leadership, timeout: &Fact, since: u64) {
         let protocol = &self.session.base().protocol;
         let (timing, node) = (protocol.timing(), timeout.node);
-        let awaited = if protocol.family() == Family::PAPER { Awaited::Heartbeat } else { Awaited::Exchange };
         let (period, steps) = (self.period(leader.node, since..timeout.step - 1), since..timeout.step);
         let silent_ms = (timeout.at_us - self.journal.time_us(since)) / 1_000;
         let is_early = since > leader.since && silent_ms < timing.idle_timeout_ms.into();
-        let finding = period.find(node, awaited).filter(|it| !is_early || it.obstacle != Obstacle::InFlight);
+        let finding = period.find(node, self.replication()).filter(|it| !is_early || it.obstacle != Obstacle::InFlight);
         if is_early && finding.is_none() {
             self.observe(&[Kind::Clock, Kind::ChangedTimer], [node; 2], steps);
         } else if !is_early && finding.is_none_or(|it| it.obstacle == Obstacle::InFlight) {
@@ -94,6 +97,12 @@ impl<'a> Builder<'a> {
         self.add_obstacles(&period, finding.into_iter().collect());
     }
 
+    /// Whether a TimeoutNow request started a campaign.
+    fn is_transfer(&self, fact: &Fact) -> bool {
+        matches!(fact.change, Change::Campaigned { trigger, .. } if trigger.told_by.is_some())
+            && self.session.base().protocol.family() == Family::PAPER
+    }
+
     /// Adds why a node sought votes although `leader` had been elected.
     pub fn add_motive(&mut self, campaign: &Fact, leader: Leadership) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. }) = campaign.change else {
@@ -102,14 +111,17 @@ impl<'a> Builder<'a> {
         let node = campaign.node;
         self.leader_since.get_or_insert(leader.since);
         let end = self.end_of(leader).filter(|it| it.step <= campaign.step);
-        if trigger.told_by.is_some() && self.session.base().protocol.family() == Family::PAPER {
+        if self.is_transfer(campaign) {
             return self.observe_last(&[Kind::Transfer], None, campaign.step);
         }
         let contact = trigger.replication.filter(|it| it.leader == leader.node && it.step > leader.since);
-        let restart = self.journal.last(campaign.step, &|it| it.node == node && matches!(it.change, Change::Started));
-        let heard = contact.map_or_else(|| restart.map_or(0, |it| it.step).max(leader.since), |it| it.step);
+        let heard = contact.map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |it| it.step);
         let timeout =
             self.journal.first(&|it| it.node == node && it.step > heard && is_timeout(it)).unwrap_or(campaign);
+        if timeout.step < campaign.step && self.is_transfer(timeout) {
+            self.add_campaign(timeout, ESSENTIAL);
+            return self.observe_last(&[Kind::Transfer], None, timeout.step);
+        }
         let since = contact.map_or(heard, |it| it.sent);
         let is_forced = |it: &Fact| matches!(it.change, Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. } if trigger.is_forced);
         if node != leader.node {
@@ -130,9 +142,10 @@ impl<'a> Builder<'a> {
         {
             self.add_silence(leader, timeout, since);
         }
-        if let Some(end) = end.filter(|it| has_ended || matches!(it.change, Change::Stopped)) {
-            self.add_end(end);
-            restart.filter(|it| it.step > end.step).into_iter().for_each(|it| self.thread(it.step, CONTEXT, 0));
+        if let Some(end) =
+            end.filter(|it| has_ended || trigger.told_by.is_some() || matches!(it.change, Change::Stopped))
+        {
+            self.add_end(end, campaign.step);
         }
     }
 

@@ -36,6 +36,8 @@ pub(super) struct Evidence {
     pub suspects: Set,
     /// The suspects that the chain has seen at work.
     pub observed: Set,
+    /// The factors that need not have been seen at work to be named beside those that were.
+    pub evident: Set,
     /// The factors that strike at random. They never suffice, and while one remains, samples are larger.
     pub random: Set,
     /// Whether the search needs only the run's own random numbers.
@@ -137,6 +139,17 @@ impl Evidence {
         Ok(Some(if is_any { Claim::AnySufficient(size) } else { Claim::Together }))
     }
 
+    /// A claim without the causes that the chain has not seen at work, such as the partition of a crashed node. They are
+    /// left out if the others suffice, unless they are evident and can have the effect by themselves.
+    fn narrow_claim(&self, causes: Set, size: u32) -> Result<Option<(Set, Claim)>, Trial> {
+        let seen = causes & self.observed;
+        if seen == 0 || seen == causes || !self.suffices(seen)? {
+            return Ok(None);
+        }
+        let kept = if self.prevents(seen)? { seen } else { causes & (seen | self.evident) };
+        Ok(self.claim(kept, size)?.map(|claim| (kept, claim)))
+    }
+
     /// The causes, if any are established.
     pub fn verdict(&self) -> Result<Option<(Set, Claim)>, Trial> {
         // A replay by time can differ from the run, for example after an action within an event.
@@ -146,6 +159,9 @@ impl Evidence {
         if self.is_exact || self.count(0, SAMPLE)? >= RELIABLE {
             let core = self.minimal(self.suspects)?;
             let causes = self.causes(core)?;
+            if let Some(verdict) = self.narrow_claim(causes, core.count_ones())? {
+                return Ok(Some(verdict));
+            }
             if core != 0
                 && let Some(claim) = self.claim(causes, core.count_ones())?
             {

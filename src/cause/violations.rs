@@ -19,9 +19,9 @@ impl Builder<'_> {
             (Property::LeaderCompleteness, Some(offset), _) => {
                 self.explain_incomplete_leader(replica, epoch, offset, step)
             }
-            (Property::LeaderHighWatermark, Some(offset), _) => {
-                self.explain_incomplete_leader(replica, epoch, offset, step).or_else(|| self.add_last_commit(step))
-            }
+            (Property::LeaderHighWatermark, Some(offset), _) => self
+                .explain_incomplete_leader(replica, epoch, offset, step)
+                .or_else(|| self.explain_low_watermark(replica, epoch, step)),
             (Property::HighWatermarkOnMajority, Some(end @ 1..), _) => self.explain_minority(replica, end - 1, step),
             (Property::StateMachineSafety, Some(offset), None) => self.explain_two_commits(replica, offset, step),
             (Property::LinearizableReads, Some(offset), _) => self.explain_stale_read(replica, offset, step),
@@ -47,10 +47,12 @@ impl Builder<'_> {
         }
     }
 
-    /// Adds the commit that a new leader's high watermark falls behind.
-    fn add_last_commit(&mut self, step: u64) -> Option<()> {
+    /// Adds the commit that a new leader's high watermark falls behind, and that leader's election.
+    fn explain_low_watermark(&mut self, leader: ReplicaId, term: u32, step: u64) -> Option<()> {
         let entry = self.committed(self.state(step).committed_log().end_offset().checked_sub(1)?, step)?;
         self.add_commit(self.first_commit(entry.offset)?, entry, None, ESSENTIAL);
+        self.add_win(&self.election(Some(leader), term, step)?, None, ReplicaSet::default(), ESSENTIAL);
+        self.link(step, Some(leader), Event::Violated, ESSENTIAL);
         Some(())
     }
 
@@ -205,7 +207,11 @@ impl Builder<'_> {
                     .ids()
                     .for_each(|id| self.observe(&[Kind::Clock], [id; 2], self.lease_start(step)..step));
             }
-            if fact.node != node && fact.step < step && self.session.base().protocol.changes().is_empty() {
+            let (run, restart) = (self.session.base(), self.last_start(node, step));
+            if run.has_local_reads() && restart > fact.step {
+                self.link(restart, Some(node), Event::Other, ESSENTIAL);
+            }
+            if fact.node != node && fact.step < step && (run.has_local_reads() || run.protocol.changes().is_empty()) {
                 let period = self.period(fact.node, fact.step..step - 1);
                 self.add_obstacles(&period, period.find(node, Awaited::Heartbeat).into_iter().collect());
             }

@@ -4,15 +4,16 @@ use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Premise};
 use super::factor::{Clue, Kind, kinds};
 use super::journal::{Change, Fact};
-use super::obstacles::Awaited;
+use super::obstacles::{Awaited, awaits_sync};
 use super::succession::is_timeout;
 use crate::explain::slow_work::Slowness;
 use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, without_quorum};
 use crate::explain::{acknowledged, holders};
-use crate::raft::{ReplicaSet, Traffic, Verdict};
+use crate::raft::{ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::sim::WorkKind;
 
 const STOPPED: &[Kind] = &[Kind::Crash, Kind::Shutdown, Kind::Pause];
+const SLOW: &[Kind] = &[Kind::SyncTime, Kind::Latency];
 
 /// The factors that the headline's cause of a stall refers to.
 const fn named_by(cause: Cause) -> &'static [Kind] {
@@ -64,7 +65,7 @@ impl Builder<'_> {
             let is_slow =
                 |from, to| 2 * u64::from(sim.link(from, to).latency_min_us) > session.base().protocol.vote_timeout_us();
             if sim.ids().all(|from| sim.ids().all(|to| from == to || is_slow(from, to))) {
-                self.aftermath.push(Clue { kinds: &[Kind::Latency], nodes: None, steps: end..end });
+                self.show(&[Kind::Latency], end);
             }
             for wiped in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
                 self.observe_last(&[Kind::DataLoss], Some(wiped), end);
@@ -78,12 +79,16 @@ impl Builder<'_> {
             let window = self.journal.position_at(session.playhead_us().saturating_sub(window_us));
             self.onset = self.onset.min(last_fault.map_or(0, |it| it.step).max(window));
             if let Some(leader) = self.leadership(u32::MAX, u64::MAX).filter(|_| stall.symptom != Symptom::NoLeader) {
-                self.add_election_of(leader);
+                self.add_election_of(leader, DETAIL);
             }
             let onset = self.onset;
             let campaign =
                 self.journal.last(end, &|it| it.step > onset && matches!(it.change, Change::Campaigned { .. }));
             campaign.into_iter().for_each(|it| self.add_campaign(it, DETAIL));
+            if campaign.is_some() && matches!(stall.cause, Cause::IsolatedLeader { .. }) {
+                self.show(SLOW, end);
+                self.show(&[Kind::MessageLoss], end);
+            }
         }
         self.link(end, None, Event::Stalled, ESSENTIAL);
         if is_quorum_lost { Effect::NoQuorum } else { Effect::Stall }
@@ -102,17 +107,25 @@ impl Builder<'_> {
         // An entry from an earlier term waits for the leader's first own entry.
         let log = sim.log(leader)?;
         let deciding = (entry.offset..log.end_offset()).find(|&at| log.get(at).is_some_and(|it| it.epoch == term));
-        let missing = sim.committers().all().without(acknowledged(sim, leader, deciding.unwrap_or(entry.offset)));
+        let awaited_offset = deciding.unwrap_or(entry.offset);
+        let missing = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
         let recent_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
         let since = appended.max(elected).max(self.journal.position_at(recent_us));
         self.onset = since.saturating_sub(1);
         let period = self.period(leader, since..end);
         let holders = holders(sim, entry.offset, entry.entry());
-        let awaited = |peer| if holders.contains(peer) { Awaited::Response } else { Awaited::Delivery };
+        let is_unsynced = awaits_sync(sim, leader, awaited_offset);
+        let awaited = |peer| match () {
+            () if is_unsynced => Awaited::LeaderSync,
+            () if holders.contains(peer) => Awaited::Response,
+            () => Awaited::Delivery,
+        };
         let peers = sim
             .ids()
             .filter(|&id| missing.contains(id) && (deciding.is_some() || !sim.committers().is_majority(holders)));
-        self.add_obstacles(&period, peers.filter_map(|peer| period.find(peer, awaited(peer))).collect());
+        let own_sync = period.state_of(leader).filter(|_| is_unsynced);
+        let findings = peers.filter_map(|peer| period.find(peer, awaited(peer)));
+        self.add_obstacles(&period, own_sync.into_iter().chain(findings).collect());
         let counted = acknowledged(sim, leader, entry.offset);
         let lacking = sim.committers().lacking(counted);
         let voters = lacking.unwrap_or_else(|| sim.committers());
@@ -130,15 +143,18 @@ impl Builder<'_> {
 
     /// Adds what kept the voters' responses from a node's previous attempt, if too few came.
     fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
-        let (node, is_alike) =
-            (fact.node, |it: &Fact| std::mem::discriminant(&it.change) == std::mem::discriminant(&fact.change));
-        let attempt = self.journal.last(fact.step - 1, &|it| it.node == node && it.step > since && is_alike(it))?;
+        // A pre-vote that led to an election has not failed.
+        let is_election = |it: &Fact| matches!(it.change, Change::Campaigned { .. });
+        let (node, has_failed) = (fact.node, |it: &Fact| is_election(it) || is_timeout(it) && !is_election(fact));
+        let since = since.max(self.last_start(node, fact.step));
+        let attempt = self.journal.last(fact.step - 1, &|it| it.node == node && it.step > since && has_failed(it))?;
         let end = self.journal.first(&|it| it.node == node && it.step > attempt.step && is_timeout(it))?.step - 1;
         let voters = self.state(attempt.step).votes(node)?.voters;
         let responders = self.journal.senders(node, &(attempt.step..end + 1), &|it| {
             it.traffic() == Traffic::Votes && it.verdict != Verdict::Asks
         });
-        let (period, limit_us) = (self.period(node, attempt.step..end), self.session.base().protocol.vote_timeout_us());
+        let (period, limit_us) =
+            (self.period(node, attempt.step..end).of_votes(), self.session.base().protocol.vote_timeout_us());
         // Responses that take this long belong to earlier attempts.
         let is_late = |peer| {
             let sim = self.session.sim();
@@ -157,9 +173,16 @@ impl Builder<'_> {
                 &period,
                 silent.iter().filter_map(|peer| period.find(peer, Awaited::Exchange)).collect(),
             );
-            (self.aftermath, self.onset) = (self.clues.split_off(clues), onset);
+            self.aftermath.extend(self.clues.drain(clues..));
+            self.aftermath.push(Clue { kinds: &[Kind::Clock], nodes: Some([node; 2]), steps: end..end });
+            self.onset = onset;
         }
         Some(())
+    }
+
+    /// Shows the factors under which elections collide or fail, without claiming that they are causes.
+    fn show(&mut self, kinds: &'static [Kind], step: u64) {
+        self.aftermath.push(Clue { kinds, nodes: None, steps: step..step });
     }
 
     /// Why a node is seeking votes.
@@ -169,13 +192,33 @@ impl Builder<'_> {
             _ => self.leadership(u32::MAX, fact.step),
         };
         if let Some(leader) = previous {
-            self.add_election_of(leader);
+            self.add_election_of(leader, DETAIL);
             self.add_motive(fact, leader);
         }
         self.add_campaign(fact, ESSENTIAL);
+        if let Some(leader) = previous {
+            let is_named = self.links.iter().any(|link| match link.event {
+                Event::StartedElection { leader: known, .. } => known == Some(leader.node),
+                event => matches!(event, Event::Resigned { .. } | Event::SteppedDown { .. }),
+            });
+            if !is_named {
+                self.add_election_of(leader, ESSENTIAL);
+            }
+        } else {
+            self.show(SLOW, fact.step);
+        }
         if let Change::Campaigned { term, .. } = fact.change {
-            let rivals: Vec<&Fact> =
-                self.session.sim().ids().filter_map(|id| self.campaign(Some(id), term, u64::MAX)).collect();
+            let sim = self.session.sim();
+            let candidates = sim.ids().filter(|&id| {
+                sim.replica(id).and(sim.status(id)).is_some_and(|it| (it.role, it.epoch) == (RoleKind::Candidate, term))
+            });
+            let rivals: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, u64::MAX)).collect();
+            if rivals.len() > 1 {
+                self.show(STOPPED, self.session.position());
+            }
+            if rivals.len() > 1 || term > previous.map_or(0, |it| it.term) + 1 {
+                self.show(SLOW, fact.step);
+            }
             rivals
                 .into_iter()
                 .filter(|it| it.node != fact.node)
@@ -191,8 +234,15 @@ impl Builder<'_> {
         let previous = self.leadership(u32::MAX, u64::MAX);
         if let Some(leader) = previous {
             self.leader_since = Some(leader.since);
-            self.add_election_of(leader);
-            self.end_of(leader).into_iter().for_each(|end| self.add_end(end));
+            self.add_election_of(leader, DETAIL);
+            self.end_of(leader).into_iter().for_each(|end| self.add_end(end, u64::MAX));
+        } else if let Some(attempt) = self.journal.last(u64::MAX, &is_timeout) {
+            self.add_campaign(attempt, ESSENTIAL);
+            self.show(SLOW, attempt.step);
+            self.show(&[Kind::MessageLoss], attempt.step);
+            let is_stop =
+                |it: &Fact| it.node == attempt.node && it.step > attempt.step && matches!(it.change, Change::Stopped);
+            self.journal.first(&is_stop).into_iter().for_each(|stop| self.add_end(stop, u64::MAX));
         }
         self.link(self.session.position(), None, Event::Leaderless, ESSENTIAL);
         previous.map(|leader| Effect::Election { node: leader.node, term: leader.term })

@@ -140,7 +140,8 @@ impl Past {
             "started_election" => {
                 let heard_us = after.now_us() - number(&args["silent_us"]);
                 let follows = |sim: &Sim| sim.status(id()).is_some_and(|it| it.leader == Some(node(&args["leader"])));
-                became(RoleKind::Candidate) && (args["told_by"].is_null() || link["messages"][0]["from"] == args["told_by"])
+                became(RoleKind::Candidate) && (before.replica(id()).is_some() || became(RoleKind::Leader))
+                    && (args["told_by"].is_null() || link["messages"][0]["from"] == args["told_by"])
                     && (args["leader"].is_null() || states().any(|sim| sim.now_us() == heard_us && follows(sim)))
             }
             "voted" => {
@@ -229,7 +230,11 @@ impl Past {
                 let (offset, voters) = (number(&entry["offset"]), nodes(&args["voters"]));
                 let peers = after.replica(id()).and_then(Replica::peers).unwrap_or_default();
                 let counted = peers.iter().filter(|it| it.is_voter && voters.contains(it.id) && it.matched > Some(offset));
+                let is_unsynced = after.sync_interval_us(id()) == 0
+                    && after.first_unsynced(id(), after.now_us()).is_some_and(|first| first <= offset);
+                let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
                 has_role(after, id(), RoleKind::Leader, term())
+                    && (says("is older than") || says("not yet synced") == is_unsynced)
                     && commit(after, id()) <= offset
                     && nodes(&args["counted"]) == counted.map(|it| it.id).collect()
                     && (is_ambiguous || nodes(&args["holders"]) == after.ids().filter(|&it| holds(after, it, entry) == Some(true)).collect())
@@ -278,6 +283,7 @@ pub fn audit(session: &Session, report: &mut Report) -> Vec<Value> {
             !["fault", "request", "setting", "unheard", "lost"].contains(&link["code"].as_str().unwrap())
         };
         if links.iter().filter(is_event).count() > 8
+            || (1..links.len()).any(|index| links[..index].contains(&links[index]))
             || !texts.all(is_one_sentence)
             || !links.is_sorted_by_key(|link| number(&link["step"]))
         {

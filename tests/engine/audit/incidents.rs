@@ -111,7 +111,7 @@ fn fault(session: &Session, random: &mut Random) -> Vec<Action> {
 }
 
 /// The run, and the position after its harmless fault.
-fn incident(seed: u64) -> (Session, u64) {
+pub fn incident(seed: u64) -> (Session, u64) {
     let mut random = Random::new(seed);
     let mut session = Session::from_run(settings(seed, &mut random)).expect("valid settings");
     wait(&mut session, 6_000);

@@ -14,7 +14,7 @@ mod disks;
 mod facts;
 mod forecasts;
 mod headlines;
-mod incidents;
+pub mod incidents;
 mod inspector;
 mod losses;
 mod moments;

@@ -1,5 +1,6 @@
 //! Chains of causes name the fault that decides, and explain every counterexample.
 
+mod misleading;
 mod reported;
 
 use crate::audit::runs::demonstrations;

@@ -107,7 +107,7 @@ fn a_fault_that_only_shifted_the_timing_is_no_cause() {
         session.run_ms(if seed % 2 == 0 { 30_000 } else { 300 });
         session.act(crash(0)).unwrap();
         while session.leader().is_none() && session.step() {}
-        check(&session, Some(Topic::Leader), &["crash"], &["Without this, node 1 remains the leader."]);
+        check(&session, Some(Topic::Leader), &["crash"], &["Without this, node 1 remains the leader of "]);
     }
 }
 

@@ -4,10 +4,10 @@ use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use crate::explain::Trigger;
 use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
-use crate::raft::{Entry, QUORUM, ReplicaId, Variant};
+use crate::raft::{Entry, QUORUM, ReplicaId, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::Violation;
-use crate::sim::{Action, StepTrace};
+use crate::sim::{Action, EventName, StepTrace, What};
 use crate::sim::{Command, TraceEvent, Writes, client_id};
 use crate::text::Phrases;
 use crate::text::{Language, Sentence, Tongue, Words, current_language, select_language};
@@ -89,10 +89,31 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sente
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
         && explanation.calls.is_empty()
         && explanation.refused.is_none();
-    let phrases = phrases(session).in_step(trace.events);
+    let phrases = step_phrases(session, trace.events);
     let effects = (trace.action().is_none() && !is_told_by_notes || has_effects).then(|| phrases.step(&explanation));
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
+}
+
+/// The phrases for the step with this trace. A busy node handles a forced timeout in a later step than the command.
+#[doc(hidden)]
+#[must_use]
+pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static> {
+    phrases(session).in_step(delayed_command(session, trace).unwrap_or(trace))
+}
+
+/// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in between.
+fn delayed_command<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
+    let change = trace.iter().find(|it| matches!(it.what, What::Note(note) if note.role_change().is_some()))?;
+    let command = session.actions().iter().rfind(|it| {
+        it.at_us < change.at_us
+            && matches!(it.command.as_command(), Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
+                if replica == change.replica && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
+    })?;
+    let mut later =
+        (command.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flat_map(|it| it.events);
+    let task = later.find(|it| it.replica == change.replica && matches!(it.what, What::Task { .. }))?;
+    Some(session.trace_at(command.step + 1)?.events).filter(|_| task.at_us == change.at_us)
 }
 
 /// Describes a violation, and names the disks that had lost data before it.

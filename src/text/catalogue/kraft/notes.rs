@@ -26,6 +26,7 @@ fn became(
             say!(locale, "kraft-election-expired", node).by("KIP-996")
         }
         (RoleKind::Prospective, _) => say!(locale, "kraft-pre-vote-starts", node, epoch).by("KIP-996"),
+        (RoleKind::Candidate, Cause::Restart) => say!(locale, "kraft-restarts-as-candidate", node, epoch),
         (RoleKind::Candidate, Cause::NoPreVote) => {
             say!(locale, "kraft-no-pre-vote", node, epoch).by("KIP-595 · Raft §5.2")
         }

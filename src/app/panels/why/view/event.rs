@@ -3,6 +3,7 @@
 use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain_step};
 use crate::label;
+use crate::raft::RoleKind;
 use crate::session::Session;
 use crate::sim::{Command, EventName, StepTrace, TraceEvent, What};
 use crate::text::{Part, Sentence};
@@ -59,13 +60,21 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
         let events: Vec<TraceEvent> = whole.events.iter().filter_map(as_if_due).collect();
         let trace = StepTrace::new(&events, whole.extended);
         let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, false);
+        let resumed_role = events.iter().find_map(|event| {
+            let What::Note(note) = event.what else { return None };
+            let role = note.role_change().filter(|it| it.from.is_none())?;
+            matches!(role.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
+        });
         sentence = match (trigger, then.or(why)) {
+            (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role => {
+                wording::phrases(session).note(replica, &note)
+            }
             (Trigger::Began, _) => wording::describe(session, whole, false),
             _ if fault.is_some() || refused.is_some() || trace.action().is_some() => {
                 wording::describe(session, trace, false)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
-            (_, Some((node, note))) => wording::phrases(session).in_step(whole.events).note(node, &note),
+            (_, Some((node, note))) => wording::step_phrases(session, whole.events).note(node, &note),
             (_, None) => wording::describe(session, trace, false),
         };
     });

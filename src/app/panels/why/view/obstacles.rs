@@ -12,6 +12,7 @@ fn messages(session: &Session, lost: &[Hop]) -> Sentence {
     let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, wording::words(session).pulls) {
         (Traffic::Quiet, Verdict::Asks, false) => "unheard-heartbeats",
         (Traffic::Quiet, Verdict::Asks, true) => "unheard-fetches",
+        (Traffic::Votes, Verdict::Asks, _) => "unheard-vote-requests",
         (_, Verdict::Asks, _) => "unheard-messages",
         _ => "unheard-responses",
     };
@@ -20,6 +21,8 @@ fn messages(session: &Session, lost: &[Hop]) -> Sentence {
 }
 
 pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
+    let is_one_fetch = wording::words(session).pulls
+        && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::Quiet | Traffic::Entries));
     let message = match obstacle {
         Obstacle::Down => "unheard-down",
         Obstacle::Paused => "unheard-paused",
@@ -29,6 +32,7 @@ pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [Repl
         Obstacle::Unsynced => "unheard-unsynced",
         Obstacle::Partitioned => "unheard-partitioned",
         Obstacle::Blocked => "unheard-blocked",
+        Obstacle::Lost if is_one_fetch => "unheard-lost-fetch",
         Obstacle::Lost => "unheard-lost",
         Obstacle::Unsent => "unheard-unsent",
         Obstacle::InFlight => "unheard-in-flight",

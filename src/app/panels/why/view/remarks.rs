@@ -58,7 +58,9 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
         Effect::NoQuorum => tr!("cause-has-quorum"),
         Effect::Loss { entry } => tr!("cause-no-loss", entry = distinct_name(session, entry)),
         Effect::Wait { entry } => tr!("cause-no-wait", entry = distinct_name(session, entry)),
-        Effect::Election { node, .. } => tr!("cause-no-election", node = language().who(node)),
+        Effect::Election { node, term } => {
+            tr!("cause-no-election", node = language().who(node), term = wording::phrases(session).term(term))
+        }
         Effect::Timeout { node, .. } => tr!("cause-no-timeout", node = language().who(node)),
         Effect::StepDown { node, .. } => tr!("cause-no-step-down", node = language().who(node)),
     };
@@ -72,6 +74,10 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
         }
         Claim::AnySufficient(size) => tr!("cause-any-suffice", size = size, causes = causes, result = result),
         Claim::Together => tr!("cause-without-all", causes = causes, result = result),
+        Claim::Sufficient if let Effect::Election { node, term } = blame.effect => {
+            let (node, term) = (language().who(node), wording::phrases(session).term(term));
+            tr!("cause-suffices-election", causes = causes, node = node, term = term)
+        }
         Claim::Sufficient => tr!("cause-suffices", causes = causes),
     };
     let is_ended = blame.start > 0 && blame.causes[0].step() <= blame.start;
@@ -121,25 +127,31 @@ pub fn reason(session: &Session, chain: &Chain) -> Option<String> {
     let has = |kind| chain.links.iter().any(|link| link.event == Event::Premise { kind });
     let violation = session.sim().violations().first();
     let has_lost_data = violation.is_some_and(|it| session.sim().disk_losses().iter().any(|loss| loss.step <= it.step));
+    let is_low_watermark =
+        violation.is_some_and(|it| it.property == Property::LeaderHighWatermark) && chain.entry.is_none();
     let is_stale_read = violation.is_some_and(|it| it.property == Property::LinearizableReads);
+    let words = wording::words(session);
+    let disk_assumption = || label!("cause-disk-assumption", term_word = words.epoch, entries_word = words.entries);
     match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
         (Topic::Violation, ..) if has(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
-        (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(label!("cause-disk-assumption")),
+        (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(disk_assumption()),
         (Topic::Violation, [QUORUM], Some(sizes)) if chain.links.iter().any(is_deviation) => {
             let (election, commit, nodes) = (sizes.election, sizes.commit, session.sim().replicas());
             let text = label!("what-if-quorums-disjoint", nodes = nodes, election = election, commit = commit);
             (!sizes.intersects(nodes)).then_some(text)
         }
+        (Topic::Violation, ["own_epoch"], _) if is_low_watermark => Some(label!("cause-watermark-reason")),
         (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(argument(change)),
-        (Topic::Violation, ..) if has_lost_data => Some(label!("cause-disk-assumption")),
+        (Topic::Violation, ..) if has_lost_data => Some(disk_assumption()),
         (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
         (Topic::Violation | Topic::Stall | Topic::Read, ..) | (_, [_, ..], _) => None,
-        (Topic::Uncommitted, ..) if wording::words(session).pulls => Some(label!("kraft-why-high-watermark")),
+        (Topic::Uncommitted, ..) if words.pulls => Some(label!("kraft-why-high-watermark")),
         (Topic::Uncommitted, ..) => Some(label!("raft-why-committed")),
         (Topic::Loss, ..) => {
-            let (words, sim, entry) = (wording::words(session), session.sim(), chain.entry?);
-            let is_overwritten =
-                matches!(last.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. });
+            let (sim, entry) = (session.sim(), chain.entry?);
+            let is_overwritten = chain.links.iter().any(|link| {
+                matches!(link.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. })
+            });
             let is_safe =
                 violation.is_none() && sim.ever_committed(entry.offset).is_none_or(|it| it.epoch != entry.term);
             (is_overwritten && is_safe)

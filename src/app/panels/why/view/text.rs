@@ -6,7 +6,7 @@ use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::headline::first_violation;
 use crate::app::stage::narration::view::stall;
-use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic};
+use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, Value};
 use crate::session::Session;
 use crate::sim::{Action, Property};
@@ -128,14 +128,13 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                 .changes()
                 .iter()
                 .any(|it| ["count_own_term", "own_epoch", "commit_if_on_all"].contains(it));
-            let syncing =
-                link.node.filter(|&id| session.sim().node_work(id, session.playhead_us()).background_sync.is_some());
-            let unsynced = syncing.and_then(|id| session.sim().first_unsynced(id, session.playhead_us()));
             let message = match () {
                 () if holders.intersection(voters).len() >= need && entry.term < term && is_standard => {
                     "cause-waiting-older"
                 }
-                () if unsynced.is_some_and(|first| first <= entry.offset) => "cause-waiting-unsynced",
+                () if link.node.is_some_and(|id| awaits_sync(session.sim(), id, entry.offset)) => {
+                    "cause-waiting-unsynced"
+                }
                 () if counted.len() >= need => "cause-waiting-leader",
                 () if voters == session.sim().ids().collect() => "cause-waiting",
                 () => "cause-waiting-voters",
@@ -214,6 +213,11 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
             tr!("cause-sent", node = node, to = who(to), previous = previous, count = entries, commit = commit)
         }
         Event::Stored { entry, from } => tr!("cause-stored", node = node, entry = name(entry), from = who(from)),
+        Event::Committed { entry, against: Some(other), .. }
+            if full_name(session, entry) == full_name(session, other) =>
+        {
+            tr!("cause-committed-namesake", node = node, entry = full_name(session, entry))
+        }
         Event::Committed { entry, against: Some(other), .. } => {
             tr!(
                 "cause-committed-against",
@@ -237,7 +241,10 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
             }
         }
         Event::Committed { entry, term, holders, is_on_majority, .. } => {
-            let (nodes, entry_term) = (say.nodes(holders), say.term(entry.term));
+            let sim = session.after_step(link.step).filter(|_| is_on_majority);
+            let synced =
+                holders.iter().filter(|&id| sim.as_ref().is_none_or(|sim| !awaits_sync(sim, id, entry.offset)));
+            let (nodes, entry_term) = (say.nodes(synced.collect()), say.term(entry.term));
             match () {
                 () if !is_on_majority => {
                     tr!("cause-committed-minority", node = node, entry = name(entry), nodes = nodes)
@@ -271,7 +278,10 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
             link.factor.as_ref().map(|factor| factors::sentence(session, factor)).unwrap_or_default()
         }
         Event::Premise { kind } => factors::premise(session, kind),
-        Event::Violated => first_violation(session.sim(), say).map(clause).unwrap_or_default(),
+        Event::Violated => match session.sim().violations().first().map(|it| (it.property, say.term(it.epoch))) {
+            Some((Property::MonotonicEpoch, term)) => tr!("cause-term-decreased", node = node, term = term),
+            _ => first_violation(session.sim(), say).map(clause).unwrap_or_default(),
+        },
         Event::Stalled => inquiry.stall().map(|it| clause(stall::finding(say, it))).unwrap_or_default(),
         Event::Other => describe(session, link.step),
     }

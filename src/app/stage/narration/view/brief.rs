@@ -130,7 +130,7 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
 fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
     let language = wording::language();
     let words = wording::words(session);
-    let phrases = wording::phrases(session).in_step(trace);
+    let phrases = wording::step_phrases(session, trace);
     let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
@@ -202,5 +202,5 @@ pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[Trace
     let around = around(session, step, change);
     let loss = session.trace_at(step).and_then(|trace| disks::loss(wording::phrases(session), trace));
     loss.or_else(|| specific_brief(session, change, trace, &around))
-        .unwrap_or_else(|| wording::phrases(session).in_step(trace).brief(change, &around))
+        .unwrap_or_else(|| wording::step_phrases(session, trace).brief(change, &around))
 }

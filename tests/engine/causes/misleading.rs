@@ -1,0 +1,140 @@
+//! Random incidents in which true sentences could add up to a false explanation.
+
+use super::{LEADER, text, write};
+use crate::audit::incidents::incident;
+use crate::common::new_run;
+use crate::properties::script::Script;
+use raftwerk::raft::{Family, ReplicaId, RoleKind};
+use raftwerk::reports::{causes, wording};
+use raftwerk::session::Session;
+use raftwerk::sim::{Action, Command};
+
+#[track_caller]
+fn check(seed: u64, present: &[&str], absent: &[&str]) {
+    let text = text(&causes(&incident(seed).0, None).unwrap());
+    assert!(present.iter().all(|it| text.contains(it)) && !absent.iter().any(|it| text.contains(it)), "{text}");
+}
+
+#[test]
+fn a_lost_write_shows_what_kept_it_from_the_next_leader() {
+    check(9383, &["The partition drops"], &["disk sync"]);
+    check(8000, &["Node 3’s disk stalls", "Node 3 is waiting for a disk sync"], &[]);
+}
+
+#[test]
+fn a_write_that_the_leader_has_not_synced_waits_for_the_disk() {
+    check(8013, &["a disk sync takes 5", "Node 4 is still syncing"], &["loses", "in flight"]);
+    check(8011, &["has not yet synced its own"], &["stored"]);
+}
+
+#[test]
+fn a_crashed_leader_restarts_before_it_resigns() {
+    check(8016, &["restarts in the resigned state", "remains the leader of epoch 1"], &["Node 2 restarts"]);
+}
+
+#[test]
+fn a_restarted_candidate_has_not_timed_out() {
+    check(9516, &["restarts as a candidate"], &["crashes"]);
+    check(9150, &["Node 3 restarts as a candidate in epoch 6"], &["starts an election"]);
+}
+
+#[test]
+fn a_changed_rule_is_omitted_where_the_standard_rules_give_the_same_answer() {
+    check(8020, &["commits x = 3"], &["rules"]);
+    check(9168, &["Voters ignore the candidate’s log"], &[]);
+}
+
+#[test]
+fn a_fault_that_had_nothing_left_to_break_is_no_cause() {
+    check(8038, &["the crashes of nodes 1, 2, 4"], &["partition"]);
+    check(9141, &["would suffice to end node 2’s leadership of term 1"], &["partition"]);
+    check(9101, &["the partition would suffice"], &["crash"]);
+}
+
+#[test]
+fn a_stall_shows_the_faults_that_the_replays_cannot_decide_on() {
+    check(9183, &["Node 1 crashes", "Node 2 crashes"], &[]);
+    check(9255, &["clock now runs at 1000%"], &[]);
+}
+
+#[test]
+fn failed_elections_show_what_hinders_them() {
+    check(9410, &["50% of the messages", "Node 2 crashes"], &[]);
+    check(9358, &["a message takes up to 4"], &[]);
+    check(9583, &["Node 2 is still syncing"], &["in flight"]);
+    check(9528, &["a disk sync takes 2"], &[]);
+    check(9009, &["a disk sync takes 2", "Node 3 crashes"], &[]);
+    check(9084, &["a disk sync takes 2"], &[]);
+    check(9223, &["Node 3 crashes", "Node 4 crashes"], &[]);
+    check(9199, &["30% of the messages"], &[]);
+    check(9071, &["drops 4 vote requests from node 4"], &[]);
+}
+
+#[test]
+fn a_loss_is_not_blamed_for_a_message_that_would_have_been_late() {
+    check(9331, &["still in flight"], &["drop every"]);
+    check(9198, &["still in flight"], &["loses"]);
+}
+
+#[test]
+fn repeated_elections_begin_with_the_transfer_that_started_them() {
+    check(9247, &["receives TimeoutNow"], &["every message"]);
+}
+
+#[test]
+fn a_stale_local_read_shows_why_the_node_is_behind() {
+    check(9051, &["The partition drops"], &[]);
+    check(9251, &["Node 3 restarts"], &[]);
+}
+
+#[test]
+fn a_decreased_term_or_high_watermark_names_its_node() {
+    check(8021, &["Node 1 acts in term 0"], &[]);
+    check(9192, &["Node 1 becomes the leader", "too low"], &["truncated"]);
+}
+
+#[test]
+fn a_setting_that_was_not_at_work_is_no_cause_beside_a_sufficient_fault() {
+    check(9320, &["The partition would suffice"], &["apply"]);
+    check(9332, &["the partition would suffice"], &["stall"]);
+}
+
+#[test]
+fn an_election_names_the_previous_leader_and_why_it_resigned() {
+    check(9391, &["Node 5 becomes the leader", "Node 5 crashes"], &[]);
+    check(9416, &["it resigns as the leader"], &[]);
+}
+
+#[test]
+fn a_vote_request_is_traced_to_its_election() {
+    check(9310, &["Node 4 hears from no leader"], &["notifies"]);
+}
+
+#[test]
+fn two_entries_with_the_same_name_are_told_apart() {
+    check(9372, &["a second record 0 of epoch 1"], &[]);
+}
+
+#[test]
+fn a_single_lost_fetch_says_why_it_matters() {
+    check(9384, &["loses 1 Fetch request", "waits for its request timeout"], &[]);
+}
+
+#[test]
+fn a_timeout_that_is_forced_on_a_busy_node_does_not_expire() {
+    for family in Family::ALL {
+        let (mut session, replica) = (Session::from_run(new_run(family, 3, 1)).unwrap(), ReplicaId(1));
+        assert!(session.elect(LEADER));
+        session.run_ms(2_000);
+        session.perform_all(&[Action::StallDisk { replica, duration_us: 700_000 }, write(1).into()]).unwrap();
+        while !session.sim().has_unfinished_work(replica) && session.step() {}
+        session.act(Command::RunNow { event: session.sim().campaign(replica).unwrap() }).unwrap();
+        let forced = session.position();
+        while session.sim().status(replica).unwrap().role == RoleKind::Follower && session.position() < forced + 100 {
+            session.step();
+        }
+        let text = wording::describe(&session, session.last_trace(), false).plain(&[]);
+        let is_neutral = text.contains("Node 2 becomes a") || text.contains("Node 2 stops following");
+        assert!(session.position() > forced && is_neutral && !text.contains("expired"), "{text}");
+    }
+}

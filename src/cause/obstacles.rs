@@ -21,7 +21,7 @@ pub(super) enum Awaited {
     Delivery,
     /// The same for its response.
     Response,
-    /// The leader cannot send an entry before its own sync, so only lasting obstacles of the peer matter.
+    /// The leader has yet to sync an entry that the peer lacks, so only lasting obstacles of the peer matter.
     LeaderSync,
 }
 
@@ -101,6 +101,12 @@ impl Period {
         self.lost.retain(|(_, Hop { from, summary, .. })| {
             summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::Asks)
         });
+        self
+    }
+
+    /// Ignores lost votes and requests for them.
+    pub fn without_votes(mut self) -> Self {
+        self.lost.retain(|(_, hop)| hop.summary.traffic() != Traffic::Votes);
         self
     }
 
@@ -221,6 +227,18 @@ impl Builder<'_> {
             outages,
             lost,
             sent,
+        }
+    }
+
+    /// Adds the healing of the links that the chain shows as blocked. Later messages would otherwise seem to cross them.
+    pub fn add_healing(&mut self, end: u64) {
+        let blocked = self.links.iter().filter(|link| {
+            matches!(link.event, Event::Unheard { obstacle: Obstacle::Partitioned | Obstacle::Blocked, .. })
+        });
+        let steps = blocked.map(|link| link.step).min().unwrap_or(end)..end;
+        let mut actions = self.session.actions().iter();
+        if let Some(heal) = actions.find(|it| steps.contains(&it.step) && it.command == Command::Heal.into()) {
+            self.link(heal.step + 1, None, Event::Other, ESSENTIAL);
         }
     }
 

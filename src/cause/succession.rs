@@ -157,7 +157,7 @@ impl<'a> Builder<'a> {
         let voters = self.state(fact.step - 1).votes(fact.node).map(|it| it.voters.all()).unwrap_or_default();
         let silent =
             voters.without(journal.senders(fact.node, &recent, &is_replication)).without(ReplicaSet::only(fact.node));
-        let period = self.period(fact.node, before(protocol.longest_timeout_us())..recent.end);
+        let period = self.period(fact.node, before(protocol.longest_timeout_us())..recent.end).without_votes();
         let findings: Vec<_> = silent.iter().filter_map(|peer| period.find(peer, Awaited::Exchange)).collect();
         if findings.is_empty() {
             self.observe(&[Kind::Clock, Kind::ChangedTimer], [fact.node; 2], recent.start..fact.step);

@@ -39,6 +39,13 @@ impl Builder<'_> {
             self.link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
             hops.into_iter().for_each(|hop| self.add_origin(hop));
         }
+        // The leader has every committed entry, so the changed rule alone explains its high watermark.
+        if property == Property::LeaderHighWatermark
+            && self.entry.is_none()
+            && self.session.base().protocol.changes() == ["own_epoch"]
+        {
+            return;
+        }
         // If the chain shows no loss of data, any such loss may matter.
         if !self.clues.iter().any(|clue| clue.kinds.iter().any(|kind| FORGETTING.contains(kind))) {
             for loss in self.session.sim().disk_losses().iter().filter(|loss| loss.step <= step) {

@@ -56,6 +56,11 @@ impl Builder<'_> {
                 nodes.iter().for_each(|id| self.observe_last(&[Kind::DataLoss], Some(id), end));
             }
             Cause::RemovedNode(_) | Cause::UnawareVoters(_) => self.observe_last(&[Kind::MembershipChange], None, end),
+            // The same loss may be tolerable while all voters take part.
+            Cause::Loss { .. } => {
+                self.show(STOPPED, end);
+                self.show(&[Kind::Partition, Kind::BlockedLinks], end);
+            }
             Cause::IdleInterval { .. } => self.add_premise(Premise::IdleInterval, true),
             Cause::NarrowTimeouts { .. } => self.add_premise(Premise::TimeoutRange, true),
             _ => {}
@@ -116,8 +121,8 @@ impl Builder<'_> {
         let holders = holders(sim, entry.offset, entry.entry());
         let is_unsynced = awaits_sync(sim, leader, awaited_offset);
         let awaited = |peer| match () {
-            () if is_unsynced => Awaited::LeaderSync,
             () if holders.contains(peer) => Awaited::Response,
+            () if is_unsynced => Awaited::LeaderSync,
             () => Awaited::Delivery,
         };
         let peers = sim

@@ -63,6 +63,7 @@ fn failed_elections_show_what_hinders_them() {
     check(9358, &["a message takes up to 4"], &[]);
     check(9583, &["Node 2 is still syncing"], &["in flight"]);
     check(9528, &["a disk sync takes 2"], &[]);
+    check(9640, &["30% of the messages", "Node 1 crashes"], &[]);
     check(9009, &["a disk sync takes 2", "Node 3 crashes"], &[]);
     check(9084, &["a disk sync takes 2"], &[]);
     check(9223, &["Node 3 crashes", "Node 4 crashes"], &[]);
@@ -90,6 +91,7 @@ fn a_stale_local_read_shows_why_the_node_is_behind() {
 #[test]
 fn a_decreased_term_or_high_watermark_names_its_node() {
     check(8021, &["Node 1 acts in term 0"], &[]);
+    check(9770, &["too low"], &["empty disk"]);
     check(9192, &["Node 1 becomes the leader", "too low"], &["truncated"]);
 }
 
@@ -102,6 +104,7 @@ fn a_setting_that_was_not_at_work_is_no_cause_beside_a_sufficient_fault() {
 #[test]
 fn an_election_names_the_previous_leader_and_why_it_resigned() {
     check(9391, &["Node 5 becomes the leader", "Node 5 crashes"], &[]);
+    check(9620, &["it resigns as the leader"], &["vote request"]);
     check(9416, &["it resigns as the leader"], &[]);
 }
 
@@ -118,6 +121,12 @@ fn two_entries_with_the_same_name_are_told_apart() {
 #[test]
 fn a_single_lost_fetch_says_why_it_matters() {
     check(9384, &["loses 1 Fetch request", "waits for its request timeout"], &[]);
+}
+
+#[test]
+fn a_partition_heals_before_messages_cross_it() {
+    check(9655, &["The network is healed"], &[]);
+    check(9607, &["The network is healed"], &[]);
 }
 
 #[test]

@@ -116,3 +116,4 @@ assignment-answers = Answers
 assignment-plain-csv = CSV with plain ids
 assignment-unknown-challenge = This version of Raftwerk lacks a challenge of this assignment, so it can neither show nor grade it. Reload the page with a network connection, and accept the update.
 assignment-no-lessons = The challenges failed to load. Reload the page.
+assignment-decisions = Correct decisions (%)

@@ -217,4 +217,31 @@ reason-waits = This node is waiting for a leader. If the node times out first, i
 reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.
-narration-client-searches = The client does not know who leads, so it tries { $node } first. It retries until it finds the leader or gives up.
+narration-client-searches = The client does not know who leads, so it tries { $node } first. Select Play to watch it search for the leader.
+
+## The view of one node
+
+viewpoint = Point of view
+viewpoint-enter = See as this node
+viewpoint-leave = Leave the view of this node
+viewpoint-own = What { $node } knows
+viewpoint-cluster = The whole cluster
+viewpoint-you = you
+viewpoint-just-now = just now
+viewpoint-ago = { $seconds } s ago
+viewpoint-never = never heard
+viewpoint-heard = { $node }, last heard { $when }: { $message }
+viewpoint-unheard = { $node }, no message received
+viewpoint-no-node = The link asks for the view of node “{ $value }”, but this cluster has nodes 1 to { $nodes }.
+viewpoint-start = It has not received a message yet. A node sees only its own state and the messages that reach it.
+viewpoint-down = { $node } is not running.
+viewpoint-leads = { $node } acts as the leader of { $term }.
+viewpoint-candidate = { $node } is a candidate in { $term }.
+viewpoint-prospective = { $node } asks for pre-votes.
+viewpoint-follows = { $node } believes that { $leader } leads { $term }.
+viewpoint-no-leader = { $node } follows no leader in { $term }.
+table-unconfirmed = not known to be committed
+table-unknown = unknown
+table-omitted = left out
+viewpoint-left = Left run
+viewpoint-right = Right run

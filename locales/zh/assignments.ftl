@@ -112,3 +112,4 @@ assignment-answers = 答案
 assignment-plain-csv = 纯文本学号的 CSV
 assignment-unknown-challenge = 当前版本的 Raftwerk 缺少这份作业中的一个挑战，因此无法显示或评分。请联网后重新加载页面，并接受更新。
 assignment-no-lessons = 挑战加载失败，请刷新页面。
+assignment-decisions = 正确的决定（%）

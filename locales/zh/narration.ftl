@@ -159,4 +159,31 @@ reason-waits = 该节点正在等待领导者，若计时器先到期，它将�
 reason-minority = 该节点联系不上领导者，也联系不上多数派。
 reason-would-lose = 太多节点的日志更新，该节点无法当选。
 reason-resigned = 该节点已退位，正在请投票者选出继任者。
-narration-client-searches = 客户端不知道谁是领导者，所以先尝试{ $node }。它会不断重试，直到找到领导者或放弃。
+narration-client-searches = 客户端不知道谁是领导者，所以先尝试{ $node }。选择“播放”，看它如何寻找领导者。
+
+## The view of one node
+
+viewpoint = 视角
+viewpoint-enter = 以此节点的视角查看
+viewpoint-leave = 退出此节点的视角
+viewpoint-own = { $node } 知道什么
+viewpoint-cluster = 整个集群
+viewpoint-you = 你
+viewpoint-just-now = 刚刚
+viewpoint-ago = { $seconds } 秒前
+viewpoint-never = 从未收到
+viewpoint-heard = { $node }，最近一条消息（{ $when }）：{ $message }
+viewpoint-unheard = { $node }，未收到过消息
+viewpoint-no-node = 链接要求节点“{ $value }”的视角，但此集群只有节点 1 到 { $nodes }。
+viewpoint-start = 它还没有收到任何消息。节点只能看到自己的状态和到达它的消息。
+viewpoint-down = { $node } 没有运行。
+viewpoint-leads = { $node } 以{ $term } 的领导者身份行事。
+viewpoint-candidate = { $node } 是{ $term } 的候选人。
+viewpoint-prospective = { $node } 正在请求预投票。
+viewpoint-follows = { $node } 认为{ $leader } 是{ $term } 的领导者。
+viewpoint-no-leader = { $node } 在{ $term } 没有跟随任何领导者。
+table-unconfirmed = 尚不知是否已提交
+table-unknown = 未知
+table-omitted = 未保留
+viewpoint-left = 左侧运行
+viewpoint-right = 右侧运行

@@ -92,9 +92,8 @@ pub mod page {
     #[doc(hidden)]
     pub mod practice {
         pub use crate::app::places::practice::model::{
-            Attempt, Control, Exhibit, Frame, Input, LogRow, PARAMETERS, Playback, Progress, Request, Score,
-            WORKSHEET_MAX, demonstration_names, exhibits, explanation, inputs, instructions, name, question,
-            rule_wording,
+            Control, Exhibit, Input, LogRow, PARAMETERS, Progress, Request, Score, WORKSHEET_MAX, exhibits,
+            explanation, inputs, instructions, name, question, rule_wording,
         };
     }
 

@@ -2,6 +2,7 @@
 
 use super::case::Kind;
 use super::problem::{Problem, Question};
+use crate::raft::RoleKind;
 
 /// A part of an answer. Each value is a list of numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,11 +21,29 @@ pub enum Field {
     Event,
     /// The number of one of the [rules](Kind::rules) of `bug`, from 1.
     Rule,
+    /// An index into [`Field::ROLES`].
+    Role,
+    /// For the sender of a response.
+    NextIndex,
+}
+
+impl Field {
+    pub const ROLES: [RoleKind; 3] = [RoleKind::Follower, RoleKind::Candidate, RoleKind::Leader];
 }
 
 pub type Answer = Vec<(Field, Vec<u64>)>;
 
 impl Problem {
+    /// Pairs each decision with its part of an answer, as far as the answer reaches.
+    pub fn split<'a>(&'a self, mut given: &'a [Vec<u64>]) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
+        self.decisions().iter().map_while(move |decision| Some((decision, given.split_off(..decision.answer().len())?)))
+    }
+
+    #[must_use]
+    pub fn is_solved_by(&self, given: &[Vec<u64>]) -> bool {
+        given.iter().eq(self.answer().iter().map(|(_, values)| values))
+    }
+
     #[must_use]
     pub fn answer(&self) -> Answer {
         match &self.question {
@@ -40,6 +59,17 @@ impl Problem {
                     _ => vec![commit],
                 }
             }
+            Question::Run { decisions, .. } => decisions.iter().flat_map(Self::answer).collect(),
+            Question::Response(response) => match response.next_index {
+                Some(index) => vec![(Field::NextIndex, vec![index])],
+                None => {
+                    let role = (0..)
+                        .zip(Field::ROLES)
+                        .filter(|&(_, role)| role == response.after.role)
+                        .map(|(index, _)| index);
+                    vec![(Field::Role, role.collect()), (Field::Term, vec![response.after.term.into()])]
+                }
+            },
             Question::Election(election) => {
                 vec![(Field::Winners, election.winners().iter().map(|id| u64::from(id.0) + 1).collect())]
             }

@@ -11,6 +11,8 @@ pub enum Kind {
     Election = 2,
     Commit = 3,
     Bug = 4,
+    /// *Play a node*: a run of decisions.
+    Node = 5,
 }
 
 /// The circumstance that decides a problem.
@@ -44,9 +46,19 @@ pub enum Case {
     ShorterLogLoses,
     WinsDespiteRejection,
     TooFewRunning,
+    // Another response to a candidate or a leader.
+    VoteCounted,
+    VoteRejected,
+    VoteRepeated,
+    Elected,
+    StepsDown,
+    Backtracks,
 }
 
 impl Kind {
+    /// In the order of the page.
+    pub const OFFERED: [Self; 6] = [Self::Node, Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
+    /// The kinds that ask a single question.
     pub const ALL: [Self; 5] = [Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
 
     /// The name in URLs and in storage.
@@ -58,6 +70,7 @@ impl Kind {
             Self::Election => "election",
             Self::Commit => "commit",
             Self::Bug => "bug",
+            Self::Node => "node",
         }
     }
 
@@ -90,6 +103,8 @@ impl Kind {
             Self::Election => &[LongerLogLoses, ShorterLogLoses, WinsDespiteRejection, TooFewRunning],
             Self::Commit => &[NoMajority, OldTermEntry, MajorityReached, MajorityBehind, IndirectCommit],
             Self::Bug => &[AlreadyVoted, OlderLastTerm, StaleLeader, TermMismatch, KnownEntries, OldTermEntry],
+            // Whether the student starts with entries that the next leader lacks.
+            Self::Node => &[Conflict, Conflict, NewEntries],
         }
     }
 
@@ -128,15 +143,17 @@ impl Case {
             OlderLastTerm | ShorterLog | NewerLastTerm | LongEnoughLog | LongerLogLoses | ShorterLogLoses => {
                 "raft-up-to-date"
             }
-            VoteInNewTerm => "raft-higher-term",
+            VoteInNewTerm | StepsDown => "raft-higher-term",
             StaleLeader => "raft-leader-term",
-            MissingEntry | TermMismatch => "raft-consistency",
+            MissingEntry | TermMismatch | Backtracks => "raft-consistency",
             Conflict | KnownEntries => "raft-conflict",
             NewEntries => "raft-append",
             CommitLimited => "raft-follower-commit",
             NoMajority | MajorityReached | MajorityBehind => "raft-majority-match",
             OldTermEntry | IndirectCommit => "raft-own-term",
-            WinsDespiteRejection | TooFewRunning => "raft-majority-votes",
+            WinsDespiteRejection | TooFewRunning | VoteCounted | VoteRejected | VoteRepeated | Elected => {
+                "raft-majority-votes"
+            }
         };
         let mut rules = Family::Classic.rulebook().iter().flat_map(|(_, rules)| rules.iter());
         rules.find(|rule| rule.id == id).expect("the rulebook has every deciding rule")

@@ -23,6 +23,9 @@ pub(crate) fn term_rule() -> &'static ProtocolRule {
 impl Kind {
     /// The rules for which an answer to this kind can count.
     pub(crate) fn marked_rules(self) -> Vec<&'static ProtocolRule> {
+        if self == Self::Node {
+            return Self::ALL.into_iter().flat_map(Self::marked_rules).collect();
+        }
         let mut rules = self.rules();
         rules.extend((self == Self::Append).then(term_rule));
         rules
@@ -30,8 +33,19 @@ impl Kind {
 }
 
 impl Problem {
-    /// One mark for each rule, in the order of the fields. The answer is correct if all marks are.
+    /// One mark for each rule, in the order of the fields. The answer is correct if all marks are. A run has one
+    /// mark for each decision: its first mistake, or else its deciding rule.
     pub(crate) fn marks(&self, given: &[Vec<u64>]) -> Vec<Mark> {
+        if self.kind == Kind::Node {
+            let mark = |(decision, given): (&Self, _)| {
+                decision
+                    .marks(given)
+                    .into_iter()
+                    .find(|it| !it.is_correct)
+                    .unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
+            };
+            return self.split(given).map(mark).collect();
+        }
         let (mut marks, mut is_reply_wrong) = (Vec::<Mark>::new(), false);
         for ((field, correct), given) in self.answer().into_iter().zip(given) {
             let is_correct = *given == correct;

@@ -12,8 +12,10 @@ mod case;
 mod delivery;
 mod election;
 mod marks;
+mod play;
 mod problem;
 mod random;
+mod response;
 mod run;
 
 pub use answer::{Answer, Field};
@@ -23,3 +25,4 @@ pub use election::{Candidacy, Election};
 pub(crate) use marks::{Mark, term_rule};
 pub use problem::{Problem, Question};
 pub(crate) use random::Draws;
+pub use response::{Reply, Response};

@@ -3,8 +3,11 @@
 use super::case::{Case, Kind};
 use super::delivery::Delivery;
 use super::election::Election;
+use super::play::{Decision, play};
 use super::random::Draws;
+use super::response::Response;
 use super::run::Run;
+use crate::raft::ReplicaId;
 use crate::raft::classic::Rule;
 use crate::scenario::Record;
 use std::ops::Range;
@@ -25,6 +28,13 @@ pub enum Question {
     Bug {
         events: Vec<Delivery>,
         violation: usize,
+    },
+    /// What does a candidate or a leader do with this response? It occurs only within a run.
+    Response(Box<Response>),
+    /// The decisions of one node. Each has the kind under which it is reviewed.
+    Run {
+        node: ReplicaId,
+        decisions: Vec<Problem>,
     },
 }
 
@@ -50,6 +60,16 @@ impl Problem {
         (0..RUNS_MAX).find_map(|_| {
             let mut run = Run::new(draws.below(u32::MAX).into(), off);
             let question = match kind {
+                Kind::Node => {
+                    let (node, decisions) = play(&mut run, &mut draws, case)?;
+                    Question::Run {
+                        node,
+                        decisions: (0..)
+                            .zip(decisions)
+                            .map(|(index, it)| Self::of_decision(it, &run, seed, index))
+                            .collect(),
+                    }
+                }
                 Kind::Vote | Kind::Append | Kind::Commit => Question::Delivery(
                     search(&mut run, &mut draws, |run, _| Delivery::next(run, |it| it == case))?.into(),
                 ),
@@ -62,13 +82,30 @@ impl Problem {
         })
     }
 
-    /// The delivery that the deciding rule applies to; `None` for an election.
+    fn of_decision(decision: Decision, run: &Run, seed: u64, index: u64) -> Self {
+        let (kind, case) = (decision.kind(), decision.case());
+        let (position, question) = match decision {
+            Decision::Delivery(it) => (it.position, Question::Delivery(it)),
+            Decision::Response(it) => (it.position, Question::Response(it)),
+        };
+        // The stored progress recognises a repeated answer by its seed.
+        let seed = !seed.wrapping_mul(16).wrapping_add(index);
+        Self { kind, seed, case, question, record: Record { position, ..run.record() } }
+    }
+
+    /// The decisions of a run, or else the problem itself.
+    #[must_use]
+    pub fn decisions(&self) -> &[Self] {
+        if let Question::Run { decisions, .. } = &self.question { decisions } else { std::slice::from_ref(self) }
+    }
+
+    /// The delivery that the deciding rule applies to, if the problem is about one.
     #[must_use]
     pub fn delivery(&self) -> Option<&Delivery> {
         match &self.question {
             Question::Delivery(delivery) => Some(delivery),
             Question::Bug { events, violation } => events.get(*violation),
-            Question::Election(_) => None,
+            Question::Election(_) | Question::Response(_) | Question::Run { .. } => None,
         }
     }
 
@@ -79,6 +116,8 @@ impl Problem {
         let event = |it: &Delivery| (&self.record, it.position..it.position + 1);
         match &self.question {
             Question::Delivery(delivery) => vec![event(delivery)],
+            Question::Response(it) => vec![(&self.record, it.position..it.position + 1)],
+            Question::Run { decisions, .. } => vec![(&self.record, decisions[0].record.position..self.record.position)],
             Question::Bug { events, .. } => events.iter().map(event).collect(),
             Question::Election(election) => {
                 election.candidacies.iter().map(|it| (&it.record, it.position..it.record.position)).collect()
@@ -90,7 +129,7 @@ impl Problem {
     #[must_use]
     pub const fn deciding_demonstration(&self) -> usize {
         match &self.question {
-            Question::Delivery(_) => 0,
+            Question::Delivery(_) | Question::Response(_) | Question::Run { .. } => 0,
             Question::Bug { violation, .. } => *violation,
             Question::Election(election) => election.example,
         }

@@ -76,6 +76,12 @@ impl Run {
         }
     }
 
+    /// Gives a leader some client commands.
+    pub fn write(&mut self, replica: ReplicaId, count: u8) {
+        self.apply(Command::Append { replica, key: 0, value: self.value, count });
+        self.value += u64::from(count);
+    }
+
     /// A node is down only if a disabled rule made it fail.
     pub fn is_over(&self) -> bool {
         self.sim.steps() >= STEPS_MAX || self.sim.ids().any(|id| self.replica(id).is_none_or(|it| it.term() > TERM_MAX))
@@ -88,7 +94,7 @@ impl Run {
         }
     }
 
-    fn draw_command(&mut self, draws: &mut Draws) -> Option<Command> {
+    pub fn draw_command(&mut self, draws: &mut Draws) -> Option<Command> {
         let ids = self.sim.ids();
         Some(match draws.below(100) {
             0..7 => {

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { submit } from "./answer-form.mjs";
+import { submit, wrong } from "./answer.mjs";
 import { button, go, launch, load, open, serve } from "./browser.mjs";
 import { gradeClass } from "./grading.mjs";
 
@@ -76,9 +76,9 @@ test("a lecturer creates an assignment, three students solve it, and the table i
     for (const [index, { kind, seed, answer }] of problems.slice(0, count).entries()) {
       if (index === 2) await student.page.reload();
       await sees(student.page, `Problem ${index + 1} of 10`);
-      assert.equal(await student.page.locator(".solution, .reason, .stage, main a").count(), 0);
+      assert.equal(await student.page.locator(".solution, .reason, .deciding, main a").count(), 0);
       assert.ok(!(await student.page.content() + student.page.url()).includes(seed));
-      await submit(student.page, kind, index === wrongTerm ? answer.with(1, [99]) : answer);
+      await submit(student.page, kind, index === wrongTerm ? answer.with(1, wrong(answer[1])) : answer);
       await button(student.page, index === 9 ? "Show my result" : "Next problem").click();
     }
     await button(student.page, "Your result").click();
@@ -108,7 +108,7 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   assert.match(String(await downloaded(page, "CSV with plain ids: By student")), /\r\n"007",10,/);
   await button(page, "Answers").last().click();
   await page.getByText("Problem 1, wrong").click();
-  await sees(page, "Your answer: 99");
+  await sees(page, /Your answer: \d/);
 
   await page.getByRole("link", { name: "Create an assignment" }).click();
   await page.getByRole("link", { name: "Week 3 & <i>4</i>" }).click();
@@ -159,8 +159,8 @@ test("a second tab shows the first answer, and a second student has their own wo
   const other = await context.newPage();
   await other.goto(server.address + STUDENT);
   await enter(other, " ００７");
-  await submit(page, kind, answer.with(1, [99]));
-  await sees(other, "Your answer: 99");
+  await submit(page, kind, answer.with(1, wrong(answer[1])));
+  await sees(other, /Your answer: \d/);
   await button(page, "Use another id").click();
   await page.reload();
   await enter(page, "7");
@@ -253,8 +253,8 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     await page.locator("[type=submit]").click();
     await check("main [role=alert]");
     await enter(page, "W".repeat(64));
-    await submit(page, "vote", [[0], [99]]);
-    await check(".playback .node");
+    await submit(page, "vote", [[0]]);
+    await check(".feedback");
     await page.locator(".assignment-steps button").last().click();
     await check("textarea");
     const text = await page.locator("textarea").inputValue();

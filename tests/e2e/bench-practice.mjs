@@ -15,7 +15,7 @@ function watch() {
     await new Promise((resolve) => { setTimeout(resolve); });
     return performance.now();
   };
-  window.firstShown = window.shown(".exhibit, main:not(.first) .stage .node");
+  window.firstShown = window.shown("main:not(.first) .stage .node");
 }
 
 const server = await serve();
@@ -34,7 +34,7 @@ async function loadMs(query) {
 }
 
 console.log(`Time until a problem appears, for ${SEEDS} seeds of each kind; target 200 ms:`);
-for (const kind of ["vote", "append", "election", "commit", "bug"]) {
+for (const kind of ["node", "vote", "append", "election", "commit", "bug"]) {
   const times = [];
   while (times.length < SEEDS) {
     const { page, done } = await visit(`?practice=${kind}&seed=${SEEDS}`);
@@ -44,7 +44,7 @@ for (const kind of ["vote", "append", "election", "commit", "bug"]) {
         const start = performance.now();
         history.replaceState(null, "", `?practice=${it.kind}&seed=${it.seed}`);
         dispatchEvent(new PopStateEvent("popstate"));
-        return await window.shown(".statement .note", ` ${it.seed}`) - start;
+        return await window.shown(".statement .note span", ` ${it.seed}`) - start;
       }, { kind, seed });
       times.push({ seed, ms: Math.round(ms) });
     } while (times.length < SEEDS && times.length % SEEDS_PER_PAGE > 0);

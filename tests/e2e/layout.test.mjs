@@ -44,6 +44,8 @@ const PANELS = {
 function selectors(words, isAnswered) {
   const current = words.split(" ").filter((word) => word && word[0] !== (isAnswered ? "<" : ">")).map((word) => word.replace(/^[<>]/, ""));
   return current.flatMap((word) => {
+    if (word.startsWith("as-")) return ".viewpoint .switch";
+    if (word === "pair") return ".beside .node .body";
     if (word in CLUSTER || word in PANELS) return CLUSTER[word] ?? PANELS[word];
     if (/^[A-Z]/.test(word)) return `.message[aria-label^="${word}"] .trail`;
     return [PANELS.log, word.startsWith("entry-") ? `.position[data-entry="${word.slice(6)}"]` : `[data-variable="${word}"]`];
@@ -88,7 +90,7 @@ for (const lang of ["en", "zh"]) {
       const check = async (page, label, viewport, inView) => {
         faults.push(...await inspect(page, label, viewport, { inView }));
         const places = await page.evaluate(nodePlaces);
-        const key = `${viewport.width} ${Object.keys(places).length}`;
+        const key = `${viewport.width} ${Object.keys(places).length} ${await page.locator(".pair").count()}`;
         if (!firstPlaces.has(key)) firstPlaces.set(key, places);
         const moved = Object.keys(places).filter((id) => places[id] !== firstPlaces.get(key)[id]);
         faults.push(...moved.map((id) => `${label} ${viewport.width}: node ${id} moved from ${firstPlaces.get(key)[id]} to ${places[id]}`));

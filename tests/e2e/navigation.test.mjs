@@ -73,7 +73,7 @@ test("switching keeps the run, the lesson, the log, the verdict and the practice
   await button(page, "Show an example").click();
   await page.locator(".log-report").waitFor();
   await go(page, "Practice");
-  await page.getByRole("textbox").fill("77");
+  await button(page, "Reject").click();
   await go(page, "Lessons");
   await page.getByRole("link", { name: /Can there be two leaders/ }).click();
   await button(page, "two").click();
@@ -87,7 +87,7 @@ test("switching keeps the run, the lesson, the log, the verdict and the practice
   await go(page, "Check logs");
   await page.getByRole("heading", { name: "1 violation" }).waitFor();
   await go(page, "Practice");
-  assert.equal(await page.getByRole("textbox").inputValue(), "77");
+  assert.equal(await button(page, "Reject").getAttribute("aria-pressed"), "true");
   await go(page, "Lessons");
   await page.locator(".feedback.correct").waitFor();
 });

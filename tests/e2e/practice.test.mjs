@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { submit } from "./answer-form.mjs";
+import { submit, wrong } from "./answer.mjs";
 import { button, go, launch, load, open, pass, serve, setting, until } from "./browser.mjs";
 
 let server;
@@ -20,19 +20,20 @@ const sees = (page, text) => page.getByText(text).first().waitFor();
 const link = (page, name) => page.getByRole("link", { name });
 
 for (const kind of KINDS) {
-  test(`${kind}: the answer is hidden, then graded and played`, async () => {
+  test(`${kind}: the answer is hidden, given on the stage, and graded`, async () => {
     const seed = "18446744073709551615";
     const { page, done } = await start(`?practice=${kind}&seed=${seed}&view=protocol`, { real: false, lessons: true });
     await sees(page, `Problem ${seed}`);
-    assert.equal(await page.locator(".stage, .solution, .reason, :checked, a[href*='#']").count(), 0);
+    assert.equal(await page.locator(".deciding, .solution, .reason, .reveal button, a[href*='#']").count(), 0);
     await submit(page, kind, answer(kind, seed));
     await sees(page, "Your answer is correct.");
-    await button(page, "Pause").click();
-    await pass(page, 5_000);
-    await sees(page, "just before the event");
-    await button(page, "Play").click();
-    await until(page, "the end of the playback", () => button(page, "Replay").isVisible());
-    await page.getByRole("list", { name: "Rules applied" }).getByText(/\d/).first().waitFor();
+    if (kind === "election") {
+      await until(page, "the end of the replay", () => button(page, "Replay").isVisible());
+    } else {
+      assert.equal(await page.locator(".node.remote").count(), 4);
+      await button(page, "The whole cluster").click();
+      assert.equal(await page.locator(".node.remote").count(), 0);
+    }
     assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).map((key) => key.split(".")[1])), ["practice"]);
     await done();
   });
@@ -43,11 +44,12 @@ test("a problem can be solved by keyboard, and the back button returns to it [qu
   const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
   await button(page, "Check answer").press("Enter");
   await sees(page, "Select an option.");
-  await page.locator("[type=radio]:focus").waitFor();
-  await press("ArrowDown", "Tab", "0", "Enter");
+  await page.locator(".invalid button:focus").waitFor();
+  await press(...answer("vote", 1)[0][0] ? ["Tab"] : [], "Enter");
+  await button(page, "Check answer").press("Enter");
   await page.locator("h2:focus", { hasText: "not correct" }).waitFor();
-  await sees(page, "Your answer: 0");
-  await press("Tab", "Enter");
+  await sees(page, /Your answer: (Grant|Reject)/);
+  await press("Tab", "Tab", "Enter");
   await page.locator("h1:focus").waitFor();
   await page.waitForURL(/seed=(?!1$)\d+$/);
   await page.goBack();
@@ -61,10 +63,11 @@ test("the Lessons page offers practice and shows the progress of all tabs", asyn
   await page.getByRole("searchbox").fill("practice commit");
   await link(page, "Up to which index can this leader commit?").click();
   await page.waitForURL(/\?practice=commit&seed=\d+$/);
+  await page.goto(`${server.address}?practice=commit&seed=1`);
   const other = await context.newPage();
   await other.goto(`${server.address}?practice=commit&seed=20261234567`);
   await submit(other, "commit", answer("commit", 20261234567));
-  await submit(page, "commit", [[99]]);
+  await submit(page, "commit", answer("commit", 1).map(wrong));
   await page.getByText("Your progress: 1 of 2 correct").click();
   await sees(page, "This rule will come up more often.");
   const [simulator] = await Promise.all([context.waitForEvent("page"), link(page, "Open this run").click()]);
@@ -78,13 +81,15 @@ test("the Lessons page offers practice and shows the progress of all tabs", asyn
 test("practice continues without storage, and a change of language keeps the draft", async () => {
   const script = () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; };
   const { page, done } = await start("?practice=commit&seed=1", { script });
-  await submit(page, "commit", [[99]]);
+  await submit(page, "commit", answer("commit", 1).map(wrong));
   await sees(page, "could not be saved");
   await button(page, "Next problem").click();
-  await page.getByRole("textbox").fill("99");
+  await page.locator(".logs button.entry").last().click();
+  const draft = await page.locator("output").textContent();
   await setting(page, "Language", "中文");
+  assert.equal(await page.locator("output").textContent(), draft);
   await button(page, "检查答案").click();
-  await sees(page, "你的进度：共 2 题，答对 0 题");
+  await sees(page, "你的进度：共 2 题");
   await done();
 });
 
@@ -123,14 +128,41 @@ test("a worksheet prints without answers, and its key has the native answers [qu
   await done();
 });
 
-test("on a phone, playback waits until it is scrolled into view", async () => {
-  const { page, done } = await start("?practice=append&seed=1", { ...PHONE, real: false });
-  await submit(page, "append", answer("append", 1));
-  await pass(page, 5_000);
-  await page.getByText("just before the event").scrollIntoViewIfNeeded();
-  await until(page, "the end of the playback", () => button(page, "Replay").isVisible());
-  await done();
-});
+const runs = readFileSync(new URL("../golden/play-a-node.txt", import.meta.url), "utf8").split("\n");
+
+/** Reaches a control with the Tab and arrow keys alone, and presses it. */
+async function byKeyboard(control) {
+  for (let presses = 0; ; presses += 1) {
+    assert.ok(presses < 80, `${control} cannot be reached`);
+    const key = await control.evaluate((target) => {
+      const [focused, row] = [document.activeElement, target.closest("tr")];
+      const isAhead = focused.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_FOLLOWING;
+      if (focused === target) return "Enter";
+      return (row?.contains(focused) ? ["ArrowLeft", "ArrowRight"] : ["Shift+Tab", "Tab"])[isAhead ? 1 : 0];
+    });
+    await control.page().keyboard.press(key);
+    if (key === "Enter") return;
+  }
+}
+
+for (const [seed, how, lang, options, select] of [[1, "by keyboard [quick]", "en", {}, byKeyboard], [2, "on a phone", "zh", PHONE, (it) => it.tap()]]) {
+  test(`a node is played to the end of its run across a reload, in ${lang}, ${how}`, async () => {
+    const { page, done } = await start(`?practice=node&seed=${seed}&lang=${lang}`, options);
+    const decisions = JSON.parse(runs[seed].match(/\[.*/)[0]);
+    for (const [index, parts] of decisions.entries()) {
+      if (index === 3) await page.reload();
+      await submit(page, "node", index === 0 ? parts.with(1, wrong(parts[1])) : parts, select);
+      await select(page.locator(".feedback .primary"));
+    }
+    const marks = (await page.locator(".decisions .event-strip button").allTextContents()).map((text) => text[0]);
+    assert.deepEqual(marks, decisions.map((_, index) => index === 0 ? "✗" : "✓"));
+    assert.equal(await page.locator(".node:not(.remote)").count(), 5);
+    await page.locator(".decisions [aria-current]").waitFor();
+    const reviewed = await page.evaluate(() => Object.keys(localStorage).filter((key) => /"missed":1/.test(localStorage[key])));
+    assert.deepEqual(reviewed.map((key) => key.split(".").at(-1)), ["raft-higher-term"]);
+    await done();
+  });
+}
 
 for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone", "en", { ...PHONE, colorScheme: "dark" }]]) {
   test(`axe finds nothing and nothing overflows: ${name}, ${lang}`, async () => {
@@ -147,10 +179,10 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     await check("main [role=alert]");
     for (const kind of KINDS) {
       await page.goto(`${server.address}?practice=${kind}&seed=2`);
-      await page.locator("[type=submit]").click();
-      await check(".invalid");
-      await submit(page, kind, answer(kind, kind === "election" ? 2 : 3));
-      await check(".playback .node");
+      if (kind !== "commit") await page.locator(".answer .primary").click();
+      await check(kind === "commit" ? ".picture .node" : ".invalid");
+      await submit(page, kind, answer(kind, 2), (control) => control.press("Enter"));
+      await check(".feedback");
     }
     for (const query of ["election&worksheet=10", "bug&worksheet=2&key"]) {
       await page.goto(`${server.address}?seed=1&practice=${query}`);

@@ -2,7 +2,7 @@
 // See "Recorded results" in docs/promises.md.
 
 import { readFileSync } from "node:fs";
-import { submit } from "./answer-form.mjs";
+import { submit, wrong } from "./answer.mjs";
 import { act, ask, button, launch, menu, node, open, ready, serve, setting, whatIf } from "./browser.mjs";
 import { SITE, golden, record, storageOf } from "./recordings.mjs";
 import { download, openScenario } from "./visitor.mjs";
@@ -49,7 +49,7 @@ async function practise() {
   await go("?practice=vote&seed=1");
   await submit(page, "vote", JSON.parse(problems.match(/^vote 1 \S+ (\[.*\])/m)[1]));
   await go("?practice=commit&seed=1");
-  await submit(page, "commit", [[99]]);
+  await submit(page, "commit", [[1]]);
 }
 
 async function setAssignment() {
@@ -67,9 +67,9 @@ async function setAssignment() {
   await page.goto(link);
   await page.locator("main input").fill("007");
   await press("Enter");
-  await submit(page, "vote", [[1], [4]]);
+  await submit(page, "vote", [[1]]);
   await button(page, "Next problem").click();
-  await submit(page, "vote", [[0], [99]]);
+  await submit(page, "vote", [[0], wrong([4])]);
 }
 
 async function runExperiment() {

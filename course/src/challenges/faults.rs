@@ -9,7 +9,7 @@ use raftwerk::lesson::challenge::Check::{HasSnapshot, Is, Sent, Steady};
 use raftwerk::lesson::challenge::Tool;
 use raftwerk::raft::classic::Backtracking;
 use raftwerk::scenario::Run;
-use raftwerk::session::Condition::{Broken, Copies, EntryTerm, Leaders, Value};
+use raftwerk::session::Condition::{Broken, Copies, Entries, EntryTerm, Leaders, Value};
 
 /// A cluster with a range of election timeouts and a range of latencies.
 fn timed(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u32)) -> Run {
@@ -119,6 +119,16 @@ pub fn design(lesson: &str) -> Option<Design> {
             failures: vec![Is(EntryTerm { node: 3, offset: 1, term: 1 })],
             solution: &[Snapshot(1), Restart(3)],
             ..on(manual(3, |_| ()))
+        },
+        "what-a-node-knows" => Design {
+            setup: &[Timeout(1), Wait(1_000)],
+            given: vec![leader(1)],
+            tools: &[Tool::Partition, Tool::Timeout, Tool::Write],
+            actions: 4,
+            goal: vec![leader(1), Is(Entries { node: 1, count: 0 }), Is(committed(0, 0))],
+            failures: vec![not(leader(1))],
+            solution: &[Split(&[&[2, 3, 4, 5], &[1]]), Timeout(3), Write(3, 1)],
+            ..on(manual(5, |_| ()))
         },
         _ => return None,
     })

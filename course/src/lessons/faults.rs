@@ -24,6 +24,7 @@ pub static ALL: &[Plan] = &[
     super::timing::PLAN,
     super::figure_16::PLAN,
     super::snapshots::PLAN,
+    super::knowledge::PLAN,
 ];
 
 // Can a leader that was voted out still finish a write?

@@ -9,6 +9,7 @@ mod figures;
 mod first_hour;
 mod joint_consensus;
 mod kafka;
+mod knowledge;
 mod leases;
 mod log_repair;
 mod outages;

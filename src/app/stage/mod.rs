@@ -9,3 +9,4 @@ pub mod run;
 pub mod saved_runs;
 pub mod timeline;
 pub mod toolbar;
+pub mod viewpoint;

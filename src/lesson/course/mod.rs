@@ -265,6 +265,11 @@ impl Course {
         replay(self.run(), self.begins())
     }
 
+    /// The start of the run with which the chapter compares its own.
+    pub(crate) fn paired_run(&self) -> Option<Session> {
+        replay(&self.current().next_run, 0)
+    }
+
     /// The chapter's run, as the fragment of a link.
     #[must_use]
     pub fn run(&self) -> &str {

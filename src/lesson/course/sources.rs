@@ -30,6 +30,7 @@ impl Course {
         let chapters = chapters.into_iter().zip(words.chapters).zip(&variant.places);
         let steps = chapters.map(|((chapter, words), &(position, answer_position))| Step {
             run: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
+            next_run: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
             position,
             answer_position,
             nodes: chapter.looks_at,

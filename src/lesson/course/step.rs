@@ -61,6 +61,8 @@ pub(super) struct Step {
     pub notes: Notes,
     /// The link to the run. Empty for a challenge, whose attempt provides the run.
     pub run: String,
+    /// The link to the lesson's next run, which the chapter may show beside its own.
+    pub next_run: String,
     pub position: u64,
     /// The position at which the run shows the answer.
     pub answer_position: Option<u64>,

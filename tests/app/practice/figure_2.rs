@@ -83,6 +83,7 @@ pub fn solve(kind: Kind, exhibits: &[Exhibit]) -> Vec<Vec<u64>> {
             let wins = |row| running().filter(|(_, voter)| last(row) >= last(voter)).count() >= 3;
             vec![running().filter(|(_, row)| wins(row)).map(|(number, _)| number).collect()]
         }
+        Kind::Node => unreachable!("a run has no worksheet"),
         Kind::Bug => {
             let wrong = || (1..).zip(exhibits).filter(|(_, it)| handle(it, "") != displayed_result(it));
             let explains = |id| wrong().any(|(_, it)| handle(it, id) == displayed_result(it));

@@ -1,7 +1,7 @@
 //! URLs, grading and stored progress.
 
 use raftwerk::page::outside::{Outside, Slot};
-use raftwerk::page::practice::{Attempt, Progress, Request};
+use raftwerk::page::practice::{Progress, Request};
 use raftwerk::practice::{Case, Kind, Problem};
 
 #[derive(Default)]
@@ -57,23 +57,15 @@ fn invalid_parameters_are_named() {
 }
 
 #[test]
-fn every_part_of_an_answer_is_graded_and_unreadable_input_is_not() {
+fn every_part_of_an_answer_is_graded() {
     for kind in Kind::ALL {
-        let mut solved = Attempt::new(Problem::generate(kind, 1).unwrap());
-        let answer = solved.problem.answer();
-        answer.iter().enumerate().for_each(|(input, (_, values))| solved.edit(input, format!("{values:?}")));
-        for input in 0..answer.len() {
-            let huge = "1 ".repeat(100_000) + "x";
-            for (text, totals) in
-                [(solved.draft(input), (1, 1)), ("９", (0, 1)), ("", (0, 0)), ("-1", (0, 0)), (&huge, (0, 0))]
-            {
-                let (mut attempt, mut progress, mut storage) =
-                    (solved.clone(), Progress::default(), Storage::default());
-                attempt.edit(input, text.to_owned());
-                attempt.submit(&mut progress, &mut storage);
-                assert_eq!(progress.totals(kind, &storage), totals, "{kind:?} {input}");
-                assert_eq!(attempt.error(input).is_some(), attempt.submitted().is_none());
-            }
+        let problem = Problem::generate(kind, 1).unwrap();
+        let correct: Vec<_> = problem.answer().into_iter().map(|(_, values)| values).collect();
+        for wrong in 0..=correct.len() {
+            let (mut given, mut progress, mut storage) = (correct.clone(), Progress::default(), Storage::default());
+            given.iter_mut().skip(wrong).take(1).for_each(|values| *values = vec![9]);
+            progress.record_answer(&problem, &given, &mut storage);
+            assert_eq!(progress.totals(kind, &storage), (u64::from(wrong == correct.len()), 1), "{kind:?} {wrong}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::practice::figure_2::solve;
 use crate::seeds::{is_quick, seeds};
-use raftwerk::page::practice::{Playback, exhibits, explanation};
+use raftwerk::page::practice::{exhibits, explanation};
 use raftwerk::practice::{Case, Delivery, Kind, Message, NodeState, Problem, Question};
 use raftwerk::raft::{ReplicaId, RoleKind, Verdict};
 use raftwerk::scenario::link;
@@ -60,13 +60,16 @@ fn the_answer_agrees_with_playing_the_linked_run() {
     for problem in &*PROBLEMS {
         let url = url(problem);
         for (index, (record, positions)) in problem.demonstrations().into_iter().enumerate() {
-            let playback = Playback::new(record, positions.clone());
-            let mut session = Session::open(link::decode(&playback.link).unwrap().unwrap()).unwrap();
+            let start = raftwerk::scenario::Record { position: positions.start, ..record.clone() };
+            let mut session = Session::open(link::decode(&link::encode(&start)).unwrap().unwrap()).unwrap();
+            let mut copy = session.clone();
+            let ((), checks) = raftwerk::raft::checks::record(|| positions.clone().for_each(|_| assert!(copy.step())));
             match &problem.question {
                 Question::Delivery(delivery) => {
                     assert!(!delivery.is_violation(), "{url}");
                     assert_delivery(&mut session, delivery, &url);
                 }
+                Question::Response(_) | Question::Run { .. } => unreachable!(),
                 Question::Bug { events, .. } => assert_delivery(&mut session, &events[index], &url),
                 Question::Election(election) => {
                     assert_eq!(session.leader(), None, "{url}");
@@ -79,8 +82,7 @@ fn the_answer_agrees_with_playing_the_linked_run() {
             }
             // A follower records the conflict rule only if there is a conflict.
             if index == problem.deciding_demonstration() && problem.case != Case::KnownEntries {
-                let mut applied = playback.frames.iter().flat_map(|frame| &frame.rules);
-                assert!(applied.any(|it| it.rule == problem.case.rule()), "{url}");
+                assert!(checks.iter().any(|it| it.rule == problem.case.rule()), "{url}");
             }
         }
         assert!(explanation(problem).concat().contains(|it: char| it.is_ascii_digit()), "{url}");
@@ -107,6 +109,7 @@ fn winning_guesses(problem: &Problem) -> Vec<String> {
             add("all nodes", running().map(|it| it.0).collect());
             add("longest logs", running().filter(|(_, node)| node.log.len() == longest).map(|it| it.0).collect());
         }
+        Question::Response(_) | Question::Run { .. } => unreachable!(),
         Question::Bug { .. } => guesses.push(format!("rule {:?}", answer[1])),
     }
     guesses

@@ -2,7 +2,7 @@
 
 use super::page::Storage;
 use raftwerk::page::outside::Outside;
-use raftwerk::page::practice::{Attempt, Progress};
+use raftwerk::page::practice::Progress;
 use raftwerk::practice::{Case, Kind, Problem, Question};
 
 type Values = Vec<Vec<u64>>;
@@ -14,9 +14,7 @@ fn problems(kind: Kind, case: Case) -> impl Iterator<Item = Problem> {
 fn submit(problem: &Problem, change: impl FnOnce(&mut Values), storage: &mut Storage) {
     let mut values = problem.answer().into_iter().map(|(_, values)| values).collect();
     change(&mut values);
-    let mut attempt = Attempt::new(problem.clone());
-    values.iter().enumerate().for_each(|(input, values)| attempt.edit(input, format!("{values:?}")));
-    attempt.submit(&mut Progress::default(), storage);
+    Progress::default().record_answer(problem, &values, storage);
 }
 
 fn due(kind: Kind, storage: &Storage) -> Vec<&'static str> {

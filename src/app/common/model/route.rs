@@ -9,6 +9,8 @@ use crate::scenario::Run;
 pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "select", "step"];
 /// The parameter that opens *Why?*. It is part of the view too.
 pub const WHY: &str = "why";
+/// The parameter that shows the run as one node sees it.
+pub const NODE: &str = "node";
 
 /// A view that covers the run, and has an entry in the browser's history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -200,7 +202,7 @@ impl Route {
             fragment: fragment.to_owned(),
             screen: if experiment.is_some() { Some(Screen::WhatIf) } else { screen },
             experiment,
-            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY])),
+            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE])),
             other: query,
         }
     }

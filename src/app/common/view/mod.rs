@@ -9,6 +9,7 @@ pub mod counterexample;
 pub mod disk_work;
 pub mod flights;
 pub mod message_filter;
+pub mod observation;
 pub mod rpc;
 pub mod values;
 pub mod wording;

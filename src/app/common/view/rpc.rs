@@ -124,6 +124,17 @@ impl Namer {
         Self { term_prefix, requests, first: wording::words(session).first, keys }
     }
 
+    /// Names a reply by its own content alone.
+    pub(crate) fn without_history(session: &Session) -> Self {
+        let words = wording::words(session);
+        Self {
+            term_prefix: wording::term_prefix(words),
+            requests: BTreeMap::new(),
+            first: words.first,
+            keys: BTreeMap::new(),
+        }
+    }
+
     /// For the messages that are in flight or were just lost.
     pub(crate) fn in_flight(session: &Session) -> Self {
         let sent = session.sim().flights().map(|(_, flight)| flight.sent_us);

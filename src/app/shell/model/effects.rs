@@ -106,6 +106,7 @@ impl Page {
                 self.control().move_time(TimeMsg::GoToStep(position), outside);
                 self.look.select_event(event);
             }
+            Effect::SeeAs(viewpoint) => self.control().see_as(viewpoint),
             Effect::Notify(notice) => {
                 if matches!(notice, Notice::Failed(Failure::WorkerBlocked(_))) {
                     jobs::abandon(self);

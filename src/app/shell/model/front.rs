@@ -8,7 +8,7 @@ use super::page::Page;
 use super::released::Msg;
 use super::shortcuts::{self, Shortcut};
 use crate::app::common::model::environment::Outside;
-use crate::app::common::model::route::{Parameters, Route, WHY};
+use crate::app::common::model::route::{NODE, Parameters, Route, WHY};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -143,6 +143,7 @@ impl Page {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));
         view.set(WHY, self.panels.why.parameter());
+        view.set(NODE, self.context().viewer());
         Route { view, ..Route::default() }.to_url(address)
     }
 
@@ -151,6 +152,7 @@ impl Page {
         read_view(&mut self.look, &mut self.protocol, is_shared_run, &parameter);
         self.panels.why.requested = parameter(WHY);
         self.control().go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
+        self.look.requested_viewer = parameter(NODE);
         self.project();
     }
 }

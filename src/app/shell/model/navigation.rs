@@ -146,13 +146,25 @@ impl Page {
     fn set_aside(&mut self, run: Option<Session>) -> SetAside {
         let panels = PanelState { owner: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
         let fragment = self.navigation.fragment.clone();
-        SetAside { run, fragment, panels, beside: self.beside.take(), later_us: self.later_us.take() }
+        SetAside {
+            run,
+            fragment,
+            panels,
+            beside: self.beside.take(),
+            later_us: self.later_us.take(),
+            viewpoint: self.look.viewpoint.take(),
+        }
     }
 
-    fn bring_back(&mut self, SetAside { fragment, panels, beside, later_us, .. }: SetAside, outside: &mut dyn Outside) {
+    fn bring_back(
+        &mut self,
+        SetAside { fragment, panels, beside, later_us, viewpoint, .. }: SetAside,
+        outside: &mut dyn Outside,
+    ) {
         outside.set_fragment(&fragment);
         self.look.show(panels.owner);
-        (self.panels, self.beside, self.later_us) = (panels, beside, later_us);
+        self.look.viewpoint = viewpoint.or(self.look.viewpoint);
+        (self.panels, self.beside, self.later_us) = (panels, beside.or(self.beside.take()), later_us);
     }
 
     /// Sets the sandbox aside, before a lesson or a walkthrough takes the stage.

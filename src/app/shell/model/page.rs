@@ -24,6 +24,7 @@ use crate::app::stage::run::model::look::Look;
 use crate::app::stage::run::model::panes::ProtocolView;
 use crate::app::stage::run::model::tools::Toolbar;
 use crate::app::stage::saved_runs::model::current::Runs;
+use crate::app::stage::viewpoint::model::NodeViews;
 use crate::session::Session;
 use crate::text::Notice;
 
@@ -69,6 +70,7 @@ pub struct Page {
     pub(crate) share: Recording,
     pub(crate) state_editor: StateEditor,
     pub(crate) toolbar: Toolbar,
+    pub(crate) viewpoint: NodeViews,
     pub(crate) what_if: WhatIf,
 }
 
@@ -100,6 +102,7 @@ impl Page {
             share: Recording::default(),
             state_editor: StateEditor::restore(outside),
             toolbar: Toolbar::default(),
+            viewpoint: NodeViews::default(),
             what_if: WhatIf::restore(outside),
         };
         page.look.is_close = page.choices.is_close;

@@ -6,7 +6,7 @@ use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::why::model::Why;
 use crate::app::places::check_logs::model::state::Traced;
 use crate::app::stage::run::model::comparison::Beside;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::look::{Overlay, Viewpoint};
 use crate::session::Session;
 
 /// An entry of the header.
@@ -48,6 +48,7 @@ pub struct SetAside {
     pub panels: PanelState,
     pub beside: Option<Beside>,
     pub later_us: Option<u64>,
+    pub viewpoint: Option<Viewpoint>,
 }
 
 #[derive(Clone, Debug, Default)]

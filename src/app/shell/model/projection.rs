@@ -4,13 +4,17 @@ use super::page::Page;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
 use crate::app::panels::protocol_view::model::url::read_selection;
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, arrange_run};
-use crate::app::stage::cluster::view::scene::scene;
+use crate::app::stage::cluster::view::badges::{Badges, badges};
+use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::narration::model::narrate;
 use crate::app::stage::narration::view::summary::Narration;
+use crate::app::stage::run::model::comparison::Beside;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::view::events::{TimelineEvent, nearby_events};
 use crate::app::stage::timeline::view::reigns::{Reigns, reigns};
+use crate::app::stage::viewpoint::view::text::own_narration;
+use crate::app::stage::viewpoint::view::timeline::{own_events, own_reigns};
 use std::rc::Rc;
 
 impl Page {
@@ -20,6 +24,31 @@ impl Page {
     }
 
     pub(crate) fn project(&mut self) {
+        self.project_cluster();
+        self.viewpoint = std::mem::take(&mut self.viewpoint).following(self.context());
+        if let Some(view) = &self.viewpoint.main {
+            self.scene = Some(view.picture.scene.clone());
+        }
+    }
+
+    /// The scene of the run that is being compared.
+    pub(crate) fn scene_beside(&self) -> Option<&Scene> {
+        self.viewpoint.beside.as_ref().map(|view| &view.picture.scene).or(self.beside.as_ref().map(Beside::scene))
+    }
+
+    /// By node id.
+    pub(crate) fn badges(&self) -> Vec<Badges> {
+        if let Some(view) = &self.viewpoint.main {
+            return view.picture.badges.clone();
+        }
+        let keeps_tally = self.context().references().is_some_and(|references| references.has_votes);
+        self.session()
+            .filter(|_| !self.look.panel.is_new())
+            .map(|session| badges(session, keeps_tally))
+            .unwrap_or_default()
+    }
+
+    fn project_cluster(&mut self) {
         if let Some(traced) = &self.traced {
             self.scene =
                 traced.read.as_ref().ok().map(|replay| crate::app::places::check_logs::view::replay::scene(replay));
@@ -56,6 +85,7 @@ impl Page {
         if self.panels.why.open.is_none() && self.look.overlay() == Overlay::Why {
             self.look.close();
         }
+        self.control().follow_viewpoint();
         self.protocol.follow(&self.look);
         let pane = if self.look.is_close {
             Some(self.protocol.pane)
@@ -77,6 +107,7 @@ impl Page {
     pub(crate) fn contents(&self, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
         match &self.traced {
             Some(log) => log.contents(self.context(), shows, widths),
+            None if let Some(view) = &self.viewpoint.main => Contents::of_node(self.context(), view, widths.table),
             None => Contents::of(self.context(), &self.executor, &self.outcomes, shows, widths),
         }
     }
@@ -95,6 +126,7 @@ impl Page {
     pub fn narration(&self) -> Option<Narration> {
         match &self.traced {
             Some(traced) => traced.read.as_deref().ok().map(crate::app::places::check_logs::view::replay::narration),
+            None if let Some(view) = &self.viewpoint.main => Some(own_narration(self.session()?, &view.seen)),
             None => narrate(self.context()),
         }
     }
@@ -104,7 +136,11 @@ impl Page {
         let run = self.context();
         let session = run.session.filter(|_| run.is_sandbox() || run.look.is_close)?;
         let has_future = run.is_sandbox() && !run.is_asking();
-        Some(if run.is_moving { Vec::new() } else { nearby_events(session, run.look.is_close, has_future) })
+        Some(match &self.viewpoint.main {
+            _ if run.is_moving => Vec::new(),
+            Some(view) => own_events(session, &view.seen),
+            None => nearby_events(session, run.look.is_close, has_future),
+        })
     }
 
     /// The leaders over time. A lesson shows only the past, so that it does not reveal an answer.
@@ -114,6 +150,9 @@ impl Page {
             return Some(traced.reigns.clone());
         }
         let session = self.session()?;
+        if let Some(node) = self.context().viewer() {
+            return Some(Rc::new(own_reigns(session, node)));
+        }
         let all = reigns(session);
         let is_lesson = self.school.course().is_some();
         Some(Rc::new(if is_lesson { all.until_now(session.playhead_us(), session.next_due_us()) } else { all }))

@@ -43,14 +43,15 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
     if event.default_prevented() || event.is_composing() || event.key_code() == IME_KEY_CODE || event.alt_key() {
         return None;
     }
+    if let (" " | "Enter", Some(thing)) = (event.key().as_str(), thing(event)) {
+        return Some(RootMsg::Activate(thing));
+    }
     // A screen scrolls, and *Practice* has no keys.
     let is_reading = browser::has(".screen, .header .drawer");
     if is_reading && !matches!(event.key().as_str(), "Escape" | "?") || browser::has(".practice") {
         return None;
     }
-    if let (" " | "Enter", Some(thing)) = (event.key().as_str(), thing(event)) {
-        return Some(RootMsg::Activate(thing));
-    }
+
     key(event).map(RootMsg::Key)
 }
 

@@ -12,7 +12,7 @@ use crate::tr;
 
 /// The option with which the sandbox offers to replay a stalled run.
 pub fn offered_safeguard(run: RunContext<'_>) -> Option<Safeguard> {
-    run.session.filter(|_| run.is_sandbox() && !run.time.is_going()).and_then(safeguard)
+    run.session.filter(|_| run.is_sandbox() && !run.time.is_going() && run.viewer().is_none()).and_then(safeguard)
 }
 
 /// Whether the last event was a drop or a client's request. The change before it would seem to be its result.

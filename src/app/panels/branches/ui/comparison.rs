@@ -4,14 +4,18 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::ui::viewport::Viewport;
+use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::node_table::view::columns::Room;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::comparison::Which;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::viewpoint::model::NodeView;
+use crate::app::stage::viewpoint::view::table::known_table;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::session::Session;
@@ -29,6 +33,7 @@ pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
     let (beside, session) = (run.beside?, run.session?);
     let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
     Some(match beside.which() {
+        _ if beside.is_pair() => (label!("viewpoint-left"), label!("viewpoint-right")),
         Which::Future(id) => (name_of(session, session.branch()), name_of(session, id)),
         Which::Protocol => (protocol(session), protocol(beside.session())),
     })
@@ -44,6 +49,7 @@ pub fn here(run: RunContext<'_>) -> Html {
 pub fn beside(
     run: RunContext<'_>,
     picture: &Viewport,
+    view: Option<&NodeView>,
     pointed: ReplicaSet,
     table_rem: Option<f64>,
     tell: &Callback<Effect>,
@@ -51,16 +57,26 @@ pub fn beside(
     let (Some(beside), Some(session)) = (run.beside, run.session) else { return html! {} };
     let heading = headings(run).map_or_else(String::new, |(_, there)| there);
     let put_away = tell.reform(|_: MouseEvent| Effect::Branches(FuturesMsg::Compare(None)));
-    let difference = session.first_difference(beside.session()).filter(|_| matches!(beside.which(), Which::Future(_)));
+    let difference = session
+        .first_difference(beside.session())
+        .filter(|_| matches!(beside.which(), Which::Future(_)) && !beside.is_pair() && view.is_none());
+    let (scene, badges) = view.map_or_else(
+        || (beside.scene(), badges(beside.session(), false)),
+        |it| (&it.picture.scene, it.picture.badges.clone()),
+    );
     let stage = match &picture.floor {
         Some(floor) => html! {
-            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} floor={floor.clone()} motion={picture.motion.clone()}
+            <Stage names={Rc::from(session.names())} scene={Rc::new(scene.clone())} badges={Rc::from(badges)} floor={floor.clone()} motion={picture.motion.clone()}
                 chosen={None::<Chosen>} pointed={pointed} on_press={Callback::noop()} />
         },
         None => html! { <svg class="stage" ref={picture.motion.stage()} /> },
     };
-    let table =
-        table_rem.map(|width_rem| Rc::new(node_table(beside.session(), &Request { width_rem, ..Request::default() })));
+    let table = table_rem.map(|width_rem| {
+        Rc::new(match view {
+            Some(view) => known_table(beside.session(), view.seen.node, Room { width_rem, is_large: false }, false),
+            None => node_table(beside.session(), &Request { width_rem, ..Request::default() }),
+        })
+    });
     html! {
         <section class="beside" aria-label={heading.clone()}>
             <p class="heading">
@@ -71,7 +87,9 @@ pub fn beside(
                 if let Some(step) = difference {
                     <button class="text-button" type="button" onclick={tell.reform(move |_: MouseEvent| Effect::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
                 }
-                <button class="text-button" type="button" onclick={put_away}>{ label!("panel-close") }</button>
+                if !beside.is_pair() {
+                    <button class="text-button" type="button" onclick={put_away}>{ label!("panel-close") }</button>
+                }
             </p>
             { stage }
             if let Some(table) = table {

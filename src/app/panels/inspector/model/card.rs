@@ -5,15 +5,16 @@ use crate::app::common::view::flights::{find, message_of};
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
-use crate::app::panels::inspector::view::event::{EventView, When, event_view};
+use crate::app::panels::inspector::view::event::{EventView, When, event_view, past_event};
 use crate::app::panels::inspector::view::replay::Transition;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::node_table::view::variables::{TERM_KEYS, VOTE_KEYS};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::{LookMsg, Panel, Viewpoint};
 use crate::app::stage::run::model::subject_actions::Offer;
+use crate::app::stage::viewpoint::model::NodeView;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
@@ -46,6 +47,8 @@ pub struct Inspection {
     pub actions: Vec<Offer>,
     /// A node's election timer.
     pub timer: Option<Offer>,
+    /// Opens the view of a node.
+    pub view: Option<Offer>,
     /// What *More* does, if the card has that button.
     pub more: Option<Effect>,
     pub details: Option<Details>,
@@ -129,6 +132,10 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
     Inspection { event: Some(event), ..card }
 }
 
+fn see_as(node: ReplicaId) -> Offer {
+    Offer::new(label!("viewpoint-enter"), Effect::SeeAs(Some(Viewpoint::of(node))))
+}
+
 fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Chosen) -> Option<Offer> {
     let Chosen::Node(id) = subject else { return None };
     let name = sim.campaign(id).filter(|_| !run.is_asking())?;
@@ -164,6 +171,10 @@ impl Inspection {
             text: details.reason.clone(),
             actions: run.actions_on(subject),
             timer: election_timer(run, session.sim(), subject),
+            view: match subject {
+                Chosen::Node(id) if !run.school.has_task() => Some(see_as(id)),
+                _ => None,
+            },
             ..Self::default()
         });
         Some(card.with_details(run, subject, details))
@@ -178,6 +189,20 @@ impl Inspection {
         let last = last.filter(|last| !last.checks.is_empty())?;
         let title = label!("rules-by", node = wording::node(session, last.node?), event = session.begun());
         Some(Self { title, rules: applied_rules(session, &last.checks), ..Self::default() })
+    }
+
+    /// In the view of one node: what it knows of the selected node, or else the message that it has just handled.
+    pub fn of_node_view(run: RunContext<'_>, view: &NodeView) -> Option<Self> {
+        let session = run.session?;
+        if let Some(Chosen::Node(id)) = run.look.subject() {
+            let text = view.picture.scene.nodes.get(id.index())?.name.clone().into();
+            let view = (id != view.seen.node).then(|| see_as(id));
+            return Some(Self { title: wording::node(session, id), is_selected: true, text, view, ..Self::default() });
+        }
+        let last =
+            view.seen.events().last().filter(|it| it.received.is_some() && run.is_sandbox() && !run.is_moving)?;
+        let event = past_event(session, last.step).filter(|event| !event.rows.is_empty())?;
+        Some(Self { title: event.title.clone(), event: Some(EventView { reaction: None, ..event }), ..Self::default() })
     }
 
     /// The receiver and the keys of its variable in the node table, if that variable decides a pending delivery.

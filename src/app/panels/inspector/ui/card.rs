@@ -65,13 +65,17 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_s
     let can_drag = card.primary.is_some()
         && card.event.as_ref().is_some_and(|it| it.when == When::Pending && message_of(it.name).is_some());
     // While the user steps from message to message, the buttons stay in place.
-    let is_steady = card.event.is_some() && card.rules.is_empty() && card.details.is_none() && run.is_sandbox();
+    let is_steady =
+        card.is_selected && card.event.is_some() && card.rules.is_empty() && card.details.is_none() && run.is_sandbox();
     html! {
         <>
             <section class={classes!("inspector", card.is_selected.then_some("selected"), is_steady.then_some("steady"))} tabindex="0"
                 aria-labelledby="inspector-title" onkeydown={keys(card, on)}>
                 <div class="inspector-bar">
                     <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>{ card.title.clone() }</h2>
+                    if let Some(view) = &card.view {
+                        { button(view, "button quiet small see-as", on) }
+                    }
                     if let Some(it) = card.pager {
                         { pager(it, on) }
                     }

@@ -19,6 +19,8 @@ use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::viewpoint::model::NodeView;
+use crate::app::stage::viewpoint::view::table::known_table;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::outcome::outcomes;
@@ -115,6 +117,16 @@ impl Contents {
             executors: has_executors.then(|| Rc::new(modes.executors(session, before, shows(Pane::Modes)))),
             outcomes: is_forecast(Pane::Election).then(|| cards(session, &outcomes(session), sampling.shares(session))),
             forecasts: (is_forecast(Pane::Entries) && !is_playing).then(|| entries(session)),
+        }
+    }
+
+    /// What remains in the view of one node.
+    pub fn of_node(run: RunContext<'_>, view: &NodeView, room: Room) -> Self {
+        let table = |session| Rc::new(known_table(session, view.seen.node, room, run.school.course().is_none()));
+        Self {
+            inspection: Inspection::of_node_view(run, view).map(Rc::new),
+            table: run.session.map(table),
+            ..Self::default()
         }
     }
 

@@ -24,7 +24,7 @@ use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
 use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::app::stage::run::ui::tab;
 use crate::label;
-use crate::raft::Variant;
+use crate::raft::{ReplicaSet, Variant};
 use crate::sim::FlightName;
 use yew::prelude::*;
 
@@ -139,8 +139,14 @@ impl Panels<'_> {
             offsets: self.run.referenced_offsets(),
             cell: self.contents.inspection.as_ref().and_then(|it| it.deciding_variable()),
         };
-        let (has_details, is_playing) = (self.run.session.is_some(), self.run.is_moving);
-        html! { <Table table={table.clone()} {highlights} on={self.send.clone()} {has_details} {is_playing} /> }
+        let selectable: ReplicaSet = self
+            .run
+            .session
+            .filter(|_| self.run.viewer().is_none())
+            .into_iter()
+            .flat_map(|it| it.sim().ids())
+            .collect();
+        html! { <Table table={table.clone()} {highlights} on={self.send.clone()} {selectable} is_playing={self.run.is_moving} /> }
     }
 
     /// The legend, or while the user pages through a long log, the controls for that.

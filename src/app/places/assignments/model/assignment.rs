@@ -9,14 +9,15 @@ use crate::scenario::plain;
 
 pub const PROBLEMS_MAX: usize = 50;
 pub const CHALLENGES_MAX: usize = 10;
+pub const KINDS: [Kind; 6] = [Kind::Vote, Kind::Append, Kind::Election, Kind::Commit, Kind::Bug, Kind::Node];
 const SERIALS: u64 = 1_000_000;
 /// The random stream of the seeds. The generator uses one for each kind, and `Progress` uses 255.
 const STREAM: u8 = 254;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Assignment {
-    /// The number of problems of each kind, in the order of [`Kind::ALL`].
-    pub counts: [usize; 5],
+    /// The number of problems of each kind, in the order of [`KINDS`].
+    pub counts: [usize; 6],
     /// Distinguishes assignments with the same counts.
     serial: u64,
     /// The [key](challenge_key) of each challenge, and then zeros.
@@ -28,13 +29,14 @@ pub fn challenge_key(lesson: &str) -> u32 {
     u32::from_str_radix(&checksum(lesson), 16).unwrap_or(0) % 99_999 + 1
 }
 
-/// Version 2 of the link and of the result adds challenges. An assignment without any still uses version 1.
-pub const VERSIONS: [char; 2] = ['1', '2'];
+/// Version 2 of the link and of the result adds challenges, and version 3 adds *Play a node*. An assignment uses the
+/// lowest version that can hold it.
+pub const VERSIONS: [char; 3] = ['1', '2', '3'];
 
 impl Assignment {
     /// Reads the counts of the form, where an empty field means 0. The error is a message for the lecturer.
-    pub fn new(typed: &[String; 5], keys: &[u32], entropy: u64) -> Result<Self, String> {
-        let mut counts = [0; 5];
+    pub fn new(typed: &[String], keys: &[u32], entropy: u64) -> Result<Self, String> {
+        let mut counts = [0; 6];
         for (count, text) in counts.iter_mut().zip(typed).filter(|(_, text)| !text.trim().is_empty()) {
             let number = text.trim().chars().map(narrow).collect::<String>().parse().ok();
             *count = number
@@ -58,7 +60,7 @@ impl Assignment {
     }
 
     pub fn version(&self) -> char {
-        VERSIONS[usize::from(!self.challenges().is_empty())]
+        VERSIONS[if self.counts[Kind::Node as usize] > 0 { 2 } else { usize::from(!self.challenges().is_empty()) }]
     }
 
     /// The number of problems and challenges.
@@ -73,23 +75,28 @@ impl Assignment {
 
     /// The kind of each problem.
     pub fn kinds(&self) -> Vec<Kind> {
-        Kind::ALL.into_iter().zip(self.counts).flat_map(|(kind, count)| std::iter::repeat_n(kind, count)).collect()
+        KINDS.into_iter().zip(self.counts).flat_map(|(kind, count)| std::iter::repeat_n(kind, count)).collect()
     }
 
     pub fn serial(&self) -> String {
         format!("{:06}", self.serial)
     }
 
-    /// Two digits for each count, six for the serial number and five for each challenge. They identify the assignment
-    /// in results and storage.
+    /// Two digits for each of the first five counts, six for the serial number, five for each challenge, and two for the
+    /// runs of *Play a node* if there are any. They identify the assignment in results and storage.
     pub fn digits(&self) -> String {
-        let digits = self.counts.map(|count| format!("{count:02}")).concat() + &self.serial();
-        self.challenges().iter().fold(digits, |digits, key| format!("{digits}{key:05}"))
+        let [single @ .., runs] = self.counts.map(|count| format!("{count:02}"));
+        let digits =
+            self.challenges().iter().fold(single.concat() + &self.serial(), |digits, key| format!("{digits}{key:05}"));
+        if runs == "00" { digits } else { digits + &runs }
     }
 
     pub fn from_digits(digits: &str) -> Option<Self> {
-        let mut counts = [0; 5];
-        for (index, count) in counts.iter_mut().enumerate() {
+        let mut counts = [0; 6];
+        if digits.len().checked_sub(16)? % 5 == 2 {
+            counts[Kind::Node as usize] = digits.get(digits.len() - 2..)?.parse().ok()?;
+        }
+        for (index, count) in counts.iter_mut().enumerate().take(Kind::ALL.len()) {
             *count = digits.get(2 * index..2 * index + 2)?.parse().ok()?;
         }
         let mut challenges = [0; CHALLENGES_MAX];
@@ -122,7 +129,7 @@ impl Assignment {
         const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
         let mut draws = Draws::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
         let mut seeds = Vec::new();
-        for (kind, count) in Kind::ALL.into_iter().zip(self.counts) {
+        for (kind, count) in KINDS.into_iter().zip(self.counts) {
             let (mut unused, end) = (Vec::new(), seeds.len() + count);
             while seeds.len() < end {
                 if unused.is_empty() {
@@ -140,7 +147,7 @@ impl Assignment {
 
     /// The counts in words.
     pub fn summary(&self) -> String {
-        let used = Kind::ALL.into_iter().zip(self.counts).filter(|&(_, count)| count > 0);
+        let used = KINDS.into_iter().zip(self.counts).filter(|&(_, count)| count > 0);
         let mut parts: Vec<_> = used.map(|(kind, count)| format!("{count}\u{a0}×\u{a0}{}", name(kind))).collect();
         let count = self.challenges().len();
         parts.extend((count > 0).then(|| format!("{count}\u{a0}×\u{a0}{}", label!("assignment-challenges"))));

@@ -278,7 +278,10 @@ impl Collection {
             solved.push(is_solved(self.assignment.challenges()[solved.len()], &submission.runs[solved.len()], units));
             return true;
         }
-        let grade = |given: &Vec<_>| problem(self.assignment.seeds(&submission.id)[marks.len()]).marks(given);
+        let grade = |given: &Vec<_>| {
+            let problem = problem(self.assignment.seeds(&submission.id)[marks.len()]);
+            if given.len() == problem.answer().len() { problem.marks(given) } else { Vec::new() }
+        };
         let next = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();
         marks.push(next);
         true

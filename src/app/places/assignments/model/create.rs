@@ -1,6 +1,6 @@
 //! The form of *Create an assignment*.
 
-use super::assignment::Assignment;
+use super::assignment::{Assignment, KINDS};
 use super::pages::AssignmentPage;
 use crate::app::common::model::environment::Outside;
 use crate::practice::Kind;
@@ -17,7 +17,7 @@ pub enum CreateMsg {
 #[derive(Debug)]
 pub struct Create {
     pub title: String,
-    pub counts: [String; 5],
+    pub counts: [String; 6],
     pub challenges: Vec<u32>,
     pub shows_error: bool,
 }
@@ -26,7 +26,7 @@ impl Default for Create {
     fn default() -> Self {
         Self {
             title: String::new(),
-            counts: Kind::ALL.map(|_| "2".to_owned()),
+            counts: KINDS.map(|kind| if kind == Kind::Node { "0" } else { "2" }.to_owned()),
             challenges: Vec::new(),
             shows_error: false,
         }

@@ -10,7 +10,7 @@ pub mod create;
 pub mod mail;
 pub mod pages;
 pub mod report;
-pub mod review;
+
 mod scan;
 pub mod solve;
 pub mod state;

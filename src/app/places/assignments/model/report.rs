@@ -1,10 +1,12 @@
 //! The tables of a graded collection.
 
+use super::assignment::KINDS;
 use super::collection::{Collection, Entry, Status};
 use super::pages::untitled;
 use super::student_id::StudentId;
 use super::submission::Submission;
 use super::table::{Cell, Table};
+use crate::app::places::practice::model::review::rule_name;
 use crate::app::places::practice::model::{name, rule_wording};
 use crate::label;
 use crate::practice::{Kind, Mark};
@@ -19,11 +21,6 @@ pub struct Report {
     pub notices: Table,
     /// The index of the entry in each row of `notices`.
     pub noticed: Vec<usize>,
-}
-
-/// The short name of a rule.
-pub fn rule_name(rule: &ProtocolRule) -> String {
-    label!(&format!("assignment-rule-{}", rule.id))
 }
 
 fn is_correct(marks: &[Mark]) -> bool {
@@ -96,11 +93,13 @@ fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static Pr
     let assignment = &collection.assignment;
     let (total, kinds) = (assignment.tasks(), assignment.kinds());
     let challenges = Some(assignment.challenges().len()).filter(|&count| count > 0);
-    let used: Vec<_> = Kind::ALL.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
+    let used: Vec<_> = KINDS.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
     let of = |name: String, total: usize| label!("assignment-column-of", name = name, total = total);
     let mut columns =
         vec![label!("assignment-id"), of(label!("assignment-correct"), total), label!("assignment-answered")];
     columns.extend(used.iter().map(|&(kind, count)| of(name(kind), count)));
+    let runs = assignment.counts[Kind::Node as usize];
+    columns.extend((runs > 0).then(|| label!("assignment-decisions")));
     columns.extend(challenges.map(|count| of(label!("assignment-challenges"), count)));
     columns.extend([label!("assignment-missed-rules"), label!("assignment-notice")]);
     let row = |entry: &&Entry| {
@@ -110,6 +109,15 @@ fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static Pr
         let missed = missed.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default();
         let mut row = vec![entry.id_cell(), Cell::Number(entry.correct()), Cell::Number(entry.answered())];
         row.extend(used.iter().map(|&(kind, _)| Cell::Number(correct(kind))));
+        let percent =
+            |marks: &Vec<Mark>| 100 * marks.iter().filter(|mark| mark.is_correct).count() / marks.len().max(1);
+        let sum: usize = kinds
+            .iter()
+            .zip(&entry.marks)
+            .filter(|&(&kind, _)| kind == Kind::Node)
+            .map(|(_, marks)| percent(marks))
+            .sum();
+        row.extend(sum.checked_div(runs).map(Cell::Number));
         row.extend(challenges.map(|_| Cell::Number(entry.challenges_solved())));
         row.extend([Cell::Text(missed), Cell::Text(entry.notice(total))]);
         row

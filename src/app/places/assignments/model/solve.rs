@@ -5,7 +5,7 @@ use super::challenges::claim;
 use super::student_id::StudentId;
 use super::work::Work;
 use crate::app::common::model::environment::Outside;
-use crate::app::places::practice::model::state::AnswerMsg;
+use crate::app::places::practice::model::AnswerMsg;
 use crate::label;
 
 #[derive(Clone, Debug)]
@@ -80,12 +80,8 @@ impl Solve {
             }
             (SolveMsg::Claim, _) => self.claim(outside),
             (SolveMsg::Show(index), _) => self.index = index,
-            (SolveMsg::Answer(msg), Some((work, index))) => match msg {
-                AnswerMsg::Edit(input, text) => work.attempts[index].edit(input, text),
-                AnswerMsg::Select(input, value) => work.attempts[index].select(input, value),
-                AnswerMsg::Submit => work.submit(index, outside),
-                AnswerMsg::Next => self.index = work.unanswered(index + 1),
-            },
+            (SolveMsg::Answer(AnswerMsg::Next), Some((work, index))) => self.index = work.unanswered(index + 1),
+            (SolveMsg::Answer(msg), Some((work, index))) => work.update(index, msg, outside),
             (SolveMsg::Answer(_), None) => {}
         }
     }

@@ -37,6 +37,8 @@ const fn lists(kind: Kind) -> &'static [bool] {
         Kind::Append => &[false, false, true, false],
         Kind::Election => &[true],
         Kind::Commit => &[false],
+        // At most twelve decisions of four fields.
+        Kind::Node => &[true; 48],
     }
 }
 
@@ -49,7 +51,8 @@ pub fn decode_answer(kind: Kind, text: &str) -> Option<Values> {
         let list = || digits.chars().map(|digit| digit.to_digit(10).map(u64::from)).collect();
         if is_list && !digits.is_empty() { list() } else { Some(vec![digits.parse().ok()?]) }
     };
-    let is_whole = text.split('A').count() == lists(kind).len();
+    let count = text.split('A').count();
+    let is_whole = count == lists(kind).len() || kind == Kind::Node && count < lists(kind).len();
     text.split('A').zip(lists(kind)).map(field).collect::<Option<_>>().filter(|_| is_whole)
 }
 

@@ -1,14 +1,14 @@
 //! A student's work on an assignment.
 //!
-//! Each first answer has a storage key of its own that is written only once, so neither a reload nor another tab can
-//! replace it.
+//! Each problem has a storage key of its own, to which decisions are only added, so neither a reload nor another tab
+//! can replace a first answer.
 
 use super::assignment::{Assignment, problem};
 use super::challenges;
 use super::student_id::StudentId;
 use super::submission::{Submission, decode_answer, encode_answer, hex};
 use crate::app::common::model::environment::Outside;
-use crate::app::places::practice::model::Attempt;
+use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::label;
 
 pub struct Work {
@@ -53,22 +53,21 @@ impl Work {
         (self.runs, self.is_saved) = challenges::solutions(&self.assignment, &self.id, outside);
         for (number, attempt) in (1..).zip(&mut self.attempts) {
             let key = format!("{prefix}.{number}");
-            if let (None, Some(values)) = (outside.item(&key), attempt.submitted()) {
-                outside.set_item(&key, Some(&encode_answer(values)));
-            }
-            match outside.item(&key).and_then(|text| decode_answer(attempt.problem.kind, &text)) {
-                Some(values) => attempt.settle(values),
-                None => self.is_saved &= attempt.submitted().is_none(),
+            match outside.item(&key).map_or(Some(Vec::new()), |text| decode_answer(attempt.problem.kind, &text)) {
+                None => self.is_saved &= attempt.given().is_empty(),
+                Some(stored) if attempt.given().len() > stored.len() && attempt.given().starts_with(&stored) => {
+                    self.is_saved &= outside.set_item(&key, Some(&encode_answer(attempt.given())));
+                }
+                Some(stored) => attempt.restore(&stored),
             }
         }
     }
 
-    /// Submits a problem's form, unless it is incomplete. An earlier answer from another tab takes precedence.
-    pub fn submit(&mut self, index: usize, outside: &mut dyn Outside) {
-        if let Some(values) = self.attempts[index].check() {
-            self.attempts[index].settle(values);
+    /// An earlier answer from another tab takes precedence.
+    pub fn update(&mut self, index: usize, msg: AnswerMsg, outside: &mut dyn Outside) {
+        if self.attempts[index].update(msg) {
+            self.synchronise(outside);
         }
-        self.synchronise(outside);
     }
 
     /// The first problem from an index onward that has no answer.

@@ -4,12 +4,12 @@ use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::places::assignments::model::assignment::{challenge_key, problem};
 use crate::app::places::assignments::model::challenges::{is_solved, unit};
-use crate::app::places::assignments::model::report::rule_name;
-use crate::app::places::assignments::model::review;
 use crate::app::places::assignments::model::submission::Submission;
 use crate::app::places::assignments::model::work::Work;
 use crate::app::places::practice::model::progress::missed_rules;
-use crate::app::places::practice::model::question;
+use crate::app::places::practice::model::prompt::headline;
+use crate::app::places::practice::model::review::rule_name;
+use crate::app::places::practice::model::{question, review};
 use crate::app::places::practice::ui::exhibit::statement;
 use crate::app::places::practice::ui::feedback::solution;
 use crate::label;
@@ -69,16 +69,17 @@ pub fn for_lecturer(Submission { assignment, id, answers, runs }: &Submission, u
         let (problem, number) = (problem(seed), index + 1);
         let status = match given {
             None => label!("assignment-step-open", number = number),
-            Some(given) if missed_rules(&problem, given).is_empty() => {
+            Some(given) if problem.is_solved_by(given) => {
                 label!("assignment-step-correct", number = number)
             }
             Some(_) => label!("assignment-step-wrong", number = number),
         };
+        let mut parts = problem.split(given.as_deref().unwrap_or_default()).map(|(_, given)| given);
+        let decision = |it| html! { <><h3>{ headline(it) }</h3>{ statement(it) }{ solution(it, parts.next().unwrap_or_default()) }</> };
         html! {
             <details>
                 <summary>{ status }{ " · " }{ question(problem.kind) }</summary>
-                { statement(&problem) }
-                { solution(&problem, given.as_deref().unwrap_or_default()) }
+                { for problem.decisions().iter().map(decision) }
             </details>
         }
     };

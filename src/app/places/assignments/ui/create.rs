@@ -51,7 +51,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
                     <input type="text" maxlength={TITLE_MAX.to_string()} value={form.title.clone()}
                         oninput={on.reform(|event| CreateMsg::Title(typed(&event)))} />
                 </label>
-                <fieldset><legend>{ label!("practice-count") }</legend>{ for Kind::ALL.map(count) }</fieldset>
+                <fieldset><legend>{ label!("practice-count") }</legend>{ for Kind::OFFERED.map(count) }</fieldset>
                 <details class="assignment-challenges">
                     <summary>{ format!("{} ({})", label!("assignment-challenges"), form.challenges.len()) }</summary>
                     { for units.iter().filter(|unit| unit.challenge.is_some()).map(challenge) }

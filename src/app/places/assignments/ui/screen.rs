@@ -8,7 +8,7 @@ use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
-use crate::app::places::practice::model::state::AnswerMsg;
+use crate::app::places::practice::model::AnswerMsg;
 use crate::app::places::practice::ui::screen::FEEDBACK;
 use crate::label;
 use crate::lesson::unit::Unit;
@@ -48,7 +48,7 @@ pub fn assignment_page(
 pub const fn focus_after(msg: &AssignmentMsg) -> Option<&'static str> {
     Some(match msg {
         AssignmentMsg::Solve(SolveMsg::Start) => "main input[aria-invalid=true], .assignment-steps ~ * h1",
-        AssignmentMsg::Solve(SolveMsg::Show(_) | SolveMsg::Answer(AnswerMsg::Next)) => "h1",
+        AssignmentMsg::Solve(SolveMsg::Show(_) | SolveMsg::Answer(AnswerMsg::Next | AnswerMsg::Continue)) => "h1",
         AssignmentMsg::Solve(SolveMsg::ChangeStudent) => "main input",
         AssignmentMsg::Solve(SolveMsg::Answer(AnswerMsg::Submit)) => FEEDBACK,
         AssignmentMsg::Collect(CollectMsg::Remove(_) | CollectMsg::Undo) => ".undo, main:not(:has(.undo)) h1",

@@ -102,7 +102,7 @@ impl Search {
             let hit = hit(Destination::None, label!(name), "lessons-not-modelled", &label!(about));
             search.add(hit, [&translations(name), "", &translations(about)], 1.0);
         }
-        for kind in Kind::ALL {
+        for kind in Kind::OFFERED {
             let hit = hit(Destination::Practice(kind), question(kind), "practice-title", &name(kind));
             search.add(hit, [&name(kind), &translations("practice-keywords"), &question(kind)], 0.7);
         }

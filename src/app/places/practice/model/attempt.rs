@@ -1,91 +1,125 @@
-//! A student's work on one problem.
+//! A student's work on one problem, decision by decision.
 
-use super::form::{Control, inputs, numbers, spaced};
-use super::progress::Progress;
-use crate::app::common::model::environment::Outside;
-use crate::practice::{Field, Problem};
+use super::draft::{Draft, Edit};
+use super::replay::{Replay, ReplayMsg};
+use crate::practice::{Kind, Problem};
 use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug)]
+pub enum AnswerMsg {
+    Edit(Edit),
+    Submit,
+    /// Goes to the next decision of a run, or to its replay.
+    Continue,
+    /// Returns to a decision of a run.
+    Show(usize),
+    Reveal(bool),
+    /// Replays the election of the candidate with this index.
+    Demonstrate(usize),
+    Replay(ReplayMsg),
+    /// Goes to another problem.
+    Next,
+}
 
 #[derive(Clone, Debug)]
 pub struct Attempt {
     pub problem: Rc<Problem>,
-    /// The text of each input. Selected options are listed by value.
-    drafts: Vec<String>,
-    shows_errors: bool,
-    submitted: Option<Vec<Vec<u64>>>,
+    /// The fields of all answered decisions, in order.
+    given: Vec<Vec<u64>>,
+    /// The index of the decision on screen.
+    pub index: usize,
+    pub draft: Draft,
+    /// Whether the student has tried to submit an incomplete answer.
+    pub shows_errors: bool,
+    /// Whether the whole cluster is shown for an answered decision.
+    pub is_revealed: bool,
+    /// Present after an election, and at the end of a run.
+    pub replay: Option<Replay>,
 }
 
 impl Attempt {
-    #[must_use]
     pub fn new(problem: Problem) -> Self {
-        // Editing the current log is quicker than typing it again.
-        let draft = |(field, _)| problem.delivery().filter(|_| field == Field::Log).map(|it| spaced(&it.before.log));
-        let drafts = problem.answer().into_iter().map(draft).map(Option::unwrap_or_default).collect();
-        Self { problem: Rc::new(problem), drafts, shows_errors: false, submitted: None }
-    }
-
-    #[must_use]
-    pub fn draft(&self, input: usize) -> &str {
-        &self.drafts[input]
-    }
-
-    pub fn edit(&mut self, input: usize, text: String) {
-        self.drafts[input] = text;
-    }
-
-    #[must_use]
-    pub fn is_selected(&self, input: usize, value: u64) -> bool {
-        numbers(self.draft(input)).is_some_and(|values| values.contains(&value))
-    }
-
-    /// Selects an option, or toggles it if several can be selected.
-    pub fn select(&mut self, input: usize, value: u64) {
-        let values = match &inputs(&self.problem)[input].control {
-            Control::SomeOf(options) => {
-                options.iter().map(|it| it.0).filter(|&it| self.is_selected(input, it) != (it == value)).collect()
-            }
-            _ => vec![value],
-        };
-        self.edit(input, spaced(&values));
-    }
-
-    fn parsed(&self) -> impl Iterator<Item = Result<Vec<u64>, String>> {
-        inputs(&self.problem).into_iter().zip(&self.drafts).map(|(input, text)| input.parse(text))
-    }
-
-    /// Why an input cannot be read, once the student has tried to submit it.
-    #[must_use]
-    pub fn error(&self, input: usize) -> Option<String> {
-        self.shows_errors.then(|| self.parsed().nth(input)?.err())?
-    }
-
-    /// Grades and counts the answer, unless it is incomplete or was graded before.
-    pub fn submit(&mut self, progress: &mut Progress, outside: &mut dyn Outside) {
-        if let Some(values) = self.check() {
-            progress.record_answer(&self.problem, &values, outside);
-            self.settle(values);
+        Self {
+            problem: Rc::new(problem),
+            given: Vec::new(),
+            index: 0,
+            draft: Draft::default(),
+            shows_errors: false,
+            is_revealed: false,
+            replay: None,
         }
     }
 
-    /// The answer in the form, unless it is incomplete or was graded before. From now on, errors are shown.
-    pub(crate) fn check(&mut self) -> Option<Vec<Vec<u64>>> {
-        self.shows_errors = true;
-        self.parsed().collect::<Result<_, _>>().ok().filter(|_| self.submitted.is_none())
+    pub fn decision(&self) -> &Problem {
+        &self.problem.decisions()[self.index]
     }
 
-    /// Replaces the form by the feedback on an answer.
-    pub(crate) fn settle(&mut self, values: Vec<Vec<u64>>) {
-        self.submitted = Some(values);
+    pub fn given(&self) -> &[Vec<u64>] {
+        &self.given
     }
 
-    /// The student's answer. Until there is one, the page shows nothing but the statement and the form.
-    #[must_use]
+    /// The answer to the decision on screen.
+    pub fn answer(&self) -> Option<&[Vec<u64>]> {
+        self.problem.split(&self.given).nth(self.index).map(|(_, given)| given)
+    }
+
+    /// Whether each answered decision was correct.
+    pub fn verdicts(&self) -> Vec<bool> {
+        self.problem.split(&self.given).map(|(it, given)| it.is_solved_by(given)).collect()
+    }
+
+    /// The whole answer, once every decision has one.
     pub fn submitted(&self) -> Option<&[Vec<u64>]> {
-        self.submitted.as_deref()
+        Some(self.given()).filter(|it| it.len() == self.problem.answer().len())
     }
 
-    #[must_use]
     pub fn is_correct(&self) -> bool {
-        self.submitted().is_some_and(|given| given.iter().eq(self.problem.answer().iter().map(|(_, values)| values)))
+        self.problem.is_solved_by(&self.given)
+    }
+
+    /// Adopts stored answers in place of the own ones, and continues after them.
+    pub fn restore(&mut self, stored: &[Vec<u64>]) {
+        let whole: Vec<_> = self.problem.split(stored).flat_map(|(_, given)| given.to_vec()).collect();
+        if whole != self.given {
+            (self.given, self.draft) = (whole, Draft::default());
+            self.show(usize::MAX);
+        }
+    }
+
+    /// Shows a decision, but none after the first open one. After the last one of a run comes its replay.
+    fn show(&mut self, index: usize) {
+        let (index, count) = (index.min(self.verdicts().len()), self.problem.decisions().len());
+        (self.index, self.is_revealed, self.shows_errors) = (index.min(count - 1), false, false);
+        let has_replay = match self.problem.kind {
+            Kind::Node => index == count,
+            Kind::Election => self.answer().is_some(),
+            _ => false,
+        };
+        self.replay = has_replay.then(|| Replay::new(&self.problem, self.problem.deciding_demonstration()));
+    }
+
+    /// Returns true if the message has answered a decision.
+    pub fn update(&mut self, msg: AnswerMsg) -> bool {
+        let (problem, is_open) = (self.problem.clone(), self.answer().is_none());
+        let decision = &problem.decisions()[self.index];
+        match msg {
+            AnswerMsg::Edit(edit) if is_open => self.draft.edit(edit, decision),
+            AnswerMsg::Submit if is_open => match self.draft.values(decision) {
+                None => self.shows_errors = true,
+                Some(values) => {
+                    self.given.extend(values);
+                    self.draft = Draft::default();
+                    self.show(self.index);
+                    return true;
+                }
+            },
+            AnswerMsg::Continue => self.show(self.index + 1),
+            AnswerMsg::Show(index) => self.show(index),
+            AnswerMsg::Reveal(is_revealed) if !is_open => self.is_revealed = is_revealed,
+            AnswerMsg::Demonstrate(index) if !is_open => self.replay = Some(Replay::new(&problem, index)),
+            AnswerMsg::Replay(msg) => self.replay.iter_mut().for_each(|it| it.update(msg, &problem)),
+            _ => {}
+        }
+        false
     }
 }

@@ -1,7 +1,7 @@
 //! Why an answer is correct, with the values that decide it.
 
 use crate::label;
-use crate::practice::{Candidacy, Case, Delivery, Election, Message, Problem, Question};
+use crate::practice::{Candidacy, Case, Delivery, Election, Message, Problem, Question, Response};
 
 /// The paragraphs that apply the deciding rule to the problem.
 #[must_use]
@@ -12,6 +12,8 @@ pub fn explanation(problem: &Problem) -> Vec<String> {
             let adoption = (term > own).then(|| label!("practice-why-adopts", term = term, own = own));
             adoption.into_iter().chain([reason(delivery)]).chain(follower_commit(delivery)).collect()
         }
+        Question::Response(response) => vec![response_reason(response)],
+        Question::Run { .. } => Vec::new(),
         Question::Bug { events, violation } => {
             let event = &events[*violation];
             vec![label!("practice-why-bug", number = violation + 1, node = event.before.id.0 + 1), reason(event)]
@@ -20,6 +22,17 @@ pub fn explanation(problem: &Problem) -> Vec<String> {
             let candidates = election.candidacies.iter().map(|it| candidacy(election, it));
             [label!("practice-why-election")].into_iter().chain(candidates).collect()
         }
+    }
+}
+
+fn response_reason(&Response { from, ref before, ref after, votes, next_index, case, .. }: &Response) -> String {
+    match case {
+        Case::VoteCounted => label!("practice-why-counted", votes = votes + 1),
+        Case::VoteRejected => label!("practice-why-rejected", votes = votes),
+        Case::VoteRepeated => label!("practice-why-duplicate", node = from.0 + 1, votes = votes),
+        Case::Elected => label!("practice-why-elected", votes = votes + 1, term = after.term),
+        Case::Backtracks => label!("practice-why-backtracks", node = from.0 + 1, index = next_index.unwrap_or(0)),
+        _ => label!("practice-why-steps-down", term = after.term, own = before.term),
     }
 }
 

@@ -1,18 +1,26 @@
 //! The model of *Practice*. It hides the simulator, so no panel, narration or notice can reveal an answer.
 
 mod attempt;
+pub mod board;
+pub mod draft;
 mod explanation;
-mod form;
-mod playback;
+mod fields;
+pub mod logs;
 pub mod progress;
+pub mod prompt;
+pub mod replay;
 mod request;
+pub mod review;
 pub mod state;
 mod statement;
 
-pub use attempt::Attempt;
+pub use attempt::{AnswerMsg, Attempt};
 pub use explanation::explanation;
-pub use form::{Control, Input, inputs, rule_wording};
-pub use playback::{Frame, Playback, demonstration_names};
+pub use fields::{Control, Input, inputs, rule_wording};
+
 pub use progress::{Progress, Score};
 pub use request::{PARAMETERS, Request, WORKSHEET_MAX};
 pub use statement::{Exhibit, LogRow, exhibits, instructions, name, question};
+
+#[cfg(test)]
+pub mod tests;

@@ -71,7 +71,7 @@ impl Progress {
     }
 
     /// Counts a wrong answer against the rules behind its wrong fields, and a correct one for the rules that it reviews.
-    pub(super) fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn Outside) {
+    pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn Outside) {
         let (kind, seed) = (problem.kind, problem.seed);
         let missed = missed_rules(problem, given);
         let is_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
@@ -80,7 +80,7 @@ impl Progress {
         } else if problem.adopts_term() && self.scores(kind, outside).iter().any(is_due) {
             self.count(kind, seed, true, &[term_rule(), problem.case.rule()], outside);
         } else {
-            self.record(kind, seed, true, outside);
+            self.count(kind, seed, true, &[problem.case.rule()], outside);
         }
     }
 
@@ -131,6 +131,9 @@ impl Progress {
     #[must_use]
     pub fn next_seed(&self, kind: Kind, entropy: u64, outside: &dyn Outside) -> u64 {
         let (scores, mut draws) = (self.scores(kind, outside), Draws::new(entropy, u8::MAX));
+        if kind == Kind::Node {
+            return draws.below(SEEDS).into();
+        }
         loop {
             let (seed, threshold) = (u64::from(draws.below(SEEDS)), draws.below(REVIEWS_MAX + 1));
             let is_due = |wanted| scores.iter().any(|(rule, score)| *rule == wanted && score.reviews >= threshold);

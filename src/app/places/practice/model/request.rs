@@ -32,7 +32,7 @@ impl Request {
     /// A message for the user if a parameter is invalid.
     pub fn parse(query: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let name = query("practice").unwrap_or_default();
-        let kind = Kind::ALL.into_iter().find(|kind| kind.name() == name);
+        let kind = Kind::OFFERED.into_iter().find(|kind| kind.name() == name);
         let kind = kind.ok_or_else(|| label!("practice-bad-kind", value = plain(&name, QUOTE_MAX)))?;
         let seed = query("seed").map(|text| {
             text.trim()
@@ -43,6 +43,9 @@ impl Request {
             let count = text.trim().parse().ok().filter(|count| (1..=WORKSHEET_MAX).contains(count));
             count.ok_or_else(|| label!("practice-bad-count", value = plain(&text, QUOTE_MAX), max = WORKSHEET_MAX))
         });
+        if kind == Kind::Node && worksheet.is_some() {
+            return Err(label!("practice-no-worksheet"));
+        }
         let is_key = worksheet.is_some() && query("key").is_some();
         Ok(Self { kind, seed: seed.transpose()?, worksheet: worksheet.transpose()?, is_key })
     }

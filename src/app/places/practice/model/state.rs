@@ -1,23 +1,14 @@
 //! The problem or worksheet on screen, and the answers in progress.
 
-use super::attempt::Attempt;
+use super::attempt::{AnswerMsg, Attempt};
 use super::progress::Progress;
 use super::request::Request;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::route::Parameters;
-use crate::practice::Problem;
+use crate::practice::{Kind, Problem};
 
-/// The messages of the answer form and its feedback.
-#[derive(Clone, Debug)]
-pub enum AnswerMsg {
-    /// The text of an input changed.
-    Edit(usize, String),
-    /// An option of an input was selected.
-    Select(usize, u64),
-    Submit,
-    /// Continue with another problem.
-    Next,
-}
+/// The per-tab item with the seed and the answers of the last run of *Play a node*.
+const TAB_RUN: &str = "practice-run.1";
 
 #[derive(Clone, Debug)]
 pub enum PracticeMsg {
@@ -68,7 +59,7 @@ impl Practice {
                     .next();
                 let attempt = match kept {
                     Some(attempt) => attempt,
-                    None => Attempt::new(request.problems()?.remove(0)),
+                    None => resumed(request.problems()?.remove(0), outside),
                 };
                 self.attempts.retain(|it| it.submitted().is_none());
                 self.attempts.push(attempt);
@@ -81,16 +72,34 @@ impl Practice {
     pub fn update(&mut self, msg: PracticeMsg, outside: &mut dyn Outside) -> Option<Request> {
         let (attempt, worksheet) = (self.attempts.last_mut(), self.worksheet.as_mut());
         match msg {
-            PracticeMsg::Answer(AnswerMsg::Edit(input, text)) => attempt?.edit(input, text),
-            PracticeMsg::Answer(AnswerMsg::Select(input, value)) => attempt?.select(input, value),
-            PracticeMsg::Answer(AnswerMsg::Submit) => attempt?.submit(&mut self.progress, outside),
             PracticeMsg::Answer(AnswerMsg::Next) => return Some(Request::of(attempt?.problem.kind)),
+            PracticeMsg::Answer(msg) => {
+                let attempt = attempt?;
+                if attempt.update(msg) {
+                    self.progress.record_answer(attempt.decision(), attempt.answer()?, outside);
+                    if attempt.problem.kind == Kind::Node {
+                        outside.set_tab_item(
+                            TAB_RUN,
+                            &serde_json::to_string(&(attempt.problem.seed, attempt.given())).ok()?,
+                        );
+                    }
+                }
+            }
             PracticeMsg::Seed(text) => worksheet?.seed = text,
             PracticeMsg::Count(text) => worksheet?.count = text,
             PracticeMsg::UpdateWorksheet => return worksheet?.edited(),
         }
         None
     }
+}
+
+/// A reload continues a run, so that no decision counts twice.
+fn resumed(problem: Problem, outside: &dyn Outside) -> Attempt {
+    let stored = outside.tab_item(TAB_RUN).and_then(|text| serde_json::from_str::<(u64, Vec<Vec<u64>>)>(&text).ok());
+    let given = stored.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default().1;
+    let mut attempt = Attempt::new(problem);
+    attempt.restore(&given);
+    attempt
 }
 
 impl Worksheet {

@@ -1,8 +1,9 @@
-//! Everything that a student sees before answering, on screen and on paper.
+//! The statement of a problem, as a worksheet prints it.
 
+use super::fields::role_name;
 use crate::label;
 use crate::practice::{Delivery, Kind, Message, NodeState, Problem, Question};
-use crate::raft::{ReplicaId, RoleKind};
+use crate::raft::ReplicaId;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogRow {
@@ -29,6 +30,7 @@ pub fn name(kind: Kind) -> String {
         Kind::Election => label!("practice-election"),
         Kind::Commit => label!("practice-commit"),
         Kind::Bug => label!("practice-bug"),
+        Kind::Node => label!("practice-play"),
     }
 }
 
@@ -40,6 +42,7 @@ pub fn question(kind: Kind) -> String {
         Kind::Election => label!("practice-election-question"),
         Kind::Commit => label!("practice-commit-question"),
         Kind::Bug => label!("practice-bug-question"),
+        Kind::Node => label!("practice-play-question"),
     }
 }
 
@@ -51,6 +54,7 @@ pub fn instructions(kind: Kind) -> String {
         Kind::Election => label!("practice-election-task"),
         Kind::Commit => label!("practice-commit-task"),
         Kind::Bug => label!("practice-bug-task"),
+        Kind::Node => label!("practice-play-task"),
     }
 }
 
@@ -109,11 +113,7 @@ fn arrival(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
             vec![variable("term", term), variable("success", true)],
         ),
     };
-    let role = match before.role {
-        RoleKind::Leader => label!("role-leader"),
-        RoleKind::Candidate => label!("role-candidate"),
-        _ => label!("role-follower"),
-    };
+    let role = role_name(before.role);
     let state = (label!("practice-receiver", node = node, role = role), variables(before, message));
     Exhibit { title: None, groups: vec![state, fields], logs }
 }
@@ -137,6 +137,7 @@ fn event(number: usize, delivery: &Delivery) -> Exhibit {
 pub fn exhibits(problem: &Problem) -> Vec<Exhibit> {
     match &problem.question {
         Question::Delivery(delivery) => vec![arrival(delivery)],
+        Question::Response(_) | Question::Run { .. } => Vec::new(),
         Question::Bug { events, .. } => (1..).zip(events).map(|(number, delivery)| event(number, delivery)).collect(),
         Question::Election(election) => {
             let row = |node: &NodeState| {

@@ -26,7 +26,7 @@ pub fn section() -> Html {
     html! {
         <section class="practice-cards">
             <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p><p class="note">{ create_assignment() }</p></div>
-            <ul class="cards">{ for Kind::ALL.map(card) }</ul>
+            <ul class="cards">{ for Kind::OFFERED.map(card) }</ul>
         </section>
     }
 }

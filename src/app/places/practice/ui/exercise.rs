@@ -1,39 +1,121 @@
-//! One problem on screen: its statement, and then either the form or the feedback.
+//! One problem on the stage: the question with the message's card, the ring, the logs, and the answer or its feedback.
 
-use super::exhibit::statement;
+use super::controls::controls;
 use super::feedback::feedback;
-use super::form::form;
-use super::player::Player;
-use crate::app::common::view::wording::tongue;
-use crate::app::places::practice::model::state::AnswerMsg;
-use crate::app::places::practice::model::{Attempt, instructions, question};
+use super::ring::{Ring, is_still};
+use super::steps::steps;
+use crate::app::common::ui::address;
+use crate::app::common::view::wording::{language, tongue};
+use crate::app::panels::inspector::ui::event::comparison;
+use crate::app::places::practice::model::board::Board;
+use crate::app::places::practice::model::draft::Edit;
+use crate::app::places::practice::model::logs::LogTable;
+use crate::app::places::practice::model::prompt::{headline, picture_help, situation};
+use crate::app::places::practice::model::{AnswerMsg, Attempt};
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::node_table::ui::legend::legend;
+use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::viewpoint::ui::reveal_switch;
 use crate::label;
+use crate::practice::{Field, Kind, Question};
+use crate::raft::{ReplicaId, ReplicaSet};
 use yew::prelude::*;
 
-/// `caption` names the problem, `next` labels the button after the feedback, and `footer` follows the form or the feedback.
-pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, on: &Callback<AnswerMsg>) -> Html {
-    let problem = &attempt.problem;
-    let (kind, seed) = (problem.kind, problem.seed);
+fn logs(LogTable { table, actions }: LogTable, help: Option<String>, on: &Callback<AnswerMsg>) -> Html {
+    let selectable: ReplicaSet =
+        (0..).map(ReplicaId).zip(&actions).filter_map(|(row, action)| action.and(Some(row))).collect();
+    let on = on.clone();
+    let on = Callback::from(move |effect| {
+        if let Effect::Look(LookMsg::Choose(Some(Chosen::EntryOn(row, offset)))) = effect
+            && let Some(Some(action)) = actions.get(row.index())
+        {
+            on.emit(AnswerMsg::Edit(action(offset)));
+        }
+    });
     html! {
-        <main key={format!("{} {seed} {}", kind.name(), tongue().code)} class={classes!("exercise", attempt.submitted().map(|_| "answered"))}>
-            <div class="statement">
-                <p class="note">{ caption }</p>
-                <h1 tabindex="-1">{ question(kind) }</h1>
-                <p>{ instructions(kind) }</p>
-                <p class="note">{ label!("practice-assumptions") }</p>
-                { statement(problem) }
-            </div>
+        <div class="logs">
+            <div class="panel"><Table table={table.clone()} {selectable} on={(!selectable.is_empty()).then_some(on)} />{ legend(&table) }</div>
+            if let Some(help) = help {
+                <p class="note">{ help }</p>
+            }
+        </div>
+    }
+}
+
+fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
+    let (problem, verdicts) = (&attempt.problem, attempt.verdicts());
+    let (count, is_over) = (problem.decisions().len(), problem.kind == Kind::Node && attempt.replay.is_some());
+    let (title, text) = if is_over {
+        (
+            label!("practice-run-score", correct = verdicts.iter().filter(|&&it| it).count(), total = count),
+            Some(label!("practice-run-over")),
+        )
+    } else {
+        (headline(attempt.decision()), situation(problem, attempt.index).filter(|_| attempt.answer().is_none()))
+    };
+    html! {
+        <div class="statement">
+            <p class="note">
+                <span>{ caption }</span>
+                if let Question::Run { node, .. } = problem.question {
+                    { " · " }{ label!("practice-run-position", node = node.0 + 1, number = attempt.index + 1, count = count) }
+                }
+            </p>
+            <h1 tabindex="-1">{ title }</h1>
+            if let Some(text) = text {
+                <p>{ text }</p>
+            }
+            if let Some(event) = &board.event {
+                <section class="inspector" aria-label={event.title.clone()} aria-live={(problem.kind == Kind::Bug).then_some("polite")}>
+                    if problem.kind == Kind::Bug {
+                        <b>{ event.title.clone() }</b>
+                    }
+                    { comparison(event) }
+                    if !board.caption.is_empty() {
+                        <p class="effect"><b>{ board.caption.clone() }</b></p>
+                    }
+                </section>
+            }
+        </div>
+    }
+}
+
+/// `caption` names the problem, `next` labels the button that leaves it, and `footer` follows the controls or the feedback.
+pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, on: &Callback<AnswerMsg>) -> Html {
+    let (problem, board, is_open) = (&attempt.problem, Board::of(attempt), attempt.answer().is_none());
+    let on_select = match &problem.question {
+        Question::Election(election) if is_open => {
+            let (crashed, on) = (election.crashed, on.clone());
+            Some(Callback::from(move |id: ReplicaId| {
+                if !crashed.contains(id) {
+                    on.emit(AnswerMsg::Edit(Edit::Choose(Field::Winners, u64::from(id.0) + 1)));
+                }
+            }))
+        }
+        _ => None,
+    };
+    let help = if attempt.replay.is_some() {
+        Some(board.caption.clone())
+    } else {
+        picture_help(attempt.decision()).filter(|_| is_open)
+    };
+    let viewer = board.event.as_ref().filter(|_| !is_open).map(|it| language().who(it.name.place()).plain(&[]));
+    html! {
+        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", is_still().then_some("still"))}>
+            { statement(attempt, &board, caption) }
+            <Ring picture={board.picture} at_us={board.at_us} selected={board.selected} {on_select} />
+            { logs(board.logs, help, on) }
             <div class="response">
-                if attempt.submitted().is_some() {
-                    { feedback(attempt, next, on) }
-                } else {
-                    { form(attempt, on) }
+                <>{ if is_open { controls(attempt, on) } else { feedback(attempt, next, on) } }</>
+                if let Some(link) = &board.link {
+                    <p class="do note"><a href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</a></p>
                 }
                 { footer }
             </div>
-            if attempt.submitted().is_some() {
-                <Player problem={problem.clone()} />
-            }
+            <div class="reveal">{ for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &on.reform(AnswerMsg::Reveal))) }</div>
+            { steps(attempt, on) }
         </main>
     }
 }

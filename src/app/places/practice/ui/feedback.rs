@@ -1,9 +1,12 @@
 //! The correct answer with its explanation, and the student's progress.
 
+use super::controls::once;
+use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::places::practice::model::progress::missed_rules;
-use crate::app::places::practice::model::state::AnswerMsg;
-use crate::app::places::practice::model::{Attempt, Control, Progress, Score, explanation, inputs, rule_wording};
+use crate::app::places::practice::model::{
+    AnswerMsg, Attempt, Control, Progress, Score, explanation, inputs, review, rule_wording,
+};
 use crate::label;
 use crate::practice::{Kind, Problem};
 use crate::raft::checks::ProtocolRule;
@@ -62,7 +65,7 @@ pub fn scores(kind: Kind, progress: &Progress) -> Html {
             if !progress.is_saved() {
                 <p class="note" role="alert">{ label!("practice-not-saved") }</p>
             }
-            if !browser::is_embedded() {
+            if !browser::is_embedded() && kind != Kind::Node {
                 <details>
                     <summary>{ label!("practice-progress", correct = correct, total = total) }</summary>
                     <ul>{ for progress.scores(kind, &Browser).into_iter().map(item) }</ul>
@@ -72,19 +75,35 @@ pub fn scores(kind: Kind, progress: &Progress) -> Html {
     }
 }
 
+/// Where to study the rule behind the first mistake.
+fn study(rule: &ProtocolRule) -> Html {
+    html! {
+        <p class="do note">
+            if let Some(link) = review::counterexample(rule) {
+                <a href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</a>
+            } else if let Some(name) = review::lesson(rule) {
+                <a href={address::of_lesson(name)} target="_blank">{ label!("lessons-related-lesson") }</a>
+            }
+        </p>
+    }
+}
+
 pub fn feedback(attempt: &Attempt, next: String, on: &Callback<AnswerMsg>) -> Html {
-    let (given, on) = (attempt.submitted().unwrap_or_default(), on.clone());
-    // The second half of a double click on "Check answer" may land on this button.
-    let onclick = move |event: MouseEvent| {
-        if event.detail() < 2 {
-            on.emit(AnswerMsg::Next);
-        }
+    let (decision, given, is_run) =
+        (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);
+    let (text, msg) = if is_run && attempt.replay.is_none() {
+        (label!("practice-continue"), AnswerMsg::Continue)
+    } else {
+        (next, AnswerMsg::Next)
     };
     html! {
         <div class="feedback">
-            <h2 tabindex="-1">{ if attempt.is_correct() { label!("practice-correct") } else { label!("practice-incorrect") } }</h2>
-            { solution(&attempt.problem, given) }
-            <p class="do"><button type="button" class="button primary" {onclick}>{ next }</button></p>
+            if !is_run || attempt.replay.is_none() {
+                <h2 tabindex="-1">{ label!(if decision.is_solved_by(given) { "practice-correct" } else { "practice-incorrect" }) }</h2>
+                { solution(decision, given) }
+                { for missed_rules(decision, given).first().copied().map(study) }
+            }
+            <p class="do"><button type="button" class="button primary" onclick={once(msg, on)}>{ text }</button></p>
         </div>
     }
 }

@@ -1,11 +1,12 @@
 //! Components.
 
 pub mod cards;
+mod controls;
 pub mod exercise;
 pub mod exhibit;
 pub mod feedback;
-pub mod form;
 pub mod links;
-pub mod player;
+mod ring;
 pub mod screen;
+mod steps;
 pub mod worksheet;

@@ -15,13 +15,13 @@ use yew::prelude::*;
 const WORKSHEET_PROBLEMS: u64 = 6;
 
 /// The selector of the response to a submitted answer.
-pub const FEEDBACK: &str = ".feedback h2, .invalid input";
+pub const FEEDBACK: &str = ".feedback h2, .invalid button";
 
 pub fn kinds(current: Option<Kind>) -> Html {
     let kind = |kind| link(name(kind), Request::of(kind), current == Some(kind));
     html! {
         if !browser::is_embedded() {
-            <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::ALL.map(kind) }</nav>
+            <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::OFFERED.map(kind) }</nav>
         }
     }
 }
@@ -35,9 +35,11 @@ pub fn problem_or_worksheet(state: &Practice, request: Request, on: &Callback<Pr
     let sheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
     let footer = html! {
         <>
-            { for attempt.submitted().map(|_| scores(kind, &state.progress)) }
+            { for attempt.answer().map(|_| scores(kind, &state.progress)) }
             <p class="do note">
-                { link(label!("practice-make-worksheet"), sheet, false) }
+                if kind != Kind::Node {
+                    { link(label!("practice-make-worksheet"), sheet, false) }
+                }
                 if !browser::is_embedded() { { create_assignment() } }
             </p>
         </>

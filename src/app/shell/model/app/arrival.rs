@@ -3,7 +3,7 @@
 use super::history::Cause;
 use super::{App, Download, PracticePage};
 use crate::app::common::model::environment::{Outside, Slot, Units};
-use crate::app::common::model::route::{LessonLink, Route, Screen, Subject, WHY};
+use crate::app::common::model::route::{LessonLink, NODE, Route, Screen, Subject, WHY};
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Kind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
@@ -59,8 +59,8 @@ impl App {
     }
 
     fn restore_view(&mut self, route: &Route) {
-        // Until its lesson has loaded, the run on the page is not the one that the question is about.
-        let applies = |name: &str| name != WHY || !matches!(route.subject, Subject::Lesson(_));
+        // Until its lesson has loaded, the run on the page is not the one that these parameters are about.
+        let applies = |name: &str| ![WHY, NODE].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies(name)));
         self.page.settle(&mut self.outside);
     }
@@ -79,7 +79,7 @@ impl App {
             Some(_) => None,
             None => self.outside.tab_item(TAB_PRACTICE).map(|query| Route::parse(&query).subject),
         };
-        self.open_practice(last.filter(Subject::is_practice).unwrap_or_else(|| Request::of(Kind::ALL[0]).into()));
+        self.open_practice(last.filter(Subject::is_practice).unwrap_or_else(|| Request::of(Kind::Node).into()));
     }
 
     pub(super) fn open_practice(&mut self, subject: Subject) {
@@ -170,7 +170,11 @@ impl App {
         };
         let (route, cause) = self.awaited.take_if(|_| is_ready)?;
         match &route.subject {
-            Subject::Lesson(link) => self.begin_lesson(link),
+            Subject::Lesson(link) => {
+                self.begin_lesson(link);
+                self.page.look.requested_viewer = route.view.get(NODE);
+                self.page.project();
+            }
             // The user has cancelled the replay.
             _ if route.fragment != self.outside.route.fragment => return Some(Cause::History),
             Subject::Goal(name) => self.send(PageMsg::Goal(name.clone())),

@@ -2,7 +2,7 @@
 
 use super::{App, PracticePage};
 use crate::app::common::model::environment::Outside;
-use crate::app::common::model::route::{Parameters, Route, Screen, Subject, WHY};
+use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, WHY};
 
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.
@@ -54,6 +54,11 @@ impl App {
             .map(|course| page.school.awaited_step().unwrap_or(course.place().0) + 1);
         view.set("step", step.filter(|&step| step > 1));
         view.set(WHY, page.panels.why.parameter());
+        // A chapter brings its own viewpoint.
+        view.set(
+            NODE,
+            page.context().viewer().filter(|&node| page.context().references().and_then(|it| it.viewer) != Some(node)),
+        );
         view
     }
 

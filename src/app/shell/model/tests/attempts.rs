@@ -20,7 +20,7 @@ const CHALLENGE: &str = "?lesson=who-leads&chapter=6";
 
 impl BrowserTab {
     fn open_assignment(&mut self, serial: u64) {
-        let assignment = Assignment::new(&Default::default(), &[challenge_key("who-leads")], serial).unwrap();
+        let assignment = Assignment::new(&[], &[challenge_key("who-leads")], serial).unwrap();
         self.follow(&format!("?assignment={}", assignment.code()));
     }
 

@@ -16,7 +16,9 @@ use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
 use crate::app::places::lessons::model::message::ListMsg;
-use crate::app::places::practice::model::state::{AnswerMsg, PracticeMsg};
+use crate::app::places::practice::model::AnswerMsg;
+use crate::app::places::practice::model::draft::Edit;
+use crate::app::places::practice::model::state::PracticeMsg;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, Wish};
 use crate::app::places::what_if::model::form::Form;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
@@ -27,6 +29,7 @@ use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::practice::Field;
 use crate::scenario::Run;
 
 /// How to open a form, the message that types a text into it, and the state from which it is drawn.
@@ -99,8 +102,10 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![link("?practice=vote")],
-            |text| AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Edit(0, text))),
-            |app| app.places().practice.attempt().unwrap().draft(0).into(),
+            |text| {
+                AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Edit(Edit::Choose(Field::Term, text.parse().unwrap()))))
+            },
+            |app| format!("{:?}", app.places().practice.attempt().unwrap().draft),
         ),
         (
             vec![link("?practice=vote&worksheet=2")],
@@ -115,10 +120,10 @@ fn forms() -> Vec<Case> {
         (vec![student.clone()], id, |app| app.places().assignments.solving.values().map(|it| it.id.as_str()).collect()),
         (
             vec![student, id("ada".into()), solve(SolveMsg::Start), solve(SolveMsg::Show(Some(2)))],
-            |text| solve(SolveMsg::Answer(AnswerMsg::Edit(0, text))),
+            |text| solve(SolveMsg::Answer(AnswerMsg::Edit(Edit::Choose(Field::Term, text.parse().unwrap())))),
             |app| {
                 let state = app.places().assignments.solving.values().next().unwrap();
-                state.work.as_ref().unwrap().attempts[state.index.unwrap()].draft(0).into()
+                format!("{:?}", state.work.as_ref().unwrap().attempts[state.index.unwrap()].draft)
             },
         ),
         (

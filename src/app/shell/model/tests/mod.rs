@@ -7,6 +7,7 @@ mod routes;
 mod safeguards;
 mod tab;
 mod toolbar;
+mod viewpoint;
 mod why;
 use super::message::PageMsg;
 use super::page::Page;

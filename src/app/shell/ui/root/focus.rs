@@ -5,7 +5,8 @@ use crate::app::common::ui::browser;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::assignments::ui::screen::focus_after;
 use crate::app::places::lessons::model::message::ListMsg;
-use crate::app::places::practice::model::state::{AnswerMsg, PracticeMsg};
+use crate::app::places::practice::model::AnswerMsg;
+use crate::app::places::practice::model::state::PracticeMsg;
 use crate::app::places::practice::ui::screen::FEEDBACK;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
@@ -73,6 +74,10 @@ impl Root {
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Include(_))) => Some(".step-form select"),
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit)) => Some(FEEDBACK),
             AppMsg::Assignment(msg) => focus_after(msg),
+            AppMsg::Page(PageMsg::Effect(Effect::SeeAs(Some(_)))) if self.app.page().look.has_selection() => {
+                Some(".viewpoint [aria-pressed=true]")
+            }
+            AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Continue)) => Some("h1"),
             AppMsg::Language(_) => Some(".languages [aria-pressed=true]"),
             _ => None,
         }

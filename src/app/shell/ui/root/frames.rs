@@ -8,7 +8,6 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
-use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::cargo::cargoes;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Draws;
@@ -18,6 +17,7 @@ use crate::scenario::plain;
 use gloo_render::request_animation_frame;
 use gloo_utils::document;
 use std::rc::Rc;
+
 use yew::prelude::*;
 
 /// While a large cluster plays, or in fast forward, the panels are refreshed at most once in this many milliseconds for each node.
@@ -64,17 +64,17 @@ impl Root {
             .page()
             .session()
             .filter(|_| self.app.page().time.pace() != Pace::Fast || !self.app.page().is_moving());
-        self.main.motion.load(run.map(cargoes).unwrap_or_default());
-        let keeps_tally = self.app.page().context().references().is_some_and(|references| references.has_votes);
-        let session = self.app.page().session().filter(|_| !self.app.page().look.panel.is_new());
-        self.badges = session.map(|session| badges(session, keeps_tally)).unwrap_or_default().into();
+        self.main
+            .motion
+            .load(run.filter(|_| self.app.page().viewpoint.main.is_none()).map(cargoes).unwrap_or_default());
+        self.badges = self.app.page().badges().into();
         let badged =
             (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some() || badges.work.is_some());
         self.main.badged = badged.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
         self.main.motion.load_work(self.badges.iter().map(|badges| badges.work_us).collect());
         self.main.show(scene, at_us, &delivered);
-        if let Some(beside) = &self.app.page().beside {
-            self.beside.show(beside.scene(), at_us, &[]);
+        if let Some(scene) = self.app.page().scene_beside() {
+            self.beside.show(scene, at_us, &[]);
         }
         let narration = self.app.page().narration().unwrap_or_default();
         if *self.narration != narration {
@@ -140,8 +140,10 @@ impl Root {
                 .motion
                 .draw_time(&now, timeline::ui::bar::at(&self.timeline, self.sizes.timeline, self.sizes.rem, shown_us));
         }
-        if let (Some(beside), Some(floor)) = (&self.app.page().beside, &self.beside.floor) {
-            goes_on |= self.beside.motion.draw(beside.scene(), floor, beside.session().playhead_us(), now_ms, is_still);
+        if let (Some(beside), Some(scene), Some(floor)) =
+            (&self.app.page().beside, self.app.page().scene_beside(), &self.beside.floor)
+        {
+            goes_on |= self.beside.motion.draw(scene, floor, beside.session().playhead_us(), now_ms, is_still);
         }
         if !goes_on {
             self.frame_ms = None;

@@ -23,6 +23,7 @@ use crate::app::stage::timeline::ui::bar::TimeLine;
 use crate::app::stage::timeline::ui::events::EventStrip;
 use crate::app::stage::timeline::view::reigns::other_branches;
 use crate::app::stage::toolbar::ui::bar::toolbar;
+use crate::app::stage::viewpoint::ui::viewpoint_bar;
 use crate::scenario::plain;
 use crate::session::Session;
 use std::rc::Rc;
@@ -35,6 +36,9 @@ const FEW_ROWS: usize = 3;
 
 impl Root {
     pub(super) fn toolbar(&self) -> Html {
+        if let Some(bar) = viewpoint_bar(self.app.page().context(), &self.on.effect) {
+            return bar;
+        }
         toolbar(
             self.app.page().context(),
             self.app.page().scene.is_some(),
@@ -58,7 +62,7 @@ impl Root {
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={self.app.page().filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
                     badges={self.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 { comparison::here(run) }
-                { comparison::beside(run, &self.beside, self.pointed, table_rem, send) }
+                { comparison::beside(run, &self.beside, self.app.page().viewpoint.beside.as_ref(), self.pointed, table_rem, send) }
             </>
         }
     }
@@ -69,7 +73,7 @@ impl Root {
         let now_us = session.map(|it| it.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let timeline = html! {
             <TimeLine reigns={self.timeline.clone()} axis={log.map(|log| log.axis.clone())} {now_us}
-                branches={session.map(other_branches).unwrap_or_default()} width={self.sizes.timeline} rem={self.sizes.rem}
+                branches={session.filter(|_| self.app.page().viewpoint.main.is_none()).map(other_branches).unwrap_or_default()} width={self.sizes.timeline} rem={self.sizes.rem}
                 now={motion.now()} past={motion.past()} on_go={self.on.time.reform(TimeMsg::GoTo)} />
         };
         let timeline = html! {

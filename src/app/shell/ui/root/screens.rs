@@ -40,6 +40,7 @@ impl Root {
             (self.app.page().look.panel == Panel::Situation).then_some("setting-up"),
             self.app.page().school.has_task().then_some("doing"),
             is_asked.then_some("learning"),
+            self.app.page().beside.as_ref().filter(|it| it.is_pair()).map(|_| "pair"),
             (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),
             self.app.page().explanation().map(|_| "explaining"),
         );

@@ -82,6 +82,7 @@ pub fn Node(props: &NodeProps) -> Html {
         is_chosen.then_some("chosen"),
         is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
+        badges.last_heard.as_ref().map(|_| "remote"),
     );
     let voted_for = vote.clone().map(|name| label!("node-voted-for", node = name));
     let hints = [
@@ -137,6 +138,9 @@ pub fn Node(props: &NodeProps) -> Html {
             } else if word_fits {
                 <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
+            }
+            if let Some(when) = &badges.last_heard {
+                <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.clone() }</text>
             }
             if node.term > 0 {
                 <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>

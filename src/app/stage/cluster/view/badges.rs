@@ -25,6 +25,16 @@ pub struct Badges {
     pub work: Option<String>,
     /// When that work began and will end, in global microseconds.
     pub work_us: Option<(u64, u64)>,
+    /// In the view of another node: when that node last heard from this one.
+    pub last_heard: Option<String>,
+}
+
+impl Badges {
+    pub fn of_votes(session: &Session, votes: ReplicaSet) -> Self {
+        let names = || votes.iter().map(|id| wording::short(session, id)).collect::<Vec<_>>().join(", ");
+        let tally = if votes.is_empty() { String::new() } else { label!("node-votes", nodes = names()) };
+        Self { voters: votes.iter().collect(), tally, ..Self::default() }
+    }
 }
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
@@ -89,17 +99,17 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
             Some(votes) => votes.granted.intersection(votes.voters.all()),
             None => ReplicaSet::default(),
         };
-        let names = || votes.iter().map(|id| wording::short(session, id)).collect::<Vec<_>>().join(", ");
+
         let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
         let state = sim.node_work(id, session.playhead_us());
         Badges {
             vote: open_vote(sim, id),
             work: work_badge(&state),
             work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
-            voters: votes.iter().collect(),
-            tally: if votes.is_empty() { String::new() } else { label!("node-votes", nodes = names()) },
+
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
             membership: membership(sim, wording::words(session), id),
+            ..Badges::of_votes(session, votes)
         }
     };
     sim.ids().map(badges).collect()

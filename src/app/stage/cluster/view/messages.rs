@@ -81,7 +81,7 @@ fn manner(summary: &MessageSummary<AnyKind>) -> Manner {
     }
 }
 
-fn flight(
+pub(crate) fn flight(
     rpc: &Rpc,
     ends: (ReplicaId, ReplicaId),
     number: u32,

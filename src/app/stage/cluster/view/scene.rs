@@ -182,9 +182,7 @@ fn log_of(sim: &Sim, id: ReplicaId) -> Option<&Log> {
 fn fuse(sim: &Sim, id: ReplicaId) -> Option<Fuse> {
     let replica = sim.replica(id)?;
     let settings = &sim.settings().protocol;
-    if !sim.voters().contains(id) {
-        return None;
-    }
+
     let kind = if replica.status().role == RoleKind::Leader { TimerKind::CheckQuorum } else { TimerKind::Election };
     let timer = replica.campaigns_on().unwrap_or(Timer::new(kind));
     let (timers, clock) = sim.timers(id)?;
@@ -193,25 +191,39 @@ fn fuse(sim: &Sim, id: ReplicaId) -> Option<Fuse> {
     (at_us != NEVER).then(|| Fuse { due_us: clock.global_us(at_us), whole_us })
 }
 
-/// What the fuse and the water say of a node, in words.
-fn hint(session: &Session, id: ReplicaId) -> String {
+/// A node's timeout and its side of a partition, in words.
+fn hint(session: &Session, id: ReplicaId, timer: Option<Fuse>) -> String {
     let sim = session.sim();
     let groups = sim.groups();
     let with = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
-    let patience = fuse(sim, id).map(|fuse| language().patience(fuse.due_us));
+    let timeout = timer.map(|fuse| language().patience(fuse.due_us));
     let island = (groups.last() > 0).then(|| language().island(with()));
-    let all: Vec<String> = patience.iter().chain(&island).map(|says| wording::plain(session, says)).collect();
+    let all: Vec<String> = timeout.iter().chain(&island).map(|says| wording::plain(session, says)).collect();
     all.join(", ")
 }
 
+/// The text in a node: its number, or its name if that is short.
+pub(crate) fn node_label(session: &Session, id: ReplicaId) -> String {
+    let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME).contains(&name.chars().count()));
+    short.cloned().unwrap_or_else(|| id.to_string())
+}
+
 fn node(session: &Session, id: ReplicaId) -> Node {
+    let sim = session.sim();
+    let timer = fuse(sim, id).filter(|_| sim.voters().contains(id));
+    let is_broken = sim.violations().iter().any(|it| it.replica == id || it.other == Some(id));
+    Node { hint: hint(session, id, timer), is_broken, fuse: timer, ..local_node(session, id, sim.is_voter(id)) }
+}
+
+/// A node, as far as its own state determines it.
+pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> Node {
     let sim = session.sim();
     let words = language().words_of(sim);
     let replica = sim.replica(id);
     let status = sim.status(id);
     let role = replica.map(|replica| replica.status().role);
     let term = status.map_or(0, |status| status.epoch);
-    let is_observer = !sim.is_voter(id);
+    let is_observer = !is_voter;
     let word = match role {
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => wording::words(session).observer,
         _ => language().condition(words, role, sim.ended(id)),
@@ -223,21 +235,19 @@ fn node(session: &Session, id: ReplicaId) -> Node {
         }
         _ => None,
     };
-    let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME).contains(&name.chars().count()));
-    let is_broken = sim.violations().iter().any(|it| it.replica == id || it.other == Some(id));
     Node {
         id,
-        label: short.cloned().unwrap_or_else(|| id.to_string()),
+        label: node_label(session, id),
         name: wording::plain(session, &language().replica_name(words, id, word, Some(term), sim.is_paused(id), None)),
-        hint: hint(session, id),
+        hint: String::new(),
         role,
         word,
         is_observer,
         is_paused: sim.is_paused(id),
-        is_broken,
+        is_broken: false,
         term,
         term_word: words.epoch,
-        fuse: fuse(sim, id),
+        fuse: fuse(sim, id).filter(|_| is_voter),
         votes,
         log: Strip::default(),
     }

@@ -127,15 +127,17 @@ pub fn panel(
     has_lesson: bool,
     on_request: &Callback<NarrationRequest>,
 ) -> Html {
-    let undo = run.to_undo().map(|edit| match edit {
+    let shows_cluster = run.viewer().is_none();
+    let undo = run.to_undo().filter(|_| shows_cluster).map(|edit| match edit {
         Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 
-    let invites = !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
+    let invites =
+        shows_cluster && !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
     html! {
         <Narration {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
-            is_going={run.time.is_going()} {explained} is_start={run.is_at_start()} has_past={session.position() > 0} {undo} {has_lesson}
+            is_going={run.time.is_going()} {explained} is_start={shows_cluster && run.is_at_start()} has_past={shows_cluster && session.position() > 0} {undo} {has_lesson}
             safeguard={offered_safeguard(run)}
             on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
     }

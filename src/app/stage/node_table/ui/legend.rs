@@ -13,6 +13,9 @@ pub const fn appearance(state: State) -> (&'static str, Option<&'static str>) {
         State::Unannounced => ("unannounced", Some("table-unannounced")),
         State::Uncommitted => ("uncommitted", Some("table-uncommitted")),
         State::Stored => ("stored", None),
+        State::Unconfirmed => ("uncommitted", Some("table-unconfirmed")),
+        State::Unknown => ("unknown", Some("table-unknown")),
+        State::Omitted => ("omitted", Some("table-omitted")),
         State::Conflicting => ("conflicting", Some("table-conflicting")),
         State::Superseded => ("conflicting", Some("table-superseded")),
         State::Extra => ("extra", Some("table-extra")),
@@ -48,9 +51,9 @@ pub const fn mark_class(mark: Mark) -> &'static str {
 
 pub fn legend(table: &NodeTable) -> Html {
     // The samples have no colour, because colour means the term. The two basic states are always explained.
-    let basic = [State::Committed, State::Uncommitted]
-        .into_iter()
-        .filter(|_| table.cells().all(|it| it.slot.state != State::Stored));
+    let basic = [State::Committed, State::Uncommitted].into_iter().filter(|_| {
+        table.cells().all(|it| !matches!(it.slot.state, State::Stored | State::Unconfirmed | State::Unknown))
+    });
     let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
     let state = |state: State| {
         let (class, name) = appearance(state);

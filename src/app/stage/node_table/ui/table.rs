@@ -29,9 +29,9 @@ pub struct TableProps {
     pub table: Rc<NodeTable>,
     #[prop_or_default]
     pub highlights: Highlights,
-    /// Whether nodes and entries can be selected.
+    /// The rows whose nodes and entries can be selected.
     #[prop_or_default]
-    pub has_details: bool,
+    pub selectable: ReplicaSet,
     #[prop_or_default]
     pub is_playing: bool,
     /// Without it, nothing can be selected or unfolded.
@@ -82,7 +82,7 @@ fn position(column: Column, props: &TableProps) -> Html {
 
 #[component]
 pub fn Table(props: &TableProps) -> Html {
-    let TableProps { table, highlights, has_details, is_playing, on } = props;
+    let TableProps { table, highlights, selectable, is_playing, on } = props;
     let element = use_node_ref();
     // Scrolling forces a layout, so during playback only a long table follows the active node.
     let followed = table.active.filter(|_| !is_playing || table.rows.len() > SHORT_TABLE_ROWS);
@@ -108,7 +108,7 @@ pub fn Table(props: &TableProps) -> Html {
         let deciding = table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
         html! {
             <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}
-                is_referenced={highlights.nodes.contains(row.id)} {deciding} {style} spare={table.spare} on={on.clone().filter(|_| *has_details)} />
+                is_referenced={highlights.nodes.contains(row.id)} {deciding} {style} spare={table.spare} on={on.clone().filter(|_| selectable.contains(row.id))} />
         }
     };
     html! {

@@ -24,6 +24,12 @@ pub enum State {
     /// The entry is committed, but this node does not know that.
     Unannounced,
     Uncommitted,
+    /// In the view of one node, which does not know whether the entry is committed.
+    Unconfirmed,
+    /// In the view of one node, a position in another node's log.
+    Unknown,
+    /// The student has deleted the entry, or has not appended it.
+    Omitted,
     /// The source does not say whether the entry is committed.
     Stored,
     /// The leader has another entry here or at an earlier position.

@@ -73,6 +73,7 @@ fn is_true(state: State, sim: &Sim, committed: &BTreeMap<u64, Entry>, id: Replic
     let is_absent = offset >= log(sim, id).end_offset();
     let is_expected = leader.map_or(committed.contains_key(&offset), |leader| offset < leader.end_offset());
     match state {
+        State::Unconfirmed | State::Unknown | State::Omitted => panic!("the whole cluster is known"),
         State::Committed => is_committed && offset < known_commit(sim, id),
         State::Unannounced => is_committed && offset >= known_commit(sim, id),
         State::Uncommitted => term(offset).is_some() && !is_committed && !diverges(&leaders_term),

@@ -5,9 +5,11 @@
 
 use super::speed::{float, speed, stands_ms};
 use crate::app::common::view::changes::{change_at, last_moment};
+use crate::app::common::view::observation::{is_event_of, previous_event};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::executor::NEVER;
 use crate::explain::Change;
+use crate::raft::ReplicaId;
 use crate::raft::checks::{ProtocolRule, record};
 use crate::session::{Condition, Jump, Search, Session};
 use crate::text::Notice;
@@ -32,6 +34,10 @@ const STEPS_A_SEARCH: u32 = 4_000;
 const PATIENCE_US: u64 = 60_000_000;
 /// How much real time a tick accounts for at most, in milliseconds: a page that was held up goes on where it stopped.
 const TICK_MS: f64 = 250.0;
+
+/// In the view of one node: how long its longest timeout takes to play, and the pause at each of its events, in milliseconds.
+const VIEWER_TIMEOUT_MS: f64 = 3_000.0;
+const VIEWER_PAUSE_MS: f64 = 600.0;
 
 /// The playback speed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -123,6 +129,8 @@ pub struct Time {
     watched_ms: f64,
     /// The target of the last search.
     awaited: Option<Target>,
+    /// The node to whose events steps and pauses are limited.
+    pub(crate) viewer: Option<ReplicaId>,
 }
 
 /// The result of one frame.
@@ -193,7 +201,10 @@ impl Time {
             TimeMsg::Back { is_event } => {
                 self.stop();
                 self.is_single = is_event;
-                go_back(is_event, session);
+                match self.viewer {
+                    Some(node) => session.seek(previous_event(session, node)),
+                    None => go_back(is_event, session),
+                }
             }
             TimeMsg::GoTo(at_us) => {
                 self.stop();
@@ -252,8 +263,11 @@ impl Time {
         if !session.step_and_look() {
             return Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
         }
-        if !is_event {
-            let is_routine = |it: &Session| !Self::is_moment(it) && it.sim().violations().len() == violations;
+        if !is_event || self.viewer.is_some() {
+            let is_routine = |it: &Session| match self.viewer {
+                Some(node) => !is_event_of(it.last_step(), node),
+                None => !Self::is_moment(it) && it.sim().violations().len() == violations,
+            };
             let last = session.position() + u64::from(STEPS_A_SEARCH);
             while is_routine(session)
                 && session.playhead_us() < latest_us
@@ -299,7 +313,12 @@ impl Time {
             if ticked.has_stepped && !self.is_fast() && due_us > here_us {
                 break;
             }
-            self.gather(if self.is_fast() { FAST } else { speed(session, scene) }, left_ms);
+            let wanted = match self.viewer {
+                _ if self.is_fast() => FAST,
+                Some(_) => float(session.base().protocol.longest_timeout_us()) / VIEWER_TIMEOUT_MS,
+                None => speed(session, scene),
+            };
+            self.gather(wanted, left_ms);
             let gap_us = float(due_us.saturating_sub(here_us));
             let reach_us = left_ms * self.speed;
             if reach_us < gap_us {
@@ -322,9 +341,12 @@ impl Time {
             };
             // A broken promise stops time, but not on the way to a certain position: a lesson's answer may lie beyond it.
             let is_break = session.sim().violations().len() > broken && !matches!(goal, Goal::Position(_));
-            if is_there || is_break {
+            if is_there || is_break && self.viewer.is_none() {
                 session.look_back();
                 self.stop();
+            } else if let Some(node) = self.viewer {
+                self.stands_ms =
+                    if is_event_of(session.last_step(), node) && !self.is_fast() { VIEWER_PAUSE_MS } else { 0.0 };
             } else if let Some(change) = change.filter(|_| !self.is_fast()) {
                 self.stand(change, words);
             }

@@ -24,6 +24,8 @@ pub struct Beside {
     scene: Scene,
     /// Whether it has not come as far as the run on the page.
     is_behind: bool,
+    /// Whether it is the second run of a chapter, which [`Which`] cannot name.
+    is_pair: bool,
 }
 
 fn open(session: &Session, which: Which) -> Option<Session> {
@@ -41,9 +43,24 @@ impl Beside {
     #[must_use]
     pub fn new(session: &Session, which: Which) -> Option<Self> {
         let other = open(session, which)?;
-        let mut beside = Self { which, scene: scene(&other), session: Box::new(other), is_behind: false };
+        let mut beside =
+            Self { which, scene: scene(&other), session: Box::new(other), is_behind: false, is_pair: false };
         beside.follow(session.playhead_us());
         Some(beside)
+    }
+
+    pub(crate) fn pair(other: Session) -> Self {
+        Self {
+            which: Which::Future(0),
+            scene: scene(&other),
+            session: Box::new(other),
+            is_behind: false,
+            is_pair: true,
+        }
+    }
+
+    pub(crate) const fn is_pair(&self) -> bool {
+        self.is_pair
     }
 
     /// What it is.
@@ -85,6 +102,7 @@ impl Beside {
         self.is_behind = is_due(other) && !other.is_full();
         other.set_playhead(at_us);
         self.scene = scene(other);
+        self.scene.client.take_if(|_| self.is_pair);
     }
 
     /// After something was done in the run on the page, the other protocol's run has the same done to it.

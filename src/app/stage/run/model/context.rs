@@ -11,6 +11,7 @@ use crate::app::stage::playback::model::player::Time;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Tool};
 use crate::lesson::walkthrough::Walkthrough;
+use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::{Edit, Session};
 use crate::sim::{Action, What};
@@ -33,6 +34,11 @@ pub struct RunContext<'a> {
 }
 
 impl<'a> RunContext<'a> {
+    /// The node to whose knowledge the screen is limited.
+    pub(crate) fn viewer(&self) -> Option<ReplicaId> {
+        self.look.viewpoint.filter(|it| !it.is_revealed && self.session.is_some()).map(|it| it.node)
+    }
+
     /// The edit that *Undo* would revert.
     #[must_use]
     pub fn to_undo(self) -> Option<&'a Edit> {
@@ -91,14 +97,15 @@ impl<'a> RunContext<'a> {
     /// How many messages in flight the user's filter leaves out of the scene.
     #[must_use]
     pub fn filtered_messages(&self) -> usize {
-        let flights = self.session.into_iter().flat_map(|session| session.sim().flights());
+        let flights =
+            self.session.filter(|_| self.viewer().is_none()).into_iter().flat_map(|session| session.sim().flights());
         flights.filter(|(_, flight)| self.look.hidden.has(flight.message.summary().traffic() as usize)).count()
     }
 
     /// The messages that were delivered after a position, up to now.
     #[must_use]
     pub fn delivered_since(&self, position: u64) -> Vec<MessageId> {
-        let Some(session) = self.session else { return Vec::new() };
+        let Some(session) = self.session.filter(|_| self.viewer().is_none()) else { return Vec::new() };
         let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
         let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
             What::Delivered { from, number, .. } => Some((from, event.replica, number)),

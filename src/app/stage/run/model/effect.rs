@@ -7,7 +7,7 @@ use super::panes::{Pane, ProtocolMsg};
 use super::tools::ToolbarMsg;
 use crate::app::stage::cluster::model::actions::Act;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::look::Tab;
+use crate::app::stage::run::model::look::{Tab, Viewpoint};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::raft::ReplicaId;
@@ -80,6 +80,8 @@ pub enum Effect {
     Inspect(EventName),
     /// Goes to a position, and inspects an event there.
     InspectAt(u64, EventName),
+    /// Shows the run as one node sees it, or leaves that view.
+    SeeAs(Option<Viewpoint>),
     Notify(Notice),
 }
 

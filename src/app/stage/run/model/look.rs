@@ -142,6 +142,20 @@ pub struct Asks {
     pub others: String,
 }
 
+/// The node through which a run is seen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Viewpoint {
+    pub node: ReplicaId,
+    /// Whether the switch shows the whole cluster for the moment.
+    pub is_revealed: bool,
+}
+
+impl Viewpoint {
+    pub const fn of(node: ReplicaId) -> Self {
+        Self { node, is_revealed: false }
+    }
+}
+
 /// The view state. It never affects the run.
 #[derive(Clone, Debug, Default)]
 pub struct Look {
@@ -168,6 +182,9 @@ pub struct Look {
     pub(crate) found_term: Option<usize>,
     /// Whether presentation mode hides the prose of a chapter.
     pub(crate) hides_prose: bool,
+    pub(crate) viewpoint: Option<Viewpoint>,
+    /// The `node` parameter of a link whose run is still opening.
+    pub(crate) requested_viewer: Option<String>,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.

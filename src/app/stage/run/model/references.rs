@@ -39,6 +39,10 @@ pub struct References {
     pub entries: Vec<u64>,
     /// Whether the text is about the votes that elected a leader.
     pub has_votes: bool,
+    /// The node in whose view the chapter opens.
+    pub viewer: Option<ReplicaId>,
+    /// Whether the lesson's next run stands beside the chapter's own.
+    pub has_pair: bool,
 }
 
 impl References {
@@ -49,6 +53,9 @@ impl References {
         for word in words.split_whitespace().map(|word| word.trim_start_matches(['<', '>'])) {
             let entry = word.strip_prefix("entry-").and_then(|number| number.parse::<u64>().ok());
             let variable = Some(word).filter(|word| VARIABLES.contains(word));
+            let viewer = word.strip_prefix("as-").and_then(|number| number.parse::<u8>().ok()?.checked_sub(1));
+            references.viewer = references.viewer.or(viewer.map(ReplicaId));
+            references.has_pair |= word == "pair";
             references.entries.extend(entry);
             references.variables.extend(variable);
             references.pane = references.pane.or(match word {

@@ -38,14 +38,16 @@ pub fn EventStrip(EventStripProps { events, position, on }: &EventStripProps) ->
             follow(&strip);
         }
     });
+    // In the view of one node, the position can lie between two events.
+    let current = events.iter().map(|event| event.step).rfind(|step| step <= position);
     let button = |event: &TimelineEvent| {
-        let (step, is_current) = (event.step, event.step == *position);
+        let (step, is_current) = (event.step, Some(event.step) == current);
         let effect = event.subject.map_or(Effect::Time(TimeMsg::GoToStep(step)), |it| Effect::InspectAt(step, it));
         // The left and right arrows step through the others.
-        let tabindex = if step == (*position).max(events[0].step) { "0" } else { "-1" };
+        let tabindex = if step == current.unwrap_or(events[0].step) { "0" } else { "-1" };
         html! {
             <button key={step} type="button" class={classes!((step > *position).then_some("future"))} {tabindex}
-                title={format!("{} · {}", label!("inspector-event", event = step), language().time(event.at_us))}
+                title={format!("{} · {}", label!("inspector-event", event = event.number), language().time(event.at_us))}
                 aria-current={is_current.then_some("step")} onclick={send(effect, on)}>{ event.name.clone() }</button>
         }
     };

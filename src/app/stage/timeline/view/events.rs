@@ -16,6 +16,8 @@ const REACH: usize = 30;
 pub struct TimelineEvent {
     /// The position after it.
     pub step: u64,
+    /// The number under which it is shown.
+    pub number: u64,
     pub at_us: u64,
     pub name: String,
     /// Its message or timer.
@@ -52,7 +54,7 @@ fn change_name(change: Change, trace: &[TraceEvent]) -> Option<(&'static str, Re
     })
 }
 
-fn short_name(session: &Session, change: Option<Change>, trace: &[TraceEvent]) -> String {
+pub fn short_name(session: &Session, change: Option<Change>, trace: &[TraceEvent]) -> String {
     let name = |id| if client_number(id).is_some() { label!("page-client") } else { wording::short(session, id) };
     let text = |(id, node, other)| label!(id, node = name(node), other = name(other));
     let routine = |event: &TraceEvent| {
@@ -88,6 +90,7 @@ pub fn nearby_events(session: &Session, has_routine: bool, has_future: bool) -> 
         let at_us = trace.at_us().filter(|_| is_listed && step > 0)?;
         Some(TimelineEvent {
             step,
+            number: step,
             at_us,
             name: short_name(session, change, trace.events),
             subject: subject_of(trace.events),

@@ -4,7 +4,7 @@ use crate::app::common::view::wording;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::Marked;
+use crate::sim::{Mark, Marked};
 
 /// Into how many parts marks divide the line.
 const PARTS: u64 = 6;
@@ -54,9 +54,40 @@ pub struct Reigns {
 }
 
 impl Reigns {
+    /// The leaders and the elections among these marks. A current leader's bar reaches to `ends_us`.
+    pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
+        let (language, words, mut line) = (wording::language(), wording::words(session), Self::default());
+        let end_of = |place: usize, node: ReplicaId| {
+            let ends = |what: Marked| matches!(what, Marked::Became { .. } | Marked::Stopped);
+            let next = marks[place + 1..].iter().find(|mark| mark.replica == node && ends(mark.what));
+            next.map_or(ends_us, |mark| mark.at_us)
+        };
+        for (place, mark) in marks.iter().enumerate() {
+            match mark.what {
+                Marked::Became { role: RoleKind::Leader, epoch } => {
+                    let (node, row) = (mark.replica, line.row(mark.at_us));
+                    let span_us = (mark.at_us, end_of(place, node));
+                    line.reigns.push(Reign {
+                        node,
+                        says: language.reign(words, node, epoch).map(|says| wording::plain(session, &says)),
+                        term: epoch,
+                        span_us,
+                        row,
+                    });
+                }
+                Marked::Became { role: RoleKind::Candidate, epoch } => {
+                    line.campaigns.push(Campaign { at_us: mark.at_us, term: epoch, row: line.row(mark.at_us) });
+                }
+                Marked::Broken => line.broken_us = line.broken_us.or(Some(mark.at_us)),
+                Marked::Became { .. } | Marked::Stopped | Marked::Committed { .. } | Marked::Fault => {}
+            }
+        }
+        line
+    }
+
     /// Scales the line so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is shorter
     /// than `shortest_us`.
-    fn fitted(mut self, shortest_us: u64, ends_us: u64) -> Self {
+    pub(crate) fn fitted(mut self, shortest_us: u64, ends_us: u64) -> Self {
         self.until_us = shortest_us.max(1_000);
         while self.until_us < ends_us {
             self.until_us = self.until_us.saturating_add(self.until_us / 4);
@@ -90,39 +121,12 @@ impl Reigns {
 /// The line of time of a whole run, as far as it is known.
 #[must_use]
 pub fn reigns(session: &Session) -> Reigns {
-    let (language, words) = (wording::language(), wording::words(session));
-    let marks = session.marks();
     let known_us = session.known_us();
     // A present leader leads at least until the next event, so its bar reaches to there. The page draws the part after
     // the present pale.
     let next_us = session.next_due_us();
     let ends_us = if next_us == NEVER { known_us } else { known_us.max(next_us) };
-    let mut line = Reigns { known_us, ..Reigns::default() };
-    let end_of = |place: usize, node: ReplicaId| {
-        let ends = |what: Marked| matches!(what, Marked::Became { .. } | Marked::Stopped);
-        let next = marks[place + 1..].iter().find(|mark| mark.replica == node && ends(mark.what));
-        next.map_or(ends_us, |mark| mark.at_us)
-    };
-    for (place, mark) in marks.iter().enumerate() {
-        match mark.what {
-            Marked::Became { role: RoleKind::Leader, epoch } => {
-                let (node, row) = (mark.replica, line.row(mark.at_us));
-                let span_us = (mark.at_us, end_of(place, node));
-                line.reigns.push(Reign {
-                    node,
-                    says: language.reign(words, node, epoch).map(|says| wording::plain(session, &says)),
-                    term: epoch,
-                    span_us,
-                    row,
-                });
-            }
-            Marked::Became { role: RoleKind::Candidate, epoch } => {
-                line.campaigns.push(Campaign { at_us: mark.at_us, term: epoch, row: line.row(mark.at_us) });
-            }
-            Marked::Broken => line.broken_us = line.broken_us.or(Some(mark.at_us)),
-            Marked::Became { .. } | Marked::Stopped | Marked::Committed { .. } | Marked::Fault => {}
-        }
-    }
+    let mut line = Reigns { known_us, ..Reigns::of_marks(session, session.marks(), ends_us) };
     line.acts_us = session.actions().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
     line.fitted(session.base().protocol.longest_timeout_us(), ends_us)
 }

@@ -5,9 +5,9 @@ use crate::app::places::assignments::model::assignment::{Assignment, challenge_k
 use crate::app::places::assignments::model::challenges::{claim, is_solved};
 use crate::app::places::assignments::model::collection::{Collection, Content};
 use crate::app::places::assignments::model::report::Report;
-use crate::app::places::assignments::model::review;
 use crate::app::places::assignments::model::table::{Cell, Table};
 use crate::app::places::assignments::model::work::Work;
+use crate::app::places::practice::model::review;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
@@ -37,7 +37,7 @@ fn solve_first_challenge(storage: &mut Storage) -> Option<Notice> {
 
 #[test]
 fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_student_has_left() {
-    let assignment = Assignment::new(&Default::default(), &[challenge_key("who-leads")], 7).unwrap();
+    let assignment = Assignment::new(&[], &[challenge_key("who-leads")], 7).unwrap();
     let outcome = |change: fn(Work, &mut Storage)| {
         let storage = &mut Storage::default();
         claim(&assignment, &id("ada"), "", storage);
@@ -54,7 +54,7 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
 #[test]
 fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
     let keys = ["who-leads", "timing"].map(challenge_key);
-    let assignment = Assignment::new(&Default::default(), &keys, 7).unwrap();
+    let assignment = Assignment::new(&[], &keys, 7).unwrap();
     assert_eq!(assignment.code(), "2-0000000000-0000078769108916-A0440665");
     assert_eq!(Assignment::from_code(&assignment.code()), Ok(assignment));
     let storage = &mut Storage::default();
@@ -97,7 +97,7 @@ fn keys_are_distinct_and_every_marked_rule_has_a_lesson() {
     for rule in Kind::ALL.into_iter().flat_map(Kind::marked_rules) {
         assert!(unit(review::lesson(rule).unwrap()).challenge.is_some());
     }
-    assert!(Assignment::new(&Default::default(), &[1; 11], 7).unwrap_err().contains("at most 10"));
+    assert!(Assignment::new(&[], &[1; 11], 7).unwrap_err().contains("at most 10"));
 }
 
 #[test]

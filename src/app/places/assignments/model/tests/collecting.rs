@@ -2,11 +2,12 @@
 
 use super::super::assignment::Assignment;
 use super::super::collection::{Collection, Content, Status};
-use super::super::report::{Report, rule_name};
+use super::super::report::Report;
 use super::super::scan::{ENTRIES_MAX, scan};
 use super::super::submission::Submission;
 use super::super::table::{Cell, Table};
 use super::{Storage, assignment, solved};
+use crate::app::places::practice::model::review::rule_name;
 use crate::practice::Kind;
 
 fn small() -> Assignment {

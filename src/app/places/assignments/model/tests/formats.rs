@@ -41,7 +41,7 @@ fn invalid_counts_and_codes_are_named() {
     }
     assert_eq!(
         Assignment::new(&[" ５０ ", "", "", "", ""].map(String::from), &[], 0).unwrap().counts,
-        [50, 0, 0, 0, 0]
+        [50, 0, 0, 0, 0, 0]
     );
     let error = |code: &str| Assignment::from_code(code).unwrap_err();
     let sealed = |body: &str| format!("{body}{}", checksum(body));
@@ -51,7 +51,7 @@ fn invalid_counts_and_codes_are_named() {
     assert!(
         error(&code.replacen("02", "03", 1)).contains("was changed") && error("作业作业作业").contains("was changed")
     );
-    assert!(error(&sealed("3ANYTHING")).contains("newer version"));
+    assert!(error(&sealed("4ANYTHING")).contains("newer version"));
     for body in ["19999999999000001", "10000000000000001", "1+102020202000001", "102"] {
         assert!(error(&sealed(body)).contains("1 to 50"), "{body}");
     }
@@ -96,7 +96,7 @@ fn random_result(draws: &mut Draws) -> Submission {
         let values = match kind {
             Kind::Vote | Kind::Bug => vec![a, b],
             Kind::Append => vec![a, b, list, c],
-            Kind::Election => vec![list],
+            Kind::Election | Kind::Node => vec![list],
             Kind::Commit => vec![a],
         };
         (draws.below(5) > 0).then_some(values)
@@ -204,5 +204,5 @@ fn a_correct_checksum_does_not_excuse_an_invalid_result() {
     ] {
         assert_eq!(sealed(&format!("1{rest}")), [Err(Unreadable::Damaged)], "{rest}");
     }
-    assert_eq!(sealed("3ANYTHING"), [Err(Unreadable::NewerVersion)]);
+    assert_eq!(sealed("4ANYTHING"), [Err(Unreadable::NewerVersion)]);
 }

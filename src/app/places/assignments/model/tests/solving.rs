@@ -2,12 +2,20 @@
 
 use super::super::work::Work;
 use super::{Storage, assignment, id};
+use crate::app::places::assignments::model::assignment::Assignment;
+use crate::app::places::assignments::model::collection::{Collection, Content};
+use crate::app::places::assignments::model::report::Report;
+use crate::app::places::assignments::model::table::Cell;
+use crate::app::places::practice::model::AnswerMsg;
+use crate::app::places::practice::model::draft::Edit;
+use crate::app::places::practice::model::tests::solve;
+use crate::practice::Field;
 
 const COMMITS: [usize; 5] = [0, 0, 0, 3, 0];
 
-fn answer(work: &mut Work, index: usize, text: &str, storage: &mut Storage) {
-    work.attempts[index].edit(0, text.to_owned());
-    work.submit(index, storage);
+fn answer(work: &mut Work, index: usize, commit: u64, storage: &mut Storage) {
+    work.update(index, AnswerMsg::Edit(Edit::Choose(Field::CommitIndex, commit)), storage);
+    work.update(index, AnswerMsg::Submit, storage);
 }
 
 fn answers(work: &Work) -> Vec<Option<u64>> {
@@ -18,13 +26,13 @@ fn answers(work: &Work) -> Vec<Option<u64>> {
 fn neither_a_reload_nor_another_tab_replaces_a_first_answer() {
     let storage = &mut Storage::default();
     let [mut first, mut second] = ["ab1", "AB 1"].map(|typed| Work::open(assignment(COMMITS), id(typed), storage));
-    answer(&mut first, 0, "71", storage);
-    answer(&mut first, 0, "72", storage);
-    answer(&mut second, 0, "73", storage);
-    answer(&mut second, 2, "74", storage);
-    answer(&mut second, 1, "not a number", storage);
+    answer(&mut first, 0, 71, storage);
+    answer(&mut first, 0, 72, storage);
+    answer(&mut second, 0, 73, storage);
+    answer(&mut second, 2, 74, storage);
+
     let mut reloaded = Work::resume(assignment(COMMITS), storage).unwrap();
-    answer(&mut reloaded, 2, "75", storage);
+    answer(&mut reloaded, 2, 75, storage);
     first.synchronise(storage);
     for work in [first, second, reloaded] {
         assert_eq!(
@@ -39,10 +47,10 @@ fn neither_a_reload_nor_another_tab_replaces_a_first_answer() {
 fn students_and_assignments_in_one_browser_are_separate() {
     let storage = &mut Storage::default();
     let mut first = Work::open(assignment(COMMITS), id("007"), storage);
-    answer(&mut first, 0, "71", storage);
+    answer(&mut first, 0, 71, storage);
     first.close(storage);
     assert!(Work::resume(assignment(COMMITS), storage).is_none());
-    answer(&mut Work::open(assignment(COMMITS), id("7"), storage), 1, "72", storage);
+    answer(&mut Work::open(assignment(COMMITS), id("7"), storage), 1, 72, storage);
     assert_eq!(answers(&Work::resume(assignment(COMMITS), storage).unwrap()), [None, Some(72), None]);
     assert_eq!(answers(&Work::open(assignment(COMMITS), id("007"), storage)), [Some(71), None, None]);
     assert_eq!(answers(&Work::open(assignment([0, 0, 0, 1, 0]), id("007"), storage)), [None]);
@@ -52,10 +60,10 @@ fn students_and_assignments_in_one_browser_are_separate() {
 fn an_answer_that_cannot_be_saved_is_reported_and_saved_later() {
     let storage = &mut Storage { is_full: true, ..Storage::default() };
     let mut work = Work::open(assignment(COMMITS), id("007"), storage);
-    answer(&mut work, 0, "71", storage);
+    answer(&mut work, 0, 71, storage);
     assert_eq!((work.is_saved, work.answered()), (false, 1));
     storage.is_full = false;
-    answer(&mut work, 1, "72", storage);
+    answer(&mut work, 1, 72, storage);
     assert!(work.is_saved);
     assert_eq!(answers(&Work::resume(assignment(COMMITS), storage).unwrap()), [Some(71), Some(72), None]);
 }
@@ -66,7 +74,34 @@ fn stored_answers_open_and_an_unreadable_one_is_kept() {
     let key = |number| format!("assignment-answer.1.0000000300482913.303037.{number}");
     storage.items.extend([(key(1), "4".into()), (key(2), "{later}".into())]);
     let mut work = Work::open(assignment(COMMITS), id("007"), storage);
-    answer(&mut work, 1, "5", storage);
+    answer(&mut work, 1, 5, storage);
     assert_eq!((answers(&work), work.is_saved), (vec![Some(4), Some(5), None], false));
     assert_eq!(storage.items[&key(2)], "{later}");
+}
+
+#[test]
+fn an_assigned_run_continues_after_a_reload_and_is_graded_by_decision() {
+    let storage = &mut Storage::default();
+    let counts = ["", "", "", "", "", "1"].map(String::from);
+    for challenges in [&[][..], &[12_345]] {
+        let it = Assignment::new(&counts, challenges, 7).unwrap();
+        assert_eq!((Assignment::from_code(&it.code()), it.version()), (Ok(it), '3'));
+    }
+    let assignment = Assignment::new(&counts, &[], 7).unwrap();
+    let mut work = Work::open(assignment, id("007"), storage);
+    let count = work.attempts[0].problem.decisions().len();
+    for index in 1..count {
+        solve(&mut work.attempts[0]);
+        work.synchronise(storage);
+        work = Work::resume(assignment, storage).unwrap();
+        assert_eq!((work.attempts[0].index, work.answered()), (index, 0));
+    }
+    // The leader does not step down.
+    work.update(0, AnswerMsg::Edit(Edit::Choose(Field::Role, 2)), storage);
+    work.update(0, AnswerMsg::Submit, storage);
+    let mut collection = Collection::open(assignment, storage);
+    assert_eq!(collection.add(&[(String::new(), Content::Text(work.result()))], storage), Ok(1));
+    while collection.step(&[]) {}
+    let row: Vec<_> = Report::new(&collection).students.rows[0].iter().map(Cell::text).collect();
+    assert_eq!(row, ["007", "0", "1", "0", &(100 * (count - 1) / count).to_string(), "Higher term", ""]);
 }

@@ -4,7 +4,7 @@ use super::arrow::{Arrow, Label, Rect};
 use super::names::{Wording, is_same_broadcast};
 use super::route::Route;
 use crate::app::stage::cluster::view::layout::Floor;
-use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::messages::{Flight, Manner};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
 use crate::app::stage::cluster::view::placement::{Point, distance};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -123,10 +123,13 @@ impl Obstacles {
 pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
     let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
+    // While a node asks for votes, the label of a routine Fetch would take their room, and be mistaken for theirs.
+    let is_electing = scene.nodes.iter().any(|node| node.votes.is_some());
+    let gives_way = |flight: &Flight| is_electing && flight.is_quiet && flight.manner == Manner::Ask;
     let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
     let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
     for arrow in arrows.iter_mut() {
-        let Some(label) = arrow.label.take() else { continue };
+        let Some(label) = arrow.label.take().filter(|_| !gives_way(&arrow.flight)) else { continue };
         // After a step back, the arrow may no longer reach its label.
         let reach = distance(arrow.route.from, arrow.route.at(arrow.progress(at_us))) + 1.0;
         let is_current = Wording::new(&arrow.flight, scene, &[]).texts.contains(&label.title);
@@ -159,7 +162,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
         } else {
             !is_named && (*is_new || !is_quiet)
         };
-        if is_due && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
+        if is_due && !gives_way(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
             *label = obstacles.label(index, flight, &Wording::new(flight, scene, &labelled), floor, fit);
             obstacles.rects.extend(label.as_ref().map(|it| it.rect));
             labelled.extend(label.as_ref().map(|_| flight.clone()));

@@ -52,6 +52,7 @@ impl RunControl<'_> {
         }
         let is_other = before != session.branch();
         *self.notice = later_us.map(Notice::Planned).or(is_other.then_some(Notice::OtherFuture(before)));
+        self.beside.take_if(|it| it.is_pair());
         if let Some(beside) = self.beside {
             beside.renew(session);
         }

@@ -118,6 +118,7 @@ impl RunControl<'_> {
 
     /// Leaves the lesson, and discards the actions that it would have performed next.
     fn play_freely(&mut self) {
+        self.beside.take_if(|it| it.is_pair());
         self.school.leave();
         if let Some(session) = self.runs.session_mut() {
             session.forget_ahead();
@@ -129,6 +130,7 @@ impl RunControl<'_> {
         self.enter_part();
         let Some(course) = &self.school.course else { return };
         if course.attempt().is_some() {
+            self.show_chapter_viewpoint();
             return self.show_challenge(plays);
         }
         let run = course.run().to_owned();
@@ -148,6 +150,7 @@ impl RunControl<'_> {
             self.school.run = run;
             *self.beside = None;
         }
+        self.show_chapter_viewpoint();
         self.go_to_target(plays);
     }
 

@@ -8,6 +8,7 @@ mod chapters;
 mod playback;
 mod steps;
 mod tools;
+mod viewpoint;
 
 use super::comparison::Beside;
 use super::context::RunContext;
@@ -57,6 +58,7 @@ impl RunControl<'_> {
         self.look.close();
         *self.beside = None;
         *self.later_us = None;
+        self.look.viewpoint = None;
         *self.toolbar = Toolbar::default();
         self.protocol.reset();
 

@@ -1,5 +1,8 @@
-//! The lesson that teaches each rule of the practice problems.
+//! Where a student can study a rule after a mistake.
 
+use crate::app::common::view::counterexample::example;
+use crate::label;
+use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
 
 pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
@@ -17,4 +20,15 @@ pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
         "own-term" => "old-entry",
         _ => return None,
     })
+}
+
+/// The link to a stored run in which ignoring the rule violates safety.
+pub fn counterexample(rule: &ProtocolRule) -> Option<&'static str> {
+    let change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
+    Some(example(Family::PAPER, change)).filter(|link| !link.is_empty())
+}
+
+/// The short name of a rule.
+pub fn rule_name(rule: &ProtocolRule) -> String {
+    label!(&format!("assignment-rule-{}", rule.id))
 }

@@ -1,12 +1,10 @@
-//! The inputs of the answer form, and how their text is read.
+//! The name and the options of each field of an answer.
 
 use crate::app::panels::rules::view::wording;
 use crate::label;
 use crate::practice::{Field, Kind, Problem, Question};
+use crate::raft::RoleKind;
 use crate::raft::checks::ProtocolRule;
-
-/// The most entries that a typed log may have.
-const ENTRIES_MAX: usize = 20;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Control {
@@ -30,7 +28,7 @@ pub(super) fn spaced<T: ToString>(numbers: &[T]) -> String {
 /// The running nodes of an election, or the events of a `bug` problem.
 pub(super) fn subjects(problem: &Problem) -> Vec<(u64, String)> {
     match &problem.question {
-        Question::Delivery(_) => Vec::new(),
+        Question::Delivery(_) | Question::Response(_) | Question::Run { .. } => Vec::new(),
         Question::Election(election) => {
             let numbers = election.candidacies.iter().map(|it| u64::from(it.id.0) + 1);
             numbers.map(|node| (node, label!("practice-node", node = node))).collect()
@@ -51,6 +49,14 @@ pub fn rule_wording(rule: &ProtocolRule) -> String {
     }
 }
 
+pub fn role_name(role: RoleKind) -> String {
+    match role {
+        RoleKind::Leader => label!("role-leader"),
+        RoleKind::Candidate => label!("role-candidate"),
+        _ => label!("role-follower"),
+    }
+}
+
 /// One input for each part of [`Problem::answer`].
 #[must_use]
 pub fn inputs(problem: &Problem) -> Vec<Input> {
@@ -60,6 +66,10 @@ pub fn inputs(problem: &Problem) -> Vec<Input> {
             Field::VoteGranted => reply(label!("practice-grant")),
             Field::Success => reply(label!("practice-accept")),
             Field::Term => (label!("practice-field-term"), Control::Number),
+            Field::Role => {
+                (label!("practice-field-role"), Control::OneOf((0..).zip(Field::ROLES.map(role_name)).collect()))
+            }
+            Field::NextIndex => (label!("practice-field-next"), Control::Number),
             Field::Log => (label!("practice-field-log"), Control::Log),
             Field::CommitIndex => (label!("practice-field-commit"), Control::Number),
             Field::Winners => (label!("practice-field-winners"), Control::SomeOf(subjects(problem))),
@@ -74,30 +84,7 @@ pub fn inputs(problem: &Problem) -> Vec<Input> {
     problem.answer().into_iter().map(input).collect()
 }
 
-/// Reads a list of numbers. Chinese input methods may produce full-width digits and punctuation.
-pub(super) fn numbers(text: &str) -> Option<Vec<u64>> {
-    let narrow =
-        |letter| ('０'..='９').zip('0'..='9').find(|&(wide, _)| wide == letter).map_or(letter, |(_, digit)| digit);
-    let text: String = text.chars().map(narrow).collect();
-    let words = text.split(|letter: char| letter.is_whitespace() || ",;|[]，、".contains(letter));
-    words.filter(|word| !word.is_empty()).map(|word| word.parse().ok()).collect()
-}
-
 impl Input {
-    pub(super) fn parse(&self, text: &str) -> Result<Vec<u64>, String> {
-        let values = numbers(text).unwrap_or_default();
-        match self.control {
-            Control::OneOf(_) if values.len() != 1 => Err(label!("practice-need-option")),
-            Control::SomeOf(_) if values.is_empty() => Err(label!("practice-need-node")),
-            Control::Number if values.len() != 1 => Err(label!("practice-need-number")),
-            // Terms have one digit, so "112" is a log without spaces rather than a wrong answer.
-            Control::Log if !(1..=ENTRIES_MAX).contains(&values.len()) || values.iter().any(|&term| term > 9) => {
-                Err(label!("practice-need-log", max = ENTRIES_MAX))
-            }
-            _ => Ok(values),
-        }
-    }
-
     /// A value of this input as text.
     #[must_use]
     pub fn describe(&self, values: &[u64]) -> String {

@@ -1,0 +1,51 @@
+//! Reduces a step to what one node can observe of it.
+
+use crate::raft::ReplicaId;
+use crate::session::Session;
+use crate::sim::{Command, Fate, TraceEvent, What};
+
+/// How many steps are replayed at a time in the search for a node's previous event.
+const SEARCH_STEPS: u64 = 512;
+
+fn observed_line(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
+    let what = match event.what {
+        What::Command(
+            Command::Crash { replica, .. } | Command::Restart { replica, .. } | Command::Append { replica, .. },
+        ) if replica == node => event.what,
+        _ if event.replica != node => return None,
+        What::Began | What::Command(_) | What::Delivered { is_wasted: true, .. } => return None,
+        // The numbers of a link would reveal its lost messages.
+        What::Delivered { from, summary, .. } => What::Delivered { from, number: 0, summary, is_wasted: false },
+        What::Sent { to, summary, .. } => What::Sent { to, number: 0, at_us: event.at_us, fate: Fate::Flies, summary },
+        other => other,
+    };
+    Some(TraceEvent { what, ..*event })
+}
+
+/// The node's part of a trace. It does not say what became of a message that the node sent.
+pub fn observed(trace: &[TraceEvent], node: ReplicaId) -> Vec<TraceEvent> {
+    trace.iter().filter_map(|event| observed_line(event, node)).collect()
+}
+
+/// Whether a step is one of the node's events. A task or a timer that has no effect is not.
+pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
+    trace
+        .iter()
+        .filter_map(|event| observed_line(event, node))
+        .any(|it| !matches!(it.what, What::Task { .. } | What::Fired { .. }))
+}
+
+/// The position after the last event of the node that ended before the current position, or else 0.
+pub fn previous_event(session: &Session, node: ReplicaId) -> u64 {
+    let (mut last, mut found) = (session.begun().saturating_sub(1), 0);
+    while last > 0 && found == 0 {
+        let before = last.saturating_sub(SEARCH_STEPS);
+        session.visit(before + 1, last, &mut |step, trace| {
+            if is_event_of(trace, node) {
+                found = step;
+            }
+        });
+        last = before;
+    }
+    found
+}

@@ -1,0 +1,166 @@
+//! What the stage shows for a decision. Until the student has answered, that is only what the deciding node knows.
+
+use super::attempt::Attempt;
+use super::draft::Edit;
+use super::logs::{LogTable, append_logs, election_logs, own_log};
+use super::replay::session_at;
+use super::statement::exhibits;
+use crate::app::common::view::flights::message_of;
+use crate::app::common::view::wording;
+use crate::app::panels::inspector::view::event::{EventView, event_view};
+use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::scene::{Scene, scene};
+use crate::app::stage::narration::view::summary::narration;
+use crate::app::stage::node_table::view::run::{Request, node_table};
+use crate::app::stage::viewpoint::view::observations::Observations;
+use crate::app::stage::viewpoint::view::picture::Picture;
+use crate::label;
+use crate::practice::{Election, Field, Kind, NodeState, Problem, Question};
+use crate::raft::{ReplicaSet, RoleKind};
+use crate::session::Session;
+use crate::sim::Sim;
+use std::rc::Rc;
+
+#[derive(Clone, Debug)]
+pub struct Board {
+    pub picture: Picture,
+    pub at_us: u64,
+    /// The inspector's card for the message.
+    pub event: Option<EventView>,
+    pub logs: LogTable,
+    /// The nodes that the student has selected as winners.
+    pub selected: ReplicaSet,
+    /// What the node did in an event of *Find the bug*, or the last change of a replay.
+    pub caption: String,
+    /// The link to the run, once that gives nothing away.
+    pub link: Option<String>,
+}
+
+/// The width for which the table of the whole cluster is laid out. It fits a phone.
+const TABLE_REM: f64 = 23.0;
+
+/// The reply and the resulting variables, as a worksheet lists them.
+fn result(problem: &Problem, event: usize) -> String {
+    let values = exhibits(problem).swap_remove(event).groups.pop().map(|(_, values)| values).unwrap_or_default();
+    label!(
+        "practice-outcome",
+        values = values.iter().map(|(name, value)| format!("{name} = {value}")).collect::<Vec<_>>().join(", ")
+    )
+}
+
+impl Board {
+    pub fn of(attempt: &Attempt) -> Self {
+        let mut board = match (&attempt.replay, &attempt.decision().question) {
+            (Some(replay), _) => Self::of_cluster(&replay.session(&attempt.problem)),
+            (None, Question::Election(election)) => Self::of_election(attempt, election),
+            (None, _) => Self::of_delivery(attempt).expect("the next event of a decision is a delivery"),
+        };
+        // The notice of a disabled rule would cover a node.
+        board.picture.scene.altered.clear();
+        board.link.take_if(|_| attempt.submitted().is_none());
+        board
+    }
+
+    fn of_cluster(session: &Session) -> Self {
+        let table = node_table(session, &Request { width_rem: TABLE_REM, prefers_logs: true, ..Request::default() });
+        Self {
+            picture: Picture { scene: Scene { client: None, ..scene(session) }, badges: badges(session, false) },
+            at_us: session.playhead_us(),
+            event: None,
+            logs: LogTable { table: Rc::new(table), actions: Vec::new() },
+            selected: ReplicaSet::default(),
+            caption: wording::plain(session, &narration(session, false).brief),
+            link: Some(session.run().to_link()),
+        }
+    }
+
+    /// The roles and the terms play no part in the question, so the ring shows only which nodes are running.
+    fn of_election(attempt: &Attempt, election: &Election) -> Self {
+        let (session, winners) =
+            (session_at(&attempt.problem, 0, None), attempt.draft.value(Field::Winners, &attempt.problem));
+        let selected: ReplicaSet = session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
+        let mut scene = Scene { client: None, ..scene(&session).at_rest() };
+        for node in scene.nodes.iter_mut().map(Rc::make_mut) {
+            let name = match node.role {
+                None => "practice-node-crashed",
+                _ if selected.contains(node.id) => "practice-node-selected",
+                _ => "practice-node",
+            };
+            (node.name, node.hint, node.term, node.votes) =
+                (label!(name, node = node.id.0 + 1), String::new(), 0, None);
+            if node.role.is_some() {
+                (node.role, node.word) = (Some(RoleKind::Follower), if selected.contains(node.id) { "✓" } else { "" });
+            }
+        }
+        Self {
+            picture: Picture { scene, badges: Vec::new() },
+            at_us: 0,
+            event: None,
+            logs: election_logs(election),
+            selected,
+            caption: String::new(),
+            link: None,
+        }
+    }
+
+    fn of_delivery(attempt: &Attempt) -> Option<Self> {
+        let (problem, is_open) = (attempt.decision(), attempt.answer().is_none());
+        let index = if is_open {
+            usize::try_from(attempt.draft.value(Field::Event, problem)[0] - 1).ok()?
+        } else {
+            problem.deciding_demonstration()
+        };
+        let mut session = session_at(problem, index, None);
+        session.set_playhead(session.next_due_us());
+        let (name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
+        let mut event = event_view(&session, name, is_open)?;
+        event.headings[1] = label!("viewpoint-you");
+        if !is_open {
+            session.step();
+        }
+        let caption = if problem.kind == Kind::Bug { result(problem, index) } else { String::new() };
+        if attempt.is_revealed {
+            return Some(Self { event: Some(event), caption, link, ..Self::of_cluster(&session) });
+        }
+        let seen = Observations::new(&session, name.place());
+        let picture = if is_open {
+            Picture::receiving(&session, &seen, message_of(name)?)?
+        } else {
+            Picture::new(&session, &seen)
+        };
+        let logs = logs(attempt, index, session.sim())?;
+        Some(Self {
+            picture,
+            at_us: session.playhead_us(),
+            event: Some(event),
+            logs,
+            selected: ReplicaSet::default(),
+            caption,
+            link,
+        })
+    }
+}
+
+fn logs(attempt: &Attempt, event: usize, sim: &Sim) -> Option<LogTable> {
+    let (problem, draft) = (attempt.decision(), attempt.answer().is_none().then_some(&attempt.draft));
+    Some(match (&problem.question, draft) {
+        (Question::Response(it), _) => own_log(sim, &it.before, None),
+        (Question::Bug { events, .. }, _) => {
+            let it = events.get(event)?;
+            append_logs(it, &it.actual.state, None).unwrap_or_else(|| own_log(sim, &it.before, None))
+        }
+        (Question::Delivery(it), None) => {
+            append_logs(it, &it.correct.state, None).unwrap_or_else(|| own_log(sim, &it.correct.state, None))
+        }
+        (Question::Delivery(it), Some(draft)) => {
+            let edited = NodeState {
+                log: draft.log(problem),
+                commit_index: draft.value(Field::CommitIndex, problem)[0],
+                ..it.before.clone()
+            };
+            append_logs(it, &edited, Some(draft))
+                .unwrap_or_else(|| own_log(sim, &edited, (problem.kind == Kind::Commit).then_some(Edit::Commit)))
+        }
+        (Question::Election(_) | Question::Run { .. }, _) => return None,
+    })
+}

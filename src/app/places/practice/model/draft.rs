@@ -1,0 +1,91 @@
+//! The answer that a student puts together on the stage. It starts as the node's present state.
+
+use crate::practice::{Delivery, Field, Message, NodeState, Problem, Question};
+use std::collections::BTreeSet;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// Selects the value of a field, or toggles one of the winners.
+    Choose(Field, u64),
+    /// Deletes the own entries from this offset on, or restores them.
+    Truncate(u64),
+    /// Appends the request's entry at this offset, or takes it back.
+    Append(u64),
+    /// Commits the entries up to this offset, or takes back the last of them.
+    Commit(u64),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Draft {
+    choices: Vec<(Field, u64)>,
+    /// The offset of the first deleted entry.
+    pub truncated: Option<u64>,
+    /// The offsets of the request's entries that are appended.
+    pub appended: BTreeSet<u64>,
+}
+
+/// The state of the node that decides, before it does.
+pub fn receiver(problem: &Problem) -> Option<&NodeState> {
+    match &problem.question {
+        Question::Delivery(it) => Some(&it.before),
+        Question::Response(it) => Some(&it.before),
+        _ => None,
+    }
+}
+
+impl Draft {
+    pub fn edit(&mut self, edit: Edit, problem: &Problem) {
+        match edit {
+            Edit::Choose(field @ Field::Winners, node) if self.choices.contains(&(field, node)) => {
+                self.choices.retain(|&it| it != (field, node));
+            }
+            Edit::Choose(field, value) => {
+                self.choices.retain(|&(other, _)| other != field || field == Field::Winners);
+                self.choices.push((field, value));
+            }
+            // A result cannot hold an empty log, and no request here replaces the first entry.
+            Edit::Truncate(offset) => self.truncated = Some(offset.max(1)).filter(|&it| Some(it) != self.truncated),
+            Edit::Append(offset) => {
+                if !self.appended.remove(&offset) {
+                    self.appended.insert(offset);
+                }
+            }
+            Edit::Commit(offset) => {
+                let index = if self.value(Field::CommitIndex, problem) == [offset + 1] { offset } else { offset + 1 };
+                self.edit(Edit::Choose(Field::CommitIndex, index), problem);
+            }
+        }
+    }
+
+    /// The terms of the log that the edits produce.
+    pub fn log(&self, problem: &Problem) -> Vec<u32> {
+        let Some(Delivery { before, message, .. }) = problem.delivery() else { return Vec::new() };
+        let kept = (0..self.truncated.unwrap_or(u64::MAX)).zip(&before.log);
+        let Message::AppendEntries { prev_index, entries, .. } = message else { return before.log.clone() };
+        kept.chain((*prev_index..).zip(entries).filter(|(offset, _)| self.appended.contains(offset)))
+            .map(|(_, &term)| term)
+            .collect()
+    }
+
+    /// Empty while the student has yet to choose.
+    pub fn value(&self, field: Field, problem: &Problem) -> Vec<u64> {
+        let chosen: BTreeSet<u64> = self.choices.iter().filter(|it| it.0 == field).map(|it| it.1).collect();
+        match (field, receiver(problem)) {
+            _ if !chosen.is_empty() => chosen.into_iter().collect(),
+            (Field::Log, _) => self.log(problem).into_iter().map(u64::from).collect(),
+            (Field::Term, Some(node)) => vec![node.term.into()],
+            (Field::CommitIndex, Some(node)) => vec![node.commit_index],
+            (Field::Event, _) => vec![1],
+            _ => Vec::new(),
+        }
+    }
+
+    /// `None` if a field has no value yet.
+    pub fn values(&self, problem: &Problem) -> Option<Vec<Vec<u64>>> {
+        problem
+            .answer()
+            .into_iter()
+            .map(|(field, _)| Some(self.value(field, problem)).filter(|it| !it.is_empty()))
+            .collect()
+    }
+}

@@ -1,0 +1,123 @@
+//! The logs of a decision as a node table, in which selecting an entry edits the answer.
+
+use super::draft::{Draft, Edit};
+use crate::app::common::view::wording::language;
+use crate::app::stage::node_table::view::columns::{Logs, Slot, State};
+use crate::app::stage::node_table::view::table::{NodeTable, Outline};
+use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, Variable};
+use crate::label;
+use crate::practice::{Delivery, Election, Message, NodeState};
+use crate::raft::{Family, PeerView, Replica, ReplicaId};
+use crate::sim::Sim;
+use std::rc::Rc;
+
+/// What selecting the entry at an offset does.
+pub type EntryAction = fn(u64) -> Edit;
+
+struct LogRow {
+    name: String,
+    slots: Vec<Slot>,
+    action: Option<EntryAction>,
+}
+
+const EMPTY: Slot = Slot { state: State::Empty, term: None };
+
+impl LogRow {
+    /// `first` is the offset of the first term.
+    fn new(name: String, first: u64, terms: &[u32], state: impl Fn(u64) -> State) -> Self {
+        let entries = (first..).zip(terms).map(|(offset, &term)| Slot { state: state(offset), term: Some(term) });
+        Self { name, slots: (0..first).map(|_| EMPTY).chain(entries).collect(), action: None }
+    }
+
+    fn of(name: String, terms: &[u32], commit_index: u64) -> Self {
+        Self::new(name, 0, terms, |offset| if offset < commit_index { State::Committed } else { State::Unconfirmed })
+    }
+}
+
+/// The rows, and the least number of columns.
+struct Rows(Vec<LogRow>, u64);
+
+impl Logs for Rows {
+    fn rows(&self) -> usize {
+        self.0.len()
+    }
+
+    fn end(&self) -> u64 {
+        self.0.iter().map(|row| row.slots.len() as u64).fold(self.1, u64::max)
+    }
+
+    fn slot(&self, row: usize, offset: u64) -> Slot {
+        usize::try_from(offset).ok().and_then(|offset| self.0[row].slots.get(offset)).copied().unwrap_or(EMPTY)
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct LogTable {
+    pub table: Rc<NodeTable>,
+    /// By row.
+    pub actions: Vec<Option<EntryAction>>,
+}
+
+fn table(rows: Vec<LogRow>, columns: u64, trailing: Vec<(&'static str, Variable)>) -> LogTable {
+    let nodes = (0..).map(ReplicaId).zip(rows.iter().map(|row| row.name.clone())).collect();
+    let actions = rows.iter().map(|row| row.action).collect();
+    // The width is so large that nothing is folded.
+    let table = NodeTable::new(
+        language().words(Family::PAPER),
+        Outline { nodes, trailing, ..Outline::default() },
+        &Rows(rows, columns),
+        100.0,
+    );
+    LogTable { table: Rc::new(NodeTable { spare: 0, ..table }), actions }
+}
+
+pub fn election_logs(election: &Election) -> LogTable {
+    let row = |node: &NodeState| LogRow::new(node.id.to_string(), 0, &node.log, |_| State::Stored);
+    table(election.nodes.iter().map(row).collect(), 0, Vec::new())
+}
+
+/// The node's own log. A leader also has what each follower has confirmed.
+pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogTable {
+    let own = LogRow { action, ..LogRow::of(label!("practice-your-log"), &node.log, node.commit_index) };
+    let mut peers = sim.replica(node.id).and_then(Replica::peers).unwrap_or_default();
+    peers.retain(|peer| peer.id != node.id);
+    let follower = |peer: &PeerView| {
+        let slot = |(offset, &term)| {
+            if Some(offset) < peer.matched {
+                Slot { state: State::Stored, term: Some(term) }
+            } else {
+                Slot { state: State::Unknown, term: None }
+            }
+        };
+        LogRow { name: peer.id.to_string(), slots: (0..).zip(&node.log).map(slot).collect(), action: None }
+    };
+    let column = |name: &'static str, read: fn(&PeerView) -> Option<u64>| {
+        let values = [None].into_iter().chain(peers.iter().map(read));
+        let cells =
+            values.map(|it| StateCell { value: it.map_or_else(|| ABSENT.to_owned(), |it| it.to_string()), old: None });
+        (!peers.is_empty()).then(|| (name, Variable { name: name.to_owned(), cells: cells.collect() }))
+    };
+    let variables = [column("matchIndex", |it| it.matched), column("nextIndex", |it| Some(it.next? + 1))];
+    table([own].into_iter().chain(peers.iter().map(follower)).collect(), 0, variables.into_iter().flatten().collect())
+}
+
+/// For an AppendEntries request: the log before it, its entries, and the log after it. With a draft, they can be edited.
+pub fn append_logs(
+    Delivery { before, message, .. }: &Delivery,
+    after: &NodeState,
+    draft: Option<&Draft>,
+) -> Option<LogTable> {
+    let Message::AppendEntries { prev_index, entries, .. } = message else { return None };
+    let mut own = LogRow::of(label!("practice-your-log"), &before.log, before.commit_index);
+    let kept = draft.and_then(|it| it.truncated).unwrap_or(u64::MAX);
+    (0..).zip(&mut own.slots).filter(|&(offset, _)| offset >= kept).for_each(|(_, slot)| slot.state = State::Omitted);
+    let request = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| State::Stored);
+    let result = LogRow::of(label!("practice-result"), &after.log, after.commit_index);
+    let actions: [EntryAction; 3] = [Edit::Truncate, Edit::Append, Edit::Commit];
+    let rows = [own, request, result]
+        .into_iter()
+        .zip(actions)
+        .map(|(row, action)| LogRow { action: draft.and(Some(action)), ..row });
+    // There is room for any answer, so that no entry moves while the student edits.
+    Some(table(rows.collect(), (before.log.len() + entries.len()) as u64, Vec::new()))
+}

@@ -1,0 +1,91 @@
+//! The question of a decision, what led to it, and the numbers from which the student chooses.
+
+use super::draft::receiver;
+use super::fields::rule_wording;
+use super::statement::{instructions, name, question};
+use crate::label;
+use crate::practice::{Field, Kind, Message, Problem, Question, Reply};
+use crate::raft::RoleKind;
+use std::ops::RangeInclusive;
+
+pub fn headline(problem: &Problem) -> String {
+    let (id, from) = match &problem.question {
+        Question::Delivery(it) if problem.kind == Kind::Vote => ("practice-ask-vote", it.from),
+        Question::Delivery(it) if problem.kind == Kind::Append => ("practice-ask-append", it.from),
+        Question::Delivery(it) => ("practice-ask-commit", it.from),
+        Question::Response(it) if it.next_index.is_some() => ("practice-ask-next", it.from),
+        Question::Response(it) if it.reply == Reply::RequestVote => ("practice-ask-tally", it.from),
+        Question::Response(it) => ("practice-ask-role", it.from),
+        _ => return question(problem.kind),
+    };
+    label!(id, node = from.0 + 1)
+}
+
+/// The rules that could apply, without saying which one does.
+pub fn hint(problem: &Problem) -> String {
+    label!(match (&problem.question, problem.kind) {
+        (Question::Response(it), _) if it.next_index.is_some() => "practice-hint-next",
+        (Question::Response(_), _) => "practice-hint-role",
+        (_, Kind::Vote) => "practice-hint-vote",
+        (_, Kind::Append) => "practice-hint-append",
+        (_, Kind::Commit) => "practice-hint-commit",
+        (_, Kind::Election) => "practice-hint-election",
+        _ => return Kind::Bug.rules().into_iter().map(rule_wording).collect::<Vec<_>>().join(" "),
+    })
+}
+
+/// How to answer in the picture, if the decision needs that.
+pub fn picture_help(problem: &Problem) -> Option<String> {
+    Some(match (&problem.question, problem.kind) {
+        (Question::Delivery(_), Kind::Append) => label!("practice-help-append"),
+        (_, Kind::Commit) => label!("practice-help-commit"),
+        (Question::Election(_), _) => label!("practice-help-election"),
+        _ => return None,
+    })
+}
+
+/// The assumptions of a problem, or what has happened to the node since its previous decision.
+pub fn situation(problem: &Problem, index: usize) -> Option<String> {
+    if matches!(problem.kind, Kind::Election | Kind::Bug | Kind::Node) && index == 0 {
+        return Some(instructions(problem.kind));
+    }
+    let (earlier, now) =
+        (receiver(&problem.decisions()[index.checked_sub(1)?])?, receiver(&problem.decisions()[index])?);
+    match now.role {
+        RoleKind::Candidate if earlier.role == RoleKind::Follower => {
+            Some(label!("practice-timed-out", term = now.term))
+        }
+        RoleKind::Leader if now.log.len() > earlier.log.len() => {
+            Some(label!("practice-written", index = now.log.len()))
+        }
+        _ => None,
+    }
+}
+
+/// The name of a decision on the timeline.
+pub fn short_name(decision: &Problem) -> String {
+    match &decision.question {
+        Question::Response(it) if it.next_index.is_some() => "nextIndex".to_owned(),
+        Question::Response(_) => label!("practice-role"),
+        _ => name(decision.kind),
+    }
+}
+
+/// The options of a numeric field; `None` if it is answered in the log.
+pub fn numbers(problem: &Problem, field: Field) -> Option<RangeInclusive<u64>> {
+    let node = receiver(problem)?;
+    let sent = match (&problem.question, field) {
+        (_, Field::NextIndex) => return Some(1..=node.last().1 + 1),
+        (Question::Response(it), Field::Term) => it.after.term,
+        (Question::Delivery(it), Field::Term) => match it.message {
+            Message::RequestVote { term, .. }
+            | Message::AppendEntries { term, .. }
+            | Message::Acknowledgement { term, .. } => term,
+        },
+        _ => return None,
+    };
+    // The margins vary, so that the position of an option says nothing.
+    let (low, high, below) =
+        (u64::from(sent.min(node.term)), u64::from(sent.max(node.term)), problem.record.position % 3);
+    Some(low.saturating_sub(below).max(1)..=high + 2 - below)
+}

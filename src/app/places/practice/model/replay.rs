@@ -1,0 +1,58 @@
+//! Replays a demonstration of an answer with the whole cluster in view, one change at a time.
+
+use crate::app::stage::playback::model::player::{Time, TimeMsg};
+use crate::practice::Problem;
+use crate::scenario::Run;
+use crate::session::Session;
+use std::ops::Range;
+
+#[derive(Clone, Copy, Debug)]
+pub enum ReplayMsg {
+    Transport(TimeMsg),
+    /// It is time for the next change.
+    Tick,
+}
+
+#[derive(Clone, Debug)]
+pub struct Replay {
+    /// An index into [`Problem::demonstrations`].
+    pub demonstration: usize,
+    pub positions: Range<u64>,
+    pub position: u64,
+    pub is_playing: bool,
+}
+
+/// The run of a demonstration at a position, or else at the demonstration's start.
+pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>) -> Session {
+    let (record, positions) = problem.demonstrations().swap_remove(demonstration);
+    let mut run = Run { position: position.unwrap_or(positions.start), ..record.clone().into() };
+    run.commands.retain(|placed| placed.step < positions.end);
+    Session::from_run(run).expect("a generated run can be replayed")
+}
+
+impl Replay {
+    pub fn new(problem: &Problem, demonstration: usize) -> Self {
+        let (_, positions) = problem.demonstrations().swap_remove(demonstration);
+        Self { demonstration, position: positions.start, positions, is_playing: true }
+    }
+
+    pub fn session(&self, problem: &Problem) -> Session {
+        session_at(problem, self.demonstration, Some(self.position))
+    }
+
+    pub fn update(&mut self, msg: ReplayMsg, problem: &Problem) {
+        let Range { start, end } = self.positions;
+        let (step, keeps_playing) = match msg {
+            ReplayMsg::Transport(TimeMsg::PlayPause) => {
+                self.position = if self.position == end { start } else { self.position };
+                return self.is_playing ^= true;
+            }
+            ReplayMsg::Transport(step) => (step, false),
+            ReplayMsg::Tick => (TimeMsg::Step { is_event: false }, self.is_playing),
+        };
+        let mut session = self.session(problem);
+        Time::default().update(step, &mut session);
+        self.position = session.position().clamp(start, end);
+        self.is_playing = keeps_playing && self.position < end;
+    }
+}

@@ -1,0 +1,116 @@
+//! Solves problems on the stage. `RAFTWERK_SEEDS=1000` plays that many runs.
+
+use crate::app::places::practice::model::board::Board;
+use crate::app::places::practice::model::draft::{Edit, receiver};
+use crate::app::places::practice::model::prompt::{headline, numbers};
+use crate::app::places::practice::model::replay::session_at;
+use crate::app::places::practice::model::review::counterexample;
+use crate::app::places::practice::model::{AnswerMsg, Attempt};
+use crate::practice::{Field, Kind, Problem};
+use crate::scenario::Run;
+use crate::session::Session;
+use std::collections::{BTreeMap, BTreeSet};
+
+mod solver;
+
+fn seeds() -> u64 {
+    std::env::var("RAFTWERK_SEEDS").map_or(60, |it| it.parse().unwrap_or(200))
+}
+
+/// Answers the decision on screen as the solver does, and only with options that are offered.
+pub fn solve(attempt: &mut Attempt) {
+    let (board, decision) = (Board::of(attempt), attempt.decision().clone());
+    let event = board.event.as_ref().unwrap();
+    assert!(
+        board.link.is_none()
+            && event.reaction.is_none()
+            && event.rows.iter().all(|it| it.passed.is_none() && !it.is_deciding)
+    );
+    for edit in solver::solve(&headline(&decision), &board) {
+        if let Edit::Choose(field, value) = edit {
+            assert!(numbers(&decision, field).is_none_or(|it| it.contains(&value)));
+        }
+        attempt.update(AnswerMsg::Edit(edit));
+    }
+    assert!(attempt.update(AnswerMsg::Submit), "{:?}", decision.question);
+    assert!(decision.is_solved_by(attempt.answer().unwrap()), "{:?}: {:?}", decision.question, attempt.answer());
+    attempt.update(AnswerMsg::Continue);
+}
+
+#[test]
+fn the_stage_and_figure_2_suffice_for_every_decision_of_a_run() {
+    for seed in 0..seeds() {
+        let mut attempt = Attempt::new(Problem::generate(Kind::Node, seed).unwrap());
+        while attempt.submitted().is_none() {
+            solve(&mut attempt);
+        }
+        assert!(attempt.is_correct() && attempt.replay.is_some(), "seed {seed}");
+    }
+}
+
+#[test]
+fn the_answer_to_a_single_problem_can_be_given_on_the_stage() {
+    for kind in [Kind::Vote, Kind::Append, Kind::Commit] {
+        (0..seeds()).for_each(|seed| solve(&mut Attempt::new(Problem::generate(kind, seed).unwrap())));
+    }
+}
+
+#[test]
+fn a_run_passes_through_all_roles_and_no_constant_answer_does_well() {
+    let (mut rules, mut answers) = (BTreeSet::new(), BTreeMap::<String, BTreeMap<Vec<u64>, usize>>::new());
+    for seed in 0..seeds().max(300) {
+        let problem = Problem::generate(Kind::Node, seed).unwrap();
+        let mut roles: Vec<_> = problem.decisions().iter().map(|it| receiver(it).unwrap().role).collect();
+        assert!((8..=12).contains(&roles.len()), "seed {seed}");
+        roles.dedup();
+        assert_eq!(roles, Field::ROLES, "seed {seed}");
+        for decision in problem.decisions() {
+            let (field, mut value) = decision.answer().remove(0);
+            value[0] -= if field == Field::CommitIndex { receiver(decision).unwrap().commit_index } else { 0 };
+            rules.insert(decision.case.rule().id);
+            *answers.entry(format!("{field:?}")).or_default().entry(value).or_default() += 1;
+        }
+    }
+    assert_eq!(rules, Kind::Node.marked_rules().iter().map(|rule| rule.id).collect());
+    for (field, counts) in answers {
+        assert!(10 * counts.values().max().unwrap() <= 6 * counts.values().sum::<usize>(), "{field}: {counts:?}");
+    }
+}
+
+#[test]
+fn a_seed_keeps_its_run_and_its_answers() {
+    let line = |seed| {
+        let problem = Problem::generate(Kind::Node, seed).unwrap();
+        let answers: Vec<Vec<_>> =
+            problem.decisions().iter().map(|it| it.answer().into_iter().map(|(_, values)| values).collect()).collect();
+        format!("{seed} {} {answers:?}\n", session_at(&problem, 0, Some(problem.record.position)).sim().short_digest())
+    };
+    let all: String = (0..30).chain([u64::MAX]).map(line).collect();
+    if !std::path::Path::new("tests/golden/play-a-node.txt").exists() {
+        std::fs::write("tests/golden/play-a-node.txt", &all).unwrap();
+    }
+    assert_eq!(all, std::fs::read_to_string("tests/golden/play-a-node.txt").unwrap());
+}
+
+#[test]
+fn nothing_is_revealed_or_skipped_before_an_answer() {
+    let mut attempt = Attempt::new(Problem::generate(Kind::Node, 1).unwrap());
+    for msg in
+        [AnswerMsg::Submit, AnswerMsg::Continue, AnswerMsg::Show(5), AnswerMsg::Reveal(true), AnswerMsg::Demonstrate(0)]
+    {
+        assert!(
+            !attempt.update(msg) && attempt.index == 0 && !attempt.is_revealed && attempt.replay.is_none(),
+            "{msg:?}"
+        );
+    }
+}
+
+#[test]
+fn each_counterexample_of_a_rule_violates_safety() {
+    let links: BTreeSet<_> = Kind::Node.marked_rules().into_iter().filter_map(counterexample).collect();
+    assert_eq!(links.len(), 8);
+    for link in links {
+        let mut session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
+        assert!((0..2_000).any(|_| session.step() && !session.sim().violations().is_empty()), "{link}");
+    }
+}

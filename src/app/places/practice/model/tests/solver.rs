@@ -1,0 +1,82 @@
+//! A student who knows Figure 2, and sees only the text and the entries on the stage.
+
+use crate::app::places::practice::model::board::Board;
+use crate::app::places::practice::model::draft::Edit;
+use crate::app::stage::node_table::view::columns::State;
+use crate::practice::Field;
+use std::collections::BTreeSet;
+
+fn numbers(text: &str) -> Vec<u64> {
+    text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+}
+
+struct Screen<'a>(&'a Board);
+
+impl Screen<'_> {
+    /// The message's side and the own side of a row of the card.
+    fn row(&self, name: &str) -> Option<(&str, &str)> {
+        self.0.event.as_ref()?.rows.iter().find(|row| row.name.starts_with(name)).map(|row| (&*row.sent, &*row.own))
+    }
+
+    fn pair(&self, name: &str) -> Option<(Vec<u64>, Vec<u64>)> {
+        self.row(name).map(|(sent, own)| (numbers(sent), numbers(own)))
+    }
+
+    /// The index and the term of each entry in a row of the table.
+    fn log(&self, row: usize) -> Vec<(u64, u64)> {
+        (1..)
+            .zip(&self.0.logs.table.rows[row].cells)
+            .filter_map(|(index, cell)| Some((index, cell.slot.term?.into())))
+            .collect()
+    }
+
+    fn select(&self, row: usize, index: u64) -> Edit {
+        self.0.logs.actions[row].expect("the row can be selected")(index - 1)
+    }
+
+    fn commit(&self, row: usize, index: u64) -> Option<Edit> {
+        let cells = &self.0.logs.table.rows[0].cells;
+        (index > cells.iter().filter(|it| it.slot.state == State::Committed).count() as u64)
+            .then(|| self.select(row, index))
+    }
+
+    fn append(&self) -> Vec<Edit> {
+        let (own, new) = (self.log(0), self.log(1));
+        let missing: Vec<u64> = new.iter().skip_while(|it| own.contains(it)).map(|it| it.0).collect();
+        let conflict = missing.first().filter(|&&index| index <= own.len() as u64).map(|&index| self.select(0, index));
+        let commit = self.commit(2, self.pair("commit").unwrap().0[0].min(new.last().unwrap().0));
+        conflict.into_iter().chain(missing.iter().map(|&index| self.select(1, index))).chain(commit).collect()
+    }
+}
+
+/// The selections that answer a question about a message.
+pub fn solve(question: &str, board: &Board) -> Vec<Edit> {
+    let (screen, sender) = (Screen(board), numbers(question)[0]);
+    let (term, own_term) = screen.pair("term").map(|(sent, own)| (sent[0], own[0])).unwrap();
+    let with_term = |field, value| vec![Edit::Choose(field, value), Edit::Choose(Field::Term, term.max(own_term))];
+    if let Some((theirs, ours)) = screen.pair("last entry") {
+        let vote = screen.row("vote").unwrap().1;
+        let is_free = term > own_term || !vote.starts_with("voted for") || numbers(vote) == [sender];
+        with_term(Field::VoteGranted, (term >= own_term && is_free && theirs >= ours).into())
+    } else if let Some((previous, _)) = screen.pair("previous entry") {
+        let accepts = term >= own_term && screen.log(0).contains(&(previous[1], previous[0]));
+        [with_term(Field::Success, accepts.into()), if accepts { screen.append() } else { Vec::new() }].concat()
+    } else if term > own_term {
+        with_term(Field::Role, 0)
+    } else if let Some((vote, _)) = screen.row("vote") {
+        let counted = board.picture.badges.iter().flat_map(|it| numbers(&it.tally));
+        let votes: BTreeSet<u64> = counted.chain((vote == "granted").then_some(sender)).collect();
+        with_term(Field::Role, if votes.len() >= 3 { 2 } else { 1 })
+    } else {
+        let rows = &board.logs.table.rows;
+        let row = rows.iter().position(|it| numbers(&it.name) == [sender]).unwrap();
+        let Some((confirmed, _)) = screen.pair("matchIndex") else {
+            return vec![Edit::Choose(Field::NextIndex, numbers(&rows[row].trailing[1].value)[0] - 1)];
+        };
+        let copies = |index| {
+            (0..5).filter(|&it| screen.log(it).len() as u64 >= index || it == row && confirmed[0] >= index).count()
+        };
+        let last = screen.log(0).into_iter().rfind(|&(index, term)| term == own_term && copies(index) >= 3);
+        last.and_then(|(index, _)| screen.commit(0, index)).into_iter().collect()
+    }
+}

@@ -1,0 +1,85 @@
+//! The row below a problem's stage: the controls of a replay, and the decisions or the candidates.
+
+use super::ring::is_still;
+use crate::app::common::ui::controls::send;
+use crate::app::places::practice::model::prompt::short_name;
+use crate::app::places::practice::model::replay::{Replay, ReplayMsg};
+use crate::app::places::practice::model::{AnswerMsg, Attempt};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::ui::transport::Transport;
+use crate::label;
+use crate::practice::{Candidacy, Question};
+use gloo_timers::callback::Interval;
+use yew::prelude::*;
+
+const CHANGE_MS: u32 = 1_200;
+
+#[derive(PartialEq, Properties)]
+struct PlayerProps {
+    is_playing: bool,
+    /// The current position and the last one, counted from the first.
+    frames: (usize, usize),
+    on: Callback<ReplayMsg>,
+}
+
+#[component]
+fn Player(PlayerProps { is_playing, frames, on }: &PlayerProps) -> Html {
+    let (ticks, pause) = (on.clone(), on.clone());
+    use_effect_with(*is_playing, move |is_playing| {
+        let timer = is_playing.then(|| Interval::new(CHANGE_MS, move || ticks.emit(ReplayMsg::Tick)));
+        move || drop(timer)
+    });
+    // With reduced motion, nothing plays until the student asks for it.
+    let starts_playing = *is_playing;
+    use_effect_with((), move |()| {
+        if starts_playing && is_still() {
+            pause.emit(ReplayMsg::Transport(TimeMsg::PlayPause));
+        }
+    });
+    html! { <Transport is_playing={*is_playing} frames={*frames} on={on.reform(ReplayMsg::Transport)} /> }
+}
+
+fn player(Replay { positions, position, is_playing, .. }: &Replay, on: &Callback<AnswerMsg>) -> Html {
+    let frames = ((positions.start..*position).count(), positions.clone().count());
+    html! { <Player is_playing={*is_playing} {frames} on={on.reform(AnswerMsg::Replay)} /> }
+}
+
+/// The text of each button, whether it is the current one, and its message.
+fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
+    let (verdicts, replay) = (attempt.verdicts(), attempt.replay.as_ref());
+    match (&attempt.problem.question, replay) {
+        (Question::Run { decisions, .. }, _) => {
+            let current = replay.map_or(Some(attempt.index), |replay| {
+                decisions.iter().rposition(|it| it.record.position < replay.position)
+            });
+            let button = |(index, decision)| {
+                let mark = verdicts.get(index).map_or("", |&is_correct| if is_correct { "✓ " } else { "✗ " });
+                (format!("{mark}{}", short_name(decision)), current == Some(index), AnswerMsg::Show(index))
+            };
+            decisions.iter().enumerate().take(verdicts.len() + 1).map(button).collect()
+        }
+        (Question::Election(election), Some(replay)) => {
+            let button = |(index, it): (usize, &Candidacy)| {
+                (
+                    label!("practice-node", node = it.id.0 + 1),
+                    index == replay.demonstration,
+                    AnswerMsg::Demonstrate(index),
+                )
+            };
+            election.candidacies.iter().enumerate().map(button).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+pub fn steps(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
+    let button = |(text, is_current, msg): (String, bool, _)| {
+        html! { <button type="button" aria-current={is_current.then_some("step")} onclick={send(msg, on)}>{ text }</button> }
+    };
+    html! {
+        <div class="decisions">
+            <>{ for attempt.replay.iter().map(|replay| player(replay, on)) }</>
+            <div class="event-strip" role="group" aria-label={label!("page-timeline")}>{ for buttons(attempt).into_iter().map(button) }</div>
+        </div>
+    }
+}

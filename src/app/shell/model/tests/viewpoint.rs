@@ -1,0 +1,169 @@
+//! The view of one node shows nothing that the node cannot observe.
+
+use super::tab::{BrowserTab, Random, run_link};
+use crate::app::panels::protocol_view::model::panels::Widths;
+use crate::app::shell::model::places::Place;
+use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::Viewpoint;
+use crate::app::stage::viewpoint::view::observations::Observations;
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Command, Groups, What};
+
+/// Everything that the page draws or speaks of a run in the view of a node.
+fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
+    let tab = BrowserTab::open(&format!("?node={node}#{}", session.run().to_link()));
+    let page = tab.page();
+    assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
+    let contents = page.contents(&|_| true, Widths { table: Room { width_rem: 30.0, is_large: true }, diagram: 0.0 });
+    let events: Vec<_> = page.timeline_events().unwrap().into_iter().map(|it| (it.number, it.at_us, it.name)).collect();
+    let card = contents
+        .inspection
+        .as_ref()
+        .map(|it| (&it.title, &it.text, it.event.as_ref().map(|it| (&it.rows, &it.reaction))));
+    let parts: [&dyn std::fmt::Debug; 7] =
+        [&page.scene, &page.badges(), &page.narration(), &page.timeline(), &events, &contents.table, &card];
+    parts.map(|it| format!("{it:?}")).into()
+}
+
+fn assert_same_view(runs: [&Session; 2], node: ReplicaId, context: &str) {
+    assert_ne!(runs[0].digests(), runs[1].digests(), "{context}");
+    for (first, second) in screen(runs[0], node).into_iter().zip(screen(runs[1], node)) {
+        assert_eq!(first, second, "{context}");
+    }
+}
+
+fn wait(session: &mut Session, ms: u64) {
+    let end_us = session.playhead_us() + 1_000 * ms;
+    while session.next_due_us() <= end_us && session.step() {}
+    session.set_playhead(end_us);
+}
+
+/// Acts on one of these nodes, or on any message that is not addressed to another one.
+fn disturb(session: &mut Session, nodes: &[ReplicaId], random: &mut Random) {
+    let (sim, replica) = (session.sim(), random.pick(nodes));
+    let mut groups = Groups::default();
+    groups.put(replica, 1);
+    let mut all = vec![
+        Command::Crash { replica, keep_unflushed: false },
+        Command::Restart { replica, is_wiped: random.pick(&[false, true]) },
+        Command::Partition { groups },
+        Command::SetTimeout { replica, after_us: 0 },
+    ];
+    let leader = sim.leader().map(|it| it.0).filter(|it| nodes.contains(it));
+    all.extend(
+        leader.into_iter().flat_map(|replica| [Command::Append { replica, key: 0, value: sim.steps(), count: 1 }; 3]),
+    );
+    let flight = sim.flights().map(|it| it.0).find(|it| nodes.contains(&it.to));
+    all.extend(flight.map(|it| Command::Drop { from: it.from, to: it.to, number: it.number, is_copy: it.is_copy }));
+    // An action that the state does not allow changes nothing.
+    let _ = session.act(random.pick(&all));
+}
+
+fn random_run(seed: u64, random: &mut Random) -> Session {
+    let run = Run::newcomer().at_start(seed).under(random.pick(&Family::ALL));
+    let mut session = Session::from_run(run.into_new_run()).unwrap();
+    let nodes: Vec<_> = session.sim().ids().collect();
+    for _ in 0..6 {
+        wait(&mut session, random.pick(&[50, 400, 3_000]));
+        disturb(&mut session, &nodes, random);
+    }
+    wait(&mut session, random.pick(&[0, 100, 200]));
+    session
+}
+
+#[test]
+fn changing_what_a_node_cannot_observe_leaves_its_view_the_same() {
+    for seed in 0..80 {
+        let random = &mut Random::new(seed);
+        let mut quiet = random_run(seed, random);
+        let node = ReplicaId(random.pick(&[0, 1, 2]));
+        let others: Vec<_> = quiet.sim().ids().filter(|&id| id != node).collect();
+        // From here on, the node receives only the messages that are already in flight.
+        let mut busy = quiet.clone();
+        for &other in &others {
+            let _ = quiet.act(Command::Crash { replica: other, keep_unflushed: false });
+            busy.act(Command::SetCut { from: other, to: node, is_cut: true }).unwrap();
+        }
+        for ms in [0, 30, 60, 500, 3_000, 3_000] {
+            disturb(&mut busy, &others, random);
+            [&mut quiet, &mut busy].into_iter().for_each(|it| wait(it, ms));
+            assert_same_view([&quiet, &busy], node, &format!("seed {seed}, {ms} ms"));
+        }
+    }
+}
+
+#[test]
+fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
+    let facts: [fn(&Session) -> bool; 4] = [
+        |run| run.sim().replica(ReplicaId(0)).is_none(),
+        |run| run.sim().committed_log().get(0) != run.sim().log(ReplicaId(2)).unwrap().get(0),
+        |run| run.leader().unwrap().0 != ReplicaId(0),
+        |run| run.sim().log(ReplicaId(1)).unwrap().end_offset() == 1,
+    ];
+    for variant in 1..=10 {
+        for (chapter, fact) in (2..).zip(facts) {
+            let url = format!("?lesson=what-a-node-knows&chapter={chapter}&variant={variant}");
+            let mut tab = BrowserTab::open(&url);
+            let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
+            assert_eq!(runs.map(fact), [true, false], "{url}");
+            assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
+            assert_eq!(tab.page().scene.as_ref(), tab.page().scene_beside(), "{url}");
+            tab.play(Effect::Lesson(SchoolMsg::Next));
+            assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
+        }
+    }
+}
+
+#[test]
+fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
+    let mut tab = BrowserTab::open(&format!("?node=2#{}", run_link(1)));
+    let count = |tab: &BrowserTab| tab.page().timeline_events().unwrap().last().map_or(0, |it| it.number);
+    let start = count(&tab);
+    let moves = (1..=8)
+        .map(|it| (TimeMsg::Step { is_event: false }, it))
+        .chain((3..8).rev().map(|it| (TimeMsg::Back { is_event: false }, it)));
+    for (msg, expected) in moves {
+        tab.send(Effect::Time(msg));
+        assert_eq!(count(&tab), start + expected);
+        let (page, node) = (tab.page(), ReplicaId(1));
+        let messages = page.session().unwrap().last_step().iter().filter_map(|it| match it.what {
+            What::Delivered { from, .. } => Some((from, node)),
+            What::Sent { to, .. } => Some((node, to)),
+            _ => None,
+        });
+        assert!(page.scene.as_ref().unwrap().flights.iter().map(|it| (it.from, it.to)).eq(messages));
+        assert!(page.narration().unwrap().brief.plain(&[]).contains("ode 2"));
+    }
+    for seed in 0..20 {
+        let (random, node) = (&mut Random::new(seed), ReplicaId(0));
+        let mut session = random_run(seed, random);
+        let mut seen = Observations::new(&session, node);
+        session.seek(session.position() / 2);
+        disturb(&mut session, &[node], random);
+        wait(&mut session, 9_000);
+        seen.follow(&session, node);
+        assert_eq!(format!("{:?}", seen.events()), format!("{:?}", Observations::new(&session, node).events()));
+    }
+}
+
+#[test]
+fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
+    let mut tab = BrowserTab::sandbox();
+    tab.send(Effect::SeeAs(Some(Viewpoint::of(ReplicaId(2)))));
+    tab.reload();
+    tab.follow("?lesson=timing&node=1");
+    assert_eq!(tab.page().context().viewer(), Some(ReplicaId(0)));
+    tab.go(Place::Sandbox);
+    assert_eq!(tab.page().address_of_view(""), "?node=3");
+    for value in ["0", "6", "x"] {
+        let tab = BrowserTab::open(&format!("?node={value}#{}", run_link(1)));
+        assert!(
+            format!("{:?}", tab.page().notice).contains(&format!("“{value}”")) && tab.page().look.viewpoint.is_none()
+        );
+    }
+}

@@ -1,0 +1,59 @@
+//! Selects the node through which the run is seen: by hand, from a link, or for a chapter.
+
+use super::RunControl;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::look::{Overlay, Viewpoint};
+use crate::label;
+use crate::lesson::Stage;
+use crate::raft::ReplicaId;
+use crate::scenario::plain;
+use crate::text::{Failure, Notice};
+
+/// How many characters of an invalid node a notice quotes.
+const QUOTE_MAX: usize = 30;
+
+impl RunControl<'_> {
+    pub(crate) fn see_as(&mut self, viewpoint: Option<Viewpoint>) {
+        self.look.close();
+        self.toolbar.cancel();
+        self.look.is_close &= viewpoint.is_none();
+        self.look.viewpoint = viewpoint;
+    }
+
+    /// Applies the parameter of a link, and leaves a view that is no longer possible.
+    pub(crate) fn follow_viewpoint(&mut self) {
+        let Some(nodes) = self.runs.session().map(|session| session.sim().replicas()) else { return };
+        if let Some(text) = self.look.requested_viewer.take() {
+            match text.trim().parse::<u8>().ok().filter(|number| (1..=nodes).contains(number)) {
+                Some(number) => self.see_as(Some(Viewpoint::of(ReplicaId(number - 1)))),
+                None => {
+                    *self.notice = Some(Notice::Failed(Failure::Walkthrough(label!(
+                        "viewpoint-no-node",
+                        value = plain(&text, QUOTE_MAX),
+                        nodes = nodes
+                    ))));
+                }
+            }
+        }
+        let shows_cluster = self.look.is_close || self.look.panel.is_new() || self.look.overlay() == Overlay::Why;
+        self.look.viewpoint.take_if(|it| shows_cluster || it.node.0 >= nodes);
+        self.time.viewer = self.context().viewer();
+        if self.time.viewer.is_some() && !matches!(self.look.chosen, Some(Chosen::Node(_))) {
+            self.look.select(None);
+        }
+    }
+
+    /// A chapter in the view of a node reveals the cluster with its answer.
+    pub(super) fn show_chapter_viewpoint(&mut self) {
+        let references = self.context().references().unwrap_or_default();
+        let Some(course) = self.school.course() else { return };
+        self.look.viewpoint =
+            references.viewer.map(|node| Viewpoint { node, is_revealed: course.stage() != Stage::Told });
+        self.look.is_close &= references.viewer.is_none();
+        self.beside.take_if(|it| it.is_pair());
+        if references.has_pair {
+            *self.beside = course.paired_run().map(Beside::pair);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! Keeps one node's observations up to date, for the run on screen and for the one beside it.
+
+use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::viewpoint::view::observations::Observations;
+use crate::app::stage::viewpoint::view::picture::Picture;
+use crate::session::Session;
+
+#[derive(Clone, Debug)]
+pub struct NodeView {
+    pub seen: Observations,
+    pub picture: Picture,
+}
+
+/// Both are `None` while the whole cluster is shown.
+#[derive(Clone, Debug, Default)]
+pub struct NodeViews {
+    pub main: Option<NodeView>,
+    pub beside: Option<NodeView>,
+}
+
+impl NodeViews {
+    #[must_use]
+    pub fn following(self, run: RunContext<'_>) -> Self {
+        let follow = |view: Option<NodeView>, session: Option<&Session>| {
+            let (session, node) =
+                session.zip(run.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
+            let mut seen = view.map_or_else(|| Observations::new(session, node), |it| it.seen);
+            seen.follow(session, node);
+            Some(NodeView { picture: Picture::new(session, &seen), seen })
+        };
+        Self { main: follow(self.main, run.session), beside: follow(self.beside, run.beside.map(Beside::session)) }
+    }
+}

@@ -1,0 +1,94 @@
+//! The events of one node since the start of a run. The session's own traces do not suffice, because how far back they
+//! reach depends on the other nodes.
+
+use crate::app::common::view::observation::{is_event_of, observed};
+use crate::explain::{Change, change};
+use crate::raft::{AnyKind, MessageSummary, ReplicaId};
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Action, Placed, TraceEvent, What};
+
+/// An event of the node.
+#[derive(Clone, Debug)]
+pub struct Observation {
+    /// The position of the run after it. It counts the events of all nodes, so it is never shown.
+    pub step: u64,
+    pub at_us: u64,
+    /// The trigger of the event, and the notes of its change, from which it is named.
+    pub lines: Vec<TraceEvent>,
+    pub change: Option<Change>,
+    /// The sender and the content of the message that arrived.
+    pub received: Option<(ReplicaId, MessageSummary<AnyKind>)>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Observations {
+    pub node: ReplicaId,
+    /// The run and the actions from which `events` were read, and how many steps have been read.
+    base: Run,
+    actions: Vec<Placed<Action>>,
+    position: u64,
+    events: Vec<Observation>,
+}
+
+impl Observations {
+    pub fn new(session: &Session, node: ReplicaId) -> Self {
+        let mut all = Self { node, base: session.base().clone(), actions: Vec::new(), position: 0, events: Vec::new() };
+        all.follow(session, node);
+        all
+    }
+
+    /// Catches up with a session, and replays only the steps that are new.
+    pub fn follow(&mut self, session: &Session, node: ReplicaId) {
+        if node != self.node || *session.base() != self.base {
+            return *self = Self::new(session, node);
+        }
+        let shared = self.actions.iter().zip(session.actions()).take_while(|(old, new)| old == new).count();
+        let forks = [self.actions.get(shared), session.actions().get(shared)].into_iter().flatten().map(|it| it.step);
+        let valid = forks.fold(self.position.min(session.position()), u64::min);
+        self.events.truncate(self.events.partition_point(|event| event.step <= valid));
+        if valid < session.position() {
+            session.visit(valid + 1, session.position(), &mut |step, trace| {
+                self.events.extend(observation(step, trace, node));
+            });
+        }
+        (self.position, self.actions) = (session.position(), session.actions().to_vec());
+    }
+
+    /// Oldest first.
+    pub fn events(&self) -> &[Observation] {
+        &self.events
+    }
+
+    /// The last message from another node, and when it arrived.
+    pub fn last_heard(&self, other: ReplicaId) -> Option<(MessageSummary<AnyKind>, u64)> {
+        self.events.iter().rev().find_map(|event| Some((event.received.filter(|it| it.0 == other)?.1, event.at_us)))
+    }
+
+    /// The node's part of the trace of its last event.
+    pub fn last_trace(&self, session: &Session) -> Vec<TraceEvent> {
+        let step = self.events.last().map_or(0, |event| event.step);
+        let mut own = Vec::new();
+        if step > 0 {
+            session.visit(step, step, &mut |_, trace| own = observed(trace, self.node));
+        }
+        own
+    }
+}
+
+fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Observation> {
+    let own = is_event_of(trace, node).then(|| observed(trace, node))?;
+    let received = own.iter().find_map(|event| match event.what {
+        What::Delivered { from, summary, .. } => Some((from, summary)),
+        _ => None,
+    });
+    let change = change(&own, true);
+    let notes = own[1..].iter().filter(|event| change.is_some() && matches!(event.what, What::Note(_)));
+    Some(Observation {
+        step,
+        at_us: own[0].at_us,
+        lines: own[..1].iter().chain(notes).copied().collect(),
+        change,
+        received,
+    })
+}

@@ -1,0 +1,78 @@
+//! The node table as one node sees it. A leader also knows how much of its log each follower has confirmed.
+
+use crate::app::common::view::wording;
+use crate::app::stage::node_table::view::columns::{Logs, Room, Slot, State};
+use crate::app::stage::node_table::view::entries::RunLogs;
+use crate::app::stage::node_table::view::table::{NodeTable, Outline};
+use crate::app::stage::node_table::view::variables::{Reader, Variable};
+use crate::explain::stored_log;
+use crate::label;
+use crate::raft::{Log, PeerView, Replica, ReplicaId};
+use crate::session::Session;
+
+struct KnownLogs<'a> {
+    all: RunLogs<'a>,
+    node: ReplicaId,
+    log: Option<&'a Log>,
+    committed: u64,
+    peers: Vec<PeerView>,
+}
+
+impl KnownLogs<'_> {
+    fn knows(&self, row: usize, offset: u64) -> bool {
+        row == self.node.index() || self.peers.iter().any(|peer| peer.id.index() == row && peer.matched > Some(offset))
+    }
+}
+
+impl Logs for KnownLogs<'_> {
+    fn rows(&self) -> usize {
+        self.all.rows()
+    }
+
+    fn end(&self) -> u64 {
+        self.log.map_or(0, Log::end_offset)
+    }
+
+    fn slot(&self, row: usize, offset: u64) -> Slot {
+        let term =
+            self.log.filter(|_| self.knows(row, offset)).and_then(|log| log.get(offset)).map(|entry| entry.epoch);
+        let state = match term {
+            Some(_) if offset < self.committed => State::Committed,
+            Some(_) => State::Unconfirmed,
+            None if row != self.node.index() => State::Unknown,
+            None if offset < self.end() => State::Compacted,
+            None => State::Empty,
+        };
+        Slot { state, term }
+    }
+
+    fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
+        if self.knows(row, offset) { self.all.command(self.node.index(), offset, is_full) } else { String::new() }
+    }
+}
+
+/// `has_votes` adds the columns for the term and the vote.
+pub fn known_table(session: &Session, node: ReplicaId, room: Room, has_votes: bool) -> NodeTable {
+    let (reader, replica) = (Reader { session, before: None }, session.sim().replica(node));
+    let own = |mut variable: Variable| {
+        let others = variable.cells.iter_mut().enumerate().filter(|&(row, _)| row != node.index());
+        others.for_each(|(_, cell)| "?".clone_into(&mut cell.value));
+        variable
+    };
+    let outline = Outline {
+        nodes: reader.nodes(),
+        roles: Some(own(reader.roles())),
+        leading: reader.election().into_iter().filter(|_| has_votes).map(|(key, it)| (key, own(it))).collect(),
+        trailing: vec![("machine", own(reader.machine(label!("table-machine"), 2)))],
+        is_large: room.is_large,
+        ..Outline::default()
+    };
+    let logs = KnownLogs {
+        all: RunLogs::new(session),
+        node,
+        log: stored_log(session.sim(), node),
+        committed: replica.map_or(0, |it| it.status().committed.unwrap_or_else(|| it.listener().next_offset())),
+        peers: replica.and_then(Replica::peers).unwrap_or_default(),
+    };
+    NodeTable { active: Some(node), ..NodeTable::new(wording::words(session), outline, &logs, room.width_rem) }
+}

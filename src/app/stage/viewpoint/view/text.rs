@@ -1,0 +1,43 @@
+//! What one node can say about its situation and its last event.
+
+use crate::app::common::view::wording;
+use crate::app::common::view::wording::language;
+use crate::app::stage::narration::view::summary::Narration;
+use crate::app::stage::viewpoint::view::observations::Observations;
+use crate::raft::{Replica, ReplicaId, RoleKind};
+use crate::session::Session;
+use crate::sim::StepTrace;
+use crate::text::Sentence;
+use crate::tr;
+
+/// The lesson on what a node cannot know.
+const LESSON: &str = "what-a-node-knows";
+
+fn headline(session: &Session, id: ReplicaId) -> Sentence {
+    let node = language().who(id);
+    let Some(status) = session.sim().replica(id).map(Replica::status) else {
+        return tr!("viewpoint-down", node = node);
+    };
+    let term = wording::phrases(session).term(status.epoch);
+    match (status.role, status.leader.filter(|&leader| leader != id)) {
+        (RoleKind::Leader, _) => tr!("viewpoint-leads", node = node, term = term),
+        (RoleKind::Candidate, _) => tr!("viewpoint-candidate", node = node, term = term),
+        (RoleKind::Prospective, _) => tr!("viewpoint-prospective", node = node),
+        (_, Some(leader)) => tr!("viewpoint-follows", node = node, leader = language().who(leader), term = term),
+        (_, None) => tr!("viewpoint-no-leader", node = node, term = term),
+    }
+}
+
+pub fn own_narration(session: &Session, seen: &Observations) -> Narration {
+    let brief = match seen.events() {
+        [] => tr!("viewpoint-start"),
+        _ => wording::describe(session, StepTrace::new(&seen.last_trace(session), &[]), false),
+    };
+    Narration {
+        headline: headline(session, seen.node).capital(),
+        lesson: Some(LESSON),
+        full: brief.clone(),
+        brief,
+        ..Narration::default()
+    }
+}

@@ -1,0 +1,31 @@
+//! The timeline of one node: its own events under its own numbers, and its own elections.
+
+use crate::app::stage::timeline::view::events::{TimelineEvent, short_name};
+use crate::app::stage::timeline::view::reigns::Reigns;
+use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
+use crate::raft::ReplicaId;
+use crate::session::Session;
+use crate::sim::{Mark, Marked};
+
+/// How many of the latest events are listed.
+const EVENTS_MAX: usize = 30;
+
+pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> {
+    let latest = (1..).zip(seen.events()).skip(seen.events().len().saturating_sub(EVENTS_MAX));
+    let event = |(number, it): (u64, &Observation)| TimelineEvent {
+        step: it.step,
+        number,
+        at_us: it.at_us,
+        name: short_name(session, it.change, &it.lines),
+        subject: None,
+    };
+    latest.map(event).collect()
+}
+
+pub fn own_reigns(session: &Session, node: ReplicaId) -> Reigns {
+    let is_own = |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != Marked::Broken;
+    let marks: Vec<_> = session.marks().iter().filter(is_own).copied().collect();
+    let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
+    Reigns { known_us: now_us, ..Reigns::of_marks(session, &marks, now_us) }
+        .fitted(timeout_us, now_us.saturating_add(timeout_us))
+}

@@ -1,0 +1,304 @@
+//! Generates a run in which one node is a follower, then a candidate, then the leader, and is finally deposed.
+//!
+//! A message to that node either is a decision, or is routine and changes nothing that a decision would change. The
+//! network loses all others, so that nothing is decided for the student.
+
+use super::case::{Case, Kind};
+use super::delivery::{Delivery, Message, NodeState};
+use super::random::Draws;
+use super::response::Response;
+use super::run::Run;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::sim::{Command, EventName, Groups};
+use std::ops::RangeInclusive;
+
+const DECISIONS: RangeInclusive<usize> = 8..=12;
+const FOLLOWER_DECISIONS: RangeInclusive<usize> = 4..=6;
+/// The most events of one phase, and how often a phase is tried from the same state.
+const EVENTS_MAX: u32 = 120;
+const TRIES: u32 = 6;
+/// Every term and index, and the next one, has a single digit.
+const NUMBER_MAX: u32 = 8;
+
+#[derive(Clone)]
+pub(super) enum Decision {
+    Delivery(Box<Delivery>),
+    Response(Box<Response>),
+}
+
+impl Decision {
+    pub const fn case(&self) -> Case {
+        match self {
+            Self::Delivery(it) => it.case,
+            Self::Response(it) => it.case,
+        }
+    }
+
+    fn says_yes(&self) -> bool {
+        matches!(self, Self::Delivery(it) if it.correct.reply == Some(true))
+    }
+
+    /// The kind whose problems practise the same rule.
+    pub const fn kind(&self) -> Kind {
+        match self {
+            Self::Delivery(it) => match it.message {
+                Message::RequestVote { .. } => Kind::Vote,
+                Message::AppendEntries { .. } => Kind::Append,
+                Message::Acknowledgement { .. } => Kind::Commit,
+            },
+            Self::Response(it) => match it.case {
+                Case::StepsDown => Kind::Vote,
+                Case::Backtracks => Kind::Append,
+                _ => Kind::Election,
+            },
+        }
+    }
+}
+
+#[derive(Clone)]
+struct Play {
+    run: Run,
+    node: ReplicaId,
+    decisions: Vec<Decision>,
+}
+
+fn deliver_all(run: &mut Run) {
+    while run.sim.flights().next().is_some() && !run.is_over() {
+        run.sim.step();
+    }
+}
+
+fn elect(run: &mut Run, id: ReplicaId) {
+    run.time_out(id);
+    deliver_all(run);
+}
+
+fn separate(run: &mut Run, nodes: &[ReplicaId]) {
+    let mut groups = Groups::default();
+    nodes.iter().for_each(|&id| groups.put(id, 1));
+    run.apply(Command::Partition { groups });
+}
+
+/// What only a decision may change.
+fn decided_state(run: &Run, id: ReplicaId) -> Option<impl PartialEq + use<>> {
+    let NodeState { role, term, voted_for, log, commit_index, .. } = NodeState::of(id, run.replica(id)?);
+    Some((role, term, voted_for, log, run.sim.votes(id)?.granted, (role == RoleKind::Leader).then_some(commit_index)))
+}
+
+impl Play {
+    fn state(&self, id: ReplicaId) -> Option<NodeState> {
+        Some(NodeState::of(id, self.run.replica(id)?))
+    }
+
+    fn others(&self) -> impl Iterator<Item = ReplicaId> {
+        self.run.sim.ids().filter(|&id| id != self.node)
+    }
+
+    fn has(&self, case: Case) -> bool {
+        self.decisions.iter().any(|it| it.case() == case)
+    }
+
+    fn count(&self, kind: Kind) -> usize {
+        self.decisions.iter().filter(|it| it.kind() == kind).count()
+    }
+
+    /// By how many the positive replies of a kind exceed the rejections.
+    fn lead_of_yes(&self, kind: Kind) -> i32 {
+        self.decisions.iter().filter(|it| it.kind() == kind).map(|it| if it.says_yes() { 1 } else { -1 }).sum()
+    }
+
+    /// Lets the next event happen, or loses its message. No case is asked twice.
+    fn step(&mut self, is_wanted: impl Fn(&Self, &Decision) -> bool) -> Option<()> {
+        let (from, to, number, is_copy) = match self.run.sim.next_event()?.name {
+            EventName::Delivery { from, to, number, is_copy } if to == self.node => (from, to, number, is_copy),
+            _ => return self.run.sim.step().then_some(()),
+        };
+        let mut later = self.run.clone();
+        later.sim.step();
+        let delivery = Delivery::next(&self.run, |_| true).map(|it| Decision::Delivery(it.into()));
+        let decision = delivery.or_else(|| Response::next(&self.run, &later).map(|it| Decision::Response(it.into())));
+        let decision = decision.filter(|it| !self.has(it.case()) && is_wanted(self, it));
+        if decision.is_some() || decided_state(&self.run, to) == decided_state(&later, to) {
+            self.decisions.extend(decision);
+            self.run = later;
+        } else {
+            self.run.apply(Command::Drop { from, to, number, is_copy });
+        }
+        Some(())
+    }
+
+    /// Returns false unless the next event is a delivery to the student.
+    fn duplicate_next(&mut self, after_us: u32) -> bool {
+        let name = self.run.sim.next_event().map(|event| event.name).filter(|name| name.place() == self.node);
+        let Some(EventName::Delivery { from, to, number, .. }) = name else { return false };
+        self.run.apply(Command::Duplicate { from, to, number, after_us });
+        true
+    }
+
+    fn drop_all(&mut self) {
+        for (from, to, number, is_copy) in self.run.flights() {
+            self.run.apply(Command::Drop { from, to, number, is_copy });
+        }
+    }
+
+    /// Tries a phase on copies until it succeeds.
+    fn then(&self, draws: &mut Draws, phase: impl Fn(Self, &mut Draws) -> Option<Self>) -> Option<Self> {
+        (0..TRIES).find_map(|_| phase(self.clone(), draws))
+    }
+
+    /// The history before the first decision. With `has_conflict`, the node stores entries that the next leader lacks.
+    fn prepare(&mut self, draws: &mut Draws, has_conflict: bool) -> Option<()> {
+        let first = draws.pick(self.others())?;
+        let second = draws.pick(self.others().filter(|&id| id != first))?;
+
+        let run = &mut self.run;
+        for leader in [first, second] {
+            elect(run, leader);
+            if has_conflict && leader == second {
+                separate(run, &[second, self.node]);
+            }
+            run.write(leader, draws.pick([1, 1, 2])?);
+            deliver_all(run);
+        }
+        // The node misses one or two elections. After two, the leader's first request fails the consistency check.
+        let missed = draws.pick([1, 2, 2, 2])?;
+        separate(run, &[second, self.node]);
+        let mut isolated = vec![second];
+        for round in 1..=missed {
+            deliver_all(run);
+            let leader =
+                draws.pick(run.sim.ids().filter(|&id| ![second, self.node].contains(&id) && !run.is_leader(id)))?;
+            elect(run, leader);
+            if round == missed {
+                // The old leader stays behind, so that the student will have a follower to repair. If another node does too,
+                // the last entry is not committed before the student stores it.
+                let other = draws.pick(run.sim.ids().filter(|id| ![second, leader, self.node].contains(id)))?;
+                isolated.extend((draws.below(4) > 0).then_some(other));
+                run.apply(Command::Heal);
+                isolated.iter().for_each(|&to| run.apply(Command::SetCut { from: leader, to, is_cut: true }));
+            }
+            run.write(leader, draws.pick([1, 1, 1, 1, 2])?);
+        }
+        Some(())
+    }
+
+    /// One event of the student as a follower, with late and duplicated messages, and without its own timeout.
+    fn follow(&mut self, draws: &mut Draws) -> Option<()> {
+        if self.run.sim.campaign(self.node) == Some(self.run.sim.next_event()?.name) {
+            self.run.apply(Command::SetTimeout { replica: self.node, after_us: 1_000_000 });
+        }
+        match self.run.draw_command(draws) {
+            Some(command @ Command::Delay { to, .. }) if to == self.node => self.run.apply(command),
+            Some(command @ Command::Append { .. }) if draws.below(8) == 0 => self.run.apply(command),
+            _ => {}
+        }
+        if draws.below(6) == 0 {
+            self.duplicate_next(draws.pick([100_000, 600_000])?);
+        }
+        // Accepting must not be a good guess, so a second positive reply needs a rejection before it.
+        self.step(|play, it| {
+            matches!(it.case(), Case::RepeatedRequest | Case::KnownEntries)
+                || !it.says_yes()
+                || play.lead_of_yes(it.kind()) < 1
+        })
+    }
+
+    /// Ends when the node has accepted entries of the current leader.
+    fn catch_up(mut self, draws: &mut Draws) -> Option<Self> {
+        for _ in 0..EVENTS_MAX {
+            self.follow(draws)?;
+            if self.state(self.node)?.last().0 == self.run.sim.leader()?.1 {
+                return Some(self);
+            }
+        }
+        None
+    }
+
+    /// Ends when the node has decided enough, could win an election, and would then have a follower to repair.
+    fn vote(mut self, draws: &mut Draws) -> Option<Self> {
+        let lead_max = draws.pick([0, 0, 1])?;
+        for event in 0..EVENTS_MAX / 2 {
+            let own = self.state(self.node).filter(|it| it.role == RoleKind::Follower && it.term + 2 <= NUMBER_MAX)?;
+            if FOLLOWER_DECISIONS.contains(&self.decisions.len())
+                && self.count(Kind::Vote) > 0
+                && self.lead_of_yes(Kind::Vote) <= lead_max
+            {
+                let logs: Vec<_> = self.others().filter_map(|id| self.state(id)).map(|it| it.last()).collect();
+                if logs.iter().filter(|&&last| last <= own.last()).count() >= 2
+                    && logs.iter().any(|&last| last < own.last())
+                {
+                    return Some(self);
+                }
+            }
+            if self.decisions.len() == *FOLLOWER_DECISIONS.end() {
+                break;
+            }
+            if event % 20 == 0 {
+                let candidates: Vec<_> = self.others().filter(|_| draws.below(3) > 0).collect();
+                candidates.into_iter().for_each(|id| self.run.time_out(id));
+            }
+            self.follow(draws)?;
+        }
+        None
+    }
+
+    fn campaign(mut self, draws: &mut Draws) -> Option<Self> {
+        self.run.apply(Command::Heal);
+        // Entries that are still in flight would spoil the election.
+        self.drop_all();
+        self.run.time_out(self.node);
+
+        let (term, mut repeats_vote) = (self.state(self.node)?.term, draws.below(3) == 0);
+        for _ in 0..EVENTS_MAX {
+            if self.state(self.node).filter(|it| it.term == term)?.role == RoleKind::Leader {
+                return Some(self);
+            }
+            repeats_vote = repeats_vote && !self.duplicate_next(1_000);
+            self.step(|_, it| it.kind() == Kind::Election)?;
+        }
+        None
+    }
+
+    /// Ends when the node has lowered a nextIndex and committed an entry.
+    fn lead(mut self, draws: &mut Draws) -> Option<Self> {
+        let (committed, write_at) = (self.state(self.node)?.commit_index, draws.below(24));
+        let asks_early = draws.below(3) > 0;
+        for event in 0..EVENTS_MAX {
+            if event == write_at {
+                self.run.write(self.node, draws.pick([1, 1, 2])?);
+            }
+            if self.state(self.node)?.commit_index > committed && self.has(Case::Backtracks) {
+                return Some(self);
+            }
+            self.step(|play, it| match it.case() {
+                Case::NoMajority | Case::OldTermEntry => asks_early && play.count(Kind::Commit) == 0,
+                case => case == Case::Backtracks || it.kind() == Kind::Commit,
+            })?;
+        }
+        None
+    }
+
+    /// Another node starts an election, of which the leader learns from a response.
+    fn step_down(mut self, draws: &mut Draws) -> Option<Self> {
+        self.run.time_out(draws.pick(self.others())?);
+        for _ in 0..EVENTS_MAX {
+            self.step(|_, it| it.case() == Case::StepsDown)?;
+            if self.has(Case::StepsDown) {
+                let own = self.state(self.node)?;
+                let is_short = own.term <= NUMBER_MAX && own.last().1 <= NUMBER_MAX.into();
+                return (is_short && DECISIONS.contains(&self.decisions.len())).then_some(self);
+            }
+        }
+        None
+    }
+}
+
+/// Continues a new run to its end. Returns the student's node and its decisions, or `None` if this run does not work out.
+pub(super) fn play(run: &mut Run, draws: &mut Draws, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
+    let mut play = Play { run: run.clone(), node: draws.pick(run.sim.ids())?, decisions: Vec::new() };
+    play.prepare(draws, case == Case::Conflict)?;
+    let leader = play.then(draws, Play::catch_up)?.then(draws, |it, draws| it.vote(draws)?.campaign(draws))?;
+    let end = leader.then(draws, |it, draws| it.lead(draws)?.step_down(draws))?;
+    *run = end.run;
+    Some((end.node, end.decisions))
+}

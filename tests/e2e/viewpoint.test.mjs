@@ -1,0 +1,42 @@
+// A run in the view of one node.
+
+import { after, before, test } from "node:test";
+import assert from "node:assert/strict";
+import { act, button, elect, launch, load, moment, names, open, serve } from "./browser.mjs";
+
+let server;
+let browser;
+before(async () => { server = await serve(); browser = await launch(); });
+after(async () => { await browser?.close(); await server?.close(); });
+
+const places = (page) => page.locator(".nodes .target, .node-table tbody tr").evaluateAll((all) => all.map((it) => {
+  const { x, y } = it.getBoundingClientRect();
+  return [x, y].map(Math.round);
+}));
+
+for (const [protocol, colorScheme] of [["Raft", "light"], ["KRaft", "dark"]]) {
+  test(`a follower does not see the leader's crash, and revealing it moves nothing: ${protocol}`, async () => {
+    const { page, done } = await open(browser, server.address, { colorScheme });
+    await button(page, protocol).click();
+    const leader = await elect(page);
+    const viewer = leader === 1 ? 2 : 1;
+    await act(page, leader, "Crash");
+    const before = await places(page);
+    await act(page, viewer, "See as this node");
+    await button(page, "Step").click();
+    assert.doesNotMatch(await page.locator("main").ariaSnapshot(), /crash/i);
+    assert.deepEqual(await places(page), before);
+    const [seen, link] = [await names(page), await moment(page)];
+    await button(page, "The whole cluster").click();
+    assert.match((await names(page))[leader - 1], /crashed/);
+    assert.deepEqual(await places(page), before);
+    await done();
+
+    const embed = await open(browser, `${server.address}?embed&node=${viewer}#${link.split("#").at(-1)}`, { colorScheme, real: true });
+    assert.deepEqual(await names(embed.page), seen);
+    await embed.page.evaluate(load("axe-core").source);
+    const violations = await embed.page.evaluate(async () => (await globalThis.axe.run()).violations);
+    assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), []);
+    await embed.done();
+  });
+}

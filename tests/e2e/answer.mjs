@@ -12,7 +12,7 @@ export const wrong = ([value]) => [-1 - value];
  * @param {(control: Locator) => Promise<void>} select
  */
 export async function submit(page, kind, parts, select = (control) => control.click()) {
-  const cells = (row) => page.locator(`.logs [data-row="${row}"] [data-term]`);
+  const cells = (row) => page.locator(`.logs [data-row="${row + 1}"] [data-term]`);
   const entries = (row) => cells(row).evaluateAll((all) => all.map(({ dataset }) => [Number(dataset.offset), Number(dataset.term)]));
   for (const [index, values] of parts.entries()) {
     const [field, [value]] = [page.locator(".answer-field").nth(index), values];

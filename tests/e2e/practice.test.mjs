@@ -145,7 +145,10 @@ async function byKeyboard(control) {
   }
 }
 
-for (const [seed, how, lang, options, select] of [[1, "by keyboard [quick]", "en", {}, byKeyboard], [2, "on a phone", "zh", PHONE, (it) => it.tap()]]) {
+/** Two quick taps on successive primary buttons would count as a double click, which the page ignores. */
+const byTouch = async (control) => await control.evaluate((it) => it.matches(".primary")) ? control.click() : control.tap();
+
+for (const [seed, how, lang, options, select] of [[1, "by keyboard [quick]", "en", {}, byKeyboard], [2, "on a phone", "zh", PHONE, byTouch]]) {
   test(`a node is played to the end of its run across a reload, in ${lang}, ${how}`, async () => {
     const { page, done } = await start(`?practice=node&seed=${seed}&lang=${lang}`, options);
     const decisions = JSON.parse(runs[seed].match(/\[.*/)[0]);

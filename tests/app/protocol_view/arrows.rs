@@ -1,6 +1,6 @@
 use crate::protocol_view::runs::{bulk, cluster, random_schedules, time_out};
 use raftwerk::page::protocol::{Bulk, Scope};
-use raftwerk::raft::Family;
+use raftwerk::raft::{Family, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::view::arrows::{Arrow, Arrows, Label};
 use raftwerk::view::layout::Floor;
@@ -61,7 +61,16 @@ fn a_label_stands_at_the_drawn_part_of_its_arrow_and_stays_there() {
             .iter()
             .filter_map(|old| Some((old, layout.arrows.iter().find(|it| it.flight == old.flight)?)))
         {
-            flickers += usize::from(old.label.as_ref().is_some_and(|it| !hides_arrow(it)) && new.label.is_none());
+            // A routine Fetch gives up its label when an election starts.
+            let sim = session.sim();
+            let asks_for_votes = |id| {
+                sim.replica(id)
+                    .and(sim.status(id))
+                    .is_some_and(|it| matches!(it.role, RoleKind::Candidate | RoleKind::Prospective))
+            };
+            let gives_way = new.flight.says.starts_with("Fetch") && sim.ids().any(asks_for_votes);
+            flickers +=
+                usize::from(!gives_way && old.label.as_ref().is_some_and(|it| !hides_arrow(it)) && new.label.is_none());
         }
         previous = layout;
     });

@@ -1,13 +1,14 @@
 //! What the stage shows for a decision. Until the student has answered, that is only what the deciding node knows.
 
 use super::attempt::Attempt;
+use super::card::card;
 use super::draft::Edit;
 use super::logs::{LogTable, append_logs, election_logs, own_log};
 use super::replay::session_at;
 use super::statement::exhibits;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
-use crate::app::panels::inspector::view::event::{EventView, event_view};
+use crate::app::panels::inspector::view::event::EventView;
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::narration::view::summary::narration;
@@ -82,7 +83,7 @@ impl Board {
         let mut scene = Scene { client: None, ..scene(&session).at_rest() };
         for node in scene.nodes.iter_mut().map(Rc::make_mut) {
             let name = match node.role {
-                None => "practice-node-crashed",
+                None => "practice-node-down",
                 _ if selected.contains(node.id) => "practice-node-selected",
                 _ => "practice-node",
             };
@@ -113,8 +114,7 @@ impl Board {
         let mut session = session_at(problem, index, None);
         session.set_playhead(session.next_due_us());
         let (name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
-        let mut event = event_view(&session, name, is_open)?;
-        event.headings[1] = label!("viewpoint-you");
+        let event = card(&session, name, problem, is_open)?;
         if !is_open {
             session.step();
         }

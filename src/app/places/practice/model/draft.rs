@@ -11,7 +11,7 @@ pub enum Edit {
     Truncate(u64),
     /// Appends the request's entry at this offset, or takes it back.
     Append(u64),
-    /// Commits the entries up to this offset, or takes back the last of them.
+    /// Commits the entries up to this offset, or takes that back.
     Commit(u64),
 }
 
@@ -50,10 +50,10 @@ impl Draft {
                     self.appended.insert(offset);
                 }
             }
-            Edit::Commit(offset) => {
-                let index = if self.value(Field::CommitIndex, problem) == [offset + 1] { offset } else { offset + 1 };
-                self.edit(Edit::Choose(Field::CommitIndex, index), problem);
+            Edit::Commit(offset) if self.choices.contains(&(Field::CommitIndex, offset + 1)) => {
+                self.choices.retain(|it| it.0 != Field::CommitIndex);
             }
+            Edit::Commit(offset) => self.edit(Edit::Choose(Field::CommitIndex, offset + 1), problem),
         }
     }
 

@@ -22,6 +22,10 @@ struct LogRow {
 
 const EMPTY: Slot = Slot { state: State::Empty, term: None };
 
+const fn known_state(offset: u64, commit_index: u64) -> State {
+    if offset < commit_index { State::Committed } else { State::Unconfirmed }
+}
+
 impl LogRow {
     /// `first` is the offset of the first term.
     fn new(name: String, first: u64, terms: &[u32], state: impl Fn(u64) -> State) -> Self {
@@ -30,7 +34,7 @@ impl LogRow {
     }
 
     fn of(name: String, terms: &[u32], commit_index: u64) -> Self {
-        Self::new(name, 0, terms, |offset| if offset < commit_index { State::Committed } else { State::Unconfirmed })
+        Self::new(name, 0, terms, |offset| known_state(offset, commit_index))
     }
 }
 
@@ -84,7 +88,7 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
     let follower = |peer: &PeerView| {
         let slot = |(offset, &term)| {
             if Some(offset) < peer.matched {
-                Slot { state: State::Stored, term: Some(term) }
+                Slot { state: known_state(offset, node.commit_index), term: Some(term) }
             } else {
                 Slot { state: State::Unknown, term: None }
             }

@@ -2,6 +2,7 @@
 
 mod attempt;
 pub mod board;
+mod card;
 pub mod draft;
 mod explanation;
 mod fields;

@@ -1,7 +1,6 @@
 //! The question of a decision, what led to it, and the numbers from which the student chooses.
 
 use super::draft::receiver;
-use super::fields::rule_wording;
 use super::statement::{instructions, name, question};
 use crate::label;
 use crate::practice::{Field, Kind, Message, Problem, Question, Reply};
@@ -30,7 +29,10 @@ pub fn hint(problem: &Problem) -> String {
         (_, Kind::Append) => "practice-hint-append",
         (_, Kind::Commit) => "practice-hint-commit",
         (_, Kind::Election) => "practice-hint-election",
-        _ => return Kind::Bug.rules().into_iter().map(rule_wording).collect::<Vec<_>>().join(" "),
+        _ =>
+            return ["practice-hint-vote", "practice-hint-append", "practice-hint-commit"]
+                .map(|id| label!(id))
+                .join("\n"),
     })
 }
 
@@ -84,8 +86,9 @@ pub fn numbers(problem: &Problem, field: Field) -> Option<RangeInclusive<u64>> {
         },
         _ => return None,
     };
-    // The margins vary, so that the position of an option says nothing.
-    let (low, high, below) =
-        (u64::from(sent.min(node.term)), u64::from(sent.max(node.term)), problem.record.position % 3);
-    Some(low.saturating_sub(below).max(1)..=high + 2 - below)
+    // Neither the number of options nor the position of one gives the answer away.
+    let (low, high) = (u64::from(sent.min(node.term)), u64::from(sent.max(node.term)));
+    let spare = 3_u64.saturating_sub(high - low);
+    let below = (problem.record.position % (spare + 1)).min(low - 1);
+    Some(low - below..=high + spare - below)
 }

@@ -40,6 +40,7 @@ fn logs(LogTable { table, actions }: LogTable, help: Option<String>, on: &Callba
             if let Some(help) = help {
                 <p class="note">{ help }</p>
             }
+            <p class="note keys">{ label!("practice-keys") }</p>
         </div>
     }
 }
@@ -103,7 +104,7 @@ pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, 
     };
     let viewer = board.event.as_ref().filter(|_| !is_open).map(|it| language().who(it.name.place()).plain(&[]));
     html! {
-        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", is_still().then_some("still"))}>
+        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still().then_some("still"))}>
             { statement(attempt, &board, caption) }
             <Ring picture={board.picture} at_us={board.at_us} selected={board.selected} {on_select} />
             { logs(board.logs, help, on) }

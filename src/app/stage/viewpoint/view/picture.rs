@@ -44,23 +44,24 @@ fn other_node(session: &Session, id: ReplicaId, heard: Option<(MessageSummary<An
     let (words, name) = (wording::words(session), wording::node(session, id));
     let when =
         heard.map_or_else(|| label!("viewpoint-never"), |(_, at_us)| ago(session.playhead_us().saturating_sub(at_us)));
-    let role = heard.and_then(|(message, _)| claimed_role(&message));
-    let name = match heard {
-        Some((message, _)) => label!(
+    let word = heard
+        .and_then(|(message, _)| claimed_role(&message))
+        .map_or("", |role| language().condition(words, Some(role), None));
+    let mut name = format!("{name}, {}", format!("{word} {when}").trim_start());
+    if let Some((message, _)) = heard {
+        name = label!(
             "viewpoint-heard",
             node = name,
-            when = when.as_str(),
             message = Namer::without_history(session).summary((id, id, 0), &message).line()
-        ),
-        None => label!("viewpoint-unheard", node = name),
-    };
+        );
+    }
     let node = Node {
         id,
         label: node_label(session, id),
         name,
         hint: String::new(),
         role: Some(RoleKind::Follower),
-        word: role.map_or("", |role| language().condition(words, Some(role), None)),
+        word,
         is_observer: false,
         is_paused: false,
         is_broken: false,
@@ -75,7 +76,8 @@ fn other_node(session: &Session, id: ReplicaId, heard: Option<(MessageSummary<An
 
 fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     let tally = session.sim().votes(id);
-    let node = local_node(session, id, tally.is_none_or(|it| it.voters.contains(id)));
+    let mut node = local_node(session, id, tally.is_none_or(|it| it.voters.contains(id)));
+    node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
     let votes = tally.filter(|_| node.votes.is_some()).map(|it| it.granted.intersection(it.voters.all()));
     (node, Badges { membership: Some(label!("viewpoint-you")), ..Badges::of_votes(session, votes.unwrap_or_default()) })
 }

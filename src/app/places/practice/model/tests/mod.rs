@@ -1,7 +1,7 @@
 //! Solves problems on the stage. `RAFTWERK_SEEDS=1000` plays that many runs.
 
 use crate::app::places::practice::model::board::Board;
-use crate::app::places::practice::model::draft::{Edit, receiver};
+use crate::app::places::practice::model::draft::{Draft, Edit, receiver};
 use crate::app::places::practice::model::prompt::{headline, numbers};
 use crate::app::places::practice::model::replay::session_at;
 use crate::app::places::practice::model::review::counterexample;
@@ -86,9 +86,7 @@ fn a_seed_keeps_its_run_and_its_answers() {
         format!("{seed} {} {answers:?}\n", session_at(&problem, 0, Some(problem.record.position)).sim().short_digest())
     };
     let all: String = (0..30).chain([u64::MAX]).map(line).collect();
-    if !std::path::Path::new("tests/golden/play-a-node.txt").exists() {
-        std::fs::write("tests/golden/play-a-node.txt", &all).unwrap();
-    }
+
     assert_eq!(all, std::fs::read_to_string("tests/golden/play-a-node.txt").unwrap());
 }
 
@@ -112,5 +110,17 @@ fn each_counterexample_of_a_rule_violates_safety() {
     for link in links {
         let mut session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
         assert!((0..2_000).any(|_| session.step() && !session.sim().violations().is_empty()), "{link}");
+    }
+}
+
+#[test]
+fn selecting_an_entry_twice_restores_the_answer() {
+    let mut attempt = Attempt::new(Problem::generate(Kind::Append, 1).unwrap());
+    for edit in (0..4).flat_map(|offset| [Edit::Truncate, Edit::Append, Edit::Commit].map(|edit| edit(offset))) {
+        let edited = [edit; 2].map(|edit| {
+            attempt.update(AnswerMsg::Edit(edit));
+            attempt.draft != Draft::default()
+        });
+        assert_eq!(edited, [true, false], "{edit:?}");
     }
 }

@@ -4,6 +4,7 @@ use super::RunControl;
 use crate::app::common::view::rpc::carried;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::comparison::Beside;
 use crate::app::stage::run::model::course::{School, SchoolMsg};
 use crate::explain::entry_on;
 use crate::lesson::unit::Unit;
@@ -151,7 +152,8 @@ impl RunControl<'_> {
             *self.beside = None;
         }
         self.show_chapter_viewpoint();
-        self.go_to_target(plays);
+        // The narration during playback would be true of only one run of a pair.
+        self.go_to_target(plays && !self.beside.as_ref().is_some_and(Beside::is_pair));
     }
 
     pub(super) fn go_to_target(&mut self, plays: bool) {

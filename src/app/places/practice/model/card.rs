@@ -1,0 +1,32 @@
+//! Adapts the inspector's card to a student who is the receiver.
+
+use crate::app::common::view::flights::message_of;
+use crate::app::panels::inspector::view::comparison::{Comparison, Topic};
+use crate::app::panels::inspector::view::event::{EventView, event_view};
+use crate::label;
+use crate::practice::Problem;
+use crate::session::Session;
+use crate::sim::EventName;
+
+/// The card of the next delivery. Once the decision is answered, it marks the rule that the problem is about.
+pub fn card(session: &Session, name: EventName, problem: &Problem, is_open: bool) -> Option<EventView> {
+    let (mut event, own) = (event_view(session, name, is_open)?, session.sim().status(name.place())?);
+    event.headings[1] = label!("viewpoint-you");
+    let decides = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().id.trim_start_matches("raft-"));
+    let has_deciding_row = !is_open && event.rows.iter().any(decides);
+    for row in &mut event.rows {
+        if has_deciding_row {
+            row.is_deciding = decides(row);
+        }
+        match (row.topic, own.voted) {
+            // The inspector would already say that an earlier vote no longer counts.
+            (Topic::Vote, Some(id)) => row.own = label!("node-voted-for", node = id.to_string()),
+            (Topic::Progress, _) => {
+                row.own =
+                    label!("practice-for-sender", value = row.own.as_str(), node = message_of(name)?.0.to_string())
+            }
+            _ => {}
+        }
+    }
+    Some(event)
+}

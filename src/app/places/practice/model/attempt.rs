@@ -103,7 +103,7 @@ impl Attempt {
         let (problem, is_open) = (self.problem.clone(), self.answer().is_none());
         let decision = &problem.decisions()[self.index];
         match msg {
-            AnswerMsg::Edit(edit) if is_open => self.draft.edit(edit, decision),
+            AnswerMsg::Edit(edit) if is_open => self.draft.edit(edit),
             AnswerMsg::Submit if is_open => match self.draft.values(decision) {
                 None => self.shows_errors = true,
                 Some(values) => {

@@ -23,7 +23,7 @@ pub fn card(session: &Session, name: EventName, problem: &Problem, is_open: bool
             (Topic::Vote, Some(id)) => row.own = label!("node-voted-for", node = id.to_string()),
             (Topic::Progress, _) => {
                 row.own =
-                    label!("practice-for-sender", value = row.own.as_str(), node = message_of(name)?.0.to_string())
+                    label!("practice-for-sender", value = row.own.as_str(), node = message_of(name)?.0.to_string());
             }
             _ => {}
         }

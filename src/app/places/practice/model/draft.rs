@@ -34,7 +34,7 @@ pub fn receiver(problem: &Problem) -> Option<&NodeState> {
 }
 
 impl Draft {
-    pub fn edit(&mut self, edit: Edit, problem: &Problem) {
+    pub fn edit(&mut self, edit: Edit) {
         match edit {
             Edit::Choose(field @ Field::Winners, node) if self.choices.contains(&(field, node)) => {
                 self.choices.retain(|&it| it != (field, node));
@@ -53,7 +53,7 @@ impl Draft {
             Edit::Commit(offset) if self.choices.contains(&(Field::CommitIndex, offset + 1)) => {
                 self.choices.retain(|it| it.0 != Field::CommitIndex);
             }
-            Edit::Commit(offset) => self.edit(Edit::Choose(Field::CommitIndex, offset + 1), problem),
+            Edit::Commit(offset) => self.edit(Edit::Choose(Field::CommitIndex, offset + 1)),
         }
     }
 

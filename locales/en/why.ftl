@@ -57,6 +57,7 @@ cause-appended = { $node } appends { $entry } as the leader of { $term }.
 cause-reconfigured = { $node } appends { $entry } as the leader of { $term }; its voters were { $old } until now.
 cause-waiting = The leader, { $node }, knows of { $count } of the { $need } required replicas; { $entry } is in the log of { $nodes }.
 cause-waiting-unsynced = The leader, { $node }, needs { $need } replicas and has not yet synced its own; { $entry } is in the log of { $nodes }.
+cause-waiting-unsent = The leader, { $node }, needs { $need } replicas of { $entry } and has not yet synced its own; this implementation syncs before it sends, which Raft does not require.
 cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is in the log of { $nodes }.
 cause-waiting-older = Although { $entry } is in the log of { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
 cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is in the log of { $nodes }.
@@ -174,6 +175,10 @@ unheard-any-message = every message
 ## Verdicts and reasons
 
 cause-without = without this, { $result }
+cause-undone = if this is undone at event { $event }, { $result }
+cause-replaces-fault = this replaces the fault from event { $earlier }; with neither in force after event { $event }, { $result }
+cause-replaces-setting = this replaces an initial setting that was already high; with neither in force after event { $event }, { $result }
+cause-not-restored = { $verdict }; removing { $causes } does not restore the earlier fault or setting that was replaced
 cause-without-any = { $causes } act together; with any one of them removed, { $result }
 cause-without-all = with { $causes } removed, { $result }
 cause-any-suffice = of { $causes }, { $size ->

@@ -54,6 +54,7 @@ cause-appended = { $node } 作为{ $term } 的领导者追加 { $entry }。
 cause-reconfigured = { $node } 作为{ $term } 的领导者追加 { $entry }；此前它的投票者是 { $old }。
 cause-waiting = 需要 { $need } 份副本，领导者{ $node } 已知的有 { $count } 份；{ $entry } 在{ $nodes } 的日志中。
 cause-waiting-unsynced = 需要 { $need } 份副本，领导者{ $node } 自己的一份尚未同步到磁盘；{ $entry } 在{ $nodes } 的日志中。
+cause-waiting-unsent = { $entry } 需要 { $need } 份副本，领导者{ $node } 自己的一份尚未同步到磁盘；本实现先同步再发送，但 Raft 并不要求如此。
 cause-waiting-voters = { $voters } 中需要 { $need } 份副本，领导者{ $node } 已知的有 { $count } 份；{ $entry } 在{ $nodes } 的日志中。
 cause-waiting-older = { $entry } 在{ $nodes } 的日志中，但它早于{ $term }，所以{ $node } 只能把它与更新的{ $entry_word }一起提交。
 cause-waiting-leader = { $entry } 在{ $nodes } 的日志中，但领导者{ $node } 尚未把它标记为已提交。
@@ -123,6 +124,10 @@ unheard-any-message = 所有消息
 ## Verdicts and reasons
 
 cause-without = 没有这一项，{ $result }
+cause-undone = 如果在事件 { $event } 处撤销这一项，{ $result }
+cause-replaces-fault = 这一项取代了事件 { $earlier } 的故障；如果事件 { $event } 之后两者都不生效，{ $result }
+cause-replaces-setting = 这一项取代了本已偏高的初始设置；如果事件 { $event } 之后两者都不生效，{ $result }
+cause-not-restored = { $verdict }；去掉{ $causes }不会恢复先前被取代的故障或设置
 cause-without-any = { $causes }共同起作用；去掉其中任何一项，{ $result }
 cause-without-all = 把{ $causes }全部去掉后，{ $result }
 cause-any-suffice = { $causes }之中，任意 { $size } 项就足以导致此结果；全部去掉后，{ $result }

@@ -2,8 +2,9 @@
 
 use super::builder::Builder;
 use super::chain::{Blame, Effect};
-use super::factor::{Factor, Kind, factors};
+use super::factor::{Factor, Kind};
 use super::journal::Change;
+use super::lifetime::factors;
 use super::replay::{Episode, Replay};
 use super::verdict::{CONTINUATIONS, Evidence, Set, Trial};
 use crate::sim::{Action, Command};

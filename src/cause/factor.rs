@@ -2,8 +2,7 @@
 
 use crate::raft::{ReplicaId, ReplicaSet, TimerKind};
 use crate::scenario::Run;
-use crate::session::Session;
-use crate::sim::{Action, Command, EventName, Groups, PPM, Placed};
+use crate::sim::{Action, Command, EventName, Groups, PPM};
 use serde::Serialize;
 use std::ops::Range;
 
@@ -50,8 +49,19 @@ impl Kind {
         matches!(self, Self::Transfer | Self::Resignation | Self::MembershipChange)
     }
 
+    /// Whether an action is so small that it could at most tip a race. Only a lease depends on precise clocks.
+    pub(super) fn is_slight(self, run: &Run, action: Action) -> bool {
+        match (self, action) {
+            (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
+                rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases()
+            }
+            (Self::SyncTime, Action::SetDurations { durations, .. }) => durations.sync_us < high_latency_us(run) / 50,
+            _ => false,
+        }
+    }
+
     /// Whether simultaneous actions of this kind are one factor.
-    const fn is_collective(self) -> bool {
+    pub(super) const fn is_collective(self) -> bool {
         use Kind::{ApplyTime, BlockedLinks, Latency, MessageLoss, SnapshotTime, SyncInterval, SyncTime};
         matches!(self, BlockedLinks | MessageLoss | Latency | SyncTime | ApplyTime | SnapshotTime | SyncInterval)
     }
@@ -65,6 +75,8 @@ pub struct Part {
     pub step: u64,
     /// The first position at which it no longer acts.
     pub(super) until: u64,
+    /// The position of a fault that was overwritten when its value was first set.
+    pub(super) replaces: Option<u64>,
 }
 
 impl Part {
@@ -119,15 +131,14 @@ impl Factor {
         self.parts.iter().any(|part| part.acts(steps))
     }
 
-    /// Whether it is so small that it could at most tip a race. Only a lease depends on precise clocks.
     pub(super) fn is_slight(&self, run: &Run) -> bool {
-        match (self.kind, self.parts[0].action) {
-            (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
-                rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases()
-            }
-            (Kind::SyncTime, Action::SetDurations { durations, .. }) => durations.sync_us < high_latency_us(run) / 50,
-            _ => false,
-        }
+        self.kind.is_slight(run, self.parts[0].action)
+    }
+
+    /// The position of a fault that it has replaced, other than those in `omitted`. A replay without it has neither.
+    pub(crate) fn replaced(&self, omitted: &[Self]) -> Option<u64> {
+        let parts = || omitted.iter().chain([self]).filter(|it| it.kind == self.kind).flat_map(|it| &it.parts);
+        self.parts.iter().filter_map(|part| part.replaces).find(|&step| parts().all(|it| it.step != step))
     }
 
     /// Whether it strikes at random.
@@ -216,82 +227,4 @@ pub(super) fn kinds(run: &Run, action: Action) -> Vec<Kind> {
         },
         _ => return Vec::new(),
     }]
-}
-
-/// Whether a later action ends or replaces a lasting one.
-fn ends(fault: Action, later: Action) -> bool {
-    use Command::{Crash, Heal, Partition, Pause, Restart, Resume, SetClock, SetCut, SetHeld, SetLink, Shutdown};
-    let is_same_node = fault.place() == later.place();
-    match (fault.as_command(), later.as_command()) {
-        (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later),
-        (Some(Crash { .. } | Shutdown { .. }), None) => {
-            is_same_node && matches!(later, Action::RestartFromBackup { .. } | Action::RestartTruncated { .. })
-        }
-        (Some(Crash { .. } | Shutdown { .. }), Some(Restart { .. }))
-        | (Some(Pause { .. }), Some(Resume { .. } | Crash { .. }))
-        | (Some(SetClock { .. }), Some(SetClock { .. })) => is_same_node,
-        (Some(Partition { .. }), Some(Partition { .. } | Heal)) | (Some(SetCut { .. }), Some(Heal)) => true,
-        (Some(SetLink { link, .. }), Some(SetLink { link: other, .. })) => other.is_none() || other == link,
-        (Some(SetCut { to, .. }), Some(SetCut { to: other, .. })) => is_same_node && to == other,
-        (Some(SetHeld { from, to, number, is_copy, .. }), later) => {
-            later == Some(SetHeld { from, to, number, is_copy, is_held: false })
-        }
-        _ => false,
-    }
-}
-
-/// An action without its node or link.
-fn value(mut action: Action) -> Action {
-    match &mut action {
-        Action::SetDurations { replica, .. } | Action::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
-        Action::Command(Command::SetLink { link, .. }) => *link = None,
-        Action::Command(Command::SetCut { from, to, .. }) => (*from, *to) = (ReplicaId(0), ReplicaId(0)),
-        _ => {}
-    }
-    action
-}
-
-/// The factors that act between two positions, in the order of the run. All dropped messages are one factor.
-/// `refused` are the positions after the actions that had no effect, and `position_at` gives the position of a time.
-pub(super) fn factors(
-    session: &Session,
-    refused: &[u64],
-    position_at: &dyn Fn(u64) -> u64,
-    steps: &Range<u64>,
-) -> Vec<Factor> {
-    let (run, disk) = (session.base(), session.base().extensions.disk);
-    let actions: Vec<&Placed<Action>> =
-        session.actions().iter().filter(|it| refused.binary_search(&(it.step + 1)).is_err()).collect();
-    let disks = session.sim().ids().flat_map(|replica| {
-        [
-            Action::SetDurations { replica, durations: disk.durations },
-            Action::SetSyncInterval { replica, interval_us: disk.sync_interval_us },
-        ]
-    });
-    let settings = disks.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
-    let timed = actions.iter().map(|it| (it.step + 1, Some(it.at_us), it.command));
-    let mut all: Vec<(Option<u64>, Factor)> = Vec::new();
-    for (step, at_us, action) in settings.map(|it| (0, None, it)).chain(timed).take_while(|it| it.0 <= steps.end) {
-        for kind in kinds(run, action) {
-            let mut later = actions[actions.partition_point(|it| it.step < step)..].iter();
-            let expiry = match (action, at_us) {
-                (Action::StallDisk { duration_us, .. }, Some(at_us)) => position_at(at_us + u64::from(duration_us)) + 1,
-                _ => u64::MAX,
-            };
-            let mut end = || later.find(|it| ends(action, it.command)).map_or(expiry, |it| expiry.min(it.step + 1));
-            let part = Part { action, step, until: if kind.lasts() { end() } else { step } };
-            if !part.acts(steps) {
-                continue;
-            }
-            let is_joined = |(start_us, it): &&mut (Option<u64>, Factor)| {
-                let is_alike = *start_us == at_us && value(it.parts[0].action) == value(action);
-                it.kind == kind && (kind == Kind::DroppedMessages || kind.is_collective() && is_alike)
-            };
-            match all.iter_mut().rfind(is_joined) {
-                Some((_, factor)) => factor.parts.push(part),
-                None => all.push((at_us, Factor { kind, parts: vec![part] })),
-            }
-        }
-    }
-    all.into_iter().map(|(_, factor)| factor).collect()
 }

@@ -6,7 +6,7 @@
 //! | `builder` | Collects the links of a chain, and the clues to its causes |
 //! | `elections`, `succession`, `entries`, `violations`, `waiting` | Follow the journal backwards for one topic |
 //! | `obstacles` | Finds what became of a message that never came |
-//! | `factor`, `repair` | List the faults, requests and settings that can be causes, and take one out of a run |
+//! | `factor`, `lifetime`, `repair` | List the faults, requests and settings that can be causes, and take one out of a run |
 //! | `blame`, `replay`, `verdict` | Choose the suspects, replay the run without them, and decide |
 //! | `deviation` | Replays the run under the standard rules until it differs |
 //! | `inquiry`, `investigation` | The topics of a moment, and the answer to one of them |
@@ -21,6 +21,7 @@ mod factor;
 mod inquiry;
 mod investigation;
 mod journal;
+mod lifetime;
 mod obstacles;
 mod repair;
 mod replay;

@@ -95,8 +95,12 @@ impl Builder<'_> {
             self.add_win(election, None, both.into_iter().collect(), ESSENTIAL);
         }
         let (voter, between) = (both?, *steps.iter().min()?..*steps.iter().max()?);
-        let stop = self.journal.last(between.end, &|it| it.node == voter && matches!(it.change, Change::Stopped));
-        if let Some(stop) = stop.filter(|it| it.step > between.start) {
+        // A later crash finds the vote already forgotten.
+        let remembers =
+            |step| self.state(step).status(voter).is_some_and(|it| (it.epoch, it.voted.is_some()) > (term, false));
+        let is_stop = |it: &Fact| it.node == voter && it.step > between.start && matches!(it.change, Change::Stopped);
+        let stop = self.journal.last(between.end, &|it| is_stop(it) && remembers(it.step - 1));
+        if let Some(stop) = stop.or_else(|| self.journal.last(between.end, &is_stop)) {
             if self.state(stop.step).sync_interval_us(voter) > 0 {
                 self.thread(stop.step, ESSENTIAL, 0);
             }

@@ -131,6 +131,8 @@ struct Experiment<'a> {
     start: Session,
     /// The position after the effect.
     end: u64,
+    /// The positions of the actions that a replay skips altogether.
+    skipped: Vec<u64>,
 }
 
 impl Experiment<'_> {
@@ -224,6 +226,9 @@ impl Experiment<'_> {
                 (last + 1..=placed.step).filter(|&it| self.time(it) == placed.at_us).count(),
             );
             last = placed.step + 1;
+            if self.skipped.contains(&last) {
+                continue;
+            }
             let is_late_fault = last > self.end && harmless(base, placed.command, &|_| true) != Some(placed.command);
             let Some(action) = harmless(base, placed.command, &|code| omits(last, code)).filter(|_| !is_late_fault)
             else {
@@ -311,7 +316,13 @@ pub fn audit(session: &Session, states: &[&Sim], chain: &Value, report: &mut Rep
     let entry = id["offset"]
         .as_u64()
         .and_then(|at| Some((at, logs.filter_map(|log| log.get(at)).find(|it| id["term"] == it.epoch)?)));
-    let experiment = Experiment { session, states, entry, blame, start, end };
+    let mut experiment = Experiment { session, states, entry, blame, start, end, skipped: Vec::new() };
+    // "Without this" must also hold if the action never happens. Without a loss of data, the node still restarts.
+    if remarks.contains("Without this") && causes[0]["steps"][0] != "0" && causes[0]["code"] != "data_loss" {
+        experiment.skipped = causes[0]["steps"].as_array().unwrap().iter().map(number).collect();
+        require(experiment.confirms(&|_, _| false, false), "it also happens if the action is skipped")?;
+        experiment.skipped.clear();
+    }
     let remedies = causes.chunks(if code == "each_needed" { 1 } else { causes.len() }).filter(|_| code != "sufficient");
     for (index, remedy) in remedies.enumerate() {
         require(

@@ -6,6 +6,7 @@ use crate::common::new_run;
 use crate::properties::script::Script;
 use raftwerk::raft::{Family, ReplicaId, RoleKind};
 use raftwerk::reports::{causes, wording};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command};
 
@@ -127,6 +128,49 @@ fn a_single_lost_fetch_says_why_it_matters() {
 fn a_partition_heals_before_messages_cross_it() {
     check(9655, &["The network is healed"], &[]);
     check(9607, &["The network is healed"], &[]);
+}
+
+#[test]
+fn a_verdict_says_that_the_replay_also_ends_a_replaced_fault() {
+    check(12007, &["fault from event 595; with neither in force after event 599, node 1 remains"], &["Without this"]);
+    check(9026, &["already high; with neither in force"], &["Without this"]);
+}
+
+#[test]
+fn a_replay_without_a_partition_keeps_a_blocked_link() {
+    let chain = causes(&incident(12007).0, None).unwrap();
+    let run = Run::from_link(chain["blame"]["replays"][0].as_str().unwrap()).unwrap().unwrap();
+    let replay = Session::from_run(run).unwrap();
+    assert!(replay.sim().is_cut(ReplicaId(0), ReplicaId(4)));
+    assert_eq!(replay.sim().leader(), Some((ReplicaId(0), 1)));
+}
+
+#[test]
+fn a_verdict_says_where_the_replay_ends_an_older_cause() {
+    check(12009, &["If this is undone at event 2, safety holds"], &["Without this"]);
+}
+
+#[test]
+fn an_unchanged_setting_belongs_to_where_it_began() {
+    check(12004, &["From the start, 5%", "From now on, a message takes"], &["From now on, 5%", "loss at event"]);
+    check(12010, &["From the start, a message takes up to 4"], &["From now on, a message takes"]);
+}
+
+#[test]
+fn a_cause_that_has_been_healed_does_not_seem_to_last() {
+    check(12004, &["The network is partitioned", "The network is healed"], &[]);
+}
+
+#[test]
+fn syncing_before_sending_is_not_presented_as_a_rule_of_raft() {
+    check(12019, &["syncs before it sends, which Raft does not require"], &[]);
+}
+
+#[test]
+fn a_second_vote_shows_the_crash_that_lost_the_first() {
+    let chain = causes(&incident(12009).0, None).unwrap();
+    let crashes = chain["links"].as_array().unwrap().iter().filter(|it| it["text"].to_string().contains("crashes"));
+    assert_eq!(crashes.map(|it| &it["step"]).collect::<Vec<_>>(), ["309"]);
 }
 
 #[test]

@@ -76,7 +76,7 @@ fn links(session: &Session, factor: &Factor) -> Sentence {
             .then(|| tr!(message, from = wording::short(session, from), to = wording::short(session, to)))
     };
     let shown: Vec<Sentence> = all.iter().filter_map(link).collect();
-    if shown.is_empty() {
+    if factor.parts.iter().any(|part| part.link().is_none()) {
         tr!("factor-all-links")
     } else {
         tr!("factor-links", count = shown.len(), links = list(shown))

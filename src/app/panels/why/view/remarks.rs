@@ -46,6 +46,18 @@ fn difference(session: &Session, difference: &Difference) -> Sentence {
     }
 }
 
+/// Says what the replays did with the only cause. "Without this" means that they simply omitted it.
+fn sole_verdict(blame: &Blame, result: Sentence) -> Sentence {
+    let cause = &blame.causes[0];
+    let event = blame.start.max(cause.step());
+    match cause.replaced(&[]) {
+        Some(0) => tr!("cause-replaces-setting", event = event, result = result),
+        Some(earlier) => tr!("cause-replaces-fault", earlier = earlier, event = event, result = result),
+        None if blame.start > 0 && cause.step() <= blame.start => tr!("cause-undone", event = event, result = result),
+        None => tr!("cause-without", result = result),
+    }
+}
+
 #[must_use]
 pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence> {
     if let Remark::Deviation(it) = link.remark.as_ref()? {
@@ -66,7 +78,9 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
     };
     let (causes, count) = (names(session, &blame.causes, &blame.causes), blame.causes.len());
     let verdict = match blame.claim {
-        Claim::EachNeeded if count == 1 => tr!("cause-without", result = result),
+        Claim::EachNeeded | Claim::Together if count == 1 => {
+            return Some(tr!("cause-verdict", verdict = sole_verdict(blame, result)).capital());
+        }
         Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = result),
         // The replays accept any election in the next few timeouts, not only the one in the chain.
         Claim::AnySufficient(size) if matches!(blame.effect, Effect::Timeout { .. }) => {
@@ -79,6 +93,14 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
             tr!("cause-suffices-election", causes = causes, node = node, term = term)
         }
         Claim::Sufficient => tr!("cause-suffices", causes = causes),
+    };
+    let remedies = blame.remedies().into_iter();
+    let replacing: Vec<Factor> =
+        remedies.flat_map(|set| set.iter().filter(|it| it.replaced(set).is_some())).cloned().collect();
+    let verdict = if replacing.is_empty() {
+        verdict
+    } else {
+        tr!("cause-not-restored", verdict = verdict, causes = names(session, &replacing, &blame.causes))
     };
     let is_ended = blame.start > 0 && blame.causes[0].step() <= blame.start;
     Some(

@@ -133,7 +133,11 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                     "cause-waiting-older"
                 }
                 () if link.node.is_some_and(|id| awaits_sync(session.sim(), id, entry.offset)) => {
-                    "cause-waiting-unsynced"
+                    if !say.1.pulls && holders.len() == 1 && need > 1 {
+                        "cause-waiting-unsent"
+                    } else {
+                        "cause-waiting-unsynced"
+                    }
                 }
                 () if counted.len() >= need => "cause-waiting-leader",
                 () if voters == session.sim().ids().collect() => "cause-waiting",

@@ -1,0 +1,174 @@
+//! Finds the factors of a run: where each begins, what it replaces, which actions repeat it, and where it ends.
+
+use super::factor::{Factor, Kind, Part, kinds};
+use crate::raft::ReplicaId;
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Action, Command};
+use std::ops::Range;
+
+/// An action, or an initial setting, which has no time.
+#[derive(Clone, Copy)]
+struct Timed {
+    action: Action,
+    step: u64,
+    at_us: Option<u64>,
+}
+
+impl Timed {
+    fn expiry_us(self) -> Option<u64> {
+        let Action::StallDisk { duration_us, .. } = self.action else { return None };
+        Some(self.at_us? + u64::from(duration_us))
+    }
+}
+
+/// Whether a later action ends or replaces a lasting one.
+fn ends(fault: Action, later: Action) -> bool {
+    use Command::{Crash, Heal, Partition, Pause, Restart, Resume, SetClock, SetCut, SetHeld, SetLink, Shutdown};
+    let is_same_node = fault.place() == later.place();
+    match (fault.as_command(), later.as_command()) {
+        (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later),
+        (Some(Crash { .. } | Shutdown { .. }), None) => {
+            is_same_node && matches!(later, Action::RestartFromBackup { .. } | Action::RestartTruncated { .. })
+        }
+        (Some(Crash { .. } | Shutdown { .. }), Some(Restart { .. }))
+        | (Some(Pause { .. }), Some(Resume { .. } | Crash { .. }))
+        | (Some(SetClock { .. }), Some(SetClock { .. })) => is_same_node,
+        (Some(Partition { .. }), Some(Partition { .. } | Heal)) | (Some(SetCut { .. }), Some(Heal)) => true,
+        (Some(SetLink { link, .. }), Some(SetLink { link: other, .. })) => other.is_none() || other == link,
+        (Some(SetCut { to, .. }), Some(SetCut { to: other, .. })) => is_same_node && to == other,
+        (Some(SetHeld { from, to, number, is_copy, .. }), later) => {
+            later == Some(SetHeld { from, to, number, is_copy, is_held: false })
+        }
+        _ => false,
+    }
+}
+
+/// An action without its node or link.
+fn value(mut action: Action) -> Action {
+    match &mut action {
+        Action::SetDurations { replica, .. } | Action::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
+        Action::Command(Command::SetLink { link, .. }) => *link = None,
+        Action::Command(Command::SetCut { from, to, .. }) => (*from, *to) = (ReplicaId(0), ReplicaId(0)),
+        _ => {}
+    }
+    action
+}
+
+/// Whether two actions give one setting the same value.
+fn agree(kind: Kind, one: Action, other: Action) -> bool {
+    use Command::SetLink;
+    match (one, other) {
+        (Action::Command(SetLink { conditions: a, .. }), Action::Command(SetLink { conditions: b, .. })) => {
+            match kind {
+                Kind::MessageLoss => a.loss_ppm == b.loss_ppm,
+                _ => (a.latency_min_us, a.latency_max_us) == (b.latency_min_us, b.latency_max_us),
+            }
+        }
+        (Action::SetDurations { durations: a, .. }, Action::SetDurations { durations: b, .. }) => match kind {
+            Kind::SyncTime => (a.sync_us, a.sync_mode) == (b.sync_us, b.sync_mode),
+            Kind::ApplyTime => a.apply_us == b.apply_us,
+            _ => a.snapshot_us == b.snapshot_us,
+        },
+        _ => matches!(kind, Kind::SyncInterval | Kind::Clock | Kind::Partition) && one == other,
+    }
+}
+
+/// The indexes of the actions whose values an action overwrites, the latest first.
+fn overwritten(earlier: &[Timed], action: Action) -> Vec<usize> {
+    let mut found: Vec<usize> = Vec::new();
+    // Only a setting for all links can overwrite several actions.
+    let is_for_all = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
+    for (index, it) in earlier.iter().enumerate().rev() {
+        if ends(action, it.action) {
+            found.push(index);
+            break;
+        }
+        if is_for_all && ends(it.action, action) && !found.iter().any(|&later| ends(it.action, earlier[later].action)) {
+            found.push(index);
+        }
+    }
+    found
+}
+
+/// The indexes of an action and of the earlier ones whose value it only repeats, the latest first, and the position
+/// of the fault that the earliest has replaced.
+fn lineage(run: &Run, all: &[Timed], mut index: usize, kind: Kind) -> (Vec<usize>, Option<u64>) {
+    let mut indexes = vec![index];
+    while kind.lasts() {
+        let Timed { action, at_us, .. } = all[index];
+        let old = overwritten(&all[..index], action);
+        let Some(&previous) = old.last().filter(|_| old.iter().all(|&it| agree(kind, all[it].action, action))) else {
+            let is_fault = |it: &Timed| {
+                // An action that sets a latency can also end a loss of messages.
+                let is_replaced = |old: Kind| old == kind || old.is_collective() && !agree(old, it.action, action);
+                kinds(run, it.action).into_iter().any(|old| is_replaced(old) && !old.is_slight(run, it.action))
+                    && it.expiry_us().is_none_or(|end_us| Some(end_us) > at_us)
+            };
+            return (indexes, old.iter().map(|&it| all[it]).find(is_fault).map(|it| it.step));
+        };
+        index = previous;
+        indexes.push(index);
+    }
+    (indexes, None)
+}
+
+fn timeline(session: &Session, refused: &[u64]) -> Vec<Timed> {
+    let (run, disk) = (session.base(), session.base().extensions.disk);
+    let disks = session.sim().ids().flat_map(|replica| {
+        [
+            Action::SetDurations { replica, durations: disk.durations },
+            Action::SetSyncInterval { replica, interval_us: disk.sync_interval_us },
+        ]
+    });
+    let settings = disks.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
+    let actions =
+        session.actions().iter().map(|it| Timed { action: it.command, step: it.step + 1, at_us: Some(it.at_us) });
+    let accepted = actions.filter(|it| refused.binary_search(&it.step).is_err());
+    settings.map(|action| Timed { action, step: 0, at_us: None }).chain(accepted).collect()
+}
+
+/// The factors that act between two positions, in the order of the run. All dropped messages are one factor.
+/// `refused` are the positions after the actions that had no effect, and `position_at` gives the position of a time.
+pub(super) fn factors(
+    session: &Session,
+    refused: &[u64],
+    position_at: &dyn Fn(u64) -> u64,
+    steps: &Range<u64>,
+) -> Vec<Factor> {
+    let (run, actions) = (session.base(), timeline(session, refused));
+    let part = |index: usize, kind: Kind, replaces| {
+        let Timed { action, step, .. } = actions[index];
+        let expiry = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_at(at_us) + 1);
+        let end =
+            || actions[index + 1..].iter().find(|it| ends(action, it.action)).map_or(expiry, |it| expiry.min(it.step));
+        Part { action, step, until: if kind.lasts() { end() } else { step }, replaces }
+    };
+    let mut all: Vec<(Option<u64>, Factor)> = Vec::new();
+    for (index, timed) in actions.iter().enumerate().take_while(|(_, it)| it.step <= steps.end) {
+        for kind in kinds(run, timed.action).into_iter().filter(|&kind| part(index, kind, None).acts(steps)) {
+            // A value that an action leaves unchanged belongs to the action that first set it.
+            let (indexes, replaces) = lineage(run, &actions, index, kind);
+            let first = actions[indexes[indexes.len() - 1]];
+            let is_joined = |(start_us, it): &(Option<u64>, Factor)| {
+                let is_alike = *start_us == first.at_us && value(it.parts[0].action) == value(first.action);
+                it.kind == kind
+                    && (kind == Kind::DroppedMessages || is_alike && (kind.is_collective() || it.step() == first.step))
+            };
+            let place = all.iter().rposition(is_joined).unwrap_or_else(|| {
+                let place = all.iter().rposition(|it| it.1.step() <= first.step).map_or(0, |it| it + 1);
+                all.insert(place, (first.at_us, Factor { kind, parts: Vec::new() }));
+                place
+            });
+            let parts = &mut all[place].1.parts;
+            for new in indexes.into_iter().map(|it| part(it, kind, replaces)) {
+                let end = parts.partition_point(|it| it.step <= new.step);
+                if parts[..end].iter().rev().take_while(|it| it.step == new.step).any(|it| *it == new) {
+                    break;
+                }
+                parts.insert(end, new);
+            }
+        }
+    }
+    all.into_iter().map(|(_, factor)| factor).collect()
+}

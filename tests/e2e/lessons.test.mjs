@@ -56,7 +56,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await page.getByText("Lesson complete.").waitFor();
   await button(page, "Another lesson").click();
   await page.getByRole("link", { name: /How is a leader elected\? 3 min · solved/ }).waitFor();
-  assert.match(await page.locator(".open-lesson").textContent(), /What if two nodes start elections at once\?1 of 42/);
+  assert.match(await page.locator(".open-lesson").textContent(), /What if two nodes start elections at once\?1 of 43/);
   await page.getByRole("region", { name: "Questions to review" }).getByRole("link", { name: /time out first/ }).click();
   await page.getByText("Select that node.").waitFor();
   await it.done();

@@ -41,9 +41,7 @@ fn of_leader(sim: &Sim) -> Option<Cause> {
             .or_else(|| misdirected_client(sim, client, state.believes(), leader))
     });
     if !is_connected(sim, leader) {
-        // An isolated leader does not hold up a majority that is already electing its successor.
-        let is_electing = |id| is_connected(sim, id) && sim.status(id).is_some_and(|it| it.epoch > term);
-        (!sim.ids().any(is_electing)).then(|| Cause::IsolatedLeader {
+        Some(Cause::IsolatedLeader {
             leader,
             has_check_quorum: sim.settings().protocol.has_check_quorum(),
             repair: repair(sim),

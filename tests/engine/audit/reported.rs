@@ -2,7 +2,7 @@
 
 use super::cases;
 use super::facts::{headline, id};
-use crate::properties::script::{kraft, open_link, raft};
+use crate::properties::script::{Script, kraft, open_link, raft};
 use raftwerk::session::{Demonstration, Session};
 use raftwerk::sim::Command;
 use raftwerk::view::narration::narration;
@@ -260,12 +260,4 @@ fn c16_a_committed_write_awaits_an_entry_of_the_new_term() {
 fn a_kept_vote_does_not_hide_that_another_voter_only_has_to_time_out() {
     let rows = lines(elections(&open_link(cases::KEPT_VOTE_AND_LEASE)));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 4"), "{rows:#?}");
-}
-
-#[test]
-fn an_isolated_leader_is_not_blamed_while_a_majority_holds_elections() {
-    let run = open_link(
-        "#1.AAEDAQIOAQ4PAAECAQXZZQIFBKoBAfQCBQSAm-4CAICt4gSgjQYEFgPQ0j0MAwABARcBAgIDDAMAAgEAAAAEnvmbdAiZBQCg8MQKAdDfi-sLj072Pg",
-    );
-    assert_eq!(headline(&run), "");
 }

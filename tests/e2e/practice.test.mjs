@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "./answer.mjs";
-import { button, go, launch, load, open, pass, serve, setting, until } from "./browser.mjs";
+import { button, go, launch, load, open, serve, setting, until } from "./browser.mjs";
 
 let server;
 let browser;

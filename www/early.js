@@ -15,12 +15,13 @@ if (!location.hash) {
   try { if (repaired !== location.search) history.replaceState(null, "", repaired); } catch { /* A sandbox forbids it. */ }
 }
 
-// The page comes with a picture of its first lesson, with which only a first visit begins. Others do not see it.
+// The page comes with a picture of its first screen, which only a first visit shows.
 {
   const asked = new URLSearchParams(location.search);
-  let isFirst = !location.hash && !asked.has("lesson") && !asked.has("practice") && !asked.has("assignment") && !asked.has("embed") && !asked.has("screen") && !asked.has("experiment") && history.state === null;
-  try { isFirst &&= ["run", "lessons", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
-  try { isFirst &&= sessionStorage.getItem("raftwerk.screen.1") === null; } catch { /* It keeps nothing. */ }
+  const isLink = ["lesson", "practice", "assignment", "embed", "screen", "experiment", "view"].some((name) => asked.has(name));
+  let isFirst = !location.hash && !isLink && history.state === null;
+  try { isFirst &&= ["run", "lessons", "last-lesson", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
+  try { isFirst &&= ["screen", "shown-sandbox"].every((name) => sessionStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);
 }
 

@@ -13,3 +13,4 @@ mod plan;
 pub mod play;
 mod script;
 mod steps;
+pub mod story;

@@ -1,9 +1,9 @@
 //! A static site in memory.
 
-use anyhow::{Context, Result, ensure};
-use flate2::{Compression, write::GzEncoder};
+use anyhow::{Result, ensure};
+use flate2::Compression;
 use std::collections::BTreeMap;
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::hash::{DefaultHasher, Hash};
 use std::io::Write;
 use std::path::Path;
 use walkdir::WalkDir;
@@ -17,7 +17,7 @@ pub(crate) const READER: &str = "raftwerk-logs";
 pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     match name.split('/').collect::<Vec<_>>()[..] {
         ["locales", language, _] => Some(language),
-        ["lessons", file] => file.strip_suffix(".json"),
+        ["lessons", file] => file.strip_suffix(".json").map(|stem| stem.trim_end_matches("-story")),
         ["recorder.go" | "hunter.js" | "log-worker.js"] => Some(name),
         _ => None,
     }

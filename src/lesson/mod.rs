@@ -9,15 +9,16 @@ pub mod challenge;
 mod course;
 pub(crate) mod goal;
 #[doc(hidden)]
+pub mod story;
+#[doc(hidden)]
 pub mod unit;
 #[doc(hidden)]
 pub mod walkthrough;
 
 use crate::scenario::Run;
-pub(crate) use course::Origin;
-pub use course::{Course, Guess, Stage};
-
 use crate::session::{Condition, Session};
+pub use course::{Course, Guess, Stage};
+pub(crate) use course::{Origin, StoryPlace};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

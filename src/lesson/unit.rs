@@ -1,12 +1,16 @@
 //! A lesson with the parts that the released [`Lesson`] and [`Words`] cannot hold. Both are read from the same files.
 
 use super::challenge::Challenge;
+use super::story::Story;
 use super::{ChapterWords, Lesson, Words};
 use serde::Deserialize;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unit {
+    /// Set for the story, whose chapters have their runs there.
+    pub story: Option<Arc<Story>>,
     pub lesson: Lesson,
     pub words: Words,
     pub challenge: Option<Challenge>,
@@ -68,7 +72,7 @@ struct ChapterEntry {
 fn join(LessonEntry { lesson, challenge }: LessonEntry, text: TextEntry) -> Unit {
     let TextEntry { title, found_by, chapters, notes } = text;
     let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
-    Unit { lesson, words: Words { title, found_by, chapters }, challenge, notes, corrections }
+    Unit { story: None, lesson, words: Words { title, found_by, chapters }, challenge, notes, corrections }
 }
 
 impl Unit {
@@ -80,7 +84,14 @@ impl Unit {
 
 impl From<(Lesson, Words)> for Unit {
     fn from((lesson, words): (Lesson, Words)) -> Self {
-        Self { lesson, words, challenge: None, notes: Notes::default(), corrections: Vec::new() }
+        Self { story: None, lesson, words, challenge: None, notes: Notes::default(), corrections: Vec::new() }
+    }
+}
+
+impl From<Story> for Unit {
+    fn from(story: Story) -> Self {
+        let unit = story.as_lesson().into();
+        Self { story: Some(Arc::new(story)), ..unit }
     }
 }
 

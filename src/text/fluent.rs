@@ -60,6 +60,7 @@ files!(
     "settings",
     "setup",
     "storage",
+    "story",
     "toolbar",
     "trace",
     "walkthrough",

@@ -64,7 +64,7 @@ await other?.close();
 
 {
   const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true, lessons: true };
-  const it = await open(browser, server.address, { ...real, ...phone });
+  const it = await open(browser, `${server.address}?lesson=who-leads`, { ...real, ...phone });
   const devtools = await it.context.newCDPSession(it.page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   await button(it.page, "Just show me").click();

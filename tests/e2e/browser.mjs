@@ -92,7 +92,7 @@ export async function open(browser, address, { script, before, real = false, les
   if (!real) await page.clock.install({ time: 0 });
   // Without motion, nothing depends on the frame rate, and a lower one saves most of the drawing.
   if (!real) await page.addInitScript(useFrameRate, options.reducedMotion === "no-preference" ? 0 : 15);
-  // A first visit begins with a lesson; most tests are of somebody who comes again.
+  // A first visit shows the first screen. Most tests are of a returning user.
   if (!lessons) await page.addInitScript(() => { try { if (window === top && !location.search.includes("embed")) localStorage.setItem("raftwerk.lessons.1", localStorage.getItem("raftwerk.lessons.1") ?? ""); } catch { /* It keeps nothing. */ } });
   if (script) await page.addInitScript(script);
   const faults = [];

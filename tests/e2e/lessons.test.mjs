@@ -19,8 +19,9 @@ const solid = (page) => page.locator(".lesson .primary");
 const waits = (page) => until(page, "the lesson waits", async () => await solid(page).count() + await button(page, "Just show me").count() > 0 && await button(page, "Play").count() > 0);
 
 test("a newcomer guesses wrong, crashes the leader, and finds out who leads next [quick]", async () => {
-  const it = await open(browser, server.address, { lessons: true });
+  const it = await open(browser, `${server.address}?lesson=who-leads`, { lessons: true });
   const { page } = it;
+  await page.locator(".lesson").waitFor();
   assert.equal(await headline(page), "Which node will time out first?");
   await button(page, "election timeout").click();
   await page.getByText("How long a node waits to hear from a leader").waitFor();
@@ -210,9 +211,10 @@ test("lessons are found by the words of what one sees, and what is done by hand 
 });
 
 test("the browser's way back leaves the list of lessons, not the page", async () => {
-  const it = await open(browser, server.address, { lessons: true });
+  const it = await open(browser, `${server.address}?lesson=who-leads`, { lessons: true });
   const { page } = it;
   const list = page.getByRole("searchbox", { name: "What do you want to know?" });
+  await page.locator(".lesson").waitFor();
   await go(page, "Lessons");
   await list.waitFor();
   await page.goBack();

@@ -103,7 +103,7 @@ test("Back, Forward and a reload return to the same place", async (t) => {
     await expectPlace(page, name);
     await page.goBack();
   }
-  await page.getByText("Which node will time out first?").waitFor();
+  await page.getByText("See how Raft works").waitFor();
   for (const name of path) {
     await page.goForward();
     await expectPlace(page, name);

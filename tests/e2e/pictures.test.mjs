@@ -31,15 +31,16 @@ after(async () => { await browser?.close(); await server?.close(); });
 
 /** The drawing, or the whole page, as plain markup: the drawing scales to what room there is. */
 async function markup(language, viewport, kind, other = "") {
-  const it = await open(browser, `${server.address}?lang=${language}`, { viewport, reducedMotion: "no-preference", lessons: true });
+  const it = await open(browser, `${server.address}?lang=${language}`, { viewport, lessons: true });
   const text = await it.page.evaluate(([added, drawing]) => {
-    const main = document.querySelector("main.page");
+    const main = document.querySelector("main.welcome");
     const stage = main.querySelector(".stage");
     const { width, height } = stage.getBoundingClientRect();
     main.classList.add("first");
     stage.classList.add(drawing);
     stage.setAttribute("viewBox", `0 0 ${Math.round(width)} ${Math.round(height)}`);
     for (const it of main.querySelectorAll("[style]")) it.removeAttribute("style");
+    for (const link of main.querySelectorAll("a")) link.setAttribute("href", link.search);
     if (added) stage.insertAdjacentHTML("afterend", added);
     // Comments are the renderer's own marks.
     return (added ? main : stage).outerHTML.replace(/<!--.*?-->/g, "");

@@ -19,10 +19,10 @@ test("D03 what is pressed on the first picture is done once the page is there", 
   const wanted = new Promise((done) => { come = done; });
   const it = await open(browser, server.address, { real: true, lessons: true, before: (page) => page.route(wasm, async (route) => { await wanted; await route.continue(); }) });
   const { page } = it;
-  await page.locator("main.first .node").nth(1).click();
+  await page.locator("main.first").getByText("Open the sandbox").click();
   come();
   await ready(page);
-  await page.locator(".flag").waitFor();
+  await page.locator(".toolbar .tools").waitFor();
   await it.done();
 });
 

@@ -5,4 +5,5 @@ pub mod check_logs;
 pub mod help;
 pub mod lessons;
 pub mod practice;
+pub mod welcome;
 pub mod what_if;

@@ -7,6 +7,7 @@ pub mod node_table;
 pub mod playback;
 pub mod run;
 pub mod saved_runs;
+pub mod story;
 pub mod timeline;
 pub mod toolbar;
 pub mod viewpoint;

@@ -1,5 +1,6 @@
 //! The conditions of a challenge's goal and of its failures. They extend the released [`Condition`].
 
+use crate::lesson::story::Flaw;
 use crate::raft::{Ended, Replica, ReplicaId};
 use crate::session::{Condition, Session};
 use crate::sim::{Marked, Want};
@@ -34,6 +35,7 @@ pub enum Check {
     Sent(u64),
     /// This many seconds have passed.
     Elapsed(u64),
+    Flaw(Flaw),
 }
 
 impl Check {
@@ -72,6 +74,7 @@ impl Check {
                 .any(|client| client.requests().any(|it| it.want == Want::Read && it.result == Some(value))),
             Self::Sent(count) => u64::from(sim.sent().iter().sum::<u32>()) > count,
             Self::Elapsed(seconds) => now_us >= start_us + seconds * SECOND_US,
+            Self::Flaw(flaw) => flaw.holds(session),
         }
     }
 }

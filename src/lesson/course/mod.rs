@@ -5,9 +5,11 @@ mod parts;
 mod selection;
 mod sources;
 mod step;
+mod story;
 
 pub use step::Guess;
 pub(crate) use step::Origin;
+pub(crate) use story::StoryPlace;
 
 use super::unit::Notes;
 use super::walkthrough::{self, Walkthrough};
@@ -273,19 +275,20 @@ impl Course {
     /// The chapter's run, as the fragment of a link.
     #[must_use]
     pub fn run(&self) -> &str {
-        &self.current().run
+        self.trial().map_or(&self.current().run, |trial| &trial.run)
     }
 
     /// The position at which the chapter starts.
     #[must_use]
     pub fn begins(&self) -> u64 {
-        self.current().position
+        self.trial().map_or(self.current().position, |trial| trial.start)
     }
 
     /// The position to show: the chapter's start, or its answer once the student has responded.
     #[must_use]
     pub fn position(&self) -> u64 {
-        self.current().answer_position.filter(|_| self.stage != Stage::Told).unwrap_or_else(|| self.begins())
+        let answer = self.trial().map(|trial| trial.end).or(self.current().answer_position);
+        answer.filter(|_| self.stage != Stage::Told).unwrap_or_else(|| self.begins())
     }
 
     /// Like [`position`](Self::position). The solution of a challenge is played to its end.

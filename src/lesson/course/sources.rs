@@ -22,7 +22,14 @@ impl Course {
 
     /// Like [`new`](Self::new), with the challenge as the last step.
     pub(crate) fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
-        let Unit { lesson: Lesson { name, next, chapters, variants, .. }, words, challenge, notes, corrections } = unit;
+        if let Some(story) = &unit.story {
+            let source = Source::Lesson { name: unit.lesson.name, next: unit.lesson.next };
+            return Self::of_steps(source, unit.words.title, super::story::steps(story), start)
+                .filter(|_| start.variant == 0);
+        }
+        let Unit {
+            lesson: Lesson { name, next, chapters, variants, .. }, words, challenge, notes, corrections, ..
+        } = unit;
         let is_consistent = chapters.len() == words.chapters.len()
             && variants.iter().all(|it| it.places.len() == chapters.len() && !it.runs.is_empty());
         let variant = variants.get(start.variant).filter(|_| is_consistent)?;
@@ -73,7 +80,9 @@ impl Course {
     pub(crate) fn translate_unit(&mut self, unit: &Unit) {
         let Some(translated) = Self::of_unit(unit.clone(), self.start()) else { return };
         // A lesson that `new` has started lacks the challenge.
-        if unit.words.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count() {
+        if unit.story.is_some()
+            || unit.words.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
+        {
             self.adopt_text(translated);
         }
     }

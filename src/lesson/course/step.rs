@@ -1,10 +1,12 @@
 //! One step of a lesson, a walkthrough or a goal, and how its answer is marked.
 
 use crate::lesson::challenge::Attempt;
+use crate::lesson::story::Story;
 use crate::lesson::unit::Notes;
 use crate::lesson::{ChapterWords, replay, walkthrough};
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
+use std::sync::Arc;
 
 /// The student's response to a question or a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,6 +61,8 @@ pub(super) struct Step {
     /// The title of the included lesson.
     pub title: Option<String>,
     pub notes: Notes,
+    /// The story, if this is one of its chapters.
+    pub story: Option<Arc<Story>>,
     /// The link to the run. Empty for a challenge, whose attempt provides the run.
     pub run: String,
     /// The link to the lesson's next run, which the chapter may show beside its own.

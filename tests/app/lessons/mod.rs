@@ -1,6 +1,7 @@
 //! The committed lessons and rule demos match their scripts in `course/`, and the text fits the chapters.
 
 pub mod challenges;
+mod story;
 
 use raftwerk::explain::{Headline, Write};
 use raftwerk::lesson::{self, ChapterWords, Course, Guess, Lesson, LessonStart, Question, Words};

@@ -22,10 +22,12 @@ pub enum Screen {
     LogReplay,
     Help,
     StateEditor,
+    /// The first screen of a first visit.
+    Welcome,
 }
 
 impl Screen {
-    pub const ALL: [(Self, &str); 7] = [
+    pub const ALL: [(Self, &str); 8] = [
         (Self::Lessons, "lessons"),
         (Self::WhatIf, "what-if"),
         (Self::CheckLogs, "logs"),
@@ -33,6 +35,7 @@ impl Screen {
         (Self::LogReplay, "log-replay"),
         (Self::Help, "help"),
         (Self::StateEditor, "state-editor"),
+        (Self::Welcome, "welcome"),
     ];
 
     pub fn named(name: &str) -> Option<Self> {

@@ -6,6 +6,7 @@ use super::worker::jobs;
 use super::{embed, lessons};
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::fields::Fields;
+use crate::app::common::model::route::Screen;
 use crate::app::panels::disks::model::actions as disk_actions;
 use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::new_cluster::model::settings::{switched, with_safeguard};
@@ -171,7 +172,10 @@ impl Page {
 
     /// Saves the run on the page, whether it is the user's own or an attempt.
     pub(super) fn keep(&mut self, outside: &mut dyn Outside) {
-        self.control().keep(outside);
+        // The user has not seen the run below the first screen, and saving it would make them a returning user.
+        if self.screen() != Some(Screen::Welcome) {
+            self.control().keep(outside);
+        }
         lessons::save(self, outside);
     }
 }

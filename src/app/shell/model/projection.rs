@@ -11,6 +11,8 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::comparison::Beside;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::story::view::events::story_events;
+use crate::app::stage::story::view::picture::{simplify_badges, simplify_scene};
 use crate::app::stage::timeline::view::events::{TimelineEvent, nearby_events};
 use crate::app::stage::timeline::view::reigns::{Reigns, reigns};
 use crate::app::stage::viewpoint::view::text::own_narration;
@@ -29,6 +31,15 @@ impl Page {
         if let Some(view) = &self.viewpoint.main {
             self.scene = Some(view.picture.scene.clone());
         }
+        if let Some((vocabulary, session)) =
+            self.context().story().map(|it| it.clip.vocabulary).zip(self.runs.session())
+        {
+            let seen = self.viewpoint.beside.as_mut().map(|view| &mut view.picture.scene);
+            for scene in [self.scene.as_mut(), seen, self.beside.as_mut().map(Beside::scene_mut)].into_iter().flatten()
+            {
+                simplify_scene(scene, session, vocabulary);
+            }
+        }
     }
 
     /// The scene of the run that is being compared.
@@ -42,10 +53,12 @@ impl Page {
             return view.picture.badges.clone();
         }
         let keeps_tally = self.context().references().is_some_and(|references| references.has_votes);
-        self.session()
-            .filter(|_| !self.look.panel.is_new())
-            .map(|session| badges(session, keeps_tally))
-            .unwrap_or_default()
+        let Some(session) = self.session().filter(|_| !self.look.panel.is_new()) else { return Vec::new() };
+        let mut badges = badges(session, keeps_tally);
+        if let Some(place) = self.context().story() {
+            simplify_badges(&mut badges, session, place.clip.vocabulary);
+        }
+        badges
     }
 
     fn project_cluster(&mut self) {
@@ -85,6 +98,7 @@ impl Page {
         if self.panels.why.open.is_none() && self.look.overlay() == Overlay::Why {
             self.look.close();
         }
+        self.control().follow_story();
         self.control().follow_viewpoint();
         self.protocol.follow(&self.look);
         let pane = if self.look.is_close {
@@ -134,6 +148,9 @@ impl Page {
     /// The events on the timeline; `None` where it has no row for them. The row is empty during playback.
     pub(crate) fn timeline_events(&self) -> Option<Vec<TimelineEvent>> {
         let run = self.context();
+        if let Some((session, place)) = run.session.zip(run.story()) {
+            return Some(if run.beside.is_some() { Vec::new() } else { story_events(session, place.clip) });
+        }
         let session = run.session.filter(|_| run.is_sandbox() || run.look.is_close)?;
         let has_future = run.is_sandbox() && !run.is_asking();
         Some(match &self.viewpoint.main {

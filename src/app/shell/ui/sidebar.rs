@@ -25,6 +25,8 @@ use crate::app::stage::run::ui::{PanelContext, back};
 use crate::app::stage::saved_runs;
 use crate::app::stage::saved_runs::model::current::Run;
 use crate::app::stage::saved_runs::ui::opening::{bad_link, opening};
+use crate::app::stage::story::model::story_card;
+use crate::app::stage::story::ui::folded_rules;
 use crate::label;
 use crate::session::Session;
 use crate::text::Notice;
@@ -48,7 +50,7 @@ pub fn has_drawer(page: &Page) -> bool {
 fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> {
     let context @ PanelContext { run, session, .. } = on.context(page)?;
     let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
-    if let Some(card) = card(run, narration) {
+    if let Some(card) = story_card(run).or_else(|| card(run, narration)) {
         let assignment = card.ended_challenge.as_ref().and_then(|lesson| assigned(lesson, &Browser));
         let card = if page.choices.is_projector { card.presented(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
@@ -147,6 +149,7 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspe
                         { author_bar(&page.author, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }
+                    { folded_rules(page.context()) }
                     if let Some((card, context)) = inspection.zip(on.context(page)) {
                         { with_form(page, on, inspector::ui::card::inspector(card, &context)) }
                     }

@@ -5,6 +5,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool as Kind;
+use crate::lesson::story::Vocabulary;
 use crate::sim::Sim;
 
 const SANDBOX: [Kind; 5] = [Kind::Timeout, Kind::Write, Kind::Read, Kind::Crash, Kind::Partition];
@@ -44,7 +45,10 @@ fn button(kind: Kind, sim: &Sim) -> ToolButton {
 
 pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
     if let Some(attempt) = run.attempt() {
-        return attempt.challenge.tools.iter().map(|&kind| button(kind, sim)).collect();
+        // Before terms, the story has no rule for two primaries that meet.
+        let forbids_healing = run.precedes(Vocabulary::Terms) && sim.groups().last() > 0;
+        let tools = attempt.challenge.tools.iter().filter(|&&kind| !(forbids_healing && kind == Kind::Partition));
+        return tools.map(|&kind| button(kind, sim)).collect();
     }
     let add_node =
         ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };

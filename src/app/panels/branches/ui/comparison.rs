@@ -14,6 +14,7 @@ use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::comparison::Which;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::story::view::picture::simplify_badges;
 use crate::app::stage::viewpoint::model::NodeView;
 use crate::app::stage::viewpoint::view::table::known_table;
 use crate::label;
@@ -60,10 +61,13 @@ pub fn beside(
     let difference = session
         .first_difference(beside.session())
         .filter(|_| matches!(beside.which(), Which::Future(_)) && !beside.is_pair() && view.is_none());
-    let (scene, badges) = view.map_or_else(
+    let (scene, mut badges) = view.map_or_else(
         || (beside.scene(), badges(beside.session(), false)),
         |it| (&it.picture.scene, it.picture.badges.clone()),
     );
+    if let Some(place) = run.story().filter(|_| view.is_none()) {
+        simplify_badges(&mut badges, beside.session(), place.clip.vocabulary);
+    }
     let stage = match &picture.floor {
         Some(floor) => html! {
             <Stage names={Rc::from(session.names())} scene={Rc::new(scene.clone())} badges={Rc::from(badges)} floor={floor.clone()} motion={picture.motion.clone()}

@@ -19,6 +19,7 @@ use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::story::view::picture::only_logs;
 use crate::app::stage::viewpoint::model::NodeView;
 use crate::app::stage::viewpoint::view::table::known_table;
 use crate::label;
@@ -144,12 +145,14 @@ impl Contents {
             before,
             has_all_variables: run.look.is_close,
             prefers_logs: run.walkthrough().is_some(),
-            has_votes: run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout]),
+            has_votes: run.school.course().is_none()
+                || run.attempt().is_some() && run.story().is_none() && run.allows_any(&[Tool::Timeout]),
             variables: &references.variables,
             offsets: &offsets,
             browsed: run.protocol.first_entry,
             message,
         };
-        node_table(session, &request)
+        let table = node_table(session, &request);
+        if run.story().is_some() { only_logs(table) } else { table }
     }
 }

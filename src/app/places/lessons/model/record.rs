@@ -83,6 +83,7 @@ pub fn update_record(course: &Course, outside: &mut dyn Outside) {
     let question = format!("{name}:{}:", course.place().0);
     let word = format!("{question}{}", course.variant());
     let (key, word, is_added) = match guess {
+        _ if course.story().is_some() => return,
         Guess::Did if course.attempt().is_some() => (SOLVED, name, true),
         _ if guess == Guess::Did || answer.is_none() || course.start().has_class => return,
         _ => (MISSED, word, !is_correct),

@@ -21,6 +21,7 @@ use crate::app::stage::saved_runs::model::store::SavedRun;
 use crate::app::stage::saved_runs::ui::list::saved_runs;
 use crate::label;
 use crate::lesson::LessonStart;
+use crate::lesson::story::Story;
 use crate::lesson::unit::{self, Unit};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -44,12 +45,15 @@ const BEFORE_PRACTICE: usize = 3;
 /// Loads all lessons. `None` if they cannot be had.
 pub async fn load() -> Option<Units> {
     let lessons = browser::load("lessons/all.json").await?;
+    let story = browser::load("lessons/story.json").await?;
     loop {
         let code = tongue().code;
         let words = browser::load(&format!("lessons/{code}.json")).await?;
+        let story_text = browser::load(&format!("lessons/{code}-story.json")).await?;
         // The user may have changed the language during the download.
         if code == tongue().code {
-            return unit::all(&lessons, &words).map(Rc::from);
+            let story = Story::read(&story, &story_text)?.into();
+            return Some(unit::all(&lessons, &words)?.into_iter().chain([story]).collect());
         }
     }
 }

@@ -2,15 +2,13 @@
 
 use super::history::Cause;
 use super::{App, Download, PracticePage};
-use crate::app::common::model::environment::{Outside, Slot, Units};
+use crate::app::common::model::environment::{Outside, Units};
 use crate::app::common::model::route::{LessonLink, NODE, Route, Screen, Subject, WHY};
-use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Kind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::practice::model::Request;
 use crate::app::places::what_if::model::state::WhatIfMsg;
-use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
@@ -18,7 +16,6 @@ use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::lesson::unit::Unit;
 use crate::practice::Kind;
 use crate::text::{Failure, Notice};
 
@@ -33,13 +30,7 @@ impl App {
             // A reload must show the same problem, so the URL gets the seed.
             self.history.replace(&self.route());
         } else {
-            // `www/early.js` makes the same decision before the first paint.
-            let is_first_visit = [Slot::Run, Slot::Lessons].into_iter().all(|slot| self.outside.read(slot).is_none())
-                && route.subject == Subject::Sandbox
-                && route.fragment.is_empty()
-                && route.other.get("embed").is_none()
-                && !has_shown_document(&self.outside);
-            self.start(is_first_visit.then(|| crate::lesson::unit::first(language().first_lesson())).flatten());
+            self.start();
             self.restore_view(&route);
             let query = route.query();
             let ignored = ignored_parameters(|name| query.get(name));
@@ -52,9 +43,9 @@ impl App {
         self.request_lessons();
     }
 
-    fn start(&mut self, lesson: Option<Unit>) {
+    fn start(&mut self) {
         if !std::mem::replace(&mut self.has_started, true) {
-            self.page.start(&self.outside.fragment(), lesson, &mut self.outside);
+            self.page.start(&self.outside.fragment(), None, &mut self.outside);
         }
     }
 
@@ -68,7 +59,7 @@ impl App {
     /// Goes to a place or a screen of the simulator.
     pub(super) fn navigate(&mut self, msg: NavigationMsg) {
         (self.awaited, self.places.practice_page) = (None, None);
-        self.start(None);
+        self.start();
         self.send(PageMsg::Navigate(msg));
     }
 
@@ -145,6 +136,8 @@ impl App {
             .school
             .open_course()
             .zip(link.start())
+            // The rules of the story link to its own chapters.
+            .filter(|(course, start)| course.story().is_none_or(|place| place.index == start.chapter))
             .is_some_and(|(course, start)| (course.name(), course.variant()) == (&link.name, start.variant))
     }
 

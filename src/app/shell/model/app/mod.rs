@@ -1,6 +1,7 @@
 //! The whole page without a browser: the simulator, *Practice*, and the route that says which of them shows what.
 
 mod arrival;
+mod entrance;
 pub mod history;
 mod location;
 pub mod routed;
@@ -117,7 +118,8 @@ impl App {
         };
         let history = BrowserHistory::new(route.clone(), is_framed);
         let mut app = Self { page: Page::empty(&outside), places, outside, history, awaited: None, has_started: false };
-        app.load(route);
+        app.load(app.entrance(route));
+        app.remember_place();
         app
     }
 

@@ -37,6 +37,9 @@ impl App {
         if cause != Cause::Load && (address != self.outside.route || selection != self.page.protocol.selected()) {
             self.history.replace(&to);
         }
+        if from != to {
+            self.remember_place();
+        }
         if from != to || overlay != self.page.look.overlay() || self.awaits_lesson() {
             self.request_lessons();
         }

@@ -5,6 +5,7 @@ mod lectures;
 pub mod lessons;
 mod routes;
 mod safeguards;
+mod story;
 mod tab;
 mod toolbar;
 mod viewpoint;

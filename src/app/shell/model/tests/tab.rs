@@ -10,10 +10,18 @@ use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Act;
 use crate::app::stage::run::model::effect::Effect;
+use crate::lesson::story::Story;
+use crate::lesson::unit::Unit;
 use crate::raft::ReplicaId;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::sync::LazyLock;
+
+pub static STORY: LazyLock<Unit> = LazyLock::new(|| {
+    let read = |path| std::fs::read_to_string(path).unwrap();
+    Story::read(&read("lessons/story.json"), &read("lessons/en-story.json")).unwrap().into()
+});
 
 type Items = Rc<RefCell<BTreeMap<String, String>>>;
 
@@ -73,7 +81,7 @@ impl BrowserTab {
         Self::with(Storage::default(), url)
     }
 
-    /// A first visit that has left its lesson for the sandbox.
+    /// A first visit that has left the first screen for the sandbox.
     pub fn sandbox() -> Self {
         let mut tab = Self::open("");
         tab.go(Place::Sandbox);
@@ -126,7 +134,7 @@ impl BrowserTab {
             }
         }
         if self.app.places().download == Download::Wanted {
-            self.send(AppMsg::LessonsLoaded(Some(UNITS.as_slice().into())));
+            self.send(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY]).cloned().collect())));
         }
     }
 

@@ -90,7 +90,7 @@ impl Root {
         document().set_title(&if title.is_empty() { PRODUCT.to_owned() } else { format!("{title} · {PRODUCT}") });
     }
 
-    fn is_still(&self) -> bool {
+    pub(super) fn is_still(&self) -> bool {
         self.app.page().choices.is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
     }
 

@@ -81,7 +81,8 @@ impl Root {
                 if let Some(events) = &self.events {
                     <EventStrip events={events.clone()} position={self.position} on={self.on.effect.clone()} />
                 }
-                { timeline }
+                // The bar shows terms and leaders, which the story has yet to introduce.
+                if self.app.page().context().story().is_none() { { timeline } }
             </div>
         };
         footer(self.app.page(), timeline, motion.clock(), &self.on.time, &self.on.effect)

@@ -9,6 +9,7 @@ use crate::app::panels::why;
 use crate::app::places::help::ui::legend::marks;
 use crate::app::places::lessons::model::record::Record;
 use crate::app::places::lessons::ui::list::Lessons;
+use crate::app::places::welcome::ui::Welcome;
 use crate::app::places::{check_logs, what_if};
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -18,6 +19,7 @@ use crate::app::shell::ui::header::{Header, Shared};
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
 use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::story::ui::{story_classes, story_regions};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,6 +38,7 @@ impl Root {
             "page",
             inspection.is_some_and(|it| it.is_selected).then_some("inspecting"),
             self.layout_classes(),
+            story_classes(self.app.page().context()),
             has_drawer(self.app.page()).then_some("reading"),
             (self.app.page().look.panel == Panel::Situation).then_some("setting-up"),
             self.app.page().school.has_task().then_some("doing"),
@@ -57,6 +60,7 @@ impl Root {
                 if self.app.page().session().is_some() && !self.app.page().look.panel.is_new() {
                     { self.footer() }
                     { self.panels() }
+                    { story_regions(self.app.page().context()) }
                 }
                 if let Some(session) = self.app.page().session().filter(|_| self.is_printing) {
                     { self.sheet(session) }
@@ -79,6 +83,10 @@ impl Root {
         let (class, content) = match page.screen()? {
             Screen::LogReport | Screen::LogReplay => return page.traced.as_deref().map(|traced| self.traced(traced)),
             Screen::StateEditor => return None,
+            Screen::Welcome => {
+                let on_sandbox = on.app.reform(|_| AppMsg::Go(Place::Sandbox));
+                ("welcome", html! { <Welcome is_still={self.is_still()} {on_sandbox} /> })
+            }
             Screen::Help => ("reading marks", marks(page.look.found_term)),
             Screen::CheckLogs => ("reading log-start", check_logs::ui::start::screen(&on.effect)),
             Screen::WhatIf => {

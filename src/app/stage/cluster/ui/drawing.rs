@@ -83,7 +83,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let voters: Vec<String> = badges.voters.iter().filter_map(label).collect();
         html! {
             <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
-                is_upper={floor.is_upper(place)} has_margin={floor.has_margin(place)} side={floor.letter(place)}
+                is_upper={floor.is_upper(place)} is_apex={node.id.0 == 0 && scene.nodes.len() > 2} has_margin={floor.has_margin(place)} side={floor.letter(place)}
                 {badges} {voters} {vote} is_referenced={referenced.contains(node.id)}
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }

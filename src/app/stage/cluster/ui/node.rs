@@ -33,6 +33,8 @@ pub struct NodeProps {
     pub rem: f64,
     /// Whether it is in the upper half of the ring, and has room for a caption above it.
     pub is_upper: bool,
+    /// Whether it is at the top of a ring, where its links leave downwards.
+    pub is_apex: bool,
     /// The letter of its side of a partition.
     pub side: Option<char>,
     pub refs: FuseRefs,
@@ -56,6 +58,7 @@ pub fn Node(props: &NodeProps) -> Html {
         spot,
         rem,
         is_upper,
+        is_apex,
         side,
         refs,
         is_chosen,
@@ -92,6 +95,7 @@ pub fn Node(props: &NodeProps) -> Html {
         badges.membership.as_ref(),
         badges.clock.as_ref(),
         badges.work.as_ref(),
+        badges.value.as_ref(),
     ];
     let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
@@ -136,11 +140,14 @@ pub fn Node(props: &NodeProps) -> Html {
             if node.is_paused {
                 <path class="bars" transform={moved(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={bars(radius * 0.3)} />
             } else if word_fits {
-                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, 0.8125 * rem))} y={px(word_y)}
+                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
             }
             if let Some(when) = &badges.last_heard {
                 <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.clone() }</text>
+            }
+            if let Some(value) = &badges.value {
+                { value_box(value, spot, rem, *is_apex) }
             }
             if node.term > 0 {
                 <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
@@ -196,6 +203,18 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
             <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(if is_round { height / 2.0 } else { 3.0 })} />
             <text y={px(0.33 * size)}>{ text.to_owned() }</text>
         </>
+    }
+}
+
+/// The value that a node stores, below the node or beside it.
+fn value_box(value: &str, spot: &Spot, rem: f64, is_beside: bool) -> Html {
+    let size = (0.36 * spot.radius).max(0.875 * rem);
+    let (x, y, gap) = (2.1 * size, 0.9 * size, spot.measures.ring + 0.5 * size);
+    html! {
+        <g class="stored-value" transform={moved(if is_beside { (gap + x, 0.0) } else { (0.0, gap + y) })}>
+            <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(0.4 * size)} />
+            <text y={px(0.33 * size)} font-size={px(size)}>{ value.to_owned() }</text>
+        </g>
     }
 }
 

@@ -27,6 +27,8 @@ pub struct Badges {
     pub work_us: Option<(u64, u64)>,
     /// In the view of another node: when that node last heard from this one.
     pub last_heard: Option<String>,
+    /// In the story: the value that it stores.
+    pub value: Option<String>,
 }
 
 impl Badges {

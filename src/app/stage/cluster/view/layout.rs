@@ -130,6 +130,10 @@ impl Floor {
             Spot { at: (x, y), radius, measures: usual(radius, rem), outward, is_left }
         };
         let (sides, open) = plan.sides();
+        let mut cuts = Cuts::new(&sides, open, ring.as_ref(), &places, ground);
+        if sides.len() == 2 && !plan.has_client {
+            cuts.straighten();
+        }
         Self {
             spots: plan.positions.iter().map(spot).collect(),
             radius,
@@ -138,7 +142,7 @@ impl Floor {
             islands: Islands::default(),
             lists: Vec::new(),
             mend: None,
-            cuts: Cuts::new(&sides, open, ring.as_ref(), &places, ground),
+            cuts,
             badged: ReplicaSet::default(),
             plan,
         }

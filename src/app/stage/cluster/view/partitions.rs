@@ -105,6 +105,13 @@ impl Cuts {
         Self { lines, letters, caption }
     }
 
+    /// Straightens the cut between two nodes, if there is no client to bend around.
+    pub(super) fn straighten(&mut self) {
+        for line in &mut self.lines {
+            *line = curve(&[line[0], line[SEGMENTS]]);
+        }
+    }
+
     pub const fn is_empty(&self) -> bool {
         self.lines.is_empty()
     }

@@ -118,7 +118,8 @@ fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
 /// The ring with the largest nodes, among those that are at most `stretch` times as wide as high.
 fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f64)> {
     let share = match count {
-        0..4 => 0.11,
+        0..3 => 0.17,
+        3 => 0.11,
         4 | 5 => 0.088,
         6 | 7 => 0.075,
         _ => 0.064,

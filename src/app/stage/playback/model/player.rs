@@ -125,6 +125,8 @@ pub struct Time {
     is_single: bool,
     /// Whether the goal is far enough away to fast-forward.
     hurries: bool,
+    /// Whether every event on the way to a position must be seen.
+    pub(crate) never_hurries: bool,
     /// The real time spent playing towards the goal.
     watched_ms: f64,
     /// The target of the last search.
@@ -379,7 +381,7 @@ impl Time {
     }
 
     const fn is_fast(&self) -> bool {
-        matches!(self.pace, Pace::Fast) || self.hurries
+        matches!(self.pace, Pace::Fast) || self.hurries && !self.never_hurries
     }
 
     /// Lets time stand at a change.

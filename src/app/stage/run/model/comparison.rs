@@ -39,6 +39,10 @@ fn open(session: &Session, which: Which) -> Option<Session> {
 }
 
 impl Beside {
+    pub(crate) const fn scene_mut(&mut self) -> &mut Scene {
+        &mut self.scene
+    }
+
     /// Lays something beside a run; `None` if it cannot begin.
     #[must_use]
     pub fn new(session: &Session, which: Which) -> Option<Self> {

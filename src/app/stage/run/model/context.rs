@@ -9,7 +9,9 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::Time;
 use crate::label;
+use crate::lesson::StoryPlace;
 use crate::lesson::challenge::{Attempt, Tool};
+use crate::lesson::story::Vocabulary;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
@@ -37,6 +39,16 @@ impl<'a> RunContext<'a> {
     /// The node to whose knowledge the screen is limited.
     pub(crate) fn viewer(&self) -> Option<ReplicaId> {
         self.look.viewpoint.filter(|it| !it.is_revealed && self.session.is_some()).map(|it| it.node)
+    }
+
+    /// The place in the story, if that is on the stage.
+    pub(crate) fn story(&self) -> Option<StoryPlace<'a>> {
+        self.session.and(self.school.course())?.story()
+    }
+
+    /// Whether the story is on the stage, and has yet to introduce this idea.
+    pub(crate) fn precedes(&self, idea: Vocabulary) -> bool {
+        self.story().is_some_and(|place| place.clip.vocabulary < idea)
     }
 
     /// The edit that *Undo* would revert.

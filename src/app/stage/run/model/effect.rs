@@ -39,6 +39,8 @@ pub enum Effect {
     PlayWalkthrough(Box<Walkthrough>),
     /// Goes to a step of the walkthrough that is being played, counted from 1.
     GoToStep(usize),
+    /// Goes forward by this many chapters.
+    SkipChapters(usize),
     /// Hides or shows the prose of a chapter in presentation mode.
     ToggleProse,
     /// Pauses the run, and ends a walkthrough that is being played.

@@ -244,7 +244,12 @@ impl Look {
 
     /// The run's panel, even while another place covers it.
     pub(crate) fn run_panel(&self) -> Overlay {
-        if self.panel.is_place() || self.panel == Panel::Narration { self.covered } else { self.overlay() }
+        if self.panel.is_place() || self.panel == Panel::Narration || self.overlay() == Overlay::Screen(Screen::Welcome)
+        {
+            self.covered
+        } else {
+            self.overlay()
+        }
     }
 
     pub(crate) fn show(&mut self, overlay: Overlay) {

@@ -3,6 +3,7 @@
 
 use super::context::RunContext;
 use super::panes::Pane;
+use crate::lesson::story::{Activity, Vocabulary};
 use crate::raft::{ReplicaId, ReplicaSet};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -73,6 +74,15 @@ impl RunContext<'_> {
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
         let course = self.school.course()?;
+        if let Some(place) = course.story() {
+            return Some(References::parse(match place.chapter.activity {
+                Activity::Compare(_) => "as-2 pair",
+                Activity::Summary => "",
+                _ if place.clip.vocabulary >= Vocabulary::Logs => "log",
+                _ if place.clip.vocabulary >= Vocabulary::Roles => "votes",
+                _ => "",
+            }));
+        }
         let (lesson, index) = course.chapter()?;
         let chapters = ALL.get(lesson).map_or(&["log"][..], Vec::as_slice);
         let own = References::parse(chapters.get(index).copied().unwrap_or("log"));

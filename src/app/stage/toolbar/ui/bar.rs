@@ -55,7 +55,7 @@ fn views(run: RunContext<'_>, on: &Callback<Effect>) -> Vec<SwitchOption> {
 
 pub fn toolbar(run: RunContext<'_>, has_scene: bool, on: &Callback<Effect>, on_protocol: &Callback<Family>) -> Html {
     let session = run.session.filter(|_| run.offers_actions());
-    let has_switches = !browser::is_embedded() && has_scene && !run.look.panel.is_new();
+    let has_switches = !browser::is_embedded() && has_scene && !run.look.panel.is_new() && run.story().is_none();
     let switches = [(label!("switch-protocol"), protocols(run, on_protocol)), (label!("switch-view"), views(run, on))];
     let switches: Vec<_> = switches.into_iter().filter(|(_, options)| has_switches && !options.is_empty()).collect();
     let select = Callback::from(|option: Callback<()>| option.emit(()));

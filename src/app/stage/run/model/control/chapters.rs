@@ -32,7 +32,9 @@ impl RunControl<'_> {
             SchoolMsg::Guess(guess) => {
                 let Some(course) = &mut self.school.course else { return };
                 course.guess(guess);
-                if !course.waits_for_class() {
+                if course.trial().is_some() {
+                    self.show_trial();
+                } else if !course.waits_for_class() {
                     self.show_chapter(true);
                 }
             }
@@ -43,12 +45,14 @@ impl RunControl<'_> {
                 let Some(course) = &mut self.school.course else { return };
                 if course.can_reveal() {
                     // Skipping a question shows its answer.
-                    course.guess(Guess::ShowMe);
-                    self.show_chapter(true);
+                    self.learn(SchoolMsg::Guess(Guess::ShowMe));
                 } else if matches!(course.stage(), Stage::Guessed(_)) {
                     // The first request plays towards the answer, and a second one skips to it.
                     let is_under_way = self.time.is_going();
                     self.show_chapter(!is_under_way);
+                } else if course.story().is_some_and(|place| !place.is_complete) {
+                    // A wrong repair leads back to the choice.
+                    self.learn(SchoolMsg::Back);
                 } else if course.go_on() {
                     self.show_chapter(true);
                 } else if course.walkthrough().is_some() {

@@ -7,6 +7,7 @@ mod challenge;
 mod chapters;
 mod playback;
 mod steps;
+mod story;
 mod tools;
 mod viewpoint;
 

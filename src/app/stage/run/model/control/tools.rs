@@ -13,23 +13,21 @@ use crate::app::stage::run::model::subject_actions::Offer;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool as Kind;
-use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::lesson::story::leaders;
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::Sim;
-
-/// The running leaders, with their terms.
-fn leaders(sim: &Sim) -> impl Iterator<Item = (u32, ReplicaId)> {
-    let statuses = sim.ids().filter_map(|id| Some((id, sim.replica(id)?.status())));
-    statuses.filter(|(_, status)| status.role == RoleKind::Leader).map(|(id, status)| (status.epoch, id))
-}
 
 /// The node itself if it is a leader, or else the latest leader on its side of the partition.
 fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
-    let near = leaders(sim).filter(|&(_, id)| !sim.groups().are_apart(id, node));
-    near.max_by_key(|&(term, id)| (id == node, term)).map(|(_, id)| id)
+    let near = leaders(sim).filter(|&(id, _)| !sim.groups().are_apart(id, node));
+    near.max_by_key(|&(id, term)| (id == node, term)).map(|(id, _)| id)
 }
 
 impl RunControl<'_> {
     pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, outside: &mut dyn Outside) {
+        if self.school.has_task() && self.use_story_tool(msg, outside) {
+            return;
+        }
         let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
         let (sim, can_split) = (session.sim(), self.context().can_split());
         self.look.deselect();

@@ -1,0 +1,84 @@
+//! The ways in which a design can fail its clients.
+
+use super::receipt::{Status, committed_values, latest_term, leaders, receipts};
+use crate::raft::RoleKind;
+use crate::session::Session;
+use crate::sim::{Marked, Sim};
+use serde::{Deserialize, Serialize};
+
+/// How long a cluster gets to recover by itself. It is enough for at least ten elections.
+const RECOVERY_US: u64 = 30_000_000;
+const FAILED_ELECTIONS: u32 = 2;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Flaw {
+    /// No running node has a saved write.
+    Unavailable,
+    /// The latest leader lacks a saved write.
+    Erased,
+    /// Two nodes have committed different writes at one index.
+    Disagreement,
+    /// One term has two leaders.
+    TwoLeaders,
+    /// There is no leader, or a write is waiting, and time will not help.
+    Stuck,
+    /// Two terms have elected nobody, and the responses of the last one have arrived.
+    NoWinner,
+}
+
+/// Whether a leader will be elected or a write committed without any further action.
+fn recovers(sim: &Sim) -> bool {
+    let (mut future, known) = (sim.clone(), leaders(sim).collect::<Vec<_>>());
+    while future.next_due_us() <= sim.now_us() + RECOVERY_US && future.step() {
+        if future.committed_log().end_offset() > sim.committed_log().end_offset()
+            || leaders(&future).any(|it| !known.contains(&it))
+        {
+            return true;
+        }
+    }
+    false
+}
+
+fn is_stuck(session: &Session) -> bool {
+    let sim = session.sim();
+    let is_waiting = |id| super::values(sim, id).count() > committed_values(sim, id).count();
+    // An entry of an earlier term waits for the next write, which does not make its leader stuck.
+    let is_own = |id, term| {
+        sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?)).is_some_and(|it| it.epoch == term)
+    };
+    let latest = leaders(sim).max_by_key(|&(_, term)| term);
+    latest.is_none_or(|(id, term)| is_waiting(id) && is_own(id, term)) && !recovers(sim)
+}
+
+fn last_won_term(session: &Session) -> u32 {
+    let past = session.marks().iter().take_while(|mark| mark.step <= session.position());
+    past.filter_map(|mark| match mark.what {
+        Marked::Became { role: RoleKind::Leader, epoch } => Some(epoch),
+        _ => None,
+    })
+    .max()
+    .unwrap_or(0)
+}
+
+impl Flaw {
+    /// The flaws that Raft never has, whatever fails.
+    pub const UNSAFE: [Self; 3] = [Self::Erased, Self::Disagreement, Self::TwoLeaders];
+
+    #[must_use]
+    pub fn holds(self, session: &Session) -> bool {
+        let sim = session.sim();
+        match self {
+            Self::Unavailable => receipts(session).iter().any(|it| it.status == Status::Unavailable),
+            Self::Erased => receipts(session).iter().any(|it| matches!(it.status, Status::MissingOn(_))),
+            Self::Disagreement => sim.ids().any(|one| {
+                sim.ids().any(|other| committed_values(sim, one).zip(committed_values(sim, other)).any(|(a, b)| a != b))
+            }),
+            Self::TwoLeaders => leaders(sim).any(|one| leaders(sim).any(|other| one.0 != other.0 && one.1 == other.1)),
+            Self::Stuck => is_stuck(session),
+            Self::NoWinner => {
+                latest_term(sim) >= last_won_term(session) + FAILED_ELECTIONS && sim.flights().next().is_none()
+            }
+        }
+    }
+}

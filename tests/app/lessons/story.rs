@@ -1,0 +1,165 @@
+//! The runs of the story end as its text says.
+
+use raftwerk::lesson::challenge::Outcome;
+use raftwerk::lesson::story::{Activity, Chapter, Clip, Flaw, Status, Story, receipts, values};
+use raftwerk::raft::{Replica, ReplicaId, RoleKind};
+use raftwerk::session::Session;
+use raftwerk::sim::Command;
+use raftwerk_course::files;
+use std::collections::BTreeSet;
+
+pub fn story(code: &str) -> Story {
+    Story::read(&files::read("lessons/story.json"), &files::read(format!("lessons/{code}-story.json"))).unwrap()
+}
+
+fn end(clip: &Clip) -> Session {
+    clip.at(clip.end).unwrap()
+}
+
+fn ever_holds(flaw: Flaw, clip: &Clip) -> bool {
+    (clip.start..=clip.end).any(|position| flaw.holds(&clip.at(position).unwrap()))
+}
+
+#[test]
+fn the_committed_runs_match_their_scripts() {
+    let (name, content) = raftwerk_course::story::generate();
+    files::check(name, &content);
+}
+
+#[test]
+fn each_attack_breaks_its_design_and_waiting_does_not() {
+    let mut parts = Vec::new();
+    for Chapter { id, part, clip, activity, .. } in story("en").chapters {
+        let Activity::Attack(challenge) = activity else { continue };
+        for &seed in &challenge.seeds {
+            let (session, outcome) = challenge.solve(seed).unwrap();
+            assert!(outcome == Outcome::Solved && clip.flaw.unwrap().holds(&session), "{id}");
+            assert_eq!(challenge.wait(&mut challenge.start(0, seed).unwrap()), Outcome::OutOfTime, "{id}");
+        }
+        parts.push(part);
+    }
+    assert_eq!(parts, Vec::from_iter(0..10));
+}
+
+#[test]
+fn one_repair_stops_each_attack_and_the_other_two_fail() {
+    let mut places = [0; 3];
+    for Chapter { id, clip, activity, .. } in story("en").chapters {
+        let Activity::Repair(trials) = activity else { continue };
+        assert_eq!((trials.len(), trials.iter().filter(|it| it.flaw.is_some()).count()), (3, 2), "{id}");
+        for (index, trial) in trials.iter().enumerate() {
+            if let Some(flaw) = trial.flaw {
+                assert!(flaw.holds(&end(trial)), "{id} {index}");
+            } else {
+                assert!(!Flaw::UNSAFE.into_iter().chain(clip.flaw).any(|flaw| ever_holds(flaw, trial)), "{id}");
+                places[index] += 1;
+            }
+        }
+    }
+    assert_eq!(places, [3, 3, 3]);
+}
+
+#[test]
+fn the_last_design_is_raft_and_survives_every_earlier_attack() {
+    let chapter = story("en").chapters.into_iter().find(|it| matches!(it.activity, Activity::Rematch(_))).unwrap();
+    for trial in chapter.trials() {
+        let session = end(trial);
+        assert!(matches!(&session.base().protocol, raftwerk::raft::ProtocolSettings::Classic(it) if it.off.is_empty()));
+        assert!(session.sim().violations().is_empty() && !Flaw::UNSAFE.into_iter().any(|it| ever_holds(it, trial)));
+    }
+}
+
+fn describe(session: &Session) -> String {
+    let sim = session.sim();
+    let node = |id| {
+        let role =
+            sim.replica(id).map_or("Down".to_owned(), |it| format!("{:?} t{}", it.status().role, it.status().epoch));
+        format!("{role} {:?}", values(sim, id).collect::<Vec<_>>())
+    };
+    let writes: Vec<_> = receipts(session).iter().map(|it| format!("{} {:?}", it.value, it.status)).collect();
+    format!("{} | {}", sim.ids().map(node).collect::<Vec<_>>().join(", "), writes.join(", "))
+}
+
+/// `story.txt` has the facts on which the text relies, and is edited together with it.
+#[test]
+fn every_run_ends_with_the_roles_logs_and_answers_that_its_text_names() {
+    let lines = |chapter: &Chapter| -> Vec<String> {
+        let clips = std::iter::once(&chapter.clip).chain(chapter.trials()).enumerate();
+        let own = clips.skip(usize::from(!chapter.trials().is_empty()));
+        own.map(|(number, clip)| format!("{} {number}: {}", chapter.id, describe(&end(clip))).trim_end().to_owned())
+            .collect()
+    };
+    let found = story("en").chapters.iter().flat_map(lines).collect::<Vec<_>>().join("\n");
+    assert!(found == files::read("tests/app/lessons/story.txt").trim_end(), "the runs now end like this:\n{found}");
+}
+
+/// A random action of the kinds that the story offers.
+fn random_command(session: &Session, draw: u64) -> Command {
+    let sim = session.sim();
+    let replica = ReplicaId(u8::try_from(draw / 8 % u64::from(sim.replicas())).unwrap());
+    let mut groups = raftwerk::sim::Groups::default();
+    groups.put(replica, 1);
+    match (draw % 8, sim.replica(replica).map(|it| it.status().role)) {
+        (_, None) => Command::Restart { replica, is_wiped: false },
+        (0, _) => Command::Crash { replica, keep_unflushed: false },
+        (1 | 2, _) => Command::Partition { groups },
+        (3, _) => Command::Heal,
+        (_, Some(RoleKind::Leader)) => {
+            Command::Append { replica, key: 0, value: receipts(session).len() as u64 + 1, count: 1 }
+        }
+        _ => Command::SetTimeout { replica, after_us: 0 },
+    }
+}
+
+#[test]
+fn in_random_attacks_a_write_is_saved_exactly_if_a_node_has_applied_it_and_only_raft_stays_safe() {
+    let mut broken = BTreeSet::new();
+    for Chapter { id, activity, .. } in story("en").chapters {
+        let Activity::Attack(challenge) = activity else { continue };
+        for seed in 0..40_u64 {
+            let (mut session, mut state, mut applied) = (challenge.start(0, seed).unwrap(), seed, BTreeSet::new());
+            for turn in 0..300 {
+                let sim = session.sim();
+                for (node, replica) in sim.ids().filter_map(|node| Some((node, sim.replica(node)?))) {
+                    applied.extend(values(sim, node).take(replica.listener().next_offset().try_into().unwrap()));
+                }
+                let saved = receipts(&session)
+                    .into_iter()
+                    .filter(|it| !matches!(it.status, Status::Waiting | Status::Unanswered));
+                assert_eq!(saved.map(|it| it.value).collect::<BTreeSet<_>>(), applied, "{id} {seed}");
+                if Flaw::UNSAFE.iter().any(|flaw| flaw.holds(&session)) {
+                    // The engine does not check a leader against entries that are committed after its election.
+                    assert!(!sim.violations().is_empty() || Flaw::Erased.holds(&session), "{id} {seed}");
+                    broken.insert(id.clone());
+                    break;
+                }
+                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+                if turn % 10 > 0 || session.act(random_command(&session, state >> 33)).is_err() {
+                    session.step();
+                }
+            }
+        }
+    }
+    assert!(broken.len() >= 5 && !broken.contains("limits"), "{broken:?}");
+}
+
+#[test]
+fn a_translation_has_the_same_parts_and_every_rule_links_to_a_chapter() {
+    let shape = |story: &Story| -> Vec<_> {
+        let chapters = story.text.chapters.values();
+        chapters
+            .map(|it| {
+                (
+                    [&it.hints, &it.failures, &it.choices].map(Vec::len),
+                    [&it.says, &it.asks, &it.button, &it.then].map(String::is_empty),
+                    it.rule.is_some(),
+                )
+            })
+            .collect()
+    };
+    for story_in in raftwerk::text::TONGUES.iter().map(|language| story(language.code)) {
+        assert_eq!(shape(&story_in), shape(&story("en")));
+        let mut rules = story_in.text.figure.iter().flat_map(|it| &it.rules);
+        assert!(rules.all(|rule| story_in.chapters.iter().any(|it| it.id == rule.chapter)));
+    }
+}

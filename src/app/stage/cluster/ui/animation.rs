@@ -56,6 +56,8 @@ pub struct FlightRefs {
 struct Burning {
     due_us: u64,
     since_ms: f64,
+    /// The part that was left when it was last drawn.
+    drawn: f64,
 }
 
 /// An arrow's elements, when it appeared, and how much of its route it covers on screen.
@@ -260,6 +262,7 @@ impl Motion {
         let mut parts = self.parts.borrow_mut();
         let mut goes_on = false;
         let is_coarse = is_still && parts.is_playing;
+        let is_busy = parts.is_playing && scene.nodes.len() > CROWDED;
         for (node, refs) in scene.nodes.iter().zip(&parts.nodes) {
             if let Some(&Some((start_us, end_us))) = parts.work_us.get(node.id.index()) {
                 set(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
@@ -275,13 +278,18 @@ impl Motion {
             if it.due_us != burning.due_us {
                 // The first fuse of all is there already.
                 let since_ms = if burning.due_us == 0 { f64::MIN } else { now_ms };
-                *burning = Burning { due_us: it.due_us, since_ms };
+                *burning = Burning { due_us: it.due_us, since_ms, drawn: 0.0 };
             }
             let unrolled = if is_still { 1.0 } else { ease((now_ms - burning.since_ms) / UNROLL_MS) };
             goes_on |= unrolled < 1.0;
             let left =
                 if is_coarse { (it.left(at_us) * 4.0).ceil() / 4.0 } else { it.left(at_us) * unrolled }.max(0.004);
             let (ring, radius) = (spot.measures.ring, spot.radius);
+            // Among many small timers, a change of less than a pixel is not worth a repaint.
+            if is_busy && (left - burning.drawn).abs() * std::f64::consts::TAU * ring < 1.0 {
+                continue;
+            }
+            burning.drawn = left;
             set(&refs.line, "d", &fuse(ring, radius, left));
             set(&refs.spark, "transform", &moved(on(ring, 1.0 - left)));
             for element in [&refs.line, &refs.spark] {

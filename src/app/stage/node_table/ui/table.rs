@@ -12,7 +12,8 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const SHORT_TABLE_ROWS: usize = 5;
+/// Fewer rows are all in view. With more, the active node changes too quickly to be followed.
+const FOLLOWED_ROWS: std::ops::RangeInclusive<usize> = 6..=12;
 
 /// The parts of a table that a lesson's text or the inspector refers to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -84,8 +85,8 @@ fn position(column: Column, props: &TableProps) -> Html {
 pub fn Table(props: &TableProps) -> Html {
     let TableProps { table, highlights, selectable, is_playing, on } = props;
     let element = use_node_ref();
-    // Scrolling forces a layout, so during playback only a long table follows the active node.
-    let followed = table.active.filter(|_| !is_playing || table.rows.len() > SHORT_TABLE_ROWS);
+    // Scrolling forces a layout, so during playback only some tables follow the active node.
+    let followed = table.active.filter(|_| !is_playing || FOLLOWED_ROWS.contains(&table.rows.len()));
     use_effect_with((followed, highlights.nodes, table.rows.len()), {
         let element = element.clone();
         move |&(_, nodes, _)| reveal(&element, if nodes.is_empty() { "tr.active" } else { "tr.referenced" })
@@ -112,7 +113,7 @@ pub fn Table(props: &TableProps) -> Html {
         }
     };
     html! {
-        <div class={classes!("node-table", "scrolls", table.is_large.then_some("large"))} ref={element} tabindex="0" role="group" aria-label={label!("table")}
+        <div class={classes!("node-table", "scrolls", table.is_large.then_some("large"), is_playing.then_some("playing"))} ref={element} tabindex="0" role="group" aria-label={label!("table")}
             onkeydown={|event| move_focus(&event)}>
             <table aria-label={label!("list-logs")}>
                 <thead>

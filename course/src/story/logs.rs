@@ -1,18 +1,20 @@
 //! Parts 7 to 9: the rules that protect the log.
 
-use super::copies::ISOLATE_FIRST;
+use super::copies::{ISOLATE_FIRST};
 use super::design::{FIRST_BID, PAUSE, Protocol, repair, watch};
-use super::elections::with_terms;
-use crate::challenges::design::Design;
+use super::elections::{with_terms};
+use crate::challenges::design::{Design};
 use crate::steps::Step::{self, Crash, Duplicate, Heal, Restart, Split, Timeout, Wait, Write};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::{Chapter, Flaw, Vocabulary};
 use raftwerk::raft::classic::{Rule, Variant};
-use raftwerk::session::Condition;
+use raftwerk::session::{Condition};
 
 const TOOLS: &[Tool] = &[Tool::Crash, Tool::Restart, Tool::Timeout];
 /// It includes a heartbeat, and the repair of a log that may follow.
 const TURN_MS: u64 = 1_200;
+/// Long enough for a request, so that a clip ends with the response in flight.
+const REQUEST: Step = Wait(70);
 pub const STALE_CANDIDATE: &[Step] = &[Crash(1), PAUSE, Restart(3), PAUSE, Timeout(3), PAUSE];
 pub const MISSED_ENTRY: &[Step] = &[Restart(3), PAUSE, Write(2, 3), Wait(250)];
 
@@ -59,7 +61,7 @@ pub fn old_entry() -> &'static [Step] {
 }
 
 pub fn second_try() -> &'static [Step] {
-    join(STALE_CANDIDATE, &[Timeout(3), Wait(120)])
+    join(STALE_CANDIDATE, &[Timeout(3), REQUEST])
 }
 
 pub fn with_logs(rules: &[Rule]) -> Protocol {
@@ -85,20 +87,21 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     );
     let long_log =
         join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), Write(1, 3), Timeout(2), Wait(250), Write(2, 4), PAUSE]);
-    let repair = repair(
+    let returns = &[Crash(2), PAUSE, Heal, Wait(400), Timeout(1), REQUEST];
+let repair = repair(
         "compare",
         &attack,
         [
             compared.variant(Variant::LongestLogWins).failure(
                 long_log,
-                &[Crash(2), PAUSE, Heal, Wait(400), Timeout(1)],
+                returns,
                 Flaw::Erased,
             ),
             compared.clip(one_behind(), join(STALE_CANDIDATE, &[Timeout(2), Wait(120)])),
             compared.variant(Variant::LastTermOnly).failure(one_behind(), STALE_CANDIDATE, Flaw::Erased),
         ],
     );
-    vec![watch("log", design.clip(FIRST_BID, &[Crash(3), PAUSE, Write(1, 2), Wait(800)])), attack, repair]
+    vec![watch("log", design.clip(FIRST_BID, &[Crash(3), PAUSE, Write(1, 2), Wait(800)])), attack, repair, watch("long-log", compared.clip(long_log, returns))]
 }
 
 pub fn blind_appends() -> Vec<Chapter> {

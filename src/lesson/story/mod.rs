@@ -8,8 +8,8 @@ mod receipt;
 mod text;
 
 pub use flaw::Flaw;
-pub(crate) use receipt::leaders;
 pub use receipt::{Receipt, Status, receipts, values};
+pub(crate) use receipt::{committed_values, leaders};
 pub use text::{ChapterText, FigureBox, FigureRule, Text, TrialText};
 
 use super::challenge::Challenge;

@@ -1,6 +1,6 @@
 //! What has become of each write, as its client sees it.
 //!
-//! In the story, a client hands its write directly to a leader, and is told "saved" when any node commits it. All values
+//! In the story, a client hands its write directly to a leader, and is told "saved" when a leader commits it. All values
 //! are distinct, so a value identifies its write.
 
 use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind};
@@ -15,7 +15,7 @@ pub enum Status {
     Saved,
     /// It was saved, but no running node has it.
     Unavailable,
-    /// It was saved, but the leader of the latest term lacks it.
+    /// It was saved, but the leader of the latest term lacks it, or a leader has committed another in its place.
     MissingOn(ReplicaId),
 }
 
@@ -38,7 +38,7 @@ pub fn values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
 }
 
 /// The values that a running node knows to be committed.
-pub(super) fn committed_values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
+pub(crate) fn committed_values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
     let count = sim.replica(id).and_then(|it| it.status().committed).unwrap_or(0);
     values(sim, id).zip(0..count).map(|(value, _)| value)
 }
@@ -56,14 +56,16 @@ pub(super) fn latest_term(sim: &Sim) -> u32 {
 fn status(sim: &Sim, value: u64) -> Status {
     let has = |id| values(sim, id).any(|it| it == value);
     // Two leaders can commit different values, and the cluster's committed log has only the first.
-    let mut saved = values_in(sim.committed_log()).chain(sim.ids().flat_map(|id| committed_values(sim, id)));
+    let mut saved = values_in(sim.committed_log()).chain(leaders(sim).flat_map(|(id, _)| committed_values(sim, id)));
     if !saved.any(|it| it == value) {
         return if leaders(sim).any(|(id, _)| has(id)) { Status::Waiting } else { Status::Unanswered };
     }
     if !sim.ids().any(|id| sim.replica(id).is_some() && has(id)) {
         return Status::Unavailable;
     }
-    let lacking = leaders(sim).find(|&(id, term)| term == latest_term(sim) && !has(id));
+    let offset = sim.ids().find_map(|id| values(sim, id).position(|it| it == value)).unwrap_or(0);
+    let needs_it = |id, term| term == latest_term(sim) || committed_values(sim, id).count() > offset;
+    let lacking = leaders(sim).find(|&(id, term)| needs_it(id, term) && !has(id));
     lacking.map_or(Status::Saved, |(id, _)| Status::MissingOn(id))
 }
 

@@ -18,6 +18,8 @@ pub struct Text {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ChapterText {
+    /// The heading, if it is not the title of the part.
+    pub title: Option<String>,
     pub says: String,
     pub asks: String,
     /// The label of the button that plays the clip.

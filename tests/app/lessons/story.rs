@@ -112,7 +112,7 @@ fn random_command(session: &Session, draw: u64) -> Command {
 }
 
 #[test]
-fn in_random_attacks_a_write_is_saved_exactly_if_a_node_has_applied_it_and_only_raft_stays_safe() {
+fn in_random_attacks_a_write_is_saved_exactly_if_a_leader_has_applied_it_and_only_raft_stays_safe() {
     let mut broken = BTreeSet::new();
     for Chapter { id, activity, .. } in story("en").chapters {
         let Activity::Attack(challenge) = activity else { continue };
@@ -120,7 +120,8 @@ fn in_random_attacks_a_write_is_saved_exactly_if_a_node_has_applied_it_and_only_
             let (mut session, mut state, mut applied) = (challenge.start(0, seed).unwrap(), seed, BTreeSet::new());
             for turn in 0..300 {
                 let sim = session.sim();
-                for (node, replica) in sim.ids().filter_map(|node| Some((node, sim.replica(node)?))) {
+                let running = sim.ids().filter_map(|node| Some((node, sim.replica(node)?)));
+                for (node, replica) in running.filter(|(_, it)| it.status().role == RoleKind::Leader) {
                     applied.extend(values(sim, node).take(replica.listener().next_offset().try_into().unwrap()));
                 }
                 let saved = receipts(&session)

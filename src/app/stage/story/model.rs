@@ -48,8 +48,8 @@ struct StoryChapter<'a> {
 }
 
 impl StoryChapter<'_> {
-    fn part_title(&self) -> String {
-        self.place.story.text.parts[self.place.chapter.part].clone()
+    fn heading(&self) -> String {
+        self.place.text.title.as_ref().unwrap_or(&self.place.story.text.parts[self.place.chapter.part]).clone()
     }
 
     fn opening(&self) -> Card {
@@ -72,7 +72,7 @@ impl StoryChapter<'_> {
             msg: Effect::Lesson(SchoolMsg::Guess(Guess::Choice(index))),
         };
         Card {
-            headline: if text.asks.is_empty() { self.part_title() } else { String::new() },
+            headline: if text.asks.is_empty() { self.heading() } else { String::new() },
             text: text.says.clone().into(),
             question: Some(text.asks.clone()).filter(|it| !it.is_empty()),
             choices: self.course.words().choices.iter().enumerate().map(choice).collect(),
@@ -113,7 +113,7 @@ impl StoryChapter<'_> {
         let StoryPlace { text, trial, .. } = self.place;
         let (headline, says) = match trial.map(|index| &text.trials[index]) {
             Some(trial) => (trial.choice.clone(), &trial.says),
-            None if text.asks.is_empty() => (self.part_title(), &text.says),
+            None if text.asks.is_empty() => (self.heading(), &text.says),
             None => (text.asks.clone(), &text.says),
         };
         let forward = match (is_playing, trial) {
@@ -145,7 +145,7 @@ impl StoryChapter<'_> {
                 (Verdict::Correct, label!("lessons-correct"), vec![next()])
             }
             Activity::Compare(_) => (Verdict::Neutral, text.asks.clone(), vec![next()]),
-            Activity::Watch | Activity::Summary => (Verdict::Neutral, self.part_title(), vec![next()]),
+            Activity::Watch | Activity::Summary => (Verdict::Neutral, self.heading(), vec![next()]),
         };
         let trial = trial.map(|index| &text.trials[index]);
         Card {

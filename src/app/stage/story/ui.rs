@@ -67,7 +67,7 @@ fn rules(place: StoryPlace<'_>) -> Html {
 pub fn folded_rules(run: RunContext<'_>) -> Option<Html> {
     let place = run.story().filter(|place| place.chapter.activity != Activity::Summary)?;
     Some(
-        html! { <details class="story-rules"><summary>{ label!("story-protocol") }</summary>{ rules(place) }</details> },
+        html! { <details class="story-rules" open=true><summary>{ label!("story-protocol") }</summary>{ rules(place) }</details> },
     )
 }
 

@@ -153,6 +153,6 @@ impl Contents {
             message,
         };
         let table = node_table(session, &request);
-        if run.story().is_some() { only_logs(table) } else { table }
+        if run.story().is_some() { only_logs(table, session.sim()) } else { table }
     }
 }

@@ -5,11 +5,13 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::messages::{Flight, Manner};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
+use crate::app::stage::node_table::view::columns::State;
 use crate::app::stage::node_table::view::table::{Mark, NodeTable};
 use crate::label;
-use crate::lesson::story::{Flaw, Vocabulary, values};
+use crate::lesson::story::{Flaw, Vocabulary, committed_values, values};
 use crate::raft::{RoleKind, Traffic};
 use crate::session::Session;
+use crate::sim::Sim;
 use crate::text::fluent::constant;
 use std::rc::Rc;
 
@@ -79,7 +81,18 @@ fn message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
 pub fn simplify_scene(scene: &mut Scene, session: &Session, vocabulary: Vocabulary) {
     let is_unsafe = Flaw::UNSAFE.iter().any(|flaw| flaw.holds(session));
     scene.nodes = scene.nodes.iter().map(|it| Rc::new(node(it, vocabulary, is_unsafe))).collect();
-    scene.flights = scene.flights.iter().filter_map(|it| message(it, vocabulary)).map(Rc::new).collect();
+    // A heartbeat gives way to a message that matters on the same link.
+    let is_covering = |it: &Flight| {
+        it.manner == Manner::Beat
+            && scene.flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (it.from, it.to))
+    };
+    scene.flights = scene
+        .flights
+        .iter()
+        .filter(|it| !is_covering(it))
+        .filter_map(|it| message(it, vocabulary))
+        .map(Rc::new)
+        .collect();
     scene.altered.clear();
 }
 
@@ -96,11 +109,21 @@ pub fn simplify_badges(badges: &mut [Badges], session: &Session, vocabulary: Voc
     }
 }
 
-/// The table without the state machines, and without the marks and notes of the consistency check.
-pub fn only_logs(mut table: NodeTable) -> NodeTable {
+/// The table with nothing but the logs, whose entries are either committed or not.
+pub fn only_logs(mut table: NodeTable, sim: &Sim) -> NodeTable {
     for row in table.rows.iter_mut().map(Rc::make_mut) {
         row.trailing.clear();
-        row.cells.iter_mut().for_each(|cell| cell.marks.retain(|&mark| mark == Mark::Changed));
+        let known = committed_values(sim, row.id).count() as u64;
+        for cell in &mut row.cells {
+            cell.marks.retain(|&mark| mark == Mark::Changed);
+            cell.slot.state = match cell.slot.state {
+                State::Unannounced => State::Committed,
+                State::Conflicting | State::Superseded | State::Extra if cell.column.last < known => State::Committed,
+                State::Conflicting | State::Superseded | State::Extra => State::Uncommitted,
+                State::Missing => State::Empty,
+                state => state,
+            };
+        }
     }
     NodeTable { trailing: Vec::new(), notes: Vec::new(), ..table }
 }

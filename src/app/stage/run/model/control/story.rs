@@ -58,7 +58,7 @@ impl RunControl<'_> {
         if self.context().story().is_none() {
             return;
         }
-        if self.look.has_selection() && self.school.has_task() {
+        if self.look.has_selection() && self.school.has_task() && self.context().to_undo().is_none() {
             self.toolbar.refusal = Some(label!("story-tool-first"));
         }
         self.look.select(None);

@@ -1,13 +1,13 @@
 //! Parts 5 and 6: terms, votes and timeouts.
 
-use super::copies::{ISOLATE_FIRST};
+use super::copies::ISOLATE_FIRST;
 use super::design::{FIRST_BID, PAUSE, Protocol, repair, watch};
-use crate::challenges::design::{Design};
+use crate::challenges::design::Design;
 use crate::steps::Step::{self, Crash, Heal, Restart, Split, Timeout, Wait};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::{Chapter, Flaw, Vocabulary};
 use raftwerk::raft::classic::{Rule, Variant};
-use raftwerk::session::{Condition};
+use raftwerk::session::Condition;
 
 pub const TWO_CANDIDATES: &[Step] = &[Timeout(1), Wait(10), Timeout(2), Wait(250)];
 

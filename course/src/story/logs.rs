@@ -1,14 +1,14 @@
 //! Parts 7 to 9: the rules that protect the log.
 
-use super::copies::{ISOLATE_FIRST};
+use super::copies::ISOLATE_FIRST;
 use super::design::{FIRST_BID, PAUSE, Protocol, repair, watch};
-use super::elections::{with_terms};
-use crate::challenges::design::{Design};
+use super::elections::with_terms;
+use crate::challenges::design::Design;
 use crate::steps::Step::{self, Crash, Duplicate, Heal, Restart, Split, Timeout, Wait, Write};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::{Chapter, Flaw, Vocabulary};
 use raftwerk::raft::classic::{Rule, Variant};
-use raftwerk::session::{Condition};
+use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Crash, Tool::Restart, Tool::Timeout];
 /// It includes a heartbeat, and the repair of a log that may follow.
@@ -88,20 +88,21 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     let long_log =
         join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), Write(1, 3), Timeout(2), Wait(250), Write(2, 4), PAUSE]);
     let returns = &[Crash(2), PAUSE, Heal, Wait(400), Timeout(1), REQUEST];
-let repair = repair(
+    let repair = repair(
         "compare",
         &attack,
         [
-            compared.variant(Variant::LongestLogWins).failure(
-                long_log,
-                returns,
-                Flaw::Erased,
-            ),
+            compared.variant(Variant::LongestLogWins).failure(long_log, returns, Flaw::Erased),
             compared.clip(one_behind(), join(STALE_CANDIDATE, &[Timeout(2), Wait(120)])),
             compared.variant(Variant::LastTermOnly).failure(one_behind(), STALE_CANDIDATE, Flaw::Erased),
         ],
     );
-    vec![watch("log", design.clip(FIRST_BID, &[Crash(3), PAUSE, Write(1, 2), Wait(800)])), attack, repair, watch("long-log", compared.clip(long_log, returns))]
+    vec![
+        watch("log", design.clip(FIRST_BID, &[Crash(3), PAUSE, Write(1, 2), Wait(800)])),
+        attack,
+        repair,
+        watch("long-log", compared.clip(long_log, returns)),
+    ]
 }
 
 pub fn blind_appends() -> Vec<Chapter> {

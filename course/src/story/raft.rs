@@ -1,14 +1,14 @@
 //! Part 10: every earlier attack against Raft, and the limit of its liveness.
 
-use super::copies::{ISOLATE_FIRST};
+use super::copies::ISOLATE_FIRST;
 use super::design::{FIRST_BID, PAUSE, chapter};
-use super::elections::{TWO_CANDIDATES};
+use super::elections::TWO_CANDIDATES;
 use super::logs::{MISSED_ENTRY, STALE_CANDIDATE, new_leader, old_entry, one_behind, second_try, with_logs};
-use crate::challenges::design::{Design};
+use crate::challenges::design::Design;
 use crate::steps::Step::{Crash, Heal, Wait, Write};
-use raftwerk::lesson::challenge::{Tool};
+use raftwerk::lesson::challenge::Tool;
 use raftwerk::lesson::story::{Activity, Chapter, Flaw, Vocabulary};
-use raftwerk::raft::classic::{Rule};
+use raftwerk::raft::classic::Rule;
 
 pub fn raft() -> Vec<Chapter> {
     let forced = with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).told_with(Vocabulary::Rpcs);

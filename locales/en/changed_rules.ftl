@@ -26,6 +26,7 @@ brief-committed-entry--quorum = A commit quorum (at least { $need } of { $voters
 stall-partitioned--quorum = no side of the partition has enough running voters for a quorum
 stall-disconnected--quorum = no voter can exchange messages with a quorum in both directions
 stall-isolated-leader--quorum = { $node } remains the leader, but cannot exchange messages with a commit quorum
+stall-no-successor--quorum = { $node } is cut off from a commit quorum, and no election has produced a new leader yet
 stall-outdated-log--quorum = { $node } can reach an election quorum, but its log is less up-to-date than that of { $nodes }
 reason-leads--quorum = This leader can contact a commit quorum: at least { $need } of the { $voters } voters.
 reason-minority--quorum = This node cannot contact a leader or an election quorum.

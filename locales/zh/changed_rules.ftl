@@ -20,6 +20,7 @@ brief-committed-entry--quorum = { $entry } 的复制已达提交法定人数（{
 stall-partitioned--quorum = 分区的任何一侧都没有足够的投票者达到法定人数
 stall-disconnected--quorum = 没有投票者能与法定人数的节点双向通信
 stall-isolated-leader--quorum = { $node } 仍是领导者，但无法与提交法定人数的节点双向通信
+stall-no-successor--quorum = { $node } 与提交法定人数的节点失去联系，而选举尚未产生新的领导者
 stall-outdated-log--quorum = { $node } 能联系到选举法定人数的节点，但它的日志不如{ $nodes } 的新
 reason-leads--quorum = 该领导者能联系到提交法定人数的节点（{ $voters } 个中至少 { $need } 个）。
 reason-minority--quorum = 该节点联系不上领导者，也联系不上选举法定人数的节点。

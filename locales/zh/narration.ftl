@@ -105,6 +105,7 @@ stall-lost-disks = { $nodes } 丢失了磁盘，剩余的投票者不足
 stall-partitioned = 分区的任何一侧都没有足够的投票者构成多数派
 stall-disconnected = 没有投票者能与多数派双向通信
 stall-isolated-leader = { $node } 仍是领导者，但无法与多数派双向通信
+stall-no-successor = { $node } 与多数派失去联系，而多数派的选举尚未产生新的领导者
 stall-outdated-log = { $node } 能联系到多数派，但它的日志不如{ $nodes } 的新
 stall-unaware-voters = { $nodes } 还不知道自己已是投票者，拒绝所有预投票
 stall-disruptive = { $leader } 的消息到不了{ $node }，后者不断发起选举
@@ -137,6 +138,7 @@ stall-shorten-fetch-wait = 请新建一个 Fetch 等待更短或超时更长的�
 stall-widen-timeouts = 请新建一个选举超时范围更宽的集群。
 stall-reset-clocks = 请重置时钟速率。
 stall-submit = 请提交一次新的写入。
+stall-wait = 请等待下一次选举。
 stall-no-known-repair = 没有已知的修复方法。
 stall-no-repair = 重启无法修复。
 

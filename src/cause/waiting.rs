@@ -7,7 +7,7 @@ use super::journal::{Change, Fact};
 use super::obstacles::{Awaited, awaits_sync};
 use super::succession::is_timeout;
 use crate::explain::slow_work::Slowness;
-use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, without_quorum};
+use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, abandoned_leader, without_quorum};
 use crate::explain::{acknowledged, holders};
 use crate::raft::{ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::sim::WorkKind;
@@ -22,6 +22,7 @@ const fn named_by(cause: Cause) -> &'static [Kind] {
         Cause::Partitioned => &[Kind::Partition],
         Cause::Disconnected(repair)
         | Cause::IsolatedLeader { repair, .. }
+        | Cause::NoSuccessor { repair, .. }
         | Cause::OutdatedLog { repair, .. }
         | Cause::Disruptive { repair, .. }
         | Cause::DisconnectedClient { repair, .. } => match repair {
@@ -90,9 +91,12 @@ impl Builder<'_> {
             let campaign =
                 self.journal.last(end, &|it| it.step > onset && matches!(it.change, Change::Campaigned { .. }));
             campaign.into_iter().for_each(|it| self.add_campaign(it, DETAIL));
-            if campaign.is_some() && matches!(stall.cause, Cause::IsolatedLeader { .. }) {
+            if campaign.is_some() && matches!(stall.cause, Cause::IsolatedLeader { .. } | Cause::NoSuccessor { .. }) {
                 self.show(SLOW, end);
                 self.show(&[Kind::MessageLoss], end);
+            } else if abandoned_leader(sim).is_some() {
+                // These made the failing elections necessary.
+                self.show(&[Kind::Partition, Kind::BlockedLinks, Kind::Pause], end);
             }
         }
         self.link(end, None, Event::Stalled, ESSENTIAL);

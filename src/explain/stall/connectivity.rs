@@ -38,6 +38,19 @@ pub(super) fn is_connected(sim: &Sim, id: ReplicaId) -> bool {
     is_running(sim, id) && current.is_majority(reached) && reaches_own_voters
 }
 
+/// The leader, if it is isolated and the voters that no longer follow it are enough to elect another one.
+pub(crate) fn abandoned_leader(sim: &Sim) -> Option<ReplicaId> {
+    let (leader, term) = sim.leader().filter(|&(leader, _)| !is_connected(sim, leader))?;
+    let follows = |id| {
+        id == leader
+            || is_running(sim, leader) && delivers(sim, leader, id) && sim.status(id).is_some_and(|it| it.epoch <= term)
+    };
+    let (voters, unavailable) = (sim.voters(), sim.ids().filter(|&id| follows(id) || !sim.is_voter(id)).collect());
+    let can_win =
+        |id| !follows(id) && is_connected(sim, id) && voters.is_majority(reach(sim, id, voters).without(unavailable));
+    sim.ids().any(can_win).then_some(leader)
+}
+
 fn start(sim: &Sim, nodes: ReplicaSet) -> Repair {
     let down = nodes.iter().filter(|&id| sim.replica(id).is_none()).collect();
     Repair::Start { down, paused: nodes.iter().filter(|&id| sim.is_paused(id)).collect() }

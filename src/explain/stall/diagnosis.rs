@@ -53,6 +53,11 @@ pub(crate) enum Cause {
         has_check_quorum: bool,
         repair: Repair,
     },
+    /// The leader is isolated, and nothing is known to keep the other nodes from replacing it.
+    NoSuccessor {
+        leader: ReplicaId,
+        repair: Repair,
+    },
     /// Every node that can reach a majority has an outdated log.
     OutdatedLog {
         node: ReplicaId,

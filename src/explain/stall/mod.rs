@@ -10,6 +10,7 @@ mod symptom;
 mod timing;
 
 use crate::sim::Sim;
+pub(crate) use connectivity::abandoned_leader;
 pub(crate) use diagnosis::{Cause, JointSet, Past, Repair, Stall, Symptom};
 pub(crate) use symptom::WINDOW_TIMEOUTS;
 

@@ -1,6 +1,6 @@
 //! Causes of a stall in a cluster that has a connected majority: logs, configurations, clients and disruptive nodes.
 
-use super::connectivity::{is_connected, link_repair, repair};
+use super::connectivity::{abandoned_leader, is_connected, link_repair, repair};
 use super::diagnosis::{Cause, Past, Symptom};
 use super::symptom::is_election;
 use super::timing::{self, has_cancelled_timer, links, nodes};
@@ -104,6 +104,11 @@ fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
 
 /// The first cause that applies. Those that can be proven come before those that only make progress unlikely.
 pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause> {
+    // Such a leader holds up nobody, so the question is why the others do not elect its successor.
+    if let Some(leader) = abandoned_leader(sim).filter(|_| symptom == Symptom::NoCommits) {
+        let obstacle = of_candidates(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
+        return obstacle.or(Some(Cause::NoSuccessor { leader, repair: repair(sim) }));
+    }
     let certain = match symptom {
         Symptom::NoCommits => of_leader(sim),
         Symptom::NoLeader => of_candidates(sim, past.now_us),

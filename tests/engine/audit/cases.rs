@@ -395,3 +395,6 @@ pub fn stalls() -> impl Iterator<Item = Record> {
     ];
     runs.into_iter().map(|run| run.record())
 }
+
+/// The leader is in a minority, and several elections of the majority fail in a row.
+pub const FAILED_SUCCESSION: &str = "#1.AAEDAQIOAQ4PAAECAQXZZQIFBKoBAfQCBQSAm-4CAICt4gSgjQYEFgPQ0j0MAwABARcBAgIDDAMAAgEAAAAEnvmbdAiZBQCg8MQKAdDfi-sLj072Pg";

@@ -154,6 +154,7 @@ fn every_stall_has_a_cause_whose_remedy_ends_it() {
     for record in seeds(200).chain([cases::REDIRECT_LOOP_SEED]).map(runs::troubled).chain(cases::stalls()) {
         stalls::audit(Session::open(record).expect("the run opens"), &mut report);
     }
+    stalls::audit(crate::properties::script::open_link(cases::FAILED_SUCCESSION), &mut report);
     report.finish(stalls::expected());
 }
 

@@ -261,3 +261,13 @@ fn a_kept_vote_does_not_hide_that_another_voter_only_has_to_time_out() {
     let rows = lines(elections(&open_link(cases::KEPT_VOTE_AND_LEASE)));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 4"), "{rows:#?}");
 }
+
+#[test]
+fn an_isolated_leader_is_not_blamed_while_a_majority_holds_elections() {
+    let run = open_link(cases::FAILED_SUCCESSION);
+    assert_eq!(
+        headline(&run),
+        "Writes are not committing: node 3 is cut off from a majority, whose elections have not produced a new leader yet. \
+         Wait for another election."
+    );
+}

@@ -50,6 +50,13 @@ pub fn none_has_quorum(sim: &Sim, is_connected: impl Fn(u8, u8) -> bool + Copy) 
     those(sim, |node| is_current(node) && has_quorum(sim, node, is_connected)).is_empty()
 }
 
+/// Whether a majority is connected without a leader and the nodes that still accept its messages.
+fn can_replace(sim: &Sim, leader: u8) -> bool {
+    let hears = |node| is_running(sim, leader) && delivers(sim, leader, node) && term(sim, node) <= term(sim, leader);
+    let free = those(sim, |node| node != leader && is_running(sim, node) && !hears(node));
+    free.iter().any(|&node| has_quorum(sim, node, |from, to| free.contains(&from) && delivers(sim, from, to)))
+}
+
 fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     let voters: Nodes = match (sim.voters().both(), set) {
         (Some(both), Some(set)) => nodes(both[set]),
@@ -61,7 +68,7 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     numbers(&parts.join(" ")) == [running, need] && running < need
 }
 
-const CAUSES: [(&str, Check); 24] = [
+const CAUSES: [(&str, Check); 25] = [
     ("no voter is running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
     ("{n} of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
@@ -82,6 +89,13 @@ const CAUSES: [(&str, Check); 24] = [
     ("{nodes} remains the leader, but cannot exchange messages with a majority", |sim, parts| {
         has_role(sim, node(&parts[0]), RoleKind::Leader)
             && !has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
+            && !can_replace(sim, node(&parts[0]))
+    }),
+    ("{nodes} is cut off from a majority, whose elections have not produced a new leader yet", |sim, parts| {
+        let leader = node(&parts[0]);
+        newest_leader(sim) == Some(leader)
+            && !has_quorum(sim, leader, |from, to| delivers(sim, from, to))
+            && can_replace(sim, leader)
     }),
     ("{nodes} can reach a majority, but its log is less up-to-date than that of {nodes}", |sim, parts| {
         let last = |node| (log(sim, node).last_epoch(), log(sim, node).end_offset());
@@ -304,6 +318,7 @@ fn follow(session: &mut Session, sentence: &str) -> bool {
         }
         ["With", "CheckQuorum,", ..] if !sim.settings().protocol.has_check_quorum() => Vec::new(),
         ["PreVote", ..] if !sim.settings().protocol.has_pre_vote() => Vec::new(),
+        ["Wait", ..] => Vec::new(),
         ["Start", "a", "cluster"] => {
             *session = with_settings(session, sentence);
             Vec::new()

@@ -69,6 +69,9 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             tr!(for phrases, "stall-isolated-leader", node = language.who(leader)),
             with_option(repair, has_check_quorum, "stall-check-quorum"),
         ),
+        Cause::NoSuccessor { leader, .. } => {
+            (tr!(for phrases, "stall-no-successor", node = language.who(leader)), tr!("stall-wait"))
+        }
         Cause::OutdatedLog { node, ahead, repair } => (
             tr!(for phrases, "stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)),
             advise(repair),

@@ -146,15 +146,37 @@ impl Play {
         (0..TRIES).find_map(|_| phase(self.clone(), draws))
     }
 
-    /// The history before the first decision. With `has_conflict`, the node stores entries that the next leader lacks.
+    /// Elects a leader while the student and `old_leader` are cut off. With a case, the student does get the RequestVote.
+    fn elect_apart(&mut self, leader: ReplicaId, old_leader: ReplicaId, case: Option<Case>) -> Option<()> {
+        let Some(case) = case else {
+            elect(&mut self.run, leader);
+            return Some(());
+        };
+        separate(&mut self.run, &[old_leader]);
+        self.run.time_out(leader);
+        while self.run.flights().iter().any(|it| (it.0, it.1) == (leader, self.node)) && !self.run.is_leader(leader) {
+            self.step(|_, it| it.case() == case)?;
+        }
+        separate(&mut self.run, &[old_leader, self.node]);
+        deliver_all(&mut self.run);
+        Some(())
+    }
+
+    /// The history until the node rejoins the cluster. With `has_conflict`, the node stores entries that the next leader lacks.
     fn prepare(&mut self, draws: &mut Draws, has_conflict: bool) -> Option<()> {
         let first = draws.pick(self.others())?;
         let second = draws.pick(self.others().filter(|&id| id != first))?;
 
+        // These two comparisons need the extra entries, so they hardly occur once the node has caught up.
+        let [asks_shorter, asks_newer] = [2, 2].map(|odds| has_conflict && draws.below(odds) == 0);
         let run = &mut self.run;
         for leader in [first, second] {
             elect(run, leader);
             if has_conflict && leader == second {
+                if asks_shorter {
+                    run.write(leader, 1);
+                    deliver_all(run);
+                }
                 separate(run, &[second, self.node]);
             }
             run.write(leader, draws.pick([1, 1, 2])?);
@@ -165,10 +187,17 @@ impl Play {
         separate(run, &[second, self.node]);
         let mut isolated = vec![second];
         for round in 1..=missed {
+            let run = &mut self.run;
             deliver_all(run);
             let leader =
                 draws.pick(run.sim.ids().filter(|&id| ![second, self.node].contains(&id) && !run.is_leader(id)))?;
-            elect(run, leader);
+            let case = if round == 1 {
+                asks_shorter.then_some(Case::ShorterLog)
+            } else {
+                asks_newer.then_some(Case::NewerLastTerm)
+            };
+            self.elect_apart(leader, second, case)?;
+            let run = &mut self.run;
             if round == missed {
                 // The old leader stays behind, so that the student will have a follower to repair. If another node does too,
                 // the last entry is not committed before the student stores it.
@@ -216,11 +245,11 @@ impl Play {
 
     /// Ends when the node has decided enough, could win an election, and would then have a follower to repair.
     fn vote(mut self, draws: &mut Draws) -> Option<Self> {
-        let lead_max = draws.pick([0, 0, 1])?;
+        let (lead_max, earlier_votes) = (draws.pick([0, 0, 1])?, self.count(Kind::Vote));
         for event in 0..EVENTS_MAX / 2 {
             let own = self.state(self.node).filter(|it| it.role == RoleKind::Follower && it.term + 2 <= NUMBER_MAX)?;
             if FOLLOWER_DECISIONS.contains(&self.decisions.len())
-                && self.count(Kind::Vote) > 0
+                && self.count(Kind::Vote) > earlier_votes
                 && self.lead_of_yes(Kind::Vote) <= lead_max
             {
                 let logs: Vec<_> = self.others().filter_map(|id| self.state(id)).map(|it| it.last()).collect();

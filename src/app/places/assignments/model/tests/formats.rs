@@ -17,7 +17,7 @@ fn recorded_links_give_the_same_problems_and_results() {
     let lines =
         include_str!("../../../../../../tests/golden/assignments.txt").lines().filter(|it| !it.starts_with('#'));
     let lines: Vec<_> = lines.map(|line| line.split('\t').collect::<Vec<_>>()).collect();
-    assert!(lines.len() >= 5);
+    assert!(lines.len() >= 6);
     for line in lines {
         let assignment = Assignment::from_code(line[0]).unwrap();
         let seeds = assignment.seeds(&id(line[1])).into_iter().map(|(kind, seed)| format!("{}:{seed}", kind.name()));

@@ -6,7 +6,7 @@ use crate::app::places::practice::model::prompt::{headline, numbers};
 use crate::app::places::practice::model::replay::session_at;
 use crate::app::places::practice::model::review::counterexample;
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
-use crate::practice::{Field, Kind, Problem};
+use crate::practice::{Case, Field, Kind, Problem};
 use crate::scenario::Run;
 use crate::session::Session;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,6 +74,15 @@ fn a_run_passes_through_all_roles_and_no_constant_answer_does_well() {
     assert_eq!(rules, Kind::Node.marked_rules().iter().map(|rule| rule.id).collect());
     for (field, counts) in answers {
         assert!(10 * counts.values().max().unwrap() <= 6 * counts.values().sum::<usize>(), "{field}: {counts:?}");
+    }
+}
+
+#[test]
+fn each_way_in_which_two_logs_compare_occurs_in_a_tenth_of_the_runs() {
+    let runs: Vec<_> = (0..200).map(|seed| Problem::generate(Kind::Node, seed).unwrap()).collect();
+    for case in [Case::OlderLastTerm, Case::ShorterLog, Case::NewerLastTerm, Case::LongEnoughLog] {
+        let count = runs.iter().flat_map(Problem::decisions).filter(|it| it.case == case).count();
+        assert!(10 * count >= runs.len(), "{case:?}: {count}");
     }
 }
 

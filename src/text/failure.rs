@@ -49,6 +49,8 @@ pub enum Failure {
     SolutionNotSaved,
     /// The solution of an assigned challenge does not fit into a result.
     SolutionTooLong,
+    /// The URL asks for the view of a node that the run does not have, as this sentence says.
+    UnknownNode(String),
 }
 
 impl Failure {
@@ -81,7 +83,7 @@ impl Failure {
             Self::SolutionNotSaved => ("failure-solution-not-saved", ""),
             Self::SolutionTooLong => ("failure-solution-too-long", ""),
             Self::NoDemonstration => ("failure-no-demonstration", ""),
-            Self::Walkthrough(reason) => return plain(reason, 300),
+            Self::Walkthrough(reason) | Self::UnknownNode(reason) => return plain(reason, 300),
             Self::IgnoredParameters(list) => ("failure-ignored-parameters", list),
             Self::NotDeleted => ("failure-not-deleted", ""),
             Self::LogNotKept => ("failure-log-not-kept", ""),

@@ -28,7 +28,7 @@ impl RunControl<'_> {
             match text.trim().parse::<u8>().ok().filter(|number| (1..=nodes).contains(number)) {
                 Some(number) => self.see_as(Some(Viewpoint::of(ReplicaId(number - 1)))),
                 None => {
-                    *self.notice = Some(Notice::Failed(Failure::Walkthrough(label!(
+                    *self.notice = Some(Notice::Failed(Failure::UnknownNode(label!(
                         "viewpoint-no-node",
                         value = plain(&text, QUOTE_MAX),
                         nodes = nodes

@@ -1,6 +1,7 @@
 // The search in Lessons finds glossary terms, rules and rule variants, and opens them.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { button, go, moment } from "./browser.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
@@ -67,4 +68,17 @@ test("the Chinese page finds Chinese and English words, also during a lesson [qu
   assert.match(await target(page), /\p{Script=Han}/u);
   await follow(page, "日志末尾为", "规则变体");
   assert.match(await page.locator(".changes [aria-pressed=true]").first().textContent(), /leaderCommit 的上限/);
+});
+
+test("a lesson shows the sentence that was found, and opens at its chapter", async (t) => {
+  const page = await visit(t, "?screen=lessons", { real: true });
+  await page.getByRole("searchbox").fill("is a corrupted nextIndex unsafe?");
+  const result = page.locator('.hits a[href*="log-repair"]');
+  const sentence = await result.locator(".passage").textContent();
+  assert.match(sentence, /nextIndex/);
+  await result.click();
+  await page.locator(".lesson").waitFor();
+  const { chapters } = JSON.parse(readFileSync(new URL("../../lessons/en.json", import.meta.url), "utf8"))["log-repair"];
+  const { says, then } = chapters[Number(new URL(page.url()).searchParams.get("chapter")) - 1];
+  assert.ok(`${says} ${then}`.includes(sentence));
 });

@@ -7,3 +7,4 @@ pub mod progress;
 pub mod ranking;
 pub mod record;
 pub mod search;
+mod terms;

@@ -1,118 +1,91 @@
-//! Ranks short documents for a question with BM25F, in English and Chinese.
+//! Ranks documents for a question, and finds the chapter and the sentence that answer it.
 //!
-//! English words are stemmed by a few suffix rules, and Chinese text is split into pairs of characters. A stemming crate
-//! would add the tables of all its languages to the download.
+//! BM25F measures whether a document is about the question's terms. The best chapter and its best sentence add to that,
+//! so that terms count more when they occur close together.
+
+use super::terms::{is_chinese, is_typo, names_kafka, sentences, terms};
 
 /// The weight and the typical number of terms of a title, of keywords, and of a text.
-const FIELDS: [(f64, f64); 3] = [(3.0, 6.0), (2.5, 20.0), (1.0, 90.0)];
+const FIELDS: [(f64, f64); 3] = [(3.0, 6.0), (2.5, 20.0), (1.0, 60.0)];
+/// How much a field's length lowers the weight of its terms.
+const B: f64 = 0.5;
 /// BM25's saturation of the term frequency.
 const K1: f64 = 1.6;
-/// The weight of two adjacent terms, and of a word that is still being typed.
-const PHRASE: f64 = 0.6;
-const PREFIX: f64 = 0.5;
+/// The weights of two adjacent terms, of an unfinished or misspelled word, and of a single Chinese character.
+const PHRASE: f64 = 0.4;
+const GUESS: f64 = 0.7;
+const CHARACTER: f64 = 0.25;
+/// The factor for a term that is in no title and among no keywords. It may be rare, but is unlikely to be the topic.
+const INCIDENTAL: f64 = 0.7;
+/// What a term adds if it occurs in the best chapter, and in that chapter's best sentence.
+const CHAPTER: f64 = 0.15;
+const SENTENCE: f64 = 0.15;
+/// The factor for a sentence with a number but no citation, which describes an example instead of a rule.
+const EXAMPLE: f64 = 0.6;
 /// The factor for a title that starts with the whole query.
 const TITLE: f64 = 1.5;
+/// The factor for a document about KRaft unless the query has one of Kafka's words, and for the others if it has.
+const OTHER_PROTOCOL: f64 = 0.6;
 /// Results below this share of the best score are noise.
 const CUTOFF: f64 = 0.3;
 const RESULTS_MAX: usize = 20;
+const WORDS_MAX: usize = 30;
 
-const STOP_WORDS: &str = " a an and are as at be by can could do does for from happen happens how i if in is it its may \
-    mean means must my of on or raft should than that the their there this to versus vs what when which why will with \
-    work would ";
-const CHINESE_STOP_WORDS: &str = "为什么 怎么办 怎么 什么 如何 是否 可以 的 了 吗 呢 就 还 是 会";
-
-/// Each line starts with the word that replaces the others.
-const SYNONYMS: &str = "node server peer machine 节点 服务器
-leader primary master 领导者 主节点 领导人
-follower secondary 跟随者
-candidate 候选人
-crash die died dead dies kill killed fail fails failed failure failures 崩溃 宕机 故障
-majority quorum half 多数派 过半
-term epoch 任期 纪元
-entry entries record records 条目
-log 日志
-commit 提交
-elect election elections elected 选举
-vote 投票 选票
-partition netsplit 网络分区 分区
-snapshot 快照
-heartbeat 心跳
-timeout 超时
-persist persistent durable durability 持久化
-sync fsync flush 刷盘
-lose lost loss 丢失
-overwrite overwritten 覆盖
-random randomize randomized randomness 随机
-membership reconfiguration 成员变更
-earlier previous prior older 之前 更早
-reset clear cleared clears
-unavailable outage downtime
-probability likely often 概率
-repair fix inconsistency inconsistencies 修复";
-
-fn stem(word: &str) -> &str {
-    let suffixes =
-        ["ations", "ation", "ating", "ated", "ates", "ate", "ies", "ied", "ing", "ed", "es", "s", "ly", "y", "e"];
-    let strip = |suffix: &&str| word.strip_suffix(suffix).filter(|stem| stem.len() >= 3 && !word.ends_with("ss"));
-    let stem = suffixes.iter().find_map(strip).unwrap_or(word);
-    // "committed" and "commit" must agree.
-    match stem.as_bytes() {
-        [.., before, last] if before == last && last.is_ascii_lowercase() => &stem[..stem.len() - 1],
-        _ => stem,
-    }
+/// The text of a document.
+#[derive(Clone, Copy)]
+pub struct Source<'a> {
+    /// One line for each language.
+    pub title: &'a str,
+    pub keywords: &'a str,
+    pub chapters: &'a [&'a str],
+    /// Scales the document's scores.
+    pub weight: f64,
+    pub is_kafka: bool,
 }
 
-fn synonyms() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let lines = SYNONYMS.lines().filter_map(|line| line.split_once(' '));
-    lines.flat_map(|(word, others)| others.split(' ').map(move |other| (other, word)))
+struct Sentence {
+    text: String,
+    terms: String,
+    weight: f64,
 }
 
-const fn is_chinese(letter: char) -> bool {
-    matches!(letter, '\u{3400}'..='\u{9fff}')
-}
-
-/// The terms of a text, each with a space before and after it.
-fn terms(text: &str, synonyms: &[(&str, &str)]) -> String {
-    let mut text = text.to_lowercase().replace("’s", "").replace("'s", "");
-    if text.contains(is_chinese) {
-        let words = synonyms.iter().copied().filter(|(word, _)| !word.is_ascii());
-        for (word, replacement) in words.chain(CHINESE_STOP_WORDS.split(' ').map(|word| (word, ""))) {
-            text = text.replace(word, &format!(" {replacement} "));
-        }
+impl Sentence {
+    fn new(text: &str) -> Self {
+        let is_example = text.contains(|it: char| it.is_ascii_digit()) && !text.contains('§') && !text.contains("KIP");
+        Self { text: text.into(), terms: terms(text), weight: if is_example { EXAMPLE } else { 1.0 } }
     }
-    let mut terms = String::from(" ");
-    let letters: Vec<char> = text.chars().collect();
-    for run in letters
-        .chunk_by(|&one, &next| (is_chinese(one), one.is_alphanumeric()) == (is_chinese(next), next.is_alphanumeric()))
-    {
-        if is_chinese(run[0]) {
-            run.windows(run.len().min(2)).for_each(|pair| terms.extend(pair.iter().chain(&[' '])));
-        } else if run[0].is_alphanumeric() {
-            let word: String = run.iter().collect();
-            if !STOP_WORDS.split(' ').any(|stop| stop == word) {
-                terms += stem(synonyms.iter().find(|(other, _)| *other == word).map_or(&word, |(_, word)| word));
-                terms.push(' ');
-            }
-        }
-    }
-    terms
 }
 
 struct Document {
     /// The terms of each field, and the weight of one occurrence there.
     fields: [(String, f64); 3],
+    /// The terms of each line of the title.
+    titles: Vec<String>,
+    chapters: Vec<Vec<Sentence>>,
     weight: f64,
+    is_kafka: bool,
 }
 
+/// Something to look for among the terms of a text.
+struct Pattern {
+    text: String,
+    /// Includes its rarity.
+    weight: f64,
+    /// By document.
+    frequencies: Vec<f64>,
+}
+
+pub struct Match<'a> {
+    /// In the order in which they were added.
+    pub document: usize,
+    /// The best chapter and its best statement, unless only the title or the keywords match.
+    pub passage: Option<(usize, &'a str)>,
+    score: f64,
+}
+
+#[derive(Default)]
 pub struct Index {
-    synonyms: Vec<(&'static str, &'static str)>,
     documents: Vec<Document>,
-}
-
-impl Default for Index {
-    fn default() -> Self {
-        Self { synonyms: synonyms().collect(), documents: Vec::new() }
-    }
 }
 
 #[expect(clippy::cast_precision_loss, reason = "counts of words")]
@@ -120,53 +93,117 @@ const fn float(count: usize) -> f64 {
     count as f64
 }
 
-impl Index {
-    /// Adds a title, its keywords and its text. `weight` scales the document's scores.
-    pub fn add(&mut self, texts: [&str; 3], weight: f64) {
-        let fields = [0, 1, 2].map(|field| {
-            let (terms, (weight, typical)) = (terms(texts[field], &self.synonyms), FIELDS[field]);
-            let length = float(terms.matches(' ').count() - 1);
-            (terms, weight / (0.5 + 0.5 * length / typical))
-        });
-        self.documents.push(Document { fields, weight });
+/// The weight of the patterns that occur in some sentences.
+fn coverage(patterns: &[&Pattern], sentences: &[Sentence]) -> f64 {
+    let occurs = |pattern: &Pattern| sentences.iter().any(|it| it.terms.contains(&pattern.text));
+    patterns.iter().filter(|it| occurs(it)).map(|it| it.weight).sum()
+}
+
+impl Document {
+    fn frequency(&self, pattern: &str) -> f64 {
+        self.fields.iter().map(|(terms, weight)| weight * float(terms.matches(pattern).count())).sum()
     }
 
-    /// The numbers of the matching documents, the best first.
-    pub fn rank(&self, query: &str) -> Vec<usize> {
-        let terms = terms(query, &self.synonyms);
-        let words: Vec<&str> = terms.split_whitespace().take(30).collect();
-        let mut scores = vec![0.0; self.documents.len()];
-        for (place, word) in words.iter().enumerate() {
-            let is_new = !words[..place].contains(word);
-            if is_new && !self.score(&format!(" {word} "), 1.0, &mut scores) {
-                self.score(&format!(" {word}"), PREFIX, &mut scores);
-            }
-            if let Some(next) = words.get(place + 1) {
-                self.score(&format!(" {word} {next} "), PHRASE, &mut scores);
+    /// A question counts for its chapter, but is no answer.
+    fn best_passage(&self, patterns: &[&Pattern]) -> (f64, Option<(usize, &str)>) {
+        let mut best = (0.0, None);
+        for (number, chapter) in self.chapters.iter().enumerate() {
+            let context = CHAPTER * coverage(patterns, chapter);
+            for sentence in chapter.iter().filter(|it| context > 0.0 && !it.text.ends_with(['?', '？'])) {
+                let score = context + SENTENCE * sentence.weight * coverage(patterns, std::slice::from_ref(sentence));
+                // A chapter sets the scene before it concludes, so the later of equal sentences wins.
+                if score >= best.0 {
+                    best = (score, Some((number, sentence.text.as_str())));
+                }
             }
         }
-        for (score, document) in scores.iter_mut().zip(&self.documents) {
-            *score *= if document.fields[0].0.starts_with(&terms) { TITLE } else { 1.0 };
+        best
+    }
+}
+
+impl Index {
+    pub fn add(&mut self, Source { title, keywords, chapters, weight, is_kafka }: Source<'_>) {
+        let chapters: Vec<Vec<_>> =
+            chapters.iter().map(|it| sentences(it).into_iter().map(Sentence::new).collect()).collect();
+        let text = chapters.iter().flatten().map(|it| it.terms.as_str()).collect();
+        let mut fields = [terms(title), terms(keywords), text].map(|terms| (terms, 0.0));
+        for (field, (weight, typical)) in fields.iter_mut().zip(FIELDS) {
+            field.1 = weight / (1.0 - B + B * float(field.0.split_whitespace().count()) / typical);
         }
-        let least = CUTOFF * scores.iter().copied().fold(0.0, f64::max);
-        let mut found: Vec<_> = (0..scores.len()).filter(|&number| scores[number] > least).collect();
-        // The bits of positive numbers are in the same order as the numbers.
-        found.sort_by_key(|&number| std::cmp::Reverse(scores[number].to_bits()));
-        found.truncate(RESULTS_MAX);
+        self.documents.push(Document {
+            fields,
+            titles: title.lines().map(terms).collect(),
+            chapters,
+            weight,
+            is_kafka,
+        });
+    }
+
+    /// The matching documents, the best first.
+    pub fn rank(&self, query: &str) -> Vec<Match<'_>> {
+        let (terms, is_kafka) = (terms(query), names_kafka(query));
+        let patterns = self.patterns(&terms);
+
+        let mut found: Vec<Match<'_>> = Vec::new();
+        for (number, document) in self.documents.iter().enumerate() {
+            let present: Vec<_> = patterns.iter().filter(|it| it.frequencies[number] > 0.0).collect();
+            let (mut score, passage) = document.best_passage(&present);
+            for Pattern { weight, frequencies, .. } in present {
+                score += weight * frequencies[number] / (frequencies[number] + K1);
+            }
+            score *= document.weight;
+            score *= if document.titles.iter().any(|it| it.starts_with(&terms)) { TITLE } else { 1.0 };
+            score *= if document.is_kafka == is_kafka { 1.0 } else { OTHER_PROTOCOL };
+            found.insert(found.partition_point(|it| it.score >= score), Match { document: number, passage, score });
+            found.truncate(RESULTS_MAX);
+        }
+        let least = found.first().map_or(0.0, |best| CUTOFF * best.score);
+        found.retain(|it| it.score > least);
         found
     }
 
-    /// Adds the scores of one pattern, and says whether any document has it.
-    fn score(&self, pattern: &str, weight: f64, scores: &mut [f64]) -> bool {
-        let frequency = |document: &Document| -> f64 {
-            document.fields.iter().map(|(terms, weight)| weight * float(terms.matches(pattern).count())).sum()
+    fn patterns(&self, terms: &str) -> Vec<Pattern> {
+        let words: Vec<&str> = terms.split_whitespace().take(WORDS_MAX).collect();
+        let mut patterns: Vec<Pattern> = Vec::new();
+        // Returns whether any document has the pattern.
+        let mut add = |text: String, weight| {
+            patterns.iter().any(|it| it.text == text)
+                || self.pattern(text, weight).map(|it| patterns.push(it)).is_some()
         };
-        let frequencies: Vec<f64> = self.documents.iter().map(frequency).collect();
-        let count = frequencies.iter().filter(|&&frequency| frequency > 0.0).count();
-        let rarity = (1.0 + (float(scores.len() - count) + 0.5) / (float(count) + 0.5)).ln();
-        for ((score, frequency), document) in scores.iter_mut().zip(frequencies).zip(&self.documents) {
-            *score += weight * document.weight * rarity * frequency / (frequency + K1);
+        for (place, word) in words.iter().enumerate() {
+            if word.starts_with(is_chinese) {
+                // Words with a similar meaning often share a character.
+                word.chars().for_each(|letter| _ = add(letter.into(), CHARACTER));
+                if word.chars().count() > 1 {
+                    add(format!(" {word} "), 1.0);
+                }
+            } else if !add(format!(" {word} "), 1.0)
+                && !add(format!(" {word}"), GUESS)
+                && let Some(meant) = self.correction(word)
+            {
+                add(format!(" {meant} "), GUESS);
+            }
+            if let Some(next) = words.get(place + 1) {
+                add(format!(" {word} {next} "), PHRASE);
+                // "next index" means nextIndex.
+                add(format!(" {word}{next} "), 1.0);
+            }
         }
-        count > 0
+        patterns
+    }
+
+    fn pattern(&self, text: String, weight: f64) -> Option<Pattern> {
+        let frequencies: Vec<f64> = self.documents.iter().map(|it| it.frequency(&text)).collect();
+        let count = frequencies.iter().filter(|&&frequency| frequency > 0.0).count();
+        let rarity = (1.0 + (float(frequencies.len() - count) + 0.5) / (float(count) + 0.5)).ln();
+        let is_topic = self.documents.iter().flat_map(|it| &it.fields[..2]).any(|it| it.0.contains(&text));
+        let weight = if is_topic { weight } else { weight * INCIDENTAL };
+        (count > 0).then_some(Pattern { text, weight: weight * rarity, frequencies })
+    }
+
+    /// A known term of which an unknown one is a misspelling. A short word resembles too many others.
+    fn correction(&self, word: &str) -> Option<&str> {
+        let mut known = self.documents.iter().flat_map(|it| &it.fields).flat_map(|it| it.0.split(' '));
+        (word.len() >= 6).then(|| known.find(|it| is_typo(word, it)))?
     }
 }

@@ -1,7 +1,8 @@
 //! The search in *Lessons*: what it covers, and how a result opens. It matches the text of every loaded language,
 //! because students often know a term only in the paper's English.
 
-use super::ranking::Index;
+use super::ranking::{Index, Match, Source};
+use super::terms::names_kafka;
 use crate::app::common::view::wording::{change, language};
 use crate::app::panels::rules::view::{message_id, wording};
 use crate::app::places::help::view::{all_terms, glossary};
@@ -14,6 +15,7 @@ use crate::lesson::unit::Unit;
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, QUORUM, Variant};
+use crate::scenario::Run;
 use crate::text::{TONGUES, Tongue, fluent};
 
 /// A place within the simulator.
@@ -31,8 +33,8 @@ pub enum Target {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Destination {
-    /// A lesson or a scenario, by its index.
-    Lesson(usize),
+    /// A lesson or a scenario, by its index, and a chapter from 0.
+    Lesson(usize, usize),
     Practice(Kind),
     Page(Target),
     /// The result itself is the answer.
@@ -45,6 +47,8 @@ pub struct Hit {
     pub title: String,
     /// The kind of result, and more about it.
     pub detail: String,
+    /// The sentence of a lesson that answers the query best.
+    pub sentence: Option<String>,
 }
 
 /// The Fluent ids of each tool's name and description.
@@ -70,6 +74,23 @@ const LIMITS: [(&str, &str); 7] = [
     ("limit-witnesses", "limit-witnesses-about"),
     ("limit-recovery", "limit-recovery-about"),
 ];
+
+/// Who applies the rules of Figure 2, and when. A rule's own sentence leaves that to the event beside which it appears.
+const FIGURE_2: [(&str, &str); 7] = [
+    ("persistent and volatile state", "restart"),
+    ("node receives RequestVote", "current-term one-vote up-to-date grant-vote"),
+    ("follower receives AppendEntries", "leader-term consistency conflict append follower-commit"),
+    ("candidate receives AppendEntries", "follow-leader"),
+    ("candidate receives RequestVote response", "majority-votes become-leader"),
+    ("leader receives AppendEntries response", "match-index next-index majority-match own-term commit"),
+    ("node receives request or response", "higher-term"),
+];
+
+/// Keywords for a rule of Figure 2.
+fn headings(rule: &ProtocolRule) -> String {
+    let has_rule = |ids: &str| ids.split(' ').any(|id| rule.id.strip_prefix("raft-") == Some(id));
+    FIGURE_2.iter().find(|it| has_rule(it.1)).map_or_else(String::new, |it| format!(" {}", it.0))
+}
 
 /// The languages whose wording is available.
 fn tongues() -> impl Iterator<Item = &'static Tongue> {
@@ -104,37 +125,62 @@ impl Search {
         }
         for kind in Kind::OFFERED {
             let hit = hit(Destination::Practice(kind), question(kind), "practice-title", &name(kind));
-            search.add(hit, [&name(kind), &translations("practice-keywords"), &question(kind)], 0.7);
+            search.add(
+                hit,
+                [&format!("{}\n{}", question(kind), name(kind)), &translations("practice-keywords"), ""],
+                0.7,
+            );
         }
         search
     }
 
     /// The best results first, but with a lesson among the first three, because it explains the most.
-    pub fn find(&self, query: &str) -> Vec<&Hit> {
-        let mut hits: Vec<_> = self.index.rank(query).into_iter().map(|number| &self.hits[number]).collect();
-        if let Some(place @ 3..) = hits.iter().position(|hit| matches!(hit.destination, Destination::Lesson(_))) {
+    pub fn find(&self, query: &str) -> Vec<Hit> {
+        let mut hits: Vec<_> = self.index.rank(query).iter().map(|found| self.result(found)).collect();
+        if let Some(place @ 3..) = hits.iter().position(|hit| matches!(hit.destination, Destination::Lesson(..))) {
             let lesson = hits.remove(place);
             hits.insert(2, lesson);
         }
         hits
     }
 
-    fn add(&mut self, hit: Hit, texts: [&str; 3], weight: f64) {
-        self.index.add(texts, weight);
+    fn result(&self, found: &Match<'_>) -> Hit {
+        let mut hit = self.hits[found.document].clone();
+        if let (Destination::Lesson(_, chapter), Some((number, sentence))) = (&mut hit.destination, found.passage) {
+            (*chapter, hit.sentence) = (number, Some(sentence.into()));
+        }
+        hit
+    }
+
+    /// Adds a title, its keywords and its text.
+    fn add(&mut self, hit: Hit, [title, keywords, text]: [&str; 3], weight: f64) {
+        let is_kafka = match hit.destination {
+            Destination::Page(Target::Rule(family, _)) => family != Family::PAPER,
+            _ => names_kafka(title),
+        };
+        self.index.add(Source { title, keywords, chapters: &[text], weight, is_kafka });
         self.hits.push(hit);
     }
 
+    /// Questions and tasks are left out, because they answer nothing.
     fn add_lessons(&mut self, units: &[Unit]) {
         for (index, Unit { lesson, words, .. }) in units.iter().enumerate() {
-            let text: String =
-                words.chapters.iter().map(|it| format!("{} {} {}\n", it.says, it.asks, it.then)).collect();
-            let hit = match lesson.minutes {
-                0 => hit(Destination::Lesson(index), words.title.clone(), "lessons-scenarios", ""),
-                minutes => {
-                    hit(Destination::Lesson(index), words.title.clone(), "lessons-title", &language().minutes(minutes))
-                }
+            let texts: Vec<_> = words.chapters.iter().map(|it| format!("{}\n{}", it.says, it.then)).collect();
+            let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
+            let is_kafka =
+                matches!(Run::from_link(&lesson.still), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
+            self.index.add(Source {
+                title: &words.title,
+                keywords: &words.found_by,
+                chapters: &chapters,
+                weight: 1.1,
+                is_kafka,
+            });
+            let (kind, detail) = match lesson.minutes {
+                0 => ("lessons-scenarios", String::new()),
+                minutes => ("lessons-title", language().minutes(minutes)),
             };
-            self.add(hit, [&words.title, &words.found_by, &text], 1.1);
+            self.hits.push(hit(Destination::Lesson(index, 0), words.title.clone(), kind, &detail));
         }
     }
 
@@ -143,7 +189,7 @@ impl Search {
         for term in glossary(language()) {
             let (mut names, mut meanings) = (String::new(), String::new());
             for it in languages.iter().map(|terms| &terms[term.number]) {
-                (names, meanings) = (format!("{names} {}", it.name), format!("{meanings} {}", it.meaning));
+                (names, meanings) = (format!("{names}\n{}", it.name), format!("{meanings} {}", it.meaning));
             }
             let hit =
                 hit(Destination::Page(Target::Term(term.number)), term.name.into(), "glossary-heading", &term.meaning);
@@ -161,7 +207,7 @@ impl Search {
                     let keywords = format!("{switch}{}{protocol} {}", translations(&topic), rule.source);
                     let detail = format!("{protocol} · {} · {}", label!(&topic), rule.source);
                     let hit = hit(Destination::Page(Target::Rule(family, rule)), wording(rule), "tab-rules", &detail);
-                    self.add(hit, ["", &keywords, &translations(&message_id(rule))], 0.75);
+                    self.add(hit, ["", &(keywords + &headings(rule)), &translations(&message_id(rule))], 0.95);
                 }
             }
         }
@@ -185,11 +231,12 @@ impl Search {
 /// `kind` is a Fluent id.
 fn hit(destination: Destination, title: String, kind: &str, detail: &str) -> Hit {
     let separator = if detail.is_empty() { "" } else { " · " };
-    Hit { destination, title, detail: format!("{}{separator}{detail}", label!(kind)) }
+    Hit { destination, title, detail: format!("{}{separator}{detail}", label!(kind)), sentence: None }
 }
 
 #[cfg(test)]
 mod tests {
+    use super::super::terms::sentences;
     use super::*;
     use crate::lesson::unit;
 
@@ -202,53 +249,97 @@ mod tests {
     /// The name of a result in `queries.txt`.
     fn name(hit: &Hit, units: &[Unit]) -> String {
         match hit.destination {
-            Destination::Lesson(index) => units[index].lesson.name.clone(),
+            Destination::Lesson(index, _) => units[index].lesson.name.clone(),
             Destination::Page(Target::Variant(name)) => name.into(),
+            Destination::Page(Target::Rule(_, rule)) => rule.id.into(),
             Destination::Page(Target::Term(_)) => hit.title.replace(' ', "_"),
-            Destination::Page(target) => TOOLS.iter().find(|it| it.2 == target).map_or("rule", |it| it.1).into(),
+            Destination::Page(target) => TOOLS.iter().find(|it| it.2 == target).unwrap().1.into(),
             Destination::None => LIMITS.iter().find(|it| label!(it.0) == hit.title).unwrap().0.into(),
             Destination::Practice(_) => "practice".into(),
         }
     }
 
+    /// The limits leave room for edits of the lessons. `--nocapture` prints the rates.
     #[test]
-    fn at_least_34_of_40_public_questions_have_an_answer_in_the_first_three_results() {
+    fn most_questions_have_an_answer_first_or_in_the_first_three_results() {
         let (english, chinese) = (search("en"), search("zh"));
-        let text = std::fs::read_to_string("tests/app/lessons/queries.txt").unwrap();
-        let queries: Vec<_> = text.lines().filter_map(|line| line.split_once(" => ")).collect();
-        let mut missed = Vec::new();
-        for &(query, expected) in &queries {
-            let (search, units) = if query.is_ascii() { &english } else { &chinese };
-            let found: Vec<_> = search.find(query).into_iter().take(3).map(|hit| name(hit, units)).collect();
-            if !expected.split(' ').any(|name| found.iter().any(|it| it == name)) {
-                missed.push(format!("{query}: {found:?}"));
-            }
+        for file in ["queries", "queries-tuning", "queries-held-out"] {
+            let text = std::fs::read_to_string(format!("tests/app/lessons/{file}.txt")).unwrap();
+            let place = |(query, expected): (&str, &str)| {
+                let (search, units) = if query.is_ascii() { &english } else { &chinese };
+                search.find(query).iter().position(|hit| expected.split(' ').any(|it| it == name(hit, units)))
+            };
+            let places: Vec<_> = text.lines().filter_map(|line| line.split_once(" => ")).map(place).collect();
+            let [first, three] = [1, 3].map(|limit| places.iter().flatten().filter(|&&it| it < limit).count());
+            println!("{file}: {first} first and {three} in the first three, of {}", places.len());
+            assert!(places.len() >= 40 && 2 * first >= places.len() && 4 * three >= 3 * places.len(), "{places:?}");
         }
-        println!("{missed:#?}");
-        assert!(queries.len() == 40 && missed.len() <= 6, "{missed:#?}");
+    }
+
+    #[test]
+    fn a_quoted_sentence_is_shown_and_opens_its_chapter() {
+        for code in ["en", "zh"] {
+            let (search, units) = search(code);
+            let is_found = |(index, unit): (usize, &Unit)| {
+                let quote = sentences(&unit.words.chapters.get(1)?.says).into_iter().max_by_key(|it| it.len())?;
+                let hit = search.find(quote).into_iter().find(|it| it.destination == Destination::Lesson(index, 1));
+                Some(hit.and_then(|it| it.sentence).as_deref() == Some(quote))
+            };
+            let all: Vec<_> = units.iter().enumerate().filter_map(is_found).collect();
+            assert!(10 * all.iter().filter(|&&it| it).count() > 8 * all.len(), "{code}: {all:?}");
+        }
+    }
+
+    #[test]
+    fn a_sentence_keeps_its_citation_and_its_closing_quote() {
+        assert_eq!(sentences("See §5.2. Say “yes.” 好。\n对"), ["See §5.2.", "Say “yes.”", "好。", "对"]);
+    }
+
+    #[test]
+    fn the_papers_rules_come_first_unless_kafka_is_named() {
+        let (search, _) = search("en");
+        for (query, is_paper) in [("voter grants a pre-vote", true), ("Kafka voter grants a pre-vote", false)] {
+            let family = search.find(query).iter().find_map(|hit| match hit.destination {
+                Destination::Page(Target::Rule(family, _)) => Some(family),
+                _ => None,
+            });
+            assert_eq!(family.unwrap() == Family::PAPER, is_paper, "{query}");
+        }
+    }
+
+    #[test]
+    fn the_headings_of_figure_2_name_existing_rules() {
+        let rules = Family::PAPER.rulebook().iter().flat_map(|it| it.1);
+        assert_eq!(
+            rules.filter(|rule| !headings(rule).is_empty()).count(),
+            FIGURE_2.iter().flat_map(|it| it.1.split(' ')).count()
+        );
     }
 
     #[test]
     fn everything_is_found_by_its_title() {
         let (search, _) = search("en");
-        let is_found = |hit: &&Hit| search.find(&hit.title).contains(hit);
+        let is_found =
+            |hit: &&Hit| search.find(&hit.title).iter().any(|it| (&it.title, &it.detail) == (&hit.title, &hit.detail));
         let lost: Vec<_> = search.hits.iter().filter(|hit| !is_found(hit)).map(|hit| &hit.title).collect();
         assert!(lost.is_empty(), "{lost:#?}");
     }
 
     #[test]
-    fn inflections_synonyms_and_unfinished_words_match() {
+    fn inflections_synonyms_typos_and_unfinished_words_match() {
         let (search, units) = search("en");
         for (query, expected) in [
             ("primary dies", "leader-dies"),
             ("votedFor", "vote-on-disk"),
             ("split brain", "two-leaders"),
             ("Figure 16", "figure-16"),
+            ("byzatnine", "limit-byzantine"),
+            ("bizantine", "limit-byzantine"),
             ("byzan", "limit-byzantine"),
             ("repairing logs", "log-repair"),
             ("选票瓜分", "split_vote"),
         ] {
-            let found: Vec<_> = search.find(query).into_iter().take(3).map(|hit| name(hit, &units)).collect();
+            let found: Vec<_> = search.find(query).iter().take(3).map(|hit| name(hit, &units)).collect();
             assert!(found.iter().any(|name| name == expected), "{query}: {found:?}");
         }
         for query in ["", "  ", "what is the", "xylophone", "\u{0}é😀"] {

@@ -13,6 +13,12 @@ pub fn link(href: String, title: String, detail: String) -> Html {
     html! { <li><a {href}>{ content(title, detail) }</a></li> }
 }
 
+/// A lesson, with the sentence that was found in it.
+pub fn passage(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
+    let sentence = sentence.map(|it| html! { <><span class="passage">{ it }</span>{ " " }</> });
+    html! { <li><a {href}><b>{ title }</b>{ " " }{ sentence }<small>{ detail }</small></a></li> }
+}
+
 pub fn button(target: Target, title: String, detail: String, on: &Callback<ListMsg>) -> Html {
     let onclick = on.reform(move |_| ListMsg::Show(target));
     html! { <li><button type="button" {onclick}>{ content(title, detail) }</button></li> }

@@ -182,13 +182,22 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     // The index is built at the first key, and again when the lessons have loaded.
     let index =
         use_memo((is_searching, all.as_ptr()), |_| if is_searching { Search::new(all) } else { Search::default() });
-    let result = |Hit { destination, title, detail }: Hit| match destination {
-        Destination::Lesson(index) => hits::link(link(&all[index], *is_protocol_view), title, detail),
+    let result = |Hit { destination, title, detail, sentence }: Hit| match destination {
+        Destination::Lesson(index, chapter) => {
+            let unit = &all[index];
+            // A scenario is a link to a run, which opens at its start.
+            let href = if chapter == 0 || unit.lesson.chapters.is_empty() {
+                link(unit, *is_protocol_view)
+            } else {
+                chapter_link(unit, LessonStart { chapter, ..LessonStart::default() })
+            };
+            hits::passage(href, title, sentence, detail)
+        }
         Destination::Practice(kind) => hits::link(address::of(Request::of(kind)), title, detail),
         Destination::Page(target) => hits::button(target, title, detail, on),
         Destination::None => hits::text(title, detail),
     };
-    let results: Vec<Html> = index.find(search).into_iter().cloned().map(result).collect();
+    let results: Vec<Html> = index.find(search).into_iter().map(result).collect();
 
     html! {
         <>

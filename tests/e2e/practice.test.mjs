@@ -154,6 +154,8 @@ for (const [seed, how, lang, options, select] of [[1, "by keyboard [quick]", "en
     const decisions = JSON.parse(runs[seed].match(/\[.*/)[0]);
     for (const [index, parts] of decisions.entries()) {
       if (index === 3) await page.reload();
+      const check = await page.locator(".answer .primary").boundingBox();
+      assert.ok(check.y + check.height <= page.viewportSize().height, `decision ${index + 1} needs scrolling`);
       await submit(page, "node", index === 0 ? parts.with(1, wrong(parts[1])) : parts, select);
       await select(page.locator(".feedback .primary"));
     }

@@ -138,3 +138,12 @@ test("the chain and the reason of every counterexample are in view on a laptop",
   }
   assert.deepEqual(hidden, []);
 });
+
+test("on a phone, the chain stands below its diagram", async (t) => {
+  const page = await visit(t, LOST_WRITE, { ...real, viewport: { width: 390, height: 700 } });
+  await button(page, "Why?").click();
+  await verdict(page);
+  const [diagram, chain] = await Promise.all([".causes", ".chain"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(diagram.y + diagram.height <= chain.y && diagram.height > 180);
+  await page.locator(".chain .cause button").click();
+});

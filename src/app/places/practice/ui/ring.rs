@@ -63,6 +63,7 @@ impl Component for Ring {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &RingProps) -> bool {
+        self.viewport.is_captioned = ctx.props().picture.badges.iter().any(|it| it.last_heard.is_some());
         self.viewport.show(&ctx.props().picture.scene, ctx.props().at_us, &[]);
         true
     }

@@ -72,6 +72,8 @@ impl Root {
             (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some() || badges.work.is_some());
         self.main.badged = badged.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
         self.main.motion.load_work(self.badges.iter().map(|badges| badges.work_us).collect());
+        self.main.is_captioned = self.app.page().viewpoint.main.is_some();
+        self.beside.is_captioned = self.main.is_captioned;
         self.main.show(scene, at_us, &delivered);
         if let Some(scene) = self.app.page().scene_beside() {
             self.beside.show(scene, at_us, &[]);

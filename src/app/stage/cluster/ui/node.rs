@@ -111,7 +111,10 @@ pub fn Node(props: &NodeProps) -> Html {
     // The caption says what has no room inside the node.
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
     let is_implied = |it: &str| word_fits && (it == node.word || node.is_observer && it == label!("table-non-member"));
-    let membership = badges.membership.as_deref().filter(|it| has_word && !is_implied(it));
+    let membership =
+        badges.membership.as_deref().filter(|&it| has_word && !is_implied(it) || it == label!("viewpoint-you"));
+    // Small nodes stand too close for the longest caption, and the lack of a time says the same.
+    let last_heard = badges.last_heard.as_ref().filter(|&it| has_word || *it != label!("viewpoint-never"));
     let caption = membership.or(role);
     // A vote is the caption, or else it takes the place that a candidate has for its tally.
     let vote_caption = voted_for.as_deref().filter(|_| *has_margin && caption.is_none());
@@ -143,7 +146,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
             }
-            if let Some(when) = &badges.last_heard {
+            if let Some(when) = last_heard {
                 <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.clone() }</text>
             }
             if let Some(value) = &badges.value {

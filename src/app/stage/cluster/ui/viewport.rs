@@ -18,6 +18,8 @@ pub struct Viewport {
     pub floor: Option<Rc<Floor>>,
     /// The nodes that show their clock rate or their work.
     pub badged: ReplicaSet,
+    /// Whether every node has a caption, as in the view of one node.
+    pub is_captioned: bool,
     ground: Option<Ground>,
 }
 
@@ -30,8 +32,9 @@ impl Viewport {
             self.floor = Some(Rc::new(Floor::new(scene, ground)));
         }
         if let Some(floor) = &mut self.floor {
-            if floor.badged != self.badged {
-                Rc::make_mut(floor).badged = self.badged;
+            if (floor.badged, floor.is_captioned) != (self.badged, self.is_captioned) {
+                let floor = Rc::make_mut(floor);
+                (floor.badged, floor.is_captioned) = (self.badged, self.is_captioned);
             }
             self.motion.prepare(scene, floor, at_us, delivered);
         }

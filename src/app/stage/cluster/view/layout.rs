@@ -76,6 +76,8 @@ pub struct Floor {
     pub(crate) cuts: Cuts,
     /// The nodes that show their clock rate or their work, which labels must not cover.
     pub(crate) badged: ReplicaSet,
+    /// Whether every node has a caption even without a margin, as in the view of one node.
+    pub(crate) is_captioned: bool,
 }
 
 impl Plan {
@@ -144,6 +146,7 @@ impl Floor {
             mend: None,
             cuts,
             badged: ReplicaSet::default(),
+            is_captioned: false,
             plan,
         }
     }

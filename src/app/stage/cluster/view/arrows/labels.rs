@@ -54,7 +54,9 @@ impl Obstacles {
             rects.push(line((x, y + radius), 1.6));
             rects.push(line((x, y - radius - 0.25 * rem), if floor.badged.contains(node.id) { 2.4 } else { 1.9 }));
             let caption_y = if floor.is_upper(index) { -spot.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
-            rects.extend(floor.has_margin(index).then(|| line((x, y + caption_y), 2.1)));
+            rects.extend((floor.has_margin(index) || floor.is_captioned).then(|| line((x, y + caption_y), 2.1)));
+            // A tally moves the caption below the node.
+            rects.extend((floor.is_captioned && node.votes.is_some()).then(|| line((x, y + radius + 1.05 * rem), 1.0)));
         }
         let half = (floor.client_radius() + 0.2 * rem, floor.client_radius() + 0.4 * rem);
         rects.extend(floor.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half }));

@@ -157,7 +157,7 @@ stall-lost-disks = { $nodes } lost { $count ->
 stall-partitioned = no side of the partition has enough running voters for a majority
 stall-disconnected = no voter can exchange messages with a majority in both directions
 stall-isolated-leader = { $node } remains the leader, but cannot exchange messages with a majority
-stall-no-successor = { $node } is cut off from a majority, whose elections have not produced a new leader yet
+stall-no-successor = { $node } is isolated from a majority, whose elections have not produced a new leader yet
 stall-outdated-log = { $node } can reach a majority, but its log is less up-to-date than that of { $nodes }
 stall-unaware-voters = { $nodes } { $count ->
         [one] has not learned of becoming a voter, and rejects

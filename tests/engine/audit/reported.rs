@@ -267,7 +267,7 @@ fn an_isolated_leader_is_not_blamed_while_a_majority_holds_elections() {
     let run = open_link(cases::FAILED_SUCCESSION);
     assert_eq!(
         headline(&run),
-        "Writes are not committing: node 3 is cut off from a majority, whose elections have not produced a new leader yet. \
+        "Writes are not committing: node 3 is isolated from a majority, whose elections have not produced a new leader yet. \
          Wait for another election."
     );
 }

@@ -91,7 +91,7 @@ const CAUSES: [(&str, Check); 25] = [
             && !has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
             && !can_replace(sim, node(&parts[0]))
     }),
-    ("{nodes} is cut off from a majority, whose elections have not produced a new leader yet", |sim, parts| {
+    ("{nodes} is isolated from a majority, whose elections have not produced a new leader yet", |sim, parts| {
         let leader = node(&parts[0]);
         newest_leader(sim) == Some(leader)
             && !has_quorum(sim, leader, |from, to| delivers(sim, from, to))

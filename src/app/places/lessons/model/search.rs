@@ -11,6 +11,7 @@ use crate::app::places::what_if::model::state::Tab;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 use crate::label;
+use crate::lesson::story::Story;
 use crate::lesson::unit::Unit;
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
@@ -147,7 +148,7 @@ impl Search {
     fn result(&self, found: &Match<'_>) -> Hit {
         let mut hit = self.hits[found.document].clone();
         if let (Destination::Lesson(_, chapter), Some((number, sentence))) = (&mut hit.destination, found.passage) {
-            (*chapter, hit.sentence) = (number, Some(sentence.into()));
+            (*chapter, hit.sentence) = (*chapter + number, Some(sentence.into()));
         }
         hit
     }
@@ -164,9 +165,13 @@ impl Search {
 
     /// Questions and tasks are left out, because they answer nothing.
     fn add_lessons(&mut self, units: &[Unit]) {
-        for (index, Unit { lesson, words, .. }) in units.iter().enumerate() {
+        for (index, Unit { lesson, words, story, .. }) in units.iter().enumerate() {
             let texts: Vec<_> = words.chapters.iter().map(|it| format!("{}\n{}", it.says, it.then)).collect();
             let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
+            if let Some(story) = story {
+                self.add_story(index, story, &chapters);
+                continue;
+            }
             let is_kafka =
                 matches!(Run::from_link(&lesson.still), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
             self.index.add(Source {
@@ -181,6 +186,22 @@ impl Search {
                 minutes => ("lessons-title", language().minutes(minutes)),
             };
             self.hits.push(hit(Destination::Lesson(index, 0), words.title.clone(), kind, &detail));
+        }
+    }
+
+    /// Each part is a result of its own, because the whole story is about everything.
+    fn add_story(&mut self, index: usize, story: &Story, texts: &[&str]) {
+        for (part, name) in story.text.parts.iter().enumerate() {
+            let (start, title) = (story.start_of(part), format!("{} · {name}", story.text.title));
+            let keywords = if part == 0 { &story.text.found_by } else { "" };
+            self.index.add(Source {
+                title: &title,
+                keywords,
+                chapters: &texts[start..story.start_of(part + 1)],
+                weight: 1.0,
+                is_kafka: false,
+            });
+            self.hits.push(hit(Destination::Lesson(index, start), title, "lessons-title", ""));
         }
     }
 
@@ -242,7 +263,10 @@ mod tests {
 
     fn search(code: &str) -> (Search, Vec<Unit>) {
         let read = |path: &str| std::fs::read_to_string(path).unwrap();
-        let units = unit::all(&read("lessons/all.json"), &read(&format!("lessons/{code}.json"))).unwrap();
+        let mut units = unit::all(&read("lessons/all.json"), &read(&format!("lessons/{code}.json"))).unwrap();
+        units.extend(
+            Story::read(&read("lessons/story.json"), &read(&format!("lessons/{code}-story.json"))).map(Unit::from),
+        );
         (Search::new(&units), units)
     }
 

@@ -7,9 +7,10 @@ use raftwerk_course::files;
 fn main() {
     for unit in unit::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).expect("valid lessons") {
         let (name, Some(challenge)) = (unit.lesson.name, unit.challenge) else { continue };
-        for &seed in &challenge.seeds {
+        for (challenge, seed) in challenge.rounds(false) {
             println!("{name}/seed-{seed} {}", challenge.solve(seed).expect(&name).0.run().to_link());
         }
-        println!("{name}/untouched {}", challenge.start(0, challenge.seeds[0]).expect(&name).run().to_link());
+        let (first, seed) = challenge.rounds(false)[0];
+        println!("{name}/untouched {}", first.start(0, seed).expect(&name).run().to_link());
     }
 }

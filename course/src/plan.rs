@@ -73,3 +73,8 @@ pub fn third(chapter: Chapter) -> Chapter {
 pub fn tells(looks_at: &[u8]) -> Chapter {
     Chapter { looks_at: looks_at.to_vec(), ..Chapter::default() }
 }
+
+/// A question that the run cannot decide. The correct choice is the one for which the text has no correction.
+pub fn authored(run: usize) -> Chapter {
+    Chapter { run, ..choices(&[], &[]) }
+}

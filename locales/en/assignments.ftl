@@ -117,3 +117,7 @@ assignment-plain-csv = CSV with plain ids
 assignment-unknown-challenge = This version of Raftwerk lacks a challenge of this assignment, so it can neither show nor grade it. Reload the page with a network connection, and accept the update.
 assignment-no-lessons = The challenges failed to load. Reload the page.
 assignment-decisions = Correct decisions (%)
+assignment-hints = Hints read
+assignment-solutions = Solutions shown
+assignment-challenge-about = This problem is the challenge of the lesson “{ $lesson }” You can try as often as you like.
+assignment-help-recorded = Your result records the hints and the solutions that you look at before you solve it.

@@ -113,3 +113,7 @@ assignment-plain-csv = 纯文本学号的 CSV
 assignment-unknown-challenge = 当前版本的 Raftwerk 缺少这份作业中的一个挑战，因此无法显示或评分。请联网后重新加载页面，并接受更新。
 assignment-no-lessons = 挑战加载失败，请刷新页面。
 assignment-decisions = 正确的决定（%）
+assignment-hints = 已读提示
+assignment-solutions = 已看解法
+assignment-challenge-about = 本题是“{ $lesson }”一课的挑战，尝试次数不限。
+assignment-help-recorded = 你在解出之前查看的提示和解法会记入结果。

@@ -86,7 +86,8 @@ fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
 pub enum Question {
     /// A node is to be pressed: the one for which the condition holds with its number in the place of 0.
     Node(Condition),
-    /// One of these is chosen. If there are words for one more, it stands for none of them.
+    /// One of these is chosen. If there are words for one more, it stands for none of them. Without conditions, the
+    /// text decides the answer.
     Choices(Vec<Condition>),
     /// Something is to be brought about by hand: all of this at the same moment.
     Task(Vec<Condition>),
@@ -159,7 +160,7 @@ impl Words {
 /// The words of a chapter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChapterWords {
-    /// What is said: at most 45 words.
+    /// The text before the question.
     pub says: String,
     /// The question, if one is asked.
     #[serde(default, skip_serializing_if = "String::is_empty")]

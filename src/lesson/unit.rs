@@ -18,6 +18,16 @@ pub struct Unit {
     /// For each chapter, why each choice is wrong; empty for the correct one. A question for a node has one text, with
     /// `{node}`.
     pub corrections: Vec<Vec<String>>,
+    /// For each chapter, the question that follows it and asks for a reason.
+    pub follow_ups: Vec<Option<FollowUp>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct FollowUp {
+    #[serde(flatten)]
+    pub words: ChapterWords,
+    /// Why each choice is wrong; empty for the correct one.
+    pub wrong: Vec<String>,
 }
 
 /// The text of a lesson that belongs to no chapter.
@@ -25,6 +35,9 @@ pub struct Unit {
 #[serde(default)]
 pub struct Notes {
     pub challenge: ChallengeWords,
+    /// The same text with `{1}`, `{2}` and so on for the nodes whose roles vary.
+    #[serde(skip)]
+    pub template: ChallengeWords,
     /// The name and the URL of the report that the lesson retells.
     pub source: Vec<String>,
 }
@@ -36,10 +49,36 @@ pub struct ChallengeWords {
     pub asks: String,
     pub then: String,
     pub hints: Vec<String>,
+    /// For each check of [`Challenge::goal`], what is true while it does not hold.
+    pub lacks: Vec<String>,
     /// One for each of [`Challenge::failures`].
     pub failures: Vec<String>,
     /// One for each of [`Challenge::runs`], if there are several.
     pub settings: Vec<String>,
+}
+
+/// Replaces each role, such as `{2}`, with the name of its node.
+fn fill(text: &str, name: impl Fn(u8) -> String) -> String {
+    (1..=9).fold(text.to_owned(), |text, role| text.replace(&format!("{{{role}}}"), &name(role)))
+}
+
+impl ChallengeWords {
+    /// The text of a template for [`Challenge::roles`]. Without roles, `{2}` is node 2.
+    #[must_use]
+    pub fn cast(&self, roles: &[u8]) -> Self {
+        let mut words = self.clone();
+        let lists = [&mut words.hints, &mut words.lacks, &mut words.failures].into_iter().flatten();
+        for text in lists.chain([&mut words.says, &mut words.asks, &mut words.then]).filter(|it| it.contains('{')) {
+            *text = fill(text, |role| roles.get(usize::from(role) - 1).unwrap_or(&role).to_string());
+        }
+        words
+    }
+
+    /// The task of a template, whatever the case.
+    #[must_use]
+    pub fn general_task(&self) -> String {
+        fill(&self.asks, |_| "N".to_owned())
+    }
 }
 
 /// An entry of `lessons/all.json`.
@@ -67,12 +106,15 @@ struct ChapterEntry {
     words: ChapterWords,
     #[serde(default)]
     wrong: Vec<String>,
+    why: Option<FollowUp>,
 }
 
 fn join(LessonEntry { lesson, challenge }: LessonEntry, text: TextEntry) -> Unit {
-    let TextEntry { title, found_by, chapters, notes } = text;
+    let TextEntry { title, found_by, mut chapters, mut notes } = text;
+    (notes.challenge, notes.template) = (notes.challenge.cast(&[]), notes.challenge);
+    let follow_ups = chapters.iter_mut().map(|it| it.why.take()).collect();
     let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
-    Unit { story: None, lesson, words: Words { title, found_by, chapters }, challenge, notes, corrections }
+    Unit { story: None, lesson, words: Words { title, found_by, chapters }, challenge, notes, corrections, follow_ups }
 }
 
 impl Unit {
@@ -84,7 +126,15 @@ impl Unit {
 
 impl From<(Lesson, Words)> for Unit {
     fn from((lesson, words): (Lesson, Words)) -> Self {
-        Self { story: None, lesson, words, challenge: None, notes: Notes::default(), corrections: Vec::new() }
+        Self {
+            story: None,
+            lesson,
+            words,
+            challenge: None,
+            notes: Notes::default(),
+            corrections: Vec::new(),
+            follow_ups: Vec::new(),
+        }
     }
 }
 

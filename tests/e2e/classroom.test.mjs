@@ -143,6 +143,7 @@ test("a walkthrough is written, reloaded, and played from a link, a file, an emb
 test("the walkthrough of Figure 8 shows the logs of the paper", async (t) => {
   const list = await visit(t, "", { real: true });
   await go(list, "Lessons");
+  await list.locator(".elective summary").getByText("Scenarios").click();
   await list.getByRole("link", { name: "Figure 8 (a)" }).click();
   await list.getByText("(a) S1").waitFor();
   const page = await visit(t, list.url());

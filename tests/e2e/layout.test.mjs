@@ -59,6 +59,7 @@ async function figure(t, name, lang) {
   if (!figures.has(name + lang)) {
     const list = await visit(t, `?lang=${lang}`);
     await list.locator(".places button").first().click();
+    await list.locator(".elective summary").last().click();
     figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).evaluate((link) => link.hash));
   }
   return figures.get(name + lang);
@@ -102,10 +103,15 @@ for (const lang of ["en", "zh"]) {
         // A challenge has a cluster and a panel of its own.
         const isChallenge = index === chapters?.length;
         if (isChallenge) firstPlaces.clear();
+        const why = read(`lessons/${lang}.json`)[name].chapters[index]?.why;
         const asks = isChallenge ? {} : chapters?.[index].asks;
         const controls = [".lesson .do > *", ".node .body"];
         for (const viewport of [LAPTOP, PHONE]) {
           await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...(asks?.choices ? [".choices button"] : []), ...selectors(words, false)]);
+        }
+        for (const hint of isChallenge ? [1, 2] : []) {
+          await page.locator(".lesson .do button").first().click();
+          for (const viewport of [LAPTOP, PHONE]) await check(page, `${label} hint ${hint}`, viewport, [...controls, ".premise", ".question h1"]);
         }
         if (asks) {
           // The first press plays towards the answer, and the second skips to it.
@@ -114,6 +120,13 @@ for (const lang of ["en", "zh"]) {
             await pass(page, 320);
           }
           for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
+        }
+        if (why) {
+          await page.keyboard.press("PageDown");
+          for (const viewport of [LAPTOP, PHONE]) await check(page, `${label} why`, viewport, [...controls, ".choices.long button", ...selectors(words, true)]);
+          const lengths = why.wrong.map((text) => text.length);
+          await page.locator(".choices button").nth(lengths.indexOf(Math.max(...lengths))).click();
+          for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} why answer`, viewport, [...controls, ".mistake"]);
         }
         await page.close();
       }

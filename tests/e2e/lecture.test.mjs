@@ -22,11 +22,12 @@ test("a lecture of lesson chapters and an own moment runs from one link and a cl
   const author = await visit(t, "", still);
   await menu(author, "Walkthrough");
   await button(author, "Add lesson").click();
+  await author.getByRole("combobox", { name: /^Lesson/ }).selectOption({ label: "How is a leader elected?" });
   await author.getByLabel("To chapter").selectOption({ index: 0 });
   await button(author, "Add step").click();
   await author.keyboard.type("My own run");
   await button(author, "Add lesson").click();
-  await author.getByLabel("From chapter").selectOption({ label: "4. Challenge" });
+  await author.getByLabel("From chapter").selectOption({ label: "5. Challenge" });
   await assertAccessible(author);
   await button(author, "Get link").click();
   const { hash } = new URL(await author.locator("#link").inputValue());

@@ -38,6 +38,11 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await until(page, "the answer", async () => await page.getByText("You said node 2. Correct!").count() > 0);
   assert.equal(await headline(page), "You said node 2. Correct!");
   await solid(page).click();
+  await pass(page, 350);
+  await button(page, "So that one node usually asks first").click();
+  assert.equal(await headline(page), "Correct!");
+  await pass(page, 350);
+  await solid(page).click();
   await page.getByText("Make it impossible to elect a leader.").waitFor();
   for (const number of [2, 3]) {
     await act(page, number, /^Crash/);
@@ -57,7 +62,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await page.getByText("Lesson complete.").waitFor();
   await button(page, "Another lesson").click();
   await page.getByRole("link", { name: /How is a leader elected\? 3 min · solved/ }).waitFor();
-  assert.match(await page.locator(".open-lesson").textContent(), /What if two nodes start elections at once\?1 of 43/);
+  assert.match(await page.locator(".open-lesson").textContent(), /Why do replicas need consensus\?1 of 43/);
   await page.getByRole("region", { name: "Questions to review" }).getByRole("link", { name: /time out first/ }).click();
   await page.getByText("Select that node.").waitFor();
   await it.done();
@@ -78,7 +83,7 @@ for (const { name } of lessons) {
       presses += 1;
       assert.ok(presses < 20);
     }
-    assert.equal(await page.locator(".question").textContent(), words[name].challenge.asks);
+    assert.equal(await page.locator(".question").textContent(), words[name].challenge.asks.replace(/\{(\d)\}/g, "$1"));
     await it.done();
   });
 }
@@ -97,6 +102,19 @@ test("on a phone, the keyboard fails an outage's challenge, reads a hint and the
   await button(page, "PreVote").press("Enter");
   await shows("你做到了。");
   await it.done();
+});
+
+test("the numbered course is above the fold, and the electives are folded", async () => {
+  const { page, done } = await open(browser, `${server.address}?screen=lessons`, { viewport: { width: 1366, height: 650 } });
+  const course = page.locator(".course a");
+  const last = await course.nth(11).boundingBox();
+  assert.ok(last.y + last.height <= 650);
+  assert.match(await course.last().textContent(), /^12My request timed out/);
+  assert.equal(await page.locator(".elective a:visible").count(), 0);
+  assert.match((await page.locator(".elective summary").allTextContents()).join(), /Clients.*Kafka/);
+  await page.locator(".elective summary").getByText("Clients").click();
+  await page.getByRole("link", { name: words["leader-reads"].title }).waitFor();
+  await done();
 });
 
 test("a link from the sandbox carries a goal", async () => {
@@ -243,7 +261,7 @@ test("a class votes first, and the answers are printed on a page of their own", 
   await page.evaluate(() => window.dispatchEvent(new Event("beforeprint")));
   const sheet = page.locator(".sheet");
   await sheet.getByText("Answers for variant 1").waitFor();
-  assert.equal(await sheet.getByRole("listitem").count(), 8);
+  assert.equal(await sheet.getByRole("listitem").count(), 10);
   await it.done();
 });
 
@@ -281,7 +299,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   const next = last.page.locator(".lesson a.primary");
   await until(last.page, "the link to the next lesson", async () => await next.count() > 0);
   await next.click();
-  await last.page.locator(".page:has(.node-table) .lesson").getByText(words["no-answer"].title).waitFor();
+  await last.page.locator(".page:has(.node-table) .lesson").getByText(words["slow-disk"].title).waitFor();
   await last.done();
 });
 

@@ -57,8 +57,8 @@ const gradeRuns = (names) => visit("?assignment", async (page) => {
   const link = await createAssignment(page, names);
   const digits = new URL(link).searchParams.get("assignment").split("-").slice(1, 3).join("");
   const results = runs.filter(({ lesson }) => names.includes(lesson)).map((run) => {
-    const body = [hex(run.id), digits, "B".repeat(9), ...names.map((name) => (name === run.lesson ? hex(run.link) : ""))].join("X");
-    return `RWRESULT2-${body}-${checksum(`2${body}`)}-RWCLOSE`;
+    const body = [hex(run.id), digits, "B".repeat(9), ...names.map((name) => (name === run.lesson ? hex(run.link) : "")), ...names.map(() => "0A0")].join("X");
+    return `RWRESULT4-${body}-${checksum(`4${body}`)}-RWCLOSE`;
   });
   const grades = await grade(page, results);
   for (const [id, correct] of Object.entries(grades)) assert.equal(correct, id.endsWith("/untouched") ? 0 : 1, id);
@@ -70,7 +70,9 @@ const gradeRuns = (names) => visit("?assignment", async (page) => {
  * @param {Page} page
  */
 async function beginAttempt(page) {
-  for (const id of [4, 5]) await act(page, id, /^Restart/);
+  const target = Number((await page.locator(".question").textContent()).match(/\d/)[0]);
+  const running = Number(await page.locator(".node[aria-label*=follower]").getAttribute("data-node"));
+  for (const id of [target, [1, 2, 3].find((other) => other !== target && other !== running)]) await act(page, id, /^Restart/);
   await page.getByText("1 action and").waitFor();
   await button(page, "Play").waitFor({ timeout: 60_000 });
   await page.reload();
@@ -106,7 +108,7 @@ async function doHomework(page) {
   await page.getByRole("link", { name: "Back to the assignment" }).click();
   await button(page, "Your result").click();
   const result = await page.getByRole("textbox", { name: "Result text" }).inputValue();
-  await page.getByRole("link", { name: words["who-leads"].challenge.asks }).click();
+  await page.getByRole("link", { name: "Make node N the leader." }).click();
   await page.getByText("3 actions and").waitFor();
   return { link, result, ...await beginAttempt(page) };
 }

@@ -56,6 +56,7 @@ test("the results with challenges that 1.3 collected are graded again", async (t
 
 test("the lesson record of 1.3 keeps its solved challenge and its missed question", async (t) => {
   const page = await visit(t, "?screen=lessons", { localStorage: learner.storage.localStorage });
+  await page.locator(".elective summary").getByText("Handling faults").click();
   await page.getByRole("link", { name: /How random must election timeouts be\?.* solved/ }).waitFor();
   await page.getByRole("region", { name: "Questions to review" }).getByRole("link", { name: /time out first/ }).waitFor();
 });

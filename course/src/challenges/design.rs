@@ -103,6 +103,11 @@ fn timed(steps: &[Step], mut at_ms: u64, gap_ms: u64) -> (Vec<(u64, Step)>, u64)
 
 impl Design {
     pub fn build(self) -> Result<Challenge, String> {
+        self.build_with_seeds(1, SEEDS)
+    }
+
+    /// Keeps the first `count` fair seeds from `first` onward.
+    pub fn build_with_seeds(self, first: u64, count: usize) -> Result<Challenge, String> {
         let (setup, end_ms) = timed(self.setup, 0, 0);
         let start_ms = end_ms + 10;
         let given = setup.into_iter().chain(timed(self.events, start_ms, 0).0).map(|step| (step, false));
@@ -134,11 +139,12 @@ impl Design {
             is_unsafe: self.is_unsafe,
             setting: self.setting,
             solution,
+            ..Challenge::default()
         };
         let verdict = |seed| check(&challenge, &self.given, seed);
-        let seeds: Vec<u64> = (1..=SEEDS_TRIED).filter(|&seed| verdict(seed).is_ok()).take(SEEDS).collect();
-        if seeds.len() < SEEDS {
-            let errors: Vec<_> = (1..=SEEDS_TRIED).filter_map(|seed| verdict(seed).err()).take(2).collect();
+        let seeds: Vec<u64> = (first..first + SEEDS_TRIED).filter(|&seed| verdict(seed).is_ok()).take(count).collect();
+        if seeds.len() < count {
+            let errors: Vec<_> = (first..first + SEEDS_TRIED).filter_map(|seed| verdict(seed).err()).take(2).collect();
             return Err(format!("{} seeds pass; {}", seeds.len(), errors.join("; ")));
         }
         challenge.seeds = seeds;

@@ -1,4 +1,4 @@
-//! The challenges of *First hour*.
+//! The challenges on the basics of elections and replication.
 
 use super::design::{Design, leader, manual, not, on};
 use crate::plan::committed;

@@ -8,7 +8,7 @@ use raftwerk::session::Condition;
 use raftwerk::sim::{ClientOptions, Command, Outcome, Want, Writes, client_id};
 
 pub static ALL: &[Plan] = &[
-    Plan { name: "no-answer", path: 4, minutes: 5, chapters: no_answer_chapters, still: 0, seed: 1, play: no_answer },
+    Plan { name: "no-answer", path: 0, minutes: 5, chapters: no_answer_chapters, still: 0, seed: 1, play: no_answer },
     Plan {
         name: "leader-reads",
         path: 4,

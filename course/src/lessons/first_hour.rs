@@ -1,4 +1,4 @@
-//! The first hour: for everybody, from zero.
+//! The basics of elections and replication.
 
 use crate::plan::{Plan, choices, committed, leads, node, other, task, tells, variant};
 use crate::script::{Claim, Patience, Script, claim, id, start};
@@ -9,7 +9,7 @@ use raftwerk::sim::{ClientOptions, Command, LinkConditions, Outcome, client_id};
 
 pub static ALL: &[Plan] = &[
     Plan { name: "who-leads", path: 0, minutes: 3, chapters: who_leads_chapters, still: 1, seed: 7, play: who_leads },
-    Plan { name: "two-ask-at-once", path: 0, minutes: 3, chapters: two_ask_chapters, still: 0, seed: 1, play: two_ask },
+    Plan { name: "two-ask-at-once", path: 1, minutes: 3, chapters: two_ask_chapters, still: 0, seed: 1, play: two_ask },
     Plan {
         name: "write-done",
         path: 0,
@@ -21,7 +21,7 @@ pub static ALL: &[Plan] = &[
     },
     Plan {
         name: "leader-dies",
-        path: 0,
+        path: 1,
         minutes: 4,
         chapters: leader_dies_chapters,
         still: 0,
@@ -48,14 +48,14 @@ pub static ALL: &[Plan] = &[
     },
     Plan {
         name: "how-many-may-fail",
-        path: 0,
+        path: 1,
         minutes: 4,
         chapters: may_fail_chapters,
         still: 1,
         seed: 1,
         play: may_fail,
     },
-    Plan { name: "lose-a-write", path: 0, minutes: 10, chapters: lose_chapters, still: 1, seed: 1, play: lose },
+    Plan { name: "lose-a-write", path: 1, minutes: 10, chapters: lose_chapters, still: 1, seed: 1, play: lose },
     super::consensus::PLAN,
 ];
 
@@ -67,7 +67,7 @@ fn who_leads_chapters() -> Vec<Chapter> {
         tells(&[]),
         tells(&[]),
         node(leads(0), &[]),
-        task(&[Condition::Leaders(0), Condition::NoMajority]),
+        task(&[Condition::NoMajority]),
     ]
 }
 
@@ -287,6 +287,7 @@ fn longest_log(seed: u64) -> Result<Variant, String> {
         ]
     };
     let mut run = Script::with(5, seed, Patience::Slow, true, logs(&[1, 1, 2], 3));
+    run.act(Command::NumberEntries);
     run.t(1);
     let asks = run.here();
     run.land();
@@ -299,6 +300,7 @@ fn longest_log(seed: u64) -> Result<Variant, String> {
     let equal = run.here();
     claim(run.nodes().all(|node| run.log(node) == [1, 1, 2, 4]), "all logs are node 2's")?;
     let mut again_run = Script::with(5, seed, Patience::Slow, true, logs(&[1, 1], 2));
+    again_run.act(Command::NumberEntries);
     again_run.t(1);
     let again = again_run.here();
     again_run.land();

@@ -1,28 +1,14 @@
 //! Four pairs of runs in which one node observes exactly the same.
 
-use crate::plan::{Plan, choices, tells, variant};
+use crate::plan::{Plan, authored, tells, variant};
 use crate::script::{Patience, Script, claim};
 use crate::steps::Step::{self, Crash, Lose, Split, Timeout, Write};
 use raftwerk::lesson::{Chapter, Variant};
-use raftwerk::session::Condition;
 
 pub const PLAN: Plan = Plan { name: "what-a-node-knows", path: 1, minutes: 6, chapters, still: 1, seed: 1, play };
 
 fn chapters() -> Vec<Chapter> {
-    vec![
-        tells(&[]),
-        choices(&[Condition::Spare(2), Condition::NoMajority], &[]),
-        Chapter {
-            run: 2,
-            ..choices(&[Condition::Value { node: 3, x: 1 }, Condition::Entries { node: 3, count: 1 }], &[])
-        },
-        Chapter { run: 4, ..choices(&[Condition::Leaders(2), Condition::Leaders(1)], &[]) },
-        Chapter {
-            run: 6,
-            ..choices(&[Condition::Value { node: 1, x: 1 }, Condition::Entries { node: 1, count: 0 }], &[])
-        },
-        Chapter { run: 6, ..tells(&[]) },
-    ]
+    vec![tells(&[]), authored(0), authored(2), authored(4), authored(6), Chapter { run: 6, ..tells(&[]) }]
 }
 
 /// Elects node 1, and then takes each group of steps half a second after the one before.

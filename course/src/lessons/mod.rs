@@ -28,6 +28,24 @@ use raftwerk::scenario::Run;
 use raftwerk::text::TONGUES;
 use std::collections::BTreeMap;
 
+/// The numbered lessons, in order. Their path is 0.
+pub const COURSE: [&str; 12] = [
+    "why-consensus",
+    "who-leads",
+    "write-done",
+    "two-leaders",
+    "log-repair",
+    "longest-log",
+    "old-entry",
+    "vote-on-disk",
+    "safety-properties",
+    "three-to-five",
+    "snapshots",
+    "no-answer",
+];
+/// The lesson that is part of the page.
+const EMBEDDED: &str = "who-leads";
+
 /// How many variants a lesson has.
 const VARIANTS: usize = 12;
 /// How many seeds are tried for them.
@@ -104,10 +122,12 @@ fn scenario_card(name: &str) -> Lesson {
 
 /// The path and content of each generated lesson file.
 pub fn generate() -> Vec<(String, String)> {
-    let plans: Vec<&Plan> = [first_hour::ALL, faults::ALL, rules::ALL, kafka::ALL, clients::ALL, outages::ALL]
+    let mut plans: Vec<&Plan> = [first_hour::ALL, faults::ALL, rules::ALL, clients::ALL, kafka::ALL, outages::ALL]
         .into_iter()
         .flatten()
         .collect();
+    plans.sort_by_key(|plan| COURSE.iter().position(|&name| name == plan.name).unwrap_or(COURSE.len()));
+    let embedded = plans.iter().position(|plan| plan.name == EMBEDDED).expect("a lesson");
     let lessons: Vec<_> =
         plans.iter().enumerate().map(|(index, plan)| build(plan, plans.get(index + 1).copied())).collect();
     let errors: Vec<_> = lessons.iter().cloned().filter_map(Result::err).collect();
@@ -116,12 +136,12 @@ pub fn generate() -> Vec<(String, String)> {
         lessons.into_iter().flatten().chain(SCENARIOS.map(|name| json(&scenario_card(name)))).collect();
     let mut files = vec![
         ("lessons/all.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n"))),
-        ("src/lesson/first.json".to_owned(), format!("{}\n", lines[0])),
+        ("src/lesson/first.json".to_owned(), format!("{}\n", lines[embedded])),
     ];
     for language in &TONGUES {
         let all: serde_json::Value =
             serde_json::from_str(&files::read(format!("lessons/{}.json", language.code))).expect("JSON");
-        let first = serde_json::to_string_pretty(&all[plans[0].name]).expect("plain data");
+        let first = serde_json::to_string_pretty(&all[EMBEDDED]).expect("plain data");
         files.push((format!("locales/{}/first-lesson.json", language.code), first + "\n"));
     }
     files

@@ -11,12 +11,12 @@ use raftwerk::sim::Command;
 
 pub static ALL: &[Plan] = &[
     Plan { name: "pre-vote", path: 2, minutes: 5, chapters: pre_vote_chapters, still: 0, seed: 1, play: pre_vote },
-    Plan { name: "vote-on-disk", path: 2, minutes: 5, chapters: on_disk_chapters, still: 0, seed: 1, play: on_disk },
-    Plan { name: "old-entry", path: 2, minutes: 6, chapters: old_entry_chapters, still: 1, seed: 1, play: old_entry },
+    Plan { name: "vote-on-disk", path: 0, minutes: 5, chapters: on_disk_chapters, still: 0, seed: 1, play: on_disk },
+    Plan { name: "old-entry", path: 0, minutes: 6, chapters: old_entry_chapters, still: 1, seed: 1, play: old_entry },
     Plan { name: "heartbeat", path: 2, minutes: 4, chapters: heartbeat_chapters, still: 0, seed: 1, play: heartbeat },
     Plan {
         name: "three-to-five",
-        path: 2,
+        path: 0,
         minutes: 4,
         chapters: three_to_five_chapters,
         still: 0,

@@ -6,7 +6,7 @@ use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::classic::Note;
 use raftwerk::session::Condition;
 
-pub const PLAN: Plan = Plan { name: "safety-properties", path: 1, minutes: 5, chapters, still: 3, seed: 1, play };
+pub const PLAN: Plan = Plan { name: "safety-properties", path: 0, minutes: 5, chapters, still: 3, seed: 1, play };
 
 fn chapters() -> Vec<Chapter> {
     vec![

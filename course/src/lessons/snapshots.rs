@@ -7,7 +7,7 @@ use raftwerk::raft::classic::ClassicMessage;
 use raftwerk::session::Condition;
 use raftwerk::sim::Command;
 
-pub const PLAN: Plan = Plan { name: "snapshots", path: 1, minutes: 4, chapters, still: 1, seed: 1, play };
+pub const PLAN: Plan = Plan { name: "snapshots", path: 0, minutes: 4, chapters, still: 1, seed: 1, play };
 
 fn chapters() -> Vec<Chapter> {
     let has_entry = [Condition::EntryTerm { node: 3, offset: 1, term: 1 }];

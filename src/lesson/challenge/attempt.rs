@@ -1,14 +1,21 @@
-//! A student's attempt at a challenge: its seed, its setting, the hint on display and its failure.
+//! A student's attempt at a challenge: its case and seed, its setting, the hint on display and its failure.
 
-use super::{Challenge, Outcome};
+use super::{Challenge, Help, Outcome};
 use crate::executor::NEVER;
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Attempt {
+    /// The definition that this attempt uses.
     pub challenge: Challenge,
-    /// Selects one of the challenge's seeds.
+    seed: u64,
+    /// The challenge with all its cases.
+    whole: Challenge,
+    /// Whether the attempt is for an assignment that predates the cases.
+    is_fixed: bool,
+    /// Selects one of [`Challenge::rounds`].
     round: usize,
+    pub help: Help,
     pub setting: usize,
     /// The number of the hint on display, from 1.
     pub hint: usize,
@@ -17,13 +24,64 @@ pub(crate) struct Attempt {
 }
 
 impl Attempt {
-    pub const fn new(challenge: Challenge, round: usize) -> Self {
-        Self { challenge, round, setting: 0, hint: 0, failure: None }
+    pub fn new(challenge: Challenge, round: usize) -> Self {
+        let (whole, help) = (challenge.clone(), Help::default());
+        let mut attempt =
+            Self { challenge, seed: 0, whole, is_fixed: false, round, help, setting: 0, hint: 0, failure: None };
+        attempt.select(round, false);
+        attempt
     }
 
-    fn seed(&self) -> u64 {
-        let seeds = &self.challenge.seeds;
-        self.round.checked_rem(seeds.len()).map_or(0, |index| seeds[index])
+    fn select(&mut self, round: usize, is_fixed: bool) {
+        let rounds = self.whole.rounds(is_fixed);
+        if let Some((challenge, seed)) = round.checked_rem(rounds.len()).map(|index| rounds[index]) {
+            (self.challenge, self.seed, self.round) = (challenge.clone(), seed, round);
+        }
+    }
+
+    fn select_seed(&mut self, seed: u64) {
+        for is_fixed in [false, true] {
+            if let Some(round) = self.whole.rounds(is_fixed).iter().position(|it| it.1 == seed) {
+                return self.select(round, is_fixed);
+            }
+        }
+    }
+
+    pub const fn seed(&self) -> u64 {
+        self.seed
+    }
+
+    pub const fn has_cases(&self) -> bool {
+        !self.whole.cases.is_empty()
+    }
+
+    /// Gives the attempt to a student, with the help that they have had so far.
+    pub fn assign(&mut self, round: usize, is_fixed: bool, help: Help) {
+        (self.is_fixed, self.help) = (is_fixed, help);
+        self.select(round, is_fixed);
+        self.skip_shown();
+    }
+
+    /// Moves on to a case whose solution has not been shown, if one is left.
+    pub fn skip_shown(&mut self) {
+        for _ in 0..self.whole.cases.len() {
+            if self.help.shown.contains(&self.seed) {
+                self.select(self.round + 1, self.is_fixed);
+            }
+        }
+    }
+
+    /// Returns to the case whose solution was shown last.
+    pub fn return_to_shown(&mut self) {
+        if let Some(&seed) = self.help.shown.last() {
+            self.select_seed(seed);
+        }
+    }
+
+    /// Shows the next of `count` hints, or hides the last one.
+    pub fn next_hint(&mut self, count: usize) {
+        self.hint = (self.hint + 1) % (count + 1);
+        self.help.hints = self.help.hints.max(self.hint);
     }
 
     pub fn start(&self) -> Option<Session> {
@@ -44,17 +102,17 @@ impl Attempt {
         (self.setting, self.failure) = (setting, None);
     }
 
-    /// Starts again with the next seed.
-    pub const fn retry(&mut self) {
-        self.round += 1;
+    /// Starts again with the next case or seed. The hint is hidden, because it could give the new case away.
+    pub fn retry(&mut self) {
+        self.select(self.round + 1, self.is_fixed);
+        self.hint = 0;
         self.choose(0);
     }
 
     /// Takes the seed and the setting from a stored attempt.
     pub fn adopt(&mut self, session: &Session) {
-        let (challenge, run) = (&self.challenge, session.base());
-        self.round = challenge.seeds.iter().position(|&seed| seed == run.seed).unwrap_or(self.round);
-        self.setting = challenge.setting_of(run).unwrap_or(0);
+        self.select_seed(session.base().seed);
+        self.setting = self.challenge.setting_of(session.base()).unwrap_or(0);
     }
 
     pub fn failure(&self) -> Option<Outcome> {

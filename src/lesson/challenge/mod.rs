@@ -6,15 +6,17 @@
 
 mod attempt;
 mod check;
+mod help;
 mod tool;
 
 pub(crate) use attempt::Attempt;
 pub use check::Check;
+pub(crate) use help::Help;
 pub use tool::Tool;
 
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Plan};
+use crate::sim::{Action, Command, Placed, Plan};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +42,13 @@ pub struct Challenge {
     /// The solution's setting, and the indexes of its actions among the scheduled ones.
     pub setting: usize,
     pub solution: Vec<usize>,
+    /// The same task with other roles and logs, each with a seed of its own. If there are cases, the fields above serve
+    /// only the assignments and the attempts that predate them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cases: Vec<Self>,
+    /// In a case, the numbers of the nodes that the text calls `{1}`, `{2}` and so on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub roles: Vec<u8>,
 }
 
 /// How an attempt ended.
@@ -62,6 +71,19 @@ impl Challenge {
 
     pub(crate) const fn deadline_us(&self) -> u64 {
         (self.start_ms + self.limit_ms) * 1_000
+    }
+
+    /// The definition and the seed of each attempt in turn. `is_fixed` ignores the cases.
+    #[must_use]
+    pub fn rounds(&self, is_fixed: bool) -> Vec<(&Self, u64)> {
+        let all = if is_fixed || self.cases.is_empty() { std::slice::from_ref(self) } else { &self.cases };
+        all.iter().flat_map(|case| case.seeds.iter().map(move |&seed| (case, seed))).collect()
+    }
+
+    /// The index of the first check of the goal that does not hold.
+    #[must_use]
+    pub fn unmet(&self, session: &Session) -> Option<usize> {
+        self.goal.iter().position(|check| !check.holds(session, self.start_us()))
     }
 
     /// The run of a setting without the solution, and the solution's actions.
@@ -113,7 +135,7 @@ impl Challenge {
     /// nothing else in the run can help. `None` if they cannot be replayed.
     pub(crate) fn replay(&self, run: &Run) -> Option<Outcome> {
         let mut session = self.start(self.setting_of(run)?, run.seed).filter(|_| self.seeds.contains(&run.seed))?;
-        for placed in run.commands.iter().filter(|placed| !placed.is_planned) {
+        for placed in run.commands.iter().filter(|placed| is_manual(placed)) {
             while session.position() < placed.step {
                 let outcome = self.judge(&session);
                 if outcome.is_some() || !session.step_unseen() {
@@ -185,9 +207,14 @@ const fn is_free(action: Action) -> bool {
     matches!(action, Action::Command(Command::AddClient { .. }))
 }
 
+/// Numbering the initial entries belongs to the setup, but cannot be scheduled.
+fn is_manual(placed: &Placed<Action>) -> bool {
+    !placed.is_planned && placed.command != Command::NumberEntries.into()
+}
+
 /// The student's actions up to the current position, with their times.
 fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Action)> {
-    let past = session.actions().iter().filter(|placed| !placed.is_planned && placed.step < session.begun());
+    let past = session.actions().iter().filter(|placed| is_manual(placed) && placed.step < session.begun());
     past.map(|placed| (placed.at_us, placed.command))
 }
 

@@ -1,8 +1,8 @@
 //! The steps of a course that are challenges.
 
-use super::Course;
 use super::step::{Prompt, Step};
-use crate::lesson::challenge::{Attempt, Outcome};
+use super::{Course, Guess, Stage};
+use crate::lesson::challenge::{Attempt, Help, Outcome};
 use crate::session::Session;
 
 impl Course {
@@ -15,8 +15,41 @@ impl Course {
         if let Prompt::Challenge(attempt) = &mut self.steps[self.index].prompt { Some(attempt) } else { None }
     }
 
+    /// Gives the lesson's challenge to a student.
+    pub(crate) fn assign_challenge(&mut self, is_fixed: bool, help: Help) {
+        if let Some(step) = self.steps.last_mut()
+            && let Prompt::Challenge(attempt) = &mut step.prompt
+        {
+            attempt.assign(self.variant, is_fixed, help);
+            step.cast_text();
+        }
+    }
+
+    /// Notes a solution that is about to be shown, or leaves such a case before the next attempt.
+    pub(crate) fn prepare_challenge(&mut self) {
+        match (self.stage, self.attempt_mut()) {
+            (Stage::Told, Some(attempt)) => attempt.skip_shown(),
+            (Stage::Guessed(Guess::ShowMe), Some(attempt)) => attempt.help.show(attempt.seed()),
+            _ => {}
+        }
+        self.steps[self.index].cast_text();
+    }
+
+    /// Continues with the case and the setting of a stored attempt.
+    pub(crate) fn adopt_attempt(&mut self, session: &Session) {
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.adopt(session);
+        }
+        self.steps[self.index].cast_text();
+    }
+
+    /// The help that the student has had with the lesson's challenge.
+    pub(crate) fn help(&self) -> Option<&Help> {
+        if let Prompt::Challenge(attempt) = &self.steps.last()?.prompt { Some(&attempt.help) } else { None }
+    }
+
     pub(crate) fn precedes_challenge(&self) -> bool {
-        self.steps.get(self.index + 1).is_some_and(Step::is_challenge)
+        !self.precedes_follow_up() && self.steps.get(self.index + 1).is_some_and(Step::is_challenge)
     }
 
     /// Whether the current step is finished, and only challenges follow it.

@@ -1,6 +1,8 @@
 //! The student's progress through a list of steps. The released calls name a step a chapter.
 
 mod challenge;
+mod follow_up;
+mod lost_write;
 mod parts;
 mod selection;
 mod sources;
@@ -47,6 +49,7 @@ pub struct Course {
     variant: usize,
     /// The index of the current step.
     index: usize,
+    is_at_follow_up: bool,
     stage: Stage,
     outcome: (Option<Guess>, bool),
     /// Whether a class votes first, so that an answer is shown only on request.
@@ -55,7 +58,8 @@ pub struct Course {
 
 impl Course {
     fn current(&self) -> &Step {
-        &self.steps[self.index]
+        let step = &self.steps[self.index];
+        step.follow_up.as_deref().filter(|_| self.is_at_follow_up).unwrap_or(step)
     }
 
     fn open_prompt(&self) -> Option<&Prompt> {
@@ -91,7 +95,11 @@ impl Course {
     /// Whether the question of a chapter was answered wrongly or skipped.
     pub(crate) fn is_missed(&self, chapter: usize) -> bool {
         let step = &self.steps[chapter];
-        let (Some(guess), Prompt::Node(_) | Prompt::Choices(_)) = (step.given, &step.prompt) else { return false };
+        let (Some(guess), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct: Some(_) }) =
+            (step.given, &step.prompt)
+        else {
+            return false;
+        };
         step.answered_run().is_some_and(|session| !step.is_correct(guess, &session))
     }
 
@@ -128,7 +136,10 @@ impl Course {
 
     /// Whether nothing is left to show.
     pub(crate) fn is_at_end(&self) -> bool {
-        self.index + 1 == self.steps.len() && !self.can_reveal() && !matches!(self.stage, Stage::Guessed(_))
+        self.index + 1 == self.steps.len()
+            && !self.can_reveal()
+            && !self.precedes_follow_up()
+            && !matches!(self.stage, Stage::Guessed(_))
     }
 
     /// The name of the lesson.
@@ -152,7 +163,7 @@ impl Course {
     /// Whether the last chapter is finished.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.index + 1 == self.steps.len() && self.is_step_finished()
+        self.index + 1 == self.steps.len() && self.is_step_finished() && !self.precedes_follow_up()
     }
 
     /// The index of the current chapter, and the number of chapters.
@@ -231,7 +242,11 @@ impl Course {
     /// Closes the open task if the run solves it, and says whether it did.
     pub fn watch(&mut self, session: &Session) -> bool {
         let Some(Prompt::Task(all)) = self.open_prompt() else { return false };
-        let is_done = !all.is_empty() && all.iter().all(|&condition| session.holds(condition, self.begins()));
+        let holds = |&condition: &Condition| {
+            session.holds(condition, self.begins())
+                || condition == Condition::Vanished && lost_write::has_lost_direct_write(session, self.begins())
+        };
+        let is_done = !all.is_empty() && all.iter().all(holds);
         if is_done {
             self.solve();
         }
@@ -300,7 +315,7 @@ impl Course {
     pub fn guess(&mut self, guess: Guess) {
         if self.is_open() || self.waits_for_class() {
             self.stage = Stage::Guessed(guess);
-            self.steps[self.index].given = Some(guess);
+            self.set_given(guess);
         }
     }
 
@@ -316,9 +331,12 @@ impl Course {
 
     /// Moves to the next chapter. Returns false if there is none.
     pub fn go_on(&mut self) -> bool {
+        if self.enter_follow_up() {
+            return true;
+        }
         let has_next = self.index + 1 < self.steps.len();
         if has_next {
-            (self.index, self.stage) = (self.index + 1, Stage::Told);
+            self.go_to(self.index + 1);
         }
         has_next
     }
@@ -326,11 +344,12 @@ impl Course {
     /// Moves to a step, or to the last one.
     pub(crate) fn go_to(&mut self, index: usize) {
         (self.index, self.stage) = (index.min(self.steps.len() - 1), Stage::Told);
+        self.is_at_follow_up = false;
     }
 
     /// Returns to the question, or to the previous chapter.
     pub fn go_back(&mut self) {
-        if self.stage == Stage::Told {
+        if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
             self.index = self.index.saturating_sub(1);
         }
         self.stage = Stage::Told;

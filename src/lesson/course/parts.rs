@@ -30,12 +30,12 @@ impl Course {
 
     /// The index of the current part.
     pub(crate) fn part(&self) -> usize {
-        self.current().part
+        self.steps[self.index].part
     }
 
     /// The title of the included lesson that is on display, or else of the course.
     pub(crate) fn part_title(&self) -> &str {
-        self.current().title.as_ref().unwrap_or(&self.title)
+        self.steps[self.index].title.as_ref().unwrap_or(&self.title)
     }
 
     /// The steps of each part, and its lesson's title or its own text.
@@ -86,6 +86,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
     if let Some(step) = steps.last_mut() {
         // It announces a chapter that does not follow here.
         step.words.button.clear();
+        step.follow_up.iter_mut().for_each(|it| it.words.button.clear());
     }
     steps.extend((last > count).then(|| missing(Some(first.max(count + 1)))));
     steps.into_iter().map(|step| Step { title: Some(unit.words.title.clone()), ..step }).collect()

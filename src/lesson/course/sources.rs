@@ -17,7 +17,17 @@ impl Course {
     pub(super) fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
         let LessonStart { variant, chapter: index, has_class } = start;
         let (stage, outcome) = (Stage::Told, (None, false));
-        (index < steps.len()).then_some(Self { source, title, steps, variant, index, stage, outcome, has_class })
+        (index < steps.len()).then_some(Self {
+            source,
+            title,
+            steps,
+            variant,
+            index,
+            is_at_follow_up: false,
+            stage,
+            outcome,
+            has_class,
+        })
     }
 
     /// Like [`new`](Self::new), with the challenge as the last step.
@@ -28,7 +38,13 @@ impl Course {
                 .filter(|_| start.variant == 0);
         }
         let Unit {
-            lesson: Lesson { name, next, chapters, variants, .. }, words, challenge, notes, corrections, ..
+            lesson: Lesson { name, next, chapters, variants, .. },
+            words,
+            challenge,
+            notes,
+            corrections,
+            follow_ups,
+            ..
         } = unit;
         let is_consistent = chapters.len() == words.chapters.len()
             && variants.iter().all(|it| it.places.len() == chapters.len() && !it.runs.is_empty());
@@ -42,13 +58,17 @@ impl Course {
             answer_position,
             nodes: chapter.looks_at,
             words,
-            corrections: corrections.next().unwrap_or_default(),
+
             prompt: match chapter.asks {
                 None => Prompt::Read,
                 Some(Question::Node(condition)) => Prompt::Node(condition),
+                Some(Question::Choices(all)) if all.is_empty() => {
+                    Prompt::authored(corrections.as_slice().first().map_or(&[], Vec::as_slice))
+                }
                 Some(Question::Choices(all)) => Prompt::Choices(all),
                 Some(Question::Task(all)) => Prompt::Task(all),
             },
+            corrections: corrections.next().unwrap_or_default(),
             ..Step::default()
         });
         let challenge = challenge.map(|challenge| Step {
@@ -57,7 +77,13 @@ impl Course {
             ..Step::default()
         });
         let place = |(index, step)| Step { origin: Origin::Chapter(name.clone(), index), notes: notes.clone(), ..step };
-        let steps = steps.chain(challenge).enumerate().map(place).collect();
+        let mut steps: Vec<Step> = steps.chain(challenge).enumerate().map(place).collect();
+        for (step, follow_up) in steps.iter_mut().zip(follow_ups) {
+            if let Some(follow_up) = follow_up {
+                step.add_follow_up(follow_up);
+            }
+        }
+        steps.iter_mut().for_each(Step::cast_text);
         Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)
     }
 
@@ -90,7 +116,28 @@ impl Course {
     pub(super) fn adopt_text(&mut self, translated: Self) {
         self.title = translated.title;
         for (step, translated) in self.steps.iter_mut().zip(translated.steps) {
-            *step = Step { prompt: std::mem::take(&mut step.prompt), given: step.given, ..translated };
+            step.adopt_text(translated);
+        }
+    }
+}
+
+impl Step {
+    fn adopt_text(&mut self, mut translated: Self) {
+        let mut follow_up = self.follow_up.take();
+        if let Some((own, translated)) = follow_up.as_mut().zip(translated.follow_up.take()) {
+            own.adopt_text(*translated);
+        }
+        *self = Self { prompt: std::mem::take(&mut self.prompt), given: self.given, follow_up, ..translated };
+        self.cast_text();
+    }
+
+    /// Makes the text of a challenge name the nodes of its current case.
+    pub(super) fn cast_text(&mut self) {
+        if let Prompt::Challenge(attempt) = &self.prompt
+            && attempt.has_cases()
+        {
+            self.notes.challenge = self.notes.template.cast(&attempt.challenge.roles);
+            self.words = challenge_words(&self.notes.challenge);
         }
     }
 }
@@ -116,6 +163,7 @@ mod tests {
             course.guess(Guess::ShowMe);
             while course.go_on() {}
             course.attempt_mut().unwrap().retry();
+            course.prepare_challenge();
             course
         };
         assert_ne!(english.corrections, chinese.corrections);

@@ -39,6 +39,13 @@ pub(super) enum Prompt {
     Challenge(Box<Attempt>),
 }
 
+impl Prompt {
+    /// A question whose correct choice is the one without a correction.
+    pub fn authored(corrections: &[String]) -> Self {
+        Self::Authored { correct: corrections.iter().position(String::is_empty) }
+    }
+}
+
 /// Where a step comes from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Origin {
@@ -78,6 +85,8 @@ pub(super) struct Step {
     pub prompt: Prompt,
     /// The student's latest response.
     pub given: Option<Guess>,
+    /// A further question about the same moment. It shares the number of this step.
+    pub follow_up: Option<Box<Self>>,
 }
 
 impl Step {

@@ -318,7 +318,7 @@ fn lessons(locale: Locale) -> SchoolLabels {
         lessons: locale.label("lessons-title"),
         question: locale.label("lessons-search"),
         paths: [
-            (locale.label("lessons-first-hour"), locale.label("lessons-first-hour-about")),
+            (locale.label("lessons-course"), locale.label("lessons-course-about")),
             (locale.label("lessons-handling-faults"), locale.label("lessons-faults-about")),
             (locale.label("lessons-why-each-rule-matters"), locale.label("lessons-rules-about")),
             (locale.label("lessons-kraft"), locale.label("lessons-kraft-about")),

@@ -17,7 +17,8 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
     for Unit { lesson, challenge, .. } in units("en") {
         let challenge = challenge.expect(&lesson.name);
         assert!(challenge.seeds.len() > 1, "{}", lesson.name);
-        for &seed in &challenge.seeds {
+        let cases = challenge.cases.iter().flat_map(|case| case.rounds(true));
+        for (challenge, seed) in challenge.rounds(true).into_iter().chain(cases) {
             let context = format!("{}, seed {seed}", lesson.name);
             let mut untouched = challenge.start(0, seed).unwrap();
             assert_eq!(challenge.judge(&untouched), None, "{context}");
@@ -32,6 +33,11 @@ fn every_challenge_has_its_text() {
     for Unit { lesson, challenge, notes, .. } in TONGUES.iter().flat_map(|tongue| units(tongue.code)) {
         let (challenge, words) = (challenge.unwrap(), notes.challenge);
         let settings = if challenge.runs.len() > 1 { challenge.runs.len() } else { 0 };
+        assert!(
+            challenge.cases.iter().chain([&challenge]).all(|it| it.goal.len() == words.lacks.len()),
+            "{}",
+            lesson.name
+        );
         let counts = (words.hints.len(), words.failures.len(), words.settings.len());
         assert_eq!(counts, (2, challenge.failures.len(), settings), "{}", lesson.name);
         assert!([words.says, words.asks, words.then].iter().all(|text| !text.is_empty()), "{}", lesson.name);
@@ -53,7 +59,7 @@ fn every_outage_links_to_its_source_and_says_what_is_simplified() {
 #[test]
 fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
     let languages = TONGUES.iter().map(|tongue| units(tongue.code)).collect::<Vec<_>>();
-    for (index, Unit { lesson, words, .. }) in units("en").into_iter().enumerate() {
+    for (index, Unit { lesson, words, corrections, .. }) in units("en").into_iter().enumerate() {
         for variant in 0..lesson.variants.len() {
             let course =
                 Course::new(lesson.clone(), words.clone(), LessonStart { variant, ..LessonStart::default() }).unwrap();
@@ -61,7 +67,11 @@ fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
                 let expected: Vec<bool> = match course.answer(chapter) {
                     Some(Guess::Choice(correct)) => (0..text.choices.len()).map(|choice| choice != correct).collect(),
                     Some(_) => vec![true],
-                    None => Vec::new(),
+                    // An authored answer is the one choice without a correction.
+                    None => {
+                        let correct = corrections[chapter].iter().position(String::is_empty);
+                        (0..text.choices.len()).map(|choice| choice != correct.unwrap()).collect()
+                    }
                 };
                 for units in &languages {
                     let found: Vec<_> = units[index].corrections[chapter].iter().map(|it| !it.is_empty()).collect();

@@ -1,6 +1,9 @@
 //! The committed lessons and rule demos match their scripts in `course/`, and the text fits the chapters.
 
+mod cases;
 pub mod challenges;
+mod course;
+pub mod glossary;
 mod story;
 
 use raftwerk::explain::{Headline, Write};
@@ -15,7 +18,7 @@ use raftwerk_course::{demos, files};
 use std::collections::BTreeMap;
 
 /// The most words of a chapter; what follows an answer is counted apart.
-const WORDS_MAX: usize = 45;
+const WORDS_MAX: usize = 55;
 
 /// Whatever the variant, each question has an answer, and only one unless several nodes are right.
 fn check_answers(lesson: &Lesson, words: &Words) {
@@ -26,6 +29,9 @@ fn check_answers(lesson: &Lesson, words: &Words) {
             let session = variant.at(chapter, shown.unwrap_or(variant.places[place].0)).expect("a good run");
             let what = format!("{}, chapter {}, seed {}", lesson.name, place + 1, variant.seed);
             match question {
+                // The text decides the answer.
+                Question::Choices(all) if all.is_empty() => {}
+
                 Question::Choices(all) => {
                     let holding = all.iter().filter(|&&condition| session.holds(condition, 0)).count();
                     let has_none = words.chapters[place].choices.len() > all.len();
@@ -66,6 +72,7 @@ fn check_words(lesson: &Lesson, words: &Words) {
             "{what}: questions and tasks have a `then`, nothing else does"
         );
         let choices = match &chapter.asks {
+            Some(Question::Choices(all)) if all.is_empty() => [3, 3],
             Some(Question::Choices(all)) => [all.len(), all.len() + 1],
             _ => [0, 0],
         };

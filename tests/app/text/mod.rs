@@ -1,6 +1,6 @@
 //! User-facing text: the Fluent files, the vocabulary, and the strings that programs read.
 
-mod locales;
+pub mod locales;
 mod sentences;
 mod stable;
 mod vocabulary;

@@ -1,9 +1,9 @@
 //! The text uses the terms of the Raft paper and of Kafka.
 
 use crate::lessons::challenges::units;
+use crate::lessons::glossary::reading_order;
 use crate::text::locales::{files, messages};
 use raftwerk::lesson::Words;
-use raftwerk::lesson::unit::Unit;
 use raftwerk::text::TONGUES;
 use std::collections::BTreeMap;
 use std::fs;
@@ -33,12 +33,8 @@ fn no_text_uses_a_nonstandard_phrase() {
     for language in &TONGUES {
         texts.extend(messages(&format!("locales/{}", language.code)).into_values());
         texts.extend(lessons(language.code).values().flat_map(visible).map(str::to_owned));
-        for Unit { notes, corrections, .. } in units(language.code) {
-            let words = notes.challenge;
-            texts.extend(corrections.concat());
-            texts.extend(
-                [vec![words.says, words.asks, words.then], words.hints, words.failures, words.settings].concat(),
-            );
+        for unit in units(language.code) {
+            texts.extend(reading_order(&unit));
         }
     }
     let title = |file| raftwerk::scenario::from_json(&fs::read_to_string(file).unwrap()).unwrap().title;

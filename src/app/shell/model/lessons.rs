@@ -17,10 +17,15 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
     start.chapter = resumed.map_or(start.chapter, |it| it.chapter);
     page.control().begin_unit(unit, start);
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
-        course.restore_answers(|chapter| stored.guess(chapter));
+        stored.restore_answers(course);
+        let has_moved = resumed.is_some_and(|it| it.is_at_follow_up) && course.enter_follow_up();
         let Resumption { attempt, answer } = page.lessons.resume(course, resumed, outside);
+        let has_other_case = page.lessons.assign_challenge(course, outside);
         match (attempt, answer) {
             (_, Some(guess)) if guess != Guess::Did => {
+                if let Some(attempt) = course.attempt_mut() {
+                    attempt.return_to_shown();
+                }
                 course.guess(guess);
                 page.control().show_chapter(false);
             }
@@ -30,6 +35,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
                 }
                 page.control().continue_attempt(attempt);
             }
+            (None, _) if has_moved || has_other_case => page.control().show_chapter(false),
             (None, _) => {}
         }
         page.lessons.start(stored, &page.school, &page.runs);
@@ -61,7 +67,10 @@ fn load_attempt(page: &mut Page, outside: &dyn Outside) {
 
 /// Gives an open challenge the attempt of the student to whom it is assigned now.
 pub fn follow_student(page: &mut Page, outside: &dyn Outside) {
-    if page.school.lesson().is_some_and(|it| page.lessons.follow_student(it, outside) && it.attempt().is_some()) {
+    let course = page.school.course_mut().filter(|it| it.is_lesson() && page.lessons.follow_student(it, outside));
+    let Some(course) = course else { return };
+    page.lessons.assign_challenge(course, outside);
+    if course.attempt().is_some() {
         page.control().reset_challenge();
         load_attempt(page, outside);
     }
@@ -71,6 +80,7 @@ pub fn save(page: &mut Page, outside: &mut dyn Outside) {
     let Page { lessons, school, runs, notice, .. } = page;
     if let Some((course, session)) = school.lesson().zip(runs.session()) {
         update_record(course, outside);
+        lessons.save_help(course, outside);
         if let Err(failure) = hand_in(course, session, lessons.student(), outside) {
             *notice = Some(Notice::Failed(failure));
         }

@@ -109,7 +109,9 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
     let course = page.school.lesson().filter(|_| !is_covered(page) && page.place() == Place::Lessons)?;
     let (name, chapter) = match key {
         Key::Shortcut(Shortcut::Page(true)) if course.is_over() && !page.time.is_going() => (course.next(), 0),
-        Key::Shortcut(Shortcut::Page(false)) if (course.place().0, course.stage()) == (0, Stage::Told) => {
+        Key::Shortcut(Shortcut::Page(false))
+            if (course.place().0, course.stage()) == (0, Stage::Told) && !course.is_at_follow_up() =>
+        {
             let previous = page.lessons.units.iter().find(|unit| unit.lesson.next == course.name())?;
             (previous.lesson.name.as_str(), previous.step_count().checked_sub(1)?)
         }

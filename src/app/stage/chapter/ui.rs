@@ -59,6 +59,9 @@ pub fn show_card(
                 <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />
             }
             <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
+                if let Some(premise) = &card.premise {
+                    <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
+                }
                 <div aria-live="polite">
                     if let Some(note) = &card.note {
                         <p class="says">{ note.clone() }</p>
@@ -88,7 +91,7 @@ pub fn show_card(
             }
             if let Some(limits) = &card.limits { <p class="limits">{ limits.clone() }</p> }
             if !card.choices.is_empty() {
-                <p class="choices">{ for card.choices.iter().map(|it| choice(it, is_open, context.send)) }</p>
+                <p class={classes!("choices", card.has_long_choices.then_some("long"))}>{ for card.choices.iter().map(|it| choice(it, is_open, context.send)) }</p>
             }
             <p class="do">
                 if let Some(href) = assignment {

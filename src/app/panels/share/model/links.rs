@@ -56,7 +56,7 @@ pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
 pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] {
     let variant = course.variant() + 1;
     let given: Vec<(usize, String)> = course
-        .questions()
+        .all_questions()
         .filter_map(|(place, words, given)| {
             let said = language().guess(given?, &words.choices);
             Some((place + 1, wording::plain(session, &said)))
@@ -64,7 +64,11 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
         .collect();
     let [run, _] = links(session, address, &Asks::default());
     let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
-    for (chapter, words, _) in course.questions().filter(|&(chapter, ..)| course.is_missed(chapter)) {
+    if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&it| it != [0, 0]) {
+        result = format!("{result}\n{}", crate::label!("challenge-help", hints = hints, solutions = solutions));
+    }
+    let missed = course.questions().filter(|it| course.is_missed(it.0));
+    for (chapter, words, _) in missed.chain(course.follow_ups().filter(|it| course.is_follow_up_missed(it.0))) {
         let link = url(address, |route| {
             route.subject = Subject::chapter(course.name(), LessonStart { chapter, ..LessonStart::default() });
         });

@@ -22,6 +22,8 @@ pub struct Assignment {
     serial: u64,
     /// The [key](challenge_key) of each challenge, and then zeros.
     challenges: [u32; CHALLENGES_MAX],
+    /// Whether the challenges use their cases, and results record the help with them.
+    pub is_varied: bool,
 }
 
 /// Identifies a lesson's challenge by five digits, whatever its position in the course.
@@ -29,9 +31,9 @@ pub fn challenge_key(lesson: &str) -> u32 {
     u32::from_str_radix(&checksum(lesson), 16).unwrap_or(0) % 99_999 + 1
 }
 
-/// Version 2 of the link and of the result adds challenges, and version 3 adds *Play a node*. An assignment uses the
-/// lowest version that can hold it.
-pub const VERSIONS: [char; 3] = ['1', '2', '3'];
+/// Version 2 of the link and of the result adds challenges, version 3 adds *Play a node*, and version 4 varies the
+/// challenges. An assignment uses the lowest version that can hold it.
+pub const VERSIONS: [char; 4] = ['1', '2', '3', '4'];
 
 impl Assignment {
     /// Reads the counts of the form, where an empty field means 0. The error is a message for the lecturer.
@@ -43,7 +45,8 @@ impl Assignment {
                 .filter(|&it| it <= PROBLEMS_MAX)
                 .ok_or_else(|| label!("assignment-bad-count", value = plain(text, 20), max = PROBLEMS_MAX))?;
         }
-        let mut assignment = Self { counts, serial: entropy % SERIALS, challenges: [0; CHALLENGES_MAX] };
+        let mut assignment =
+            Self { counts, serial: entropy % SERIALS, challenges: [0; CHALLENGES_MAX], is_varied: !keys.is_empty() };
         let challenges = assignment.challenges.get_mut(..keys.len());
         challenges.ok_or_else(|| label!("assignment-too-many-challenges", max = CHALLENGES_MAX))?.copy_from_slice(keys);
         assignment
@@ -52,7 +55,8 @@ impl Assignment {
     }
 
     fn checked(self) -> Option<Self> {
-        (self.total() <= PROBLEMS_MAX && self.tasks() > 0).then_some(self)
+        (self.total() <= PROBLEMS_MAX && self.tasks() > 0 && !(self.is_varied && self.challenges().is_empty()))
+            .then_some(self)
     }
 
     pub fn challenges(&self) -> &[u32] {
@@ -60,6 +64,9 @@ impl Assignment {
     }
 
     pub fn version(&self) -> char {
+        if self.is_varied {
+            return VERSIONS[3];
+        }
         VERSIONS[if self.counts[Kind::Node as usize] > 0 { 2 } else { usize::from(!self.challenges().is_empty()) }]
     }
 
@@ -83,15 +90,18 @@ impl Assignment {
     }
 
     /// Two digits for each of the first five counts, six for the serial number, five for each challenge, and two for the
-    /// runs of *Play a node* if there are any. They identify the assignment in results and storage.
+    /// runs of *Play a node* if there are any. Version 4 ends with a further 1.
+    /// They identify the assignment in results and storage.
     pub fn digits(&self) -> String {
         let [single @ .., runs] = self.counts.map(|count| format!("{count:02}"));
         let digits =
             self.challenges().iter().fold(single.concat() + &self.serial(), |digits, key| format!("{digits}{key:05}"));
-        if runs == "00" { digits } else { digits + &runs }
+        digits + if runs == "00" { "" } else { &runs } + if self.is_varied { "1" } else { "" }
     }
 
-    pub fn from_digits(digits: &str) -> Option<Self> {
+    pub fn from_digits(all: &str) -> Option<Self> {
+        let is_varied = matches!(all.len().checked_sub(16)? % 5, 1 | 3);
+        let digits = all.get(..all.len() - usize::from(is_varied))?;
         let mut counts = [0; 6];
         if digits.len().checked_sub(16)? % 5 == 2 {
             counts[Kind::Node as usize] = digits.get(digits.len() - 2..)?.parse().ok()?;
@@ -103,9 +113,9 @@ impl Assignment {
         for (index, key) in challenges.iter_mut().enumerate() {
             *key = digits.get(16 + 5 * index..21 + 5 * index).map_or(Some(0), |key| key.parse().ok())?;
         }
-        Self { counts, serial: digits.get(10..16)?.parse().ok()?, challenges }
+        Self { counts, serial: digits.get(10..16)?.parse().ok()?, challenges, is_varied }
             .checked()
-            .filter(|it| it.digits() == digits)
+            .filter(|it| it.digits() == all)
     }
 
     /// The value of the URL parameter.

@@ -5,6 +5,7 @@ use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;
 use super::submission::hex;
 use crate::app::common::model::environment::Outside;
+use crate::app::places::assignments::model::help;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
 use crate::scenario::Run;
@@ -55,6 +56,17 @@ pub fn assigned(lesson: &str, outside: &dyn Outside) -> Option<(String, String)>
     })
 }
 
+/// Whether an owner's assignment predates the cases of its challenges.
+pub fn is_fixed(owner: &str) -> bool {
+    owner.split('.').next().and_then(Assignment::from_digits).is_some_and(|it| !it.is_varied)
+}
+
+/// The numbers of hints and of shown solutions for each challenge; empty if the assignment does not record them.
+pub fn help_counts(assignment: &Assignment, id: &StudentId, outside: &dyn Outside) -> Vec<[usize; 2]> {
+    let keys = assignment.challenges().iter().filter(|_| assignment.is_varied);
+    keys.map(|&key| help::load(key, Some(&owner(assignment, id)), outside).counts()).collect()
+}
+
 pub fn has_solution(owner: &str, lesson: &str, outside: &dyn Outside) -> bool {
     outside.item(&storage_key(owner, challenge_key(lesson))).is_some()
 }
@@ -101,8 +113,10 @@ pub fn unit(key: u32, units: &[Unit]) -> Option<&Unit> {
     units.iter().find(|unit| challenge_key(&unit.lesson.name) == key)
 }
 
-/// Grades a link by replaying its actions.
-pub fn is_solved(key: u32, link: &str, units: &[Unit]) -> bool {
-    let both = unit(key, units).and_then(|unit| unit.challenge.as_ref()).zip(Run::from_link(link).ok().flatten());
-    both.and_then(|(challenge, run)| challenge.replay(&run)) == Some(Outcome::Solved)
+/// Grades the link for the challenge at an index, by replaying its actions in the case that has its seed.
+pub fn is_solved(assignment: &Assignment, index: usize, link: &str, units: &[Unit]) -> bool {
+    let challenge = unit(assignment.challenges()[index], units).and_then(|unit| unit.challenge.as_ref());
+    let Some((challenge, run)) = challenge.zip(Run::from_link(link).ok().flatten()) else { return false };
+    let case = challenge.rounds(!assignment.is_varied).into_iter().find(|&(_, seed)| seed == run.seed);
+    case.and_then(|(case, _)| case.replay(&run)) == Some(Outcome::Solved)
 }

@@ -231,7 +231,7 @@ impl Collection {
         }
     }
 
-    /// Of a student's results, the one with the most answers counts, and of several such results the first.
+    /// Of a student's results, the one with the most answers counts, then the one with the most help, then the first.
     fn classify(&mut self) {
         let own =
             self.entries.iter().enumerate().filter_map(|(index, entry)| Some((index, entry.submission.as_ref()?)));
@@ -240,16 +240,17 @@ impl Collection {
         for (index, it) in own {
             match students.iter_mut().find(|versions| versions[0].1.id.key() == it.id.key()) {
                 None => students.push(vec![(index, it)]),
-                Some(versions)
-                    if versions.iter().any(|(_, other)| other.answers == it.answers && other.runs == it.runs) =>
-                {
+                Some(versions) if versions.iter().any(|(_, other)| other.includes(it) && it.includes(other)) => {
                     statuses.push((index, Status::Identical));
                 }
                 Some(versions) => versions.push((index, it)),
             }
         }
         for versions in &students {
-            let Some(&(counted, best)) = versions.iter().rev().max_by_key(|(_, it)| it.answered()) else { continue };
+            let Some(&(counted, best)) = versions.iter().rev().max_by_key(|(_, it)| (it.answered(), it.total_help()))
+            else {
+                continue;
+            };
             let agree = versions.iter().all(|(_, it)| best.includes(it));
             statuses.extend(versions.iter().map(|&(index, it)| match index == counted {
                 true if agree => (index, Status::Counted),
@@ -275,7 +276,7 @@ impl Collection {
         let next = self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded() < total);
         let Some(Entry { submission: Some(submission), marks, solved, .. }) = next else { return false };
         if marks.len() == self.assignment.total() {
-            solved.push(is_solved(self.assignment.challenges()[solved.len()], &submission.runs[solved.len()], units));
+            solved.push(is_solved(&self.assignment, solved.len(), &submission.runs[solved.len()], units));
             return true;
         }
         let grade = |given: &Vec<_>| {

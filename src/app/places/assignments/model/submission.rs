@@ -22,6 +22,8 @@ pub struct Submission {
     pub answers: Vec<Option<Values>>,
     /// The link to the run that solved each challenge; empty if none did.
     pub runs: Vec<String>,
+    /// The numbers of hints and of shown solutions for each challenge; empty before version 4.
+    pub help: Vec<[usize; 2]>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,10 +72,21 @@ fn from_hex(digits: &str) -> Option<String> {
     String::from_utf8((0..digits.len()).step_by(2).map(byte).collect::<Option<_>>()?).ok()
 }
 
+fn decode_help(text: &str) -> Option<[usize; 2]> {
+    let (hints, solutions) = text.split_once('A')?;
+    Some([hints.parse::<u8>().ok()?.into(), solutions.parse::<u8>().ok()?.into()])
+}
+
 impl Submission {
+    /// The numbers of hints and of shown solutions over all challenges.
+    pub fn total_help(&self) -> [usize; 2] {
+        [0, 1].map(|kind| self.help.iter().map(|counts| counts[kind]).sum())
+    }
+
     pub fn encode(&self) -> String {
         let answers = self.answers.iter().map(|answer| answer.as_deref().map(encode_answer).unwrap_or_default());
         let runs = self.runs.iter().fold(String::new(), |runs, link| format!("{runs}X{}", hex(link)));
+        let runs = self.help.iter().fold(runs, |text, [hints, solutions]| format!("{text}X{hints}A{solutions}"));
         let version = self.assignment.version();
         let body = format!(
             "{}X{}X{}{runs}",
@@ -96,26 +109,29 @@ impl Submission {
     fn from_body(body: &str) -> Option<Self> {
         let mut parts = body.split('X').skip(1);
         let (assignment, answers) = (Assignment::from_digits(parts.next()?)?, parts.next()?);
-        let runs = parts.map(from_hex).collect::<Option<Vec<_>>>()?;
+        let runs = parts.by_ref().take(assignment.challenges().len()).map(from_hex).collect::<Option<Vec<_>>>()?;
+        let help = parts.map(decode_help).collect::<Option<Vec<_>>>()?;
         let counts = (answers.split('B').count(), runs.len());
         if counts != (assignment.total().max(1), assignment.challenges().len())
             || !body.starts_with(assignment.version())
+            || help.len() != if assignment.is_varied { runs.len() } else { 0 }
         {
             return None;
         }
         let answer =
             |(kind, text): (Kind, &str)| if text.is_empty() { Some(None) } else { decode_answer(kind, text).map(Some) };
         let answers = assignment.kinds().into_iter().zip(answers.split('B')).map(answer).collect::<Option<_>>()?;
-        Some(Self { assignment, id: id_in(body)?, answers, runs })
+        Some(Self { assignment, id: id_in(body)?, answers, runs, help })
     }
 
     pub fn answered(&self) -> usize {
         self.answers.iter().flatten().count() + self.runs.iter().filter(|link| !link.is_empty()).count()
     }
 
-    /// Whether this has every answer of another result.
+    /// Whether this has every answer and all the help of another result.
     pub fn includes(&self, other: &Self) -> bool {
         self.answers.iter().zip(&other.answers).all(|(own, other)| other.is_none() || own == other)
             && self.runs.iter().zip(&other.runs).all(|(own, other)| other.is_empty() || own == other)
+            && self.help.iter().flatten().zip(other.help.iter().flatten()).all(|(own, other)| own >= other)
     }
 }

@@ -17,6 +17,8 @@ pub struct Work {
     pub attempts: Vec<Attempt>,
     /// The link to the solution of each challenge; empty until there is one.
     pub runs: Vec<String>,
+    /// The numbers of hints and of shown solutions for each challenge; empty before version 4.
+    pub help: Vec<[usize; 2]>,
     /// Whether storage has every answer.
     pub is_saved: bool,
 }
@@ -30,7 +32,7 @@ impl Work {
     pub fn open(assignment: Assignment, id: StudentId, outside: &mut dyn Outside) -> Self {
         outside.set_tab_item(&tab_key(&assignment), id.text());
         let attempts = assignment.seeds(&id).into_iter().map(|seed| Attempt::new(problem(seed))).collect();
-        let mut work = Self { assignment, id, attempts, runs: Vec::new(), is_saved: true };
+        let mut work = Self { assignment, id, attempts, runs: Vec::new(), help: Vec::new(), is_saved: true };
         work.synchronise(outside);
         work
     }
@@ -51,6 +53,7 @@ impl Work {
     pub fn synchronise(&mut self, outside: &mut dyn Outside) {
         let prefix = format!("assignment-answer.1.{}.{}", self.assignment.digits(), hex(self.id.key()));
         (self.runs, self.is_saved) = challenges::solutions(&self.assignment, &self.id, outside);
+        self.help = challenges::help_counts(&self.assignment, &self.id, outside);
         for (number, attempt) in (1..).zip(&mut self.attempts) {
             let key = format!("{prefix}.{number}");
             match outside.item(&key).map_or(Some(Vec::new()), |text| decode_answer(attempt.problem.kind, &text)) {
@@ -65,14 +68,16 @@ impl Work {
 
     /// An earlier answer from another tab takes precedence.
     pub fn update(&mut self, index: usize, msg: AnswerMsg, outside: &mut dyn Outside) {
-        if self.attempts[index].update(msg) {
+        if self.attempts.get_mut(index).is_some_and(|attempt| attempt.update(msg)) {
             self.synchronise(outside);
         }
     }
 
-    /// The first problem from an index onward that has no answer.
+    /// The first problem from an index onward that has no answer. The challenges are the last problems.
     pub fn unanswered(&self, from: usize) -> Option<usize> {
-        (from..self.attempts.len()).find(|&index| self.attempts[index].submitted().is_none())
+        let open =
+            self.attempts.iter().map(|it| it.submitted().is_none()).chain(self.runs.iter().map(String::is_empty));
+        open.skip(from).position(|is_open| is_open).map(|index| from + index)
     }
 
     pub fn answered(&self) -> usize {
@@ -83,8 +88,14 @@ impl Work {
     /// The text to hand in. Its introduction is for people and is not read back.
     pub fn result(&self) -> String {
         let answers = self.attempts.iter().map(|attempt| attempt.submitted().map(<[_]>::to_vec)).collect();
-        let code =
-            Submission { assignment: self.assignment, id: self.id.clone(), answers, runs: self.runs.clone() }.encode();
+        let code = Submission {
+            assignment: self.assignment,
+            id: self.id.clone(),
+            answers,
+            runs: self.runs.clone(),
+            help: self.help.clone(),
+        }
+        .encode();
         label!(
             "assignment-result-text",
             id = self.id.shown(),

@@ -31,7 +31,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
         html! {
             <label>
                 <input type="checkbox" checked={form.challenges.contains(&key)} onchange={on.reform(move |_| CreateMsg::Toggle(key))} />
-                <span>{ unit.words.title.clone() }<small>{ unit.notes.challenge.asks.clone() }</small></span>
+                <span>{ unit.words.title.clone() }<small>{ unit.notes.template.general_task() }</small></span>
             </label>
         }
     };

@@ -10,7 +10,7 @@ use crate::app::places::assignments::model::challenges::is_solved;
 use crate::app::places::assignments::model::pages::{AssignmentPage, heading};
 use crate::app::places::assignments::model::solve::{Solve, SolveMsg};
 use crate::app::places::assignments::model::work::Work;
-use crate::app::places::practice::model::Attempt;
+use crate::app::places::assignments::ui::challenge::challenge_problem;
 use crate::app::places::practice::ui::exercise::exercise;
 use crate::label;
 use crate::lesson::unit::Unit;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 fn result(work: &Work, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
     let (total, text) = (work.assignment.tasks(), work.result());
-    let solved = work.assignment.challenges().iter().zip(&work.runs).filter(|&(&key, run)| is_solved(key, run, units));
+    let solved = work.runs.iter().enumerate().filter(|&(index, run)| is_solved(&work.assignment, index, run, units));
     let correct = work.attempts.iter().filter(|attempt| attempt.is_correct()).count() + solved.count();
     // A file name that no system restricts, and that differs between students.
     let name = format!("raftwerk-{}.txt", work.id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
@@ -80,12 +80,14 @@ fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>
                 onclick={on.reform(move |_| SolveMsg::Show(index))}>{ text }</button>
         }
     };
-    let problem = |(index, attempt): (usize, &Attempt)| {
+    let grades = work.attempts.iter().map(|attempt| attempt.submitted().map(|_| attempt.is_correct()));
+    let grades = grades.chain(work.runs.iter().map(|run| (!run.is_empty()).then_some(true)));
+    let problem = |(index, is_correct): (usize, Option<bool>)| {
         let number = index + 1;
-        let (mark, name) = match attempt.submitted() {
+        let (mark, name) = match is_correct {
             None => ("", label!("assignment-step-open", number = number)),
-            Some(_) if attempt.is_correct() => (" ✓", label!("assignment-step-correct", number = number)),
-            Some(_) => (" ✗", label!("assignment-step-wrong", number = number)),
+            Some(true) => (" ✓", label!("assignment-step-correct", number = number)),
+            Some(false) => (" ✗", label!("assignment-step-wrong", number = number)),
         };
         button(Some(index), format!("{number}{mark}"), Some(name))
     };
@@ -97,7 +99,7 @@ fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>
                 <button type="button" class="text-button" onclick={on.reform(|_| SolveMsg::ChangeStudent)}>{ label!("assignment-change-student") }</button>
             </p>
             <div class="buttons">
-                { for work.attempts.iter().enumerate().map(problem) }
+                { for grades.enumerate().map(problem) }
                 { button(None, label!("assignment-your-result"), None) }
             </div>
             if !work.is_saved {
@@ -112,12 +114,15 @@ fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>
 pub fn solve(state: &Solve, assignment: &Assignment, title: &str, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
     let Some(work) = &state.work else { return start(state, assignment, title, on) };
     let problem = |index: usize| {
-        let caption = label!("assignment-position", number = index + 1, total = work.attempts.len());
+        let caption = label!("assignment-position", number = index + 1, total = work.assignment.tasks());
         let next = if work.unanswered(index + 1).is_some() {
             label!("practice-next")
         } else {
             label!("assignment-show-result")
         };
+        if let Some(index) = index.checked_sub(work.attempts.len()) {
+            return challenge_problem(work, index, caption, next, units, on);
+        }
         let footer = html! { <p class="note">{ label!("assignment-first-answer") }</p> };
         exercise(&work.attempts[index], caption, next, footer, &on.reform(SolveMsg::Answer))
     };

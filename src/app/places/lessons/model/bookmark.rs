@@ -3,10 +3,12 @@
 use super::attempts::{AttemptKey, load_saved_run};
 use super::progress::LessonProgress;
 use crate::app::common::model::environment::{Outside, Units};
-use crate::app::places::assignments::model::challenges;
+use crate::app::places::assignments::model::assignment::challenge_key;
+use crate::app::places::assignments::model::{challenges, help};
 use crate::app::stage::run::model::course::School;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store::Snapshot;
+use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart};
 use crate::session::Session;
@@ -63,6 +65,23 @@ impl Bookmark {
         std::mem::replace(&mut self.student, student) != self.student
     }
 
+    /// Gives the challenge the definition and the earlier help of its student. Returns true if the open run is outdated.
+    pub fn assign_challenge(&self, course: &mut Course, outside: &dyn Outside) -> bool {
+        let before = course.attempt().map(Attempt::seed);
+        let help = help::load(challenge_key(course.name()), self.student(), outside);
+        course.assign_challenge(self.student().is_some_and(challenges::is_fixed), help);
+        course.attempt().map(Attempt::seed) != before
+    }
+
+    /// Stores the help with a challenge. An assignment counts it only up to the first solution.
+    pub fn save_help(&self, course: &Course, outside: &mut dyn Outside) {
+        if let Some(attempt) = course.attempt()
+            && !self.student().is_some_and(|it| challenges::has_solution(it, course.name(), outside))
+        {
+            help::add(challenge_key(course.name()), self.student(), &attempt.help, outside);
+        }
+    }
+
     /// `stored` is the progress if the lesson [`resumes`]. All users of a browser share it, so it says nothing about an
     /// assigned challenge unless it names this student's attempt.
     pub fn resume(&mut self, course: &Course, stored: Option<&LessonProgress>, outside: &dyn Outside) -> Resumption {
@@ -79,7 +98,8 @@ impl Bookmark {
             None => Resumption { attempt: earlier(), answer },
             Some(student) => {
                 // Version 1.3 did not note whose attempt it was, but it credited a solved one at once.
-                let may_be_own = answer.is_none() || challenges::has_solution(student, course.name(), outside);
+                let may_be_own = challenges::is_fixed(student)
+                    && (answer.is_none() || challenges::has_solution(student, course.name(), outside));
                 Resumption { attempt: key.load(outside).or_else(|| earlier().filter(|_| may_be_own)), answer: None }
             }
         }

@@ -27,6 +27,11 @@ pub(crate) struct LessonProgress {
     pub(crate) attempt: Option<String>,
     /// By chapter.
     answers: BTreeMap<usize, Answer>,
+    /// Whether the reader is at that chapter's follow-up question, to which `is_answered` then refers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_at_follow_up: bool,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    follow_ups: BTreeMap<usize, Answer>,
 }
 
 fn key(lesson: &str, variant: usize) -> String {
@@ -47,16 +52,20 @@ impl LessonProgress {
             is_finished: course.is_over(),
             attempt,
             answers: course.questions().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).collect(),
+            is_at_follow_up: course.is_at_follow_up(),
+            follow_ups: course.follow_ups().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).collect(),
         }
     }
 
-    pub(crate) fn guess(&self, chapter: usize) -> Option<Guess> {
-        Some(match *self.answers.get(&chapter)? {
+    pub(crate) fn restore_answers(&self, course: &mut Course) {
+        let guess = |&answer: &Answer| match answer {
             Answer::Node(id) => Guess::Node(ReplicaId(id)),
             Answer::Choice(place) => Guess::Choice(place),
             Answer::Skipped => Guess::ShowMe,
             Answer::Solved => Guess::Did,
-        })
+        };
+        course.restore_answers(|chapter| self.answers.get(&chapter).map(guess));
+        course.restore_follow_ups(|chapter| self.follow_ups.get(&chapter).map(guess));
     }
 
     /// `None` if there is an entry that cannot be read.
@@ -66,9 +75,14 @@ impl LessonProgress {
 
     /// Saves the position and the answers given since `before`, so that answers from other tabs survive.
     pub(crate) fn save(&self, before: &Self, course: &Course, outside: &mut dyn Outside) -> bool {
-        let Some(Self { mut answers, .. }) = Self::load(course.name(), course.variant(), outside) else { return false };
+        let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), outside)
+        else {
+            return false;
+        };
         answers.extend(self.answers.iter().filter(|&(chapter, answer)| before.answers.get(chapter) != Some(answer)));
-        serde_json::to_string(&Self { answers, ..self.clone() })
+        follow_ups
+            .extend(self.follow_ups.iter().filter(|&(chapter, answer)| before.follow_ups.get(chapter) != Some(answer)));
+        serde_json::to_string(&Self { answers, follow_ups, ..self.clone() })
             .is_ok_and(|text| outside.set_item(&key(course.name(), course.variant()), Some(&text)))
     }
 }

@@ -16,7 +16,7 @@ const MISSED: &str = "missed.1";
 pub struct Record {
     seen: Vec<String>,
     solved: Vec<String>,
-    /// Each as `lesson:chapter:variant`, counted from 0.
+    /// Each as `lesson:chapter:variant`, counted from 0. A `?` after the chapter means its follow-up question.
     missed: Vec<String>,
 }
 
@@ -55,14 +55,20 @@ impl Record {
     }
 
     /// The missed questions, each in the variant after the one in which it was missed.
-    pub fn missed<'a>(&self, all: &'a [Unit]) -> Vec<(&'a Unit, LessonStart)> {
+    pub fn missed<'a>(&self, all: &'a [Unit]) -> Vec<(&'a Unit, LessonStart, &'a str)> {
         let read = |word: &String| {
             let (name, rest) = word.split_once(':')?;
             let (chapter, variant) = rest.split_once(':')?;
             let unit = all.iter().find(|unit| unit.lesson.name == name)?;
-            let chapter = chapter.parse().ok().filter(|&chapter| chapter < unit.words.chapters.len())?;
+            let (is_follow_up, chapter) =
+                (chapter.ends_with('?'), chapter.trim_end_matches('?').parse::<usize>().ok()?);
+            let words = if is_follow_up {
+                &unit.follow_ups.get(chapter)?.as_ref()?.words
+            } else {
+                unit.words.chapters.get(chapter)?
+            };
             let variant = variant.parse::<usize>().ok()?.wrapping_add(1).checked_rem(unit.lesson.variants.len())?;
-            Some((unit, LessonStart { variant, chapter, has_class: false }))
+            Some((unit, LessonStart { variant, chapter, has_class: false }, words.asks.as_str()))
         };
         self.missed.iter().filter_map(read).collect()
     }
@@ -80,7 +86,7 @@ pub fn update_record(course: &Course, outside: &mut dyn Outside) {
     }
 
     let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
-    let question = format!("{name}:{}:", course.place().0);
+    let question = format!("{name}:{}{}:", course.place().0, if course.is_at_follow_up() { "?" } else { "" });
     let word = format!("{question}{}", course.variant());
     let (key, word, is_added) = match guess {
         _ if course.story().is_some() => return,

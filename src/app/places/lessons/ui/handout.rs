@@ -16,16 +16,16 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     };
     let answer = |(place, words, _): (usize, &ChapterWords, Option<Guess>)| {
         // Which choice is true, the text says itself.
-        let node = course.answer(place).filter(|guess| matches!(guess, Guess::Node(_)));
+        let node = course.answer(place).filter(|guess| words.choices.is_empty() && matches!(guess, Guess::Node(_)));
         let node = node.map(|guess| wording::plain(session, &language().guess(guess, &[]).capital()));
         html! { <li value={(place + 1).to_string()}><b>{ node.map(|node| format!("{node} ")) }</b>{ words.then.clone() }</li> }
     };
     html! {
         <section class="sheet">
             <h1>{ course.title().to_owned() }</h1>
-            <ol>{ for course.questions().map(question) }</ol>
+            <ol>{ for course.all_questions().map(question) }</ol>
             <h2>{ language().answers(course.variant() + 1) }</h2>
-            <ol>{ for course.questions().map(answer) }</ol>
+            <ol>{ for course.all_questions().map(answer) }</ol>
         </section>
     }
 }

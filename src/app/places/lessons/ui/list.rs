@@ -1,4 +1,4 @@
-//! The searchable list of lessons. Each card is a link with a picture of the lesson.
+//! The searchable list of lessons. The numbered course comes first, and the electives are folded.
 
 use super::hits;
 use crate::app::common::model::environment::Units;
@@ -28,19 +28,18 @@ use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The Fluent ids of the heading and the description of each section, indexed by `Lesson::path`.
-const SECTIONS: [(&str, &str); 7] = [
-    ("lessons-first-hour", "lessons-first-hour-about"),
-    ("lessons-handling-faults", "lessons-faults-about"),
-    ("lessons-why-each-rule-matters", "lessons-rules-about"),
-    ("lessons-kraft", "lessons-kraft-about"),
-    ("lessons-clients", "lessons-clients-about"),
-    ("lessons-outages", "lessons-outages-about"),
-    ("lessons-scenarios", "lessons-scenarios-about"),
-];
+/// The `Lesson::path` of the numbered lessons.
+const COURSE: usize = 0;
 
-/// The sections that introduce the terms of the practice problems.
-const BEFORE_PRACTICE: usize = 3;
+/// The path of each section of electives, and the Fluent ids of its heading and its description.
+const ELECTIVES: [(usize, &str, &str); 6] = [
+    (1, "lessons-handling-faults", "lessons-faults-about"),
+    (2, "lessons-why-each-rule-matters", "lessons-rules-about"),
+    (4, "lessons-clients", "lessons-clients-about"),
+    (3, "lessons-kraft", "lessons-kraft-about"),
+    (5, "lessons-outages", "lessons-outages-about"),
+    (6, "lessons-scenarios", "lessons-scenarios-about"),
+];
 
 /// Loads all lessons. `None` if they cannot be had.
 pub async fn load() -> Option<Units> {
@@ -125,9 +124,9 @@ fn next_step(record: &Record, all: &[Unit]) -> Html {
 }
 
 fn missed_questions(record: &Record, all: &[Unit]) -> Html {
-    let link = |(unit, start): (&Unit, LessonStart)| {
+    let link = |(unit, start, question): (&Unit, LessonStart, &str)| {
         let href = chapter_link(unit, start);
-        hits::link(href, unit.words.chapters[start.chapter].asks.clone(), unit.words.title.clone())
+        hits::link(href, question.to_owned(), unit.words.title.clone())
     };
     hits::section(label!("lessons-missed"), record.missed(all).into_iter().map(link).collect(), 3)
 }
@@ -151,7 +150,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let LessonsProps { all, search, is_protocol_view, record, earlier, open, on } = props;
     let on_earlier = on.reform(ListMsg::SavedRuns);
     let on_search = on.reform(|event| ListMsg::Search(typed(&event)));
-    let card = |unit @ Unit { lesson, words: said, .. }: &Unit| {
+    let card = |(index, unit @ Unit { lesson, words: said, .. }): (usize, &Unit)| {
         let is_lesson = !lesson.chapters.is_empty();
         let minutes = if is_lesson { language().minutes(lesson.minutes) } else { String::new() };
         let status = match record.status(unit) {
@@ -163,19 +162,24 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         html! {
             <li key={lesson.name.clone()}>
                 <a class="card" {href}>
-                    <Still moment={lesson.still.clone()} />
+                    if lesson.path == COURSE {
+                        <span class="lesson-number">{ index + 1 }</span>
+                    } else {
+                        <Still moment={lesson.still.clone()} />
+                    }
                     <b>{ said.title.clone() }</b>
                     <small>{ minutes }{ status }</small>
                 </a>
             </li>
         }
     };
-    let path = |(place, (heading, note)): (usize, (&'static str, &'static str))| {
+    let lessons = |path: usize| all.iter().filter(move |unit| unit.lesson.path == path);
+    let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
         html! {
-            <section>
-                <div><h2>{ label!(heading) }</h2><p class="note">{ label!(note) }</p></div>
-                <ul class="cards">{ for all.iter().filter(|unit| unit.lesson.path == place).map(card) }</ul>
-            </section>
+            <details class="elective">
+                <summary><b>{ label!(heading) }{ format!(" ({}) ", lessons(path).count()) }</b><small>{ label!(note) }</small></summary>
+                <ul class="cards">{ for lessons(path).enumerate().map(card) }</ul>
+            </details>
         }
     };
     let is_searching = !search.trim().is_empty();
@@ -219,6 +223,12 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 } else {
                     { next_step(record, all) }
                 }
+                if !all.is_empty() {
+                    <section>
+                        <div><h2>{ label!("lessons-course") }</h2><p class="note">{ label!("lessons-course-about") }</p></div>
+                        <ol class="cards course">{ for lessons(COURSE).enumerate().map(card) }</ol>
+                    </section>
+                }
                 { missed_questions(record, all) }
                 if !earlier.is_empty() {
                     <section>
@@ -227,9 +237,11 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                     </section>
                 }
                 if !all.is_empty() {
-                    { for SECTIONS.into_iter().enumerate().take(BEFORE_PRACTICE).map(path) }
+                    <section>
+                        <div><h2>{ label!("lessons-electives") }</h2><p class="note">{ label!("lessons-electives-about") }</p></div>
+                        <div>{ for ELECTIVES.map(elective) }</div>
+                    </section>
                     { cards::section() }
-                    { for SECTIONS.into_iter().enumerate().skip(BEFORE_PRACTICE).map(path) }
                 }
             }
         </>

@@ -61,7 +61,7 @@ fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lesson
     let lessons = || UNITS.iter().filter(|it| !it.lesson.chapters.is_empty());
     let url = link(lessons().map(|it| Step::of_lesson(&it.lesson.name)).collect::<Vec<_>>());
     assert!(url.len() < 700, "{}", url.len());
-    let (mut lecture, mut alone) = (BrowserTab::open(&url), BrowserTab::open("?lesson=who-leads"));
+    let (mut lecture, mut alone) = (BrowserTab::open(&url), BrowserTab::open("?lesson=why-consensus"));
     let mut seen = Vec::new();
     for _ in 0..1_000 {
         assert_eq!(lecture.screenful(), alone.screenful());
@@ -90,7 +90,7 @@ fn a_class_keeps_its_settings_from_one_lesson_to_the_next() {
     let mut tab = BrowserTab::open("?projector&lesson=who-leads&chapter=6&answers=off&view=protocol");
     tab.turn(true);
     tab.turn(true);
-    assert_eq!(tab.url(), "?projector&lesson=two-ask-at-once&chapter=1&answers=off&view=protocol");
+    assert_eq!(tab.url(), "?projector&lesson=write-done&chapter=1&answers=off&view=protocol");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn another_language_translates_the_included_chapters_and_keeps_the_answer() {
     let chinese = crate::lesson::unit::all(&read("lessons/all.json"), &read("lessons/zh.json")).unwrap();
     tab.app.update(AppMsg::Language("zh"), 0);
     tab.send(AppMsg::LessonsLoaded(Some(chinese.as_slice().into())));
-    let words = &chinese[0].words;
+    let words = &chinese[1].words;
     assert_eq!((tab.slide().title, tab.slide().asked), (words.title.clone(), Some(words.chapters[0].asks.clone())));
 }
 
@@ -240,7 +240,7 @@ fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
         tab.send(PageMsg::Walkthrough(AuthorMsg::Include(lesson)));
     }
     tab.reload();
-    let (draft, names) = (&tab.page().author.draft, ["who-leads", "two-ask-at-once", "write-done"]);
+    let (draft, names) = (&tab.page().author.draft, ["why-consensus", "who-leads", "write-done"]);
     assert_eq!(draft.steps, names.map(Step::of_lesson));
     assert_eq!(
         minutes(draft, &tab.page().lessons.units),
@@ -253,4 +253,14 @@ fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
 
     let all = includable(&UNITS).map(|it| Step::of_lesson(&it.lesson.name)).collect();
     assert_eq!(Course::of_walkthrough(Walkthrough::new(String::new(), all), &UNITS).unwrap().missing().count(), 0);
+}
+
+#[test]
+fn page_up_returns_from_a_follow_up_to_the_first_chapter() {
+    let mut tab = BrowserTab::open("?lesson=vote-on-disk");
+    let first = tab.slide().question;
+    (0..2).for_each(|_| tab.turn(true));
+    assert!(tab.playing().is_at_follow_up());
+    tab.turn(false);
+    assert_eq!(tab.slide().question, first);
 }

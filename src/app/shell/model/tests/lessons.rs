@@ -33,7 +33,7 @@ pub(crate) fn unit(name: &str) -> &'static Unit {
     UNITS.iter().find(|unit| unit.lesson.name == name).unwrap()
 }
 
-const fn node(number: u8) -> ReplicaId {
+pub const fn node(number: u8) -> ReplicaId {
     ReplicaId(number - 1)
 }
 
@@ -46,21 +46,21 @@ pub const fn time_out(number: u8) -> PageMsg {
 }
 
 impl Visit {
-    fn begin(&mut self, name: &str, chapter: usize, variant: usize) {
+    pub(super) fn begin(&mut self, name: &str, chapter: usize, variant: usize) {
         self.send(PageMsg::BeginLesson(
             Box::new(unit(name).clone()),
             LessonStart { chapter, variant, has_class: false },
         ));
     }
 
-    fn at_challenge(name: &str) -> Self {
+    pub(super) fn at_challenge(name: &str) -> Self {
         let mut visit = Self::new("");
         visit.begin(name, unit(name).lesson.chapters.len(), 0);
         visit
     }
 
     /// Sends a message, and waits until playback stops.
-    fn play(&mut self, msg: impl Into<PageMsg>) {
+    pub(super) fn play(&mut self, msg: impl Into<PageMsg>) {
         self.send(msg);
         for _ in 0..20_000 {
             if !self.page.time.is_going() {
@@ -71,11 +71,11 @@ impl Visit {
         panic!("playback does not stop");
     }
 
-    fn stage(&self) -> Stage {
+    pub(super) fn stage(&self) -> Stage {
         self.page.school.course().unwrap().stage()
     }
 
-    fn is_solved(&self) -> bool {
+    pub(super) fn is_solved(&self) -> bool {
         self.stage() == Stage::Shown(Guess::Did)
     }
 
@@ -83,11 +83,11 @@ impl Visit {
         self.page.context().attempt()?.failure()
     }
 
-    fn card(&self) -> Card {
+    pub(super) fn card(&self) -> Card {
         card(self.page.context(), &self.page.narration().unwrap()).unwrap()
     }
 
-    fn record(&self) -> Record {
+    pub(super) fn record(&self) -> Record {
         Record::load(&self.browser)
     }
 }
@@ -103,6 +103,7 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
         assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
 
         visit.play(Effect::Challenge(ChallengeMsg::Retry));
+        let (challenge, _) = challenge.rounds(false)[1];
         if challenge.setting > 0 {
             visit.play(Effect::Challenge(ChallengeMsg::Choose(challenge.setting)));
         }
@@ -156,7 +157,7 @@ fn the_other_solutions_that_the_hints_name_count_too() {
     }
 }
 
-fn isolate(number: u8) -> PageMsg {
+pub fn isolate(number: u8) -> PageMsg {
     PageMsg::Effect(Effect::Act(Act::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false }))
 }
 
@@ -239,11 +240,12 @@ fn a_panel_hides_neither_a_refusal_nor_the_turn() {
 }
 
 #[test]
-fn a_stall_in_a_challenge_is_reported_without_advice() {
-    let mut visit = Visit::at_challenge("vote-on-disk");
-    visit.play(Effect::Act(Act::Crash(node(2))));
-    let text = visit.card().text.plain(&[]);
-    assert!(text.contains("No new write can commit") && !text.contains("Heal"), "{text}");
+fn an_attempt_keeps_its_premise_and_says_what_the_goal_lacks() {
+    let mut visit = Visit::at_challenge("leader-dies");
+    let premise = visit.card().text.plain(&[]);
+    visit.play(time_out(2));
+    assert_eq!(visit.card().text.plain(&[]), "Not solved yet. Node 1 still has x = 3 at index 3.");
+    assert_eq!(visit.card().premise, Some(premise));
 }
 
 #[test]
@@ -270,7 +272,7 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
     visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
     assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
     assert_eq!((visit.stage(), visit.record().status(unit("who-leads"))), (Stage::Shown(Guess::ShowMe), Status::Seen));
-    assert_eq!(visit.record().next_step(&UNITS).unwrap().0.lesson.name, "two-ask-at-once");
+    assert_eq!(visit.record().next_step(&UNITS).unwrap().0.lesson.name, "why-consensus");
     visit.play(Effect::Challenge(ChallengeMsg::Retry));
     assert!(
         visit.page.context().attempt().is_some()
@@ -282,10 +284,11 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
 #[test]
 fn an_attempt_continues_after_a_reload() {
     let mut visit = Visit::at_challenge("who-leads");
-    [Effect::Challenge(ChallengeMsg::Retry).into(), restart(4), restart(2)].into_iter().for_each(|msg| visit.play(msg));
+    [Effect::Challenge(ChallengeMsg::Retry).into(), restart(1), restart(2)].into_iter().for_each(|msg| visit.play(msg));
     visit.page = crate::app::shell::model::page::Page::new("", &mut visit.browser);
     visit.begin("who-leads", 0, 0);
-    visit.play(time_out(4));
+    assert_eq!(visit.card().question.unwrap(), "Make node 1 the leader.");
+    visit.play(time_out(1));
     assert!(visit.is_solved());
 }
 

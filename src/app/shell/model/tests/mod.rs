@@ -1,4 +1,5 @@
 mod attempts;
+mod course;
 mod forms;
 mod inspector;
 mod lectures;

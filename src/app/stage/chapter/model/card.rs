@@ -134,6 +134,7 @@ impl LessonChapter<'_> {
                 None => course.is_about_nodes().then(|| label!("lessons-select-that-node")),
             },
             choices: if is_open || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
+            has_long_choices: course.is_at_follow_up(),
             next_lesson: has_next.then(|| course.next().to_owned()),
             buttons: self.buttons(has_next),
             mistake: course.correction().filter(|_| !self.is_playing).map(|text| {
@@ -186,17 +187,28 @@ impl LessonChapter<'_> {
             (text.clone(), index == attempt.setting, Effect::Challenge(ChallengeMsg::Choose(index)))
         };
         card.settings = words.settings.iter().enumerate().map(setting).collect();
+        let lack = challenge::lack(attempt, words, self.session);
+        if self.has_tried || attempt.hint > 0 || attempt.failure().is_some() {
+            card.premise = Some(words.says.clone()).filter(|it| !it.is_empty());
+        }
         if let Some(outcome) = attempt.failure() {
             let mut reason = challenge::failure(outcome, words, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
-                reason = language().both(&reason, &self.situation().plain(self.session.names()));
+                // Where the student only chooses a setting, the state of the cluster is the explanation.
+                let lack = lack.filter(|_| !attempt.challenge.tools.is_empty()).cloned();
+                reason =
+                    language().both(&reason, &lack.unwrap_or_else(|| self.situation().plain(self.session.names())));
             }
             (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
             return card.buttons.insert(0, retry(Style::Primary));
         }
         card.limits = Some(challenge::limits(attempt, self.session));
+        let lack = lack.filter(|_| self.has_tried);
         if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| words.hints.get(index)) {
-            (card.verdict, card.text) = (Some(Verdict::Neutral), hint.clone().into());
+            let text = lack.map_or_else(|| hint.clone(), |lack| language().both(lack, hint));
+            (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
+        } else if let Some(lack) = lack {
+            card.text = language().both(&label!("lessons-not-solved-yet"), lack).into();
         }
         let label = match attempt.hint {
             0 => "challenge-hint",
@@ -302,7 +314,7 @@ impl LessonChapter<'_> {
             next(Style::Primary, label!("challenge-start"))
         } else if !course.words().button.is_empty() {
             next(Style::Primary, course.words().button.clone())
-        } else if index + 1 == count {
+        } else if index + 1 == count && !course.precedes_follow_up() {
             next(Style::Primary, label!("lessons-explore"))
         } else {
             next(Style::Primary, label!("navigation-next-chapter"))
@@ -310,9 +322,13 @@ impl LessonChapter<'_> {
         let undo =
             Button { style: Style::Secondary, text: label!("page-undo"), msg: Effect::Branches(FuturesMsg::Undo) };
         let back = button(Style::Back, label!("navigation-previous"), SchoolMsg::Back);
-        [forward, (self.has_tried && self.session.to_undo().is_some()).then_some(undo), (index > 0).then_some(back)]
-            .into_iter()
-            .flatten()
-            .collect()
+        [
+            forward,
+            (self.has_tried && self.session.to_undo().is_some()).then_some(undo),
+            (index > 0 || course.is_at_follow_up()).then_some(back),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 }

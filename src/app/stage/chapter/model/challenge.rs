@@ -30,3 +30,8 @@ pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> S
         Outcome::Failed(index) => words.failures.get(index).cloned().unwrap_or_default(),
     }
 }
+
+/// What the goal still lacks, if the text says so.
+pub fn lack<'a>(attempt: &Attempt, words: &'a ChallengeWords, session: &Session) -> Option<&'a String> {
+    words.lacks.get(attempt.challenge.unmet(session)?)
+}

@@ -11,6 +11,8 @@ pub struct Card {
     pub is_walkthrough: bool,
     /// Text that always stays visible, such as the note on a goal, which may restrict the task.
     pub note: Option<String>,
+    /// The opening text of a challenge, once a hint or a result has taken its place.
+    pub premise: Option<String>,
     pub headline: String,
     pub text: Sentence,
     /// Set if the headline and the text respond to an answer.
@@ -32,6 +34,8 @@ pub struct Card {
     /// What to select in the picture, if that answers the question.
     pub instruction: Option<String>,
     pub choices: Vec<Choice>,
+    /// Whether the choices are sentences, which need a row each.
+    pub has_long_choices: bool,
     /// The settings of a challenge, and whether each is selected.
     pub settings: Vec<(String, bool, Effect)>,
     /// The limits of an open challenge.
@@ -51,7 +55,7 @@ impl Card {
     pub fn presented(mut self, hides_prose: bool) -> Self {
         self.is_prose_hidden = Some(hides_prose);
         if hides_prose {
-            (self.rule, self.mistake) = (None, None);
+            (self.rule, self.mistake, self.premise) = (None, None, None);
             self.headline = self.short_answer.take().unwrap_or(self.headline);
             if !self.needs_text {
                 self.text = Sentence::default();

@@ -12,8 +12,9 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
 use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::lesson::LessonStart;
+use crate::lesson::{Guess, LessonStart};
 use crate::practice::Kind;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
@@ -21,12 +22,18 @@ use crate::sim::{Command, Plan};
 use crate::text::{Failure, Notice};
 use std::collections::BTreeSet;
 
-fn solve_first_challenge(storage: &mut Storage) -> Option<Notice> {
+/// Sends some messages, and then solves the case that is open.
+fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Notice> {
     let mut page = Page::new("", storage);
     let start = LessonStart { chapter: 5, variant: 3, has_class: false };
     page.handle(PageMsg::BeginLesson(Box::new(unit("who-leads").clone()), start), 0, storage);
-    let restart = |node| Act::Start { node: ReplicaId(node), is_wiped: false };
-    for act in [restart(3), restart(4), Act::TimeOut(ReplicaId(3))] {
+    for effect in before {
+        page.handle(effect.clone().into(), 0, storage);
+    }
+    let roles = page.context().attempt().unwrap().challenge.roles.clone();
+    let node = |index: u8| ReplicaId(roles.get(usize::from(index)).map_or(index, |number| number - 1));
+    let restart = |index| Act::Start { node: node(index), is_wiped: false };
+    for act in [restart(3), restart(4), Act::TimeOut(node(3))] {
         page.handle(Effect::Act(act).into(), 0, storage);
     }
     while page.time.is_going() {
@@ -42,7 +49,7 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
         let storage = &mut Storage::default();
         claim(&assignment, &id("ada"), "", storage);
         change(Work::open(assignment, id("ada"), storage), storage);
-        let is_warned = matches!(solve_first_challenge(storage), Some(Notice::Failed(Failure::SolutionNotSaved)));
+        let is_warned = matches!(solve_first_challenge(&[], storage), Some(Notice::Failed(Failure::SolutionNotSaved)));
         let work = Work::open(assignment, id("ada"), storage);
         (work.answered(), work.is_saved, is_warned)
     };
@@ -54,13 +61,13 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
 #[test]
 fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
     let keys = ["who-leads", "timing"].map(challenge_key);
-    let assignment = Assignment::new(&[], &keys, 7).unwrap();
-    assert_eq!(assignment.code(), "2-0000000000-0000078769108916-A0440665");
+    let assignment = Assignment::from_code("2-0000000000-0000078769108916-A0440665").unwrap();
+    assert_eq!(assignment.challenges(), keys);
     assert_eq!(Assignment::from_code(&assignment.code()), Ok(assignment));
     let storage = &mut Storage::default();
     let before = Work::open(assignment, id("ada"), storage).result();
     claim(&assignment, &id("ada"), "", storage);
-    solve_first_challenge(storage);
+    solve_first_challenge(&[], storage);
     let after = Work::resume(assignment, storage).unwrap().result();
     let other = Work::open(assignment, id("bo"), storage).result();
 
@@ -76,10 +83,17 @@ fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
 fn grading_replays_the_actions_and_trusts_nothing_else() {
     for unit in UNITS.iter().filter(|unit| unit.challenge.is_some()) {
         let (challenge, key) = (unit.challenge.as_ref().unwrap(), challenge_key(&unit.lesson.name));
-        let run = challenge.solve(challenge.seeds[1]).unwrap().0.run();
-        assert!(is_solved(key, &run.to_link(), &UNITS), "{}", unit.lesson.name);
-        let untouched = challenge.start(0, run.seed).unwrap().run();
-        assert!(!is_solved(key, &untouched.to_link(), &UNITS), "{}", unit.lesson.name);
+        for is_varied in [false, true] {
+            let mut assignment = Assignment::new(&[], &[key], 7).unwrap();
+            assignment.is_varied = is_varied;
+            let (case, seed) = challenge.rounds(!is_varied)[1];
+            let [solved, untouched] =
+                [case.solve(seed).unwrap().0, case.start(0, seed).unwrap()].map(|it| it.run().to_link());
+            assert!(is_solved(&assignment, 0, &solved, &UNITS), "{}", unit.lesson.name);
+            assert!(!is_solved(&assignment, 0, &untouched, &UNITS), "{}", unit.lesson.name);
+            assignment.is_varied = !is_varied;
+            assert_eq!(is_solved(&assignment, 0, &solved, &UNITS), challenge.cases.is_empty(), "{}", unit.lesson.name);
+        }
     }
     // Scheduled actions are ignored, so this run has a leader only in the student's own link.
     let mut forged: Run = unit("who-leads").challenge.as_ref().unwrap().start(0, 1).unwrap().run().rewound();
@@ -87,7 +101,7 @@ fn grading_replays_the_actions_and_trusts_nothing_else() {
     forged.plans =
         vec![Plan { at_us: 20_000, command: Command::SetTimeout { replica: ReplicaId(3), after_us: 0 }.into() }];
     for link in [&forged.to_link(), "", "1.damaged"] {
-        assert!(!is_solved(challenge_key("who-leads"), link, &UNITS));
+        assert!(!is_solved(&Assignment::from_digits("000000000000000787691").unwrap(), 0, link, &UNITS));
     }
 }
 
@@ -106,4 +120,28 @@ fn plain_ids_match_a_roster_but_formulas_stay_text() {
     let csv = Table { columns: vec!["Id".into()], rows }.to_csv(true);
     let expected = [r#""007""#, r#""张伟""#, r#""=""=1+1""""#, r#""=""-2""""#, r#""=""a;=1""""#];
     assert_eq!(csv.lines().skip(1).collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn the_lecturer_sees_the_help_that_a_student_had_before_solving() {
+    let assignment = Assignment::new(&[], &[challenge_key("who-leads")], 7).unwrap();
+    assert_eq!(assignment.code(), "4-0000000000-000007876911-980D3C6C");
+    let [hint, retry] = [ChallengeMsg::Hint, ChallengeMsg::Retry].map(Effect::Challenge);
+    let help = [retry.clone(), hint.clone(), hint, Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)), retry];
+    let storage = &mut Storage::default();
+    let results = [("ada", &help[..]), ("bo", &[])].map(|(name, before)| {
+        claim(&assignment, &id(name), "", storage);
+        assert_eq!(Work::open(assignment, id(name), storage).unanswered(0), Some(0));
+        solve_first_challenge(before, storage);
+        solve_first_challenge(&help, storage);
+        Work::open(assignment, id(name), storage).result()
+    });
+    assert!(results[0].contains("X2A1-"));
+    let mut collection = Collection::open(assignment, storage);
+    assert_eq!(collection.add(&[(String::new(), Content::Text(results.join("\n")))], storage), Ok(2));
+    while collection.step(&UNITS) {}
+    let Table { columns, rows } = Report::new(&collection).students;
+    assert_eq!(columns[4..6], ["Hints read", "Solutions shown"]);
+    let cells: Vec<Vec<_>> = rows.iter().map(|row| row[3..6].iter().map(Cell::text).collect()).collect();
+    assert_eq!(cells, [["1", "2", "1"], ["1", "0", "0"]]);
 }

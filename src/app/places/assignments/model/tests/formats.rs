@@ -51,7 +51,7 @@ fn invalid_counts_and_codes_are_named() {
     assert!(
         error(&code.replacen("02", "03", 1)).contains("was changed") && error("作业作业作业").contains("was changed")
     );
-    assert!(error(&sealed("4ANYTHING")).contains("newer version"));
+    assert!(error(&sealed("9ANYTHING")).contains("newer version"));
     for body in ["19999999999000001", "10000000000000001", "1+102020202000001", "102"] {
         assert!(error(&sealed(body)).contains("1 to 50"), "{body}");
     }
@@ -105,6 +105,7 @@ fn random_result(draws: &mut Draws) -> Submission {
         assignment,
         id: id(&typed),
         runs: Vec::new(),
+        help: Vec::new(),
         answers: assignment.kinds().into_iter().map(answer).collect(),
     }
 }
@@ -185,8 +186,13 @@ fn any_damage_is_reported_and_spares_the_neighbours() {
 fn the_longest_result_is_read() {
     let longest = Some(vec![vec![1], vec![u64::MAX], vec![9; 20], vec![u64::MAX]]);
     let id = id(&"😀".repeat(LENGTH_MAX));
-    let result =
-        Submission { assignment: assignment([0, 50, 0, 0, 0]), id, runs: Vec::new(), answers: vec![longest; 50] };
+    let result = Submission {
+        assignment: assignment([0, 50, 0, 0, 0]),
+        id,
+        runs: Vec::new(),
+        help: Vec::new(),
+        answers: vec![longest; 50],
+    };
     assert_eq!(read(&result.encode()), [Ok(result)]);
 }
 
@@ -204,5 +210,5 @@ fn a_correct_checksum_does_not_excuse_an_invalid_result() {
     ] {
         assert_eq!(sealed(&format!("1{rest}")), [Err(Unreadable::Damaged)], "{rest}");
     }
-    assert_eq!(sealed("4ANYTHING"), [Err(Unreadable::NewerVersion)]);
+    assert_eq!(sealed("9ANYTHING"), [Err(Unreadable::NewerVersion)]);
 }

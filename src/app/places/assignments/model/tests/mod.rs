@@ -69,6 +69,7 @@ fn solved(assignment: Assignment, typed: &str) -> Submission {
         assignment,
         id: id(typed),
         runs: Vec::new(),
+        help: Vec::new(),
         answers: assignment.seeds(&id(typed)).into_iter().map(answer).collect(),
     }
 }

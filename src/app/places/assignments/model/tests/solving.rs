@@ -83,9 +83,10 @@ fn stored_answers_open_and_an_unreadable_one_is_kept() {
 fn an_assigned_run_continues_after_a_reload_and_is_graded_by_decision() {
     let storage = &mut Storage::default();
     let counts = ["", "", "", "", "", "1"].map(String::from);
-    for challenges in [&[][..], &[12_345]] {
-        let it = Assignment::new(&counts, challenges, 7).unwrap();
-        assert_eq!((Assignment::from_code(&it.code()), it.version()), (Ok(it), '3'));
+    for (challenges, version) in [(&[][..], '3'), (&[12_345], '3'), (&[12_345], '4')] {
+        let mut it = Assignment::new(&counts, challenges, 7).unwrap();
+        it.is_varied = version == '4';
+        assert_eq!((Assignment::from_code(&it.code()), it.version()), (Ok(it), version));
     }
     let assignment = Assignment::new(&counts, &[], 7).unwrap();
     let mut work = Work::open(assignment, id("007"), storage);

@@ -3,7 +3,7 @@
 use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::ChallengeMsg;
-use crate::lesson::{Course, Stage};
+use crate::lesson::Stage;
 use crate::session::Session;
 use crate::text::Notice;
 
@@ -27,7 +27,7 @@ impl RunControl<'_> {
         }
         let Some(attempt) = course.attempt_mut() else { return };
         match msg {
-            ChallengeMsg::Hint => return attempt.hint = (attempt.hint + 1) % (hints + 1),
+            ChallengeMsg::Hint => return attempt.next_hint(hints),
             ChallengeMsg::Retry => attempt.retry(),
             ChallengeMsg::Choose(setting) => attempt.choose(setting),
         }
@@ -55,6 +55,7 @@ impl RunControl<'_> {
     /// Shows the start of an open challenge, or else its solution.
     pub(super) fn show_challenge(&mut self, plays: bool) {
         let Some(course) = self.school.course.as_mut() else { return };
+        course.prepare_challenge();
         let is_open = course.is_open();
         let Some(attempt) = course.attempt_mut() else { return };
         if is_open || self.school.run != SOLUTION {
@@ -87,8 +88,8 @@ impl RunControl<'_> {
 
     /// Continues an attempt at the current task or challenge.
     pub fn continue_attempt(&mut self, session: Session) {
-        if let Some(attempt) = self.school.course_mut().and_then(Course::attempt_mut) {
-            attempt.adopt(&session);
+        if let Some(course) = self.school.course_mut() {
+            course.adopt_attempt(&session);
         }
         self.runs.visit(session);
         self.runs.mark_attempt();

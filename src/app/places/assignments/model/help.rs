@@ -1,0 +1,30 @@
+//! Stores the help with each challenge: for each student of an assignment, and otherwise for the browser's user.
+
+use crate::app::common::model::environment::Outside;
+use crate::lesson::challenge::Help;
+
+fn storage_key(challenge: u32, owner: Option<&str>) -> String {
+    format!("challenge-help.1.{challenge}{}", owner.map(|it| format!(".{it}")).unwrap_or_default())
+}
+
+pub fn load(challenge: u32, owner: Option<&str>, outside: &dyn Outside) -> Help {
+    let (key, mut help) = (storage_key(challenge, owner), Help::default());
+    for text in [outside.item(&key), outside.tab_item(&key)].into_iter().flatten() {
+        help.merge(&serde_json::from_str(&text).unwrap_or_default());
+    }
+    help
+}
+
+/// Adds to the stored help, which may include that of other tabs.
+pub fn add(challenge: u32, owner: Option<&str>, help: &Help, outside: &mut dyn Outside) {
+    let (key, stored) = (storage_key(challenge, owner), load(challenge, owner, outside));
+    let mut all = stored.clone();
+    all.merge(help);
+    if all != stored
+        && let Ok(text) = serde_json::to_string(&all)
+        && !outside.set_item(&key, Some(&text))
+    {
+        // The tab's storage has a quota of its own.
+        outside.set_tab_item(&key, &text);
+    }
+}

@@ -1,0 +1,58 @@
+//! A challenge among a student's numbered problems.
+
+use crate::app::common::model::route::Subject;
+use crate::app::common::ui::address;
+use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
+use crate::app::places::assignments::model::challenges::unit;
+use crate::app::places::assignments::model::solve::SolveMsg;
+use crate::app::places::assignments::model::work::Work;
+use crate::app::places::practice::model::AnswerMsg;
+use crate::label;
+use crate::lesson::LessonStart;
+use crate::lesson::unit::Unit;
+use yew::prelude::*;
+
+pub fn task(assignment: &Assignment, unit: &Unit) -> String {
+    if assignment.is_varied { unit.notes.template.general_task() } else { unit.notes.challenge.asks.clone() }
+}
+
+/// The URL of a challenge in the student's own variant.
+pub fn challenge_link(work: &Work, unit: &Unit) -> Option<String> {
+    let variant = (challenge_key(work.id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
+    let start = LessonStart { variant, chapter: unit.lesson.chapters.len(), has_class: false };
+    Some(address::of(Subject::chapter(&unit.lesson.name, start)))
+}
+
+pub fn help_text(&[hints, solutions]: &[usize; 2]) -> String {
+    label!("challenge-help", hints = hints, solutions = solutions)
+}
+
+/// `index` counts only the challenges.
+pub fn challenge_problem(
+    work: &Work,
+    index: usize,
+    caption: String,
+    next: String,
+    units: &[Unit],
+    on: &Callback<SolveMsg>,
+) -> Html {
+    let Some(unit) = unit(work.assignment.challenges()[index], units) else { return Html::default() };
+    let is_open = work.runs[index].is_empty();
+    html! {
+        <main class="assignment" onpointerdown={on.reform(|_| SolveMsg::Claim)} onfocusin={on.reform(|_| SolveMsg::Claim)}>
+            <p class="note">{ caption }{ " · " }{ label!(if is_open { "assignment-unsolved" } else { "lessons-solved" }) }</p>
+            <h1 tabindex="-1">{ task(&work.assignment, unit) }</h1>
+            <p>{ label!("assignment-challenge-about", lesson = unit.words.title.clone()) }</p>
+            if let Some(help) = work.help.get(index) {
+                <p class="note">{ label!("name-sentences", first = label!("assignment-help-recorded"), second = help_text(help)) }</p>
+            }
+            <p class="do">
+                if is_open {
+                    <a class="button primary" href={challenge_link(work, unit)}>{ label!("challenge-start") }</a>
+                }
+                <button type="button" class={classes!("button", (!is_open).then_some("primary"))}
+                    onclick={on.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}>{ next }</button>
+            </p>
+        </main>
+    }
+}

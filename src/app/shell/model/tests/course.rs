@@ -1,0 +1,123 @@
+//! Follow-up questions, the cases of a challenge, and solutions other than the lesson's own.
+
+use super::Visit;
+use super::lessons::{UNITS, isolate, node, restart, time_out};
+use crate::app::shell::model::page::Page;
+use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::effect::Effect;
+use crate::lesson::Guess;
+
+fn reload(visit: &mut Visit, name: &str, chapter: usize) {
+    visit.page = Page::new("", &mut visit.browser);
+    visit.begin(name, chapter, 0);
+}
+
+const fn answer(choice: usize) -> Effect {
+    Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice)))
+}
+
+#[test]
+fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
+    let mut visit = Visit::new("");
+    visit.begin("write-done", 1, 0);
+    visit.play(answer(2));
+    let moment = visit.page.session().unwrap().position();
+    visit.play(Effect::Lesson(SchoolMsg::Next));
+    reload(&mut visit, "write-done", 0);
+    let question = visit.card().question.unwrap();
+    assert!(question.starts_with("Why"));
+    assert_eq!((visit.card().progress, visit.page.session().unwrap().position()), (Some((1, 5)), moment));
+
+    visit.play(answer(0));
+    reload(&mut visit, "write-done", 0);
+    assert_eq!(visit.card().mistake.unwrap(), "The messages to them could still be lost.");
+    assert_eq!(visit.record().missed(&UNITS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
+    (0..2).for_each(|_| visit.play(Effect::Lesson(SchoolMsg::Back)));
+    assert!(visit.card().question.unwrap().starts_with("How many"));
+    assert_eq!(visit.page.school.course().unwrap().given(), Some(Guess::Choice(2)));
+}
+
+#[test]
+fn authored_answers_are_marked() {
+    for (chapter, correct) in [(1, 2), (2, 1), (3, 0), (4, 2)] {
+        for choice in 0..3 {
+            let mut visit = Visit::new("");
+            visit.begin("what-a-node-knows", chapter, 0);
+            visit.play(answer(choice));
+            assert_eq!(
+                visit.page.school.course().unwrap().outcome(),
+                (Some(Guess::Choice(correct)), choice == correct)
+            );
+        }
+    }
+}
+
+#[test]
+fn no_way_leads_back_to_a_case_whose_solution_was_shown() {
+    let ways: [fn(&mut Visit); 4] = [
+        |visit| visit.play(Effect::Challenge(ChallengeMsg::Retry)),
+        |visit| visit.play(Effect::Lesson(SchoolMsg::Back)),
+        |visit| visit.begin("who-leads", 5, 6),
+        |visit| {
+            reload(visit, "who-leads", 5);
+            assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
+            visit.play(Effect::Challenge(ChallengeMsg::Retry));
+            reload(visit, "who-leads", 5);
+        },
+    ];
+    for way in ways {
+        let mut visit = Visit::at_challenge("who-leads");
+        visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
+        way(&mut visit);
+        assert_eq!(visit.card().question.unwrap(), "Make node 1 the leader.");
+        [restart(1), restart(2), time_out(1)].into_iter().for_each(|msg| visit.play(msg));
+        assert!(visit.is_solved());
+    }
+}
+
+#[test]
+fn a_leader_that_forgets_its_own_vote_elects_a_second_one() {
+    let mut visit = Visit::at_challenge("vote-on-disk");
+    [Effect::Act(Act::Crash(node(1))).into(), restart(1), Effect::Act(Act::Mend).into(), time_out(3)]
+        .into_iter()
+        .for_each(|msg| visit.play(msg));
+    assert!(visit.is_solved());
+}
+
+/// Steps through ten seconds, or until the task is solved.
+fn wait(visit: &mut Visit) {
+    let end_us = visit.page.playhead_us().map(|now_us| now_us + 10_000_000);
+    while visit.page.playhead_us() < end_us && !visit.is_solved() {
+        visit.send(Effect::Time(TimeMsg::Step { is_event: true }));
+    }
+}
+
+#[test]
+fn a_direct_write_counts_as_lost_only_once_it_is_overwritten() {
+    for is_isolated in [true, false] {
+        let mut visit = Visit::new("");
+        visit.begin("lose-a-write", 1, 0);
+        if is_isolated {
+            visit.send(isolate(3));
+        }
+        visit.send(Effect::Act(Act::WriteHere(node(3))));
+        wait(&mut visit);
+        assert!(!visit.is_solved());
+        visit.send(Effect::Act(Act::Mend));
+        wait(&mut visit);
+        assert_eq!(visit.is_solved(), is_isolated);
+    }
+}
+
+#[test]
+fn elections_are_impossible_without_a_majority_even_if_the_old_leader_still_runs() {
+    let mut visit = Visit::new("");
+    visit.begin("who-leads", 4, 0);
+    for (number, is_solved) in [(3, false), (4, true)] {
+        visit.send(Effect::Act(Act::Crash(node(number))));
+        assert_eq!(visit.is_solved(), is_solved);
+    }
+    assert!(visit.page.session().unwrap().leader().is_some());
+}

@@ -1,0 +1,34 @@
+//! Finds a lost write that was made directly on a node. `Condition::Vanished` follows only the requests of clients.
+
+use crate::raft::{Entry, Payload};
+use crate::session::Session;
+use crate::sim::{Action, Command, Placed};
+
+/// A leader appends within this many steps of the command, or not at all.
+const APPEND_STEPS: u64 = 64;
+
+/// The offset and the first entry that an action has appended.
+fn appended(session: &Session, placed: &Placed<Action>) -> Option<(u64, Entry)> {
+    let Action::Command(Command::Append { replica, key, value, count }) = placed.command else { return None };
+    let mut found = None;
+    session.visit_states(placed.step + 1, session.position().min(placed.step + APPEND_STEPS), &mut |sim| {
+        found = found.or_else(|| {
+            let log = sim.log(replica)?;
+            let offset = log.end_offset().checked_sub(count.into())?;
+            Some((offset, log.get(offset).filter(|entry| entry.payload == Payload::Set { key, value })?))
+        });
+    });
+    found
+}
+
+/// Whether a direct write from the step `since` onward is in no log and no snapshot any more.
+pub fn has_lost_direct_write(session: &Session, since: u64) -> bool {
+    let sim = session.sim();
+    let actions = session.actions().iter().filter(|placed| (since..session.position()).contains(&placed.step));
+    actions.filter_map(|placed| appended(session, placed)).any(|(offset, entry)| {
+        sim.ids().filter_map(|id| sim.log(id).or_else(|| sim.disk_log(id))).all(|log| {
+            let stored = if offset < log.start().end_offset { sim.ever_committed(offset) } else { log.get(offset) };
+            stored.is_none_or(|it| it.epoch != entry.epoch)
+        })
+    })
+}

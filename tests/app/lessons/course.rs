@@ -1,0 +1,52 @@
+//! The numbered lessons form a course that a beginner can read in order.
+
+use super::challenges::units;
+use super::glossary::{reading_order, used_too_early};
+use raftwerk::lesson::unit::Unit;
+use raftwerk::text::TONGUES;
+use raftwerk_course::lessons::COURSE;
+
+pub fn course(code: &str) -> Vec<Unit> {
+    units(code).into_iter().filter(|unit| unit.lesson.path == 0).collect()
+}
+
+#[test]
+fn the_next_lesson_follows_the_course_and_then_the_electives() {
+    assert!(course("en").iter().map(|unit| &unit.lesson.name).eq(COURSE));
+    let all = units("en");
+    assert!(all.windows(2).all(|pair| pair[0].lesson.next == pair[1].lesson.name));
+    let mut paths: Vec<_> = all.iter().map(|unit| unit.lesson.path).collect();
+    paths.dedup();
+    assert_eq!(paths, [0, 1, 2, 4, 3, 5]);
+}
+
+#[test]
+fn the_course_uses_no_term_before_it_introduces_it() {
+    let check = |code| used_too_early(code, &course(code).iter().flat_map(reading_order).collect::<Vec<_>>(), &[]);
+    let errors: Vec<_> = TONGUES.iter().flat_map(|tongue| check(tongue.code)).collect();
+    assert!(errors.is_empty(), "{errors:#?}");
+}
+
+#[test]
+fn every_lesson_asks_why_and_neither_length_nor_place_reveals_the_answer() {
+    let [english, chinese] = [("en", "Why"), ("zh", "为什么")].map(|(code, why)| {
+        let (mut places, mut longest) = (Vec::new(), 0);
+        for Unit { lesson, follow_ups, .. } in course(code) {
+            assert!(follow_ups.iter().any(Option::is_some), "{}", lesson.name);
+            assert_eq!(follow_ups.last(), Some(&None), "the rule comes last");
+            for it in follow_ups.into_iter().flatten() {
+                let lengths: Vec<_> = it.words.choices.iter().map(|choice| choice.chars().count()).collect();
+                assert!(it.words.asks.starts_with(why) && lengths.len() == 3 && it.wrong.len() == 3, "{it:?}");
+                assert!(lengths.iter().all(|one| lengths.iter().all(|other| 2 * one <= 3 * other)), "{it:?}");
+                assert!((0..3).all(|index| it.wrong[index] != it.wrong[(index + 1) % 3]), "{it:?}");
+                let place = it.wrong.iter().position(String::is_empty).unwrap();
+                longest += usize::from((0..3).all(|other| other == place || lengths[other] < lengths[place]));
+                places.push(place);
+            }
+        }
+        assert!(2 * longest < places.len(), "{code}: the correct choice is the longest {longest} times");
+        places
+    });
+    assert_eq!(english, chinese);
+    assert!((0..3).all(|place| 4 * english.iter().filter(|&&it| it == place).count() >= english.len()));
+}

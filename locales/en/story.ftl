@@ -63,3 +63,8 @@ story-unanswered = no answer
 story-saved = ✓ saved
 story-unavailable = “saved”, but unavailable
 story-missing = “saved”, but not on { $who }
+
+## The list of lessons
+
+story-section = The story
+story-section-about = New to Raft? Begin here.

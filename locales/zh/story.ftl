@@ -63,3 +63,8 @@ story-unanswered = 没有答复
 story-saved = ✓ 已保存
 story-unavailable = “已保存”，却读不到
 story-missing = “已保存”，{ $who } 却没有
+
+## The list of lessons
+
+story-section = 故事
+story-section-about = 初学 Raft？从这里开始。

@@ -5,7 +5,8 @@ use raftwerk::lesson::ChapterWords;
 use raftwerk::lesson::unit::Unit;
 
 /// The words that introduce the term which follows them.
-const CUES: [&str; 7] = ["called", "called a", "called an", "called the", "called its", "called more", "称为"];
+const CUES: [&str; 9] =
+    ["called", "called a", "called an", "called the", "called its", "called more", "称为", "叫做", "叫"];
 
 /// The forms of a term that do not start with its name in the glossary.
 const FORMS: [(&str, &[&str]); 11] = [

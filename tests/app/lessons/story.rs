@@ -164,3 +164,58 @@ fn a_translation_has_the_same_parts_and_every_rule_links_to_a_chapter() {
         assert!(rules.all(|rule| story_in.chapters.iter().any(|it| it.id == rule.chapter)));
     }
 }
+
+/// The phrases that introduce a term without the word "called".
+const DEFINITIONS: &[&str] = &[
+    "The dashed line is a partition",
+    "More than half of the servers are a majority",
+    "taking over needs two votes",
+    "A server that times out becomes a candidate",
+    "The servers are nodes",
+    "The primary is the leader, and the backups are followers",
+    "the wait before it is the election timeout",
+    "stepped down, which means",
+    "This is a split vote",
+    "Raft calls such an entry committed",
+    "has the later term is more up-to-date",
+    "This is the consistency check",
+    "RequestVote asks for a vote, and AppendEntries carries",
+    "commitIndex marks",
+    "虚线是网络分区",
+    "接管需要两张选票",
+    "超时的服务器成为候选人",
+    "退位，也就是",
+    "称这样的条目为已提交",
+    "就越新。候选人的日志必须至少和投票者的一样新",
+    "RequestVote 请求投票，AppendEntries 携带",
+    "commitIndex 标记",
+];
+
+/// The text as a student reads it who tries every wrong repair first, or none.
+fn reading_order(story: &Story, errs: bool) -> Vec<&String> {
+    let mut texts = Vec::new();
+    for chapter in &story.chapters {
+        let text = story.text_of(chapter);
+        texts.extend(
+            [&text.says, &text.asks, &text.button]
+                .into_iter()
+                .chain(&text.choices)
+                .chain(text.trials.iter().map(|it| &it.choice)),
+        );
+        texts.extend(text.hints.iter().chain(&text.failures).filter(|_| errs));
+        let (wrong, sound): (Vec<_>, Vec<_>) =
+            chapter.trials().iter().zip(&text.trials).partition(|(clip, _)| clip.flaw.is_some());
+        texts.extend(wrong.into_iter().filter(|_| errs).chain(sound).flat_map(|(_, it)| [&it.says, &it.then]));
+        texts.extend([&text.then].into_iter().chain(&text.rule));
+    }
+    texts.extend(story.text.figure.iter().flat_map(|it| &it.rules).map(|rule| &rule.text));
+    texts
+}
+
+#[test]
+fn no_term_is_used_before_it_is_introduced() {
+    for (code, errs) in raftwerk::text::TONGUES.iter().flat_map(|it| [(it.code, false), (it.code, true)]) {
+        let errors = super::glossary::used_too_early(code, &reading_order(&story(code), errs), DEFINITIONS);
+        assert!(errors.is_empty(), "{errors:#?}");
+    }
+}

@@ -75,7 +75,7 @@ impl Bookmark {
 
     /// Stores the help with a challenge. An assignment counts it only up to the first solution.
     pub fn save_help(&self, course: &Course, outside: &mut dyn Outside) {
-        if let Some(attempt) = course.attempt()
+        if let Some(attempt) = course.attempt().filter(|_| course.story().is_none())
             && !self.student().is_some_and(|it| challenges::has_solution(it, course.name(), outside))
         {
             help::add(challenge_key(course.name()), self.student(), &attempt.help, outside);

@@ -11,6 +11,7 @@ use crate::app::places::what_if::model::state::Tab;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 use crate::label;
+use crate::lesson::ChapterWords;
 use crate::lesson::story::Story;
 use crate::lesson::unit::Unit;
 use crate::practice::Kind;
@@ -165,8 +166,17 @@ impl Search {
 
     /// Questions and tasks are left out, because they answer nothing.
     fn add_lessons(&mut self, units: &[Unit]) {
-        for (index, Unit { lesson, words, story, .. }) in units.iter().enumerate() {
-            let texts: Vec<_> = words.chapters.iter().map(|it| format!("{}\n{}", it.says, it.then)).collect();
+        for (index, Unit { lesson, words, story, follow_ups, .. }) in units.iter().enumerate() {
+            let text = |(chapter, own): (usize, &ChapterWords)| {
+                let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|it| &it.words);
+                [own]
+                    .into_iter()
+                    .chain(follow_up)
+                    .flat_map(|it| [it.says.as_str(), &it.then])
+                    .collect::<Vec<_>>()
+                    .join("\n")
+            };
+            let texts: Vec<_> = words.chapters.iter().enumerate().map(text).collect();
             let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
             if let Some(story) = story {
                 self.add_story(index, story, &chapters);

@@ -220,9 +220,10 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                             { label!("lessons-continue") }
                         </button>
                     </div>
-                } else {
+                } else if *record != Record::default() {
                     { next_step(record, all) }
                 }
+                { super::story::section(all, record) }
                 if !all.is_empty() {
                     <section>
                         <div><h2>{ label!("lessons-course") }</h2><p class="note">{ label!("lessons-course-about") }</p></div>

@@ -3,3 +3,4 @@
 pub mod handout;
 pub mod hits;
 pub mod list;
+mod story;

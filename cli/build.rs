@@ -65,5 +65,6 @@ fn build(out: &Path) -> Result<Site> {
     };
     let mut site = assemble(Path::new(".."), |binary| compiler.binary(binary))?;
     site.enable_offline()?;
+    site.add_reading_pages(Path::new(".."))?;
     Ok(site)
 }

@@ -12,6 +12,7 @@ const SAYS = {
     newer: "A newer version of this page is available.",
     update: "Update and start again",
     untranslated: "The language could not be loaded. Check your connection, and reload or update the page.",
+    unsaved: "This browser gives the file no storage. Your work is lost when you close or reload the page, unless you save it with Share.",
     close: "Close",
     broken: ["Raftwerk stopped because of an internal error", "Your run is saved up to your last action."],
     missing: ["Raftwerk did not load", "A file failed to load. Check your connection and reload the page."],
@@ -25,6 +26,7 @@ const SAYS = {
     newer: "本页面有新版本可用。",
     update: "更新并重新开始",
     untranslated: "无法加载该语言。请检查网络，然后刷新或更新页面。",
+    unsaved: "此浏览器不允许该文件使用存储。除非通过“分享”保存，否则关闭或刷新页面后进度将丢失。",
     close: "关闭",
     broken: ["Raftwerk 因内部错误而停止", "模拟已保存到你的最后一次操作。"],
     missing: ["Raftwerk 没有加载成功", "文件加载失败。请检查网络后刷新页面。"],
@@ -151,6 +153,17 @@ function reportMissingLanguage(lang) {
   document.addEventListener("raftwerk:language", close);
 }
 
+/** Some browsers and viewers give a file no storage. */
+function checkStorage() {
+  try {
+    localStorage.getItem("raftwerk.language");
+  } catch {
+    const notice = make("p", says().unsaved);
+    notice.append(makeButton(says().close, () => notice.remove()));
+    document.getElementById("update").append(notice);
+  }
+}
+
 async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
   // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
@@ -171,6 +184,7 @@ async function start() {
   bridge.connect({ js: here("js"), wasm: here("wasm") });
   isConnected = true;
   if (document.documentElement.lang !== wanted) reportMissingLanguage(wanted);
+  if (globalThis.singleFile && !parameters.has("embed")) checkStorage();
   catchUp();
 }
 

@@ -34,7 +34,7 @@ if (self.origin === "null") addEventListener("DOMContentLoaded", () => {
     document.getElementById("page").replaceChildren();
     const box = document.getElementById("panic");
     const says = location.protocol === "file:"
-      ? "Raftwerk cannot run from a file. Serve this folder with any web server."
+      ? "This page needs a web server. Without one, open raftwerk.html in the same folder."
       : "Raftwerk cannot run in this frame. The embedding page must add allow-same-origin to the frame’s sandbox.";
     box.textContent = says;
     box.hidden = false;

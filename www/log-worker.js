@@ -29,11 +29,12 @@ function sources(files) {
   });
 }
 
-addEventListener("message", async ({ data: { files, patterns, mail, program: name } }) => {
+// Tabs of version 1.3 send the name of the program instead of its URLs.
+addEventListener("message", async ({ data: { files, patterns, mail, program: name, js = `./${name}.js`, wasm = `./${name}_bg.wasm` } }) => {
   let isLoaded = false;
   try {
-    const program = await import(new URL(`${name}.js`, location.href).href);
-    await program.default({ module_or_path: new URL(`${name}_bg.wasm`, location.href) });
+    const program = await import(js);
+    await program.default({ module_or_path: wasm });
     isLoaded = true;
     if (mail) {
       postMessage(JSON.parse(program.readMail(new Uint8Array(reader.readAsArrayBuffer(mail)))));

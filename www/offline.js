@@ -11,28 +11,28 @@ const legacy = "raftwerk ";
 const isHashed = (name) => /-[0-9a-f]{8,16}(_bg)?\.\w+$/.test(name);
 
 /**
- * The language that a file belongs to. English is part of the page.
+ * The group with which a file is cached once it is in use: a language, the log reader or the recorder. "en" is the page itself.
  * @param {string} name
  */
-const languageOf = (name) => name.match(/^(?:locales|lessons)\/([a-z]{2})[-/]/)?.[1] ?? "en";
+const groupOf = (name) => name.match(/^(?:locales|lessons)\/([a-z]{2})[-/]/)?.[1] ?? name.match(/^(raftwerk-logs|recorder)\b/)?.[1] ?? "en";
 
-/** The languages that any version of this copy has cached. */
-async function cachedLanguages() {
+/** The groups that any version of this copy has cached. */
+async function cachedGroups() {
   const names = (await caches.keys()).filter((name) => name.startsWith(ours));
   const requests = await Promise.all(names.map(async (name) => (await caches.open(name)).keys()));
-  return requests.flat().map(({ url }) => languageOf(url.slice(scope.length)));
+  return requests.flat().map(({ url }) => groupOf(url.slice(scope.length)));
 }
 
 /**
- * Caches what is missing of the page and of the languages in use. Anything on the origin may have deleted the cache.
+ * Caches what is missing of the page and of the groups in use. Anything on the origin may have deleted the cache.
  * @param {string} [language] A language that is in use from now on.
  */
 async function keep(language = "en") {
   if (files.length < 2) return;
   const cache = await caches.open(ours + version);
-  const used = new Set(["en", language, ...await cachedLanguages()]);
+  const used = new Set(["en", language, ...await cachedGroups()]);
   const kept = new Set((await cache.keys()).map(({ url }) => url));
-  const missing = files.filter((name) => used.has(languageOf(name)) && !kept.has(new URL(name, scope).href));
+  const missing = files.filter((name) => used.has(groupOf(name)) && !kept.has(new URL(name, scope).href));
   const request = (name) => new Request(name, { cache: isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache" });
   await cache.addAll(missing.map(request));
 }

@@ -1,10 +1,10 @@
 //! `serve` and `site`: the page that `build.rs` embeds.
 
 use crate::output::{Output, Verdict, note};
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use raftwerk_site::{Server, Site, base_url};
 use serde_json::json;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The page's service worker keeps answering on its origin after the server stops, so a common port such as 8080 would
 /// hide other applications.
@@ -32,11 +32,17 @@ pub(crate) struct ServeArgs {
 }
 
 #[derive(clap::Args)]
-#[command(after_help = "Example:\n  raftwerk site public --base-url https://example.org/raft/")]
+#[command(
+    after_help = "Examples:\n  raftwerk site public --base-url https://example.org/raft/\n  raftwerk site --single-file raftwerk.html"
+)]
 pub(crate) struct SiteArgs {
     /// The output directory; it is created if necessary
-    dir: PathBuf,
-    /// The site's public URL, for link previews
+    #[arg(required_unless_present = "single_file")]
+    dir: Option<PathBuf>,
+    /// Write one HTML file instead, which opens without a server
+    #[arg(long, value_name = "FILE", conflicts_with = "dir")]
+    single_file: Option<PathBuf>,
+    /// The site's public URL, for link previews, the sitemap and links from the single file
     #[arg(long, value_name = "URL", value_parser = base_url)]
     base_url: Option<String>,
     /// Overwrite existing files of the same names
@@ -51,7 +57,8 @@ fn embedded() -> Result<Site> {
 
 pub(crate) fn serve(args: &ServeArgs, out: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
-    let site = embedded()?;
+    let mut site = embedded()?;
+    site.finish(None)?;
     let (url, others) = (server.url(), server.other_urls());
     out.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": others }))?;
     if !out.json {
@@ -69,19 +76,35 @@ pub(crate) fn serve(args: &ServeArgs, out: &mut Output) -> Result<Verdict> {
     Ok(Verdict::Pass)
 }
 
-pub(crate) fn site(args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
-    let mut site = embedded()?;
-    if let Some(base) = &args.base_url {
-        site.set_base_url(base)?;
+impl SiteArgs {
+    fn check_overwrite(&self, path: &Path, content: &[u8]) -> Result<()> {
+        let differs = path.is_file() && std::fs::read(path).is_ok_and(|existing| existing != content);
+        ensure!(self.force || !differs, "{} already exists; pass --force to overwrite it", path.display());
+        Ok(())
     }
+}
+
+fn single_file(path: &Path, args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
+    let (file, html) = (path.display().to_string(), embedded()?.single_file(args.base_url.as_deref())?);
+    args.check_overwrite(path, &html)?;
+    std::fs::write(path, &html).with_context(|| format!("cannot write {file}"))?;
+    out.result(format_args!("Wrote {file}. Open it in a browser."), &json!({ "file": file, "bytes": html.len() }))?;
+    Ok(Verdict::Pass)
+}
+
+pub(crate) fn site(args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
+    if let Some(path) = &args.single_file {
+        return single_file(path, args, out);
+    }
+    let dir = args.dir.as_ref().context("the output directory is missing")?;
+    let mut site = embedded()?;
+    site.finish(args.base_url.as_deref())?;
     site.compress()?;
     for (name, content) in &site.files {
-        let path = args.dir.join(name);
-        let differs = std::fs::read(&path).is_ok_and(|existing| existing != *content);
-        ensure!(args.force || !differs, "{} already exists; pass --force to overwrite it", path.display());
+        args.check_overwrite(&dir.join(name), content)?;
     }
-    site.write(&args.dir)?;
-    let (directory, files) = (args.dir.display().to_string(), Vec::from_iter(site.files.keys()));
+    site.write(dir)?;
+    let (directory, files) = (dir.display().to_string(), Vec::from_iter(site.files.keys()));
     let text = format!("Wrote {} files to {directory}.", files.len());
     out.result(text, &json!({ "directory": directory, "files": files }))?;
     Ok(Verdict::Pass)

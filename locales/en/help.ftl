@@ -159,3 +159,16 @@ key-letters = letters
 key-action = run the matching action in the inspector
 key-open-help = open help
 key-heading = Keyboard shortcuts
+
+manual-title = Manual
+manual-version = Raftwerk version { $version }
+manual-contents = All pages
+manual-sandbox = User guide
+manual-sharing = Links and exports
+manual-teaching = Teaching with the lessons
+manual-practice = How problems work
+manual-assignments = Setting homework
+manual-what-if = Rule variants and experiments
+manual-logs = Importing logs
+manual-json-lines = The JSON lines format
+manual-own-raft = Checking your lab

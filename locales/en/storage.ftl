@@ -35,4 +35,11 @@ saved-confirm-delete = Delete permanently
 
 copy-manually = The clipboard is unavailable. Copy the selected text:
 link-local = Local link: it opens only on this computer.
+link-from-file = This link names no site. To open it, paste it into the page of any copy of Raftwerk.
+single-file-download = Download as HTML
+single-file-about = One file that contains all of Raftwerk and opens here, without a network
+single-file-suggestion = You can send the HTML file instead.
+single-file-running = Downloading…
+single-file-failed = The HTML file could not be downloaded. Check your connection and try again.
+frame-storage = Inside another site, your browser may not keep your work, and challenges solved in another tab may not count. Use a separate tab from the start.
 copy-blocked-link = This embedded page cannot open a new tab. Copy the link:

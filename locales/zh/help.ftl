@@ -159,3 +159,16 @@ key-letters = 字母
 key-action = 执行检查器中对应的操作
 key-open-help = 打开帮助
 key-heading = 快捷键
+
+manual-title = 手册（英文）
+manual-version = Raftwerk 版本 { $version }
+manual-contents = 全部页面
+manual-sandbox = 用户指南
+manual-sharing = 链接与导出
+manual-teaching = 用课程教学
+manual-practice = 练习题说明
+manual-assignments = 布置作业
+manual-what-if = 规则变体与实验
+manual-logs = 导入日志
+manual-json-lines = JSON lines 格式
+manual-own-raft = 检查你的实验

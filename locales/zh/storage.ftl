@@ -31,4 +31,11 @@ saved-confirm-delete = 永久删除
 
 copy-manually = 剪贴板不可用，请手动复制选中的文字：
 link-local = 本地链接：只能在这台电脑上打开。
+link-from-file = 此链接不含网址。把它粘贴到任意一份 Raftwerk 的页面中即可打开。
+single-file-download = 下载为 HTML
+single-file-about = 单个文件包含完整的 Raftwerk，无需网络即可打开当前内容
+single-file-suggestion = 也可以改为发送 HTML 文件。
+single-file-running = 正在下载……
+single-file-failed = 无法下载 HTML 文件。请检查网络后重试。
+frame-storage = 嵌在其他网站中时，浏览器可能不会保留你的作答，在其他标签页完成的挑战也可能不计入。请从一开始就使用单独的标签页。
 copy-blocked-link = 此框架无法打开新标签页，请复制链接：

@@ -10,7 +10,7 @@ use std::path::Path;
 
 /// The paths in the repository on which the page depends.
 pub const SOURCES: [&str; 9] =
-    ["Cargo.lock", "Cargo.toml", "cli/recorder", "docs/picture.png", "index.html", "lessons", "locales", "src", "www"];
+    ["Cargo.lock", "Cargo.toml", "cli/recorder", "docs", "index.html", "lessons", "locales", "src", "www"];
 
 /// Builds the site of the repository at `root`. `compile` supplies the files of each wasm binary.
 pub fn assemble(root: &Path, compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {

@@ -27,10 +27,12 @@ pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
 fn is_cached(name: &str) -> bool {
     !ONLINE_ONLY.contains(&name)
         && (is_hashed(name) || on_demand_group(name).is_none())
-        && !name.starts_with(READER)
-        && !name.starts_with("recorder-")
         && !name.ends_with(".d.ts")
         && !name.starts_with("lessons/rules/")
+}
+
+pub(crate) fn is_precompressed(name: &str) -> bool {
+    name.ends_with(".gz") || name.ends_with(".br")
 }
 
 /// The files of a site.
@@ -90,12 +92,6 @@ impl Site {
         Ok(())
     }
 
-    /// Makes the preview image's URL absolute, as chat applications require. `base` comes from [`base_url`].
-    pub fn set_base_url(&mut self, base: &str) -> Result<()> {
-        let attribute = r#"property="og:image" content=""#;
-        self.replace("index.html", attribute, &format!("{attribute}{base}"))
-    }
-
     /// Joins the page's stylesheets into one file, so that the first picture waits for a single request.
     pub fn join_stylesheets(&mut self) -> Result<()> {
         let page = String::from_utf8(self.files.get("index.html").context("the site has no index.html")?.clone())?;
@@ -126,7 +122,7 @@ impl Site {
     /// and `.br` copies are not compressed again.
     pub fn compress(&mut self) -> Result<()> {
         let mut compressed = BTreeMap::new();
-        for (name, content) in self.files.iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br")) {
+        for (name, content) in self.files.iter().filter(|(name, _)| !is_precompressed(name)) {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
             encoder.write_all(content)?;
             let gzip = encoder.finish()?;

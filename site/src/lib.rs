@@ -5,16 +5,24 @@
 #[cfg(feature = "build")]
 mod assets;
 mod files;
+#[cfg(feature = "build")]
+mod manual;
 mod on_demand;
+mod pages;
 #[cfg(feature = "serve")]
 mod server;
+mod single_file;
 #[cfg(feature = "build")]
 mod wasm;
 
 #[cfg(feature = "build")]
 pub use assets::{SOURCES, assemble};
 pub use files::{Site, base_url};
+#[cfg(feature = "build")]
+pub use manual::package_docs;
+pub use pages::{Page, escape};
 #[cfg(feature = "serve")]
 pub use server::{Files, Server};
+pub use single_file::SINGLE_FILE;
 #[cfg(feature = "build")]
 pub use wasm::{Binary, Compiler, TARGET, has_target};

@@ -79,6 +79,6 @@ mod tests {
         for (original, &copy) in FILES.into_iter().zip(&copies) {
             assert_eq!(site.files[original], site.files[copy]);
         }
-        assert_eq!(listed(&site, "offline.js")[1..], [&["./", "bridge/assets.js"], &copies[..3]].concat());
+        assert_eq!(listed(&site, "offline.js")[1..], [&["./", "bridge/assets.js"], &copies[..]].concat());
     }
 }

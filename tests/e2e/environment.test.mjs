@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { act, button, go, node, ready, serve, setting, site, whatIf } from "./browser.mjs";
-import { setUp } from "./visitor.mjs";
+import { dropFile, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 
@@ -259,4 +259,30 @@ test("the error screen takes over the offer of an update after a crash, and keep
   await ready(tab);
   assert.match(await node(tab, 2).getAttribute("aria-label"), /crashed|down/);
   assert.equal(await tab.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting)), false);
+});
+
+test("an update keeps log import working offline if it was in use", async (t) => {
+  const { page, publish, server } = await visitCopies(t);
+  const importLog = async () => {
+    await ready(page);
+    await dropFile(page, "a became leader at term 2");
+    await page.getByText("run.json:1").waitFor();
+  };
+  await page.reload();
+  await importLog();
+  publish("a");
+  await page.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
+  page.on("dialog", (dialog) => dialog.accept());
+  await acceptUpdate(page, "Reload");
+  await poll(page, async () => (await caches.keys()).length === 1);
+  await server.close();
+  await importLog();
+});
+
+test("an assignment in a frame warns about storage and opens in its own tab", async (t) => {
+  const body = `<iframe src="./?assignment" width="900" height="600"></iframe>`;
+  const page = await visit(t, "host", { real: true, before: (it) => it.route("**/host", (route) => route.fulfill({ body, contentType: "text/html" })) });
+  const [tab] = await Promise.all([page.context().waitForEvent("page"), page.frameLocator("iframe").locator(".frame-warning a").click()]);
+  await tab.locator(".assignment").waitFor();
+  assert.equal(await tab.locator(".frame-warning").count(), 0);
 });

@@ -111,3 +111,12 @@ test("F05 links on a loopback address are marked as local, and others are not", 
     await assertMarked("Copy link to experiment");
   }
 });
+
+test("a video is delivered although the user leaves for Practice", async (t) => {
+  const page = await visit(t, LINKS.write, { real: true });
+  await openShare(page);
+  const saved = download(page, "Video");
+  await page.locator(".notice").waitFor();
+  await button(page, "Practice").click();
+  assert.match((await saved).name, /\.(mp4|webm)$/);
+});

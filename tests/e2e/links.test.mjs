@@ -504,7 +504,8 @@ test("a span of time becomes a video, which begins and ends by itself", async ()
   await page.getByLabel("Start time").first().fill("1.607");
   await page.getByLabel("End time").first().fill("1.95");
   const film = readFileSync((await download(page, () => button(page, "Video").click(), 60_000)).path);
-  assert.equal(film.readUInt32BE(0), 0x1a45dfa3, "it is a WebM file");
+  const hasH264 = await page.evaluate(() => MediaRecorder.isTypeSupported("video/mp4;codecs=avc1"));
+  assert.match(film.toString("latin1", 0, 1_000), hasH264 ? /ftyp.*avc1/s : /webm/);
   await until(page, "where one was before", async () => await page.locator(".clock").textContent() === "0.000 s");
   const viewer = await it.context.newPage();
   const width = await viewer.evaluate((film) => new Promise((done) => {

@@ -88,6 +88,7 @@ async function assertCommandWorks(binary) {
     assert.equal(new URL(url).hostname, "127.0.0.1");
     assert.equal((await fetch(`${url}missing`)).status, 404);
     assert.equal((await fetch(url, { method: "POST" })).status, 405);
+    for (const path of ["manual/", "raftwerk.html"]) assert.equal((await fetch(url + path, { method: "HEAD" })).status, 200);
     await assertPageWorks(url);
   } finally {
     await stop(server);
@@ -98,7 +99,13 @@ async function assertCommandWorks(binary) {
   assert.deepEqual(readdirSync(cwd), ["index.html"]);
   assertMatchesRecording("site", raftwerk("site", ".", "--force", "--base-url", "https://example.org/raft", "--json"));
   assert.ok(gunzipSync(readFileSync(join(cwd, "index.html.gz"))).includes('"https://example.org/raft/picture.png"'));
+  assert.ok(readFileSync(join(cwd, "sitemap.xml")).includes("https://example.org/raft/manual/hosting.html"));
   await assertSiteWorks(cwd);
+
+  assert.throws(() => raftwerk("site", "--single-file", "index.html"), /--force/);
+  const file = join(newDirectory(), "handout.html");
+  raftwerk("site", "--single-file", file);
+  await assertPageWorks(pathToFileURL(file).href);
 }
 
 function npmInstall(specifier) {
@@ -120,6 +127,8 @@ function assertPackageWorks(cwd) {
 }
 
 test("the page archive", () => assertSiteWorks(unpack(`raftwerk-page-${version}.tar.gz`)));
+
+test("the single file", () => assertPageWorks(pathToFileURL(released(`raftwerk-${version}.html`)).href));
 
 test("the binary archive", () => {
   const name = `raftwerk-${version}-${execute("rustc", ["--print", "host-tuple"]).trim()}`;

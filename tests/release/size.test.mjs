@@ -1,8 +1,9 @@
 // The download size of the release build.
 
 import assert from "node:assert/strict";
+import { statSync } from "node:fs";
 import { after, test } from "node:test";
-import { launch, open, serve } from "../e2e/browser.mjs";
+import { launch, open, serve, site } from "../e2e/browser.mjs";
 
 const browser = await launch();
 after(() => browser.close());
@@ -21,4 +22,9 @@ test("the first visit is at most 1.9 MB with Brotli, including the offline cache
   const [brotli, gzip] = [await firstVisit([["br", ".br"]]), await firstVisit([["gzip", ".gz"]])];
   context.diagnostic(`a first visit loads ${Math.round(brotli / 1_000)} kB with Brotli and ${Math.round(gzip / 1_000)} kB with gzip`);
   assert.ok(brotli <= 1_900_000 && brotli < gzip, `${brotli} and ${gzip} bytes`);
+});
+
+test("the single file is at most 5 MB", () => {
+  const { size } = statSync(`${site}/raftwerk.html`);
+  assert.ok(size <= 5_000_000, `${size} bytes`);
 });

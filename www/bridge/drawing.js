@@ -3,6 +3,7 @@
 // Styles are computed on a clone in a shadow tree that has only the page's own stylesheets, without their media queries.
 // The result therefore does not depend on the theme, on extensions, or on whether the view is visible.
 
+import { assetUrl, singleFile } from "./assets.js";
 import { traceBoxes } from "./boxes.js";
 import { create } from "./svg.js";
 
@@ -18,7 +19,7 @@ const CAPTION = { height: 96, margin: 16, fontSize: 28, lineHeight: 1.2 };
 
 /** @param {[family: string, file: string]} font */
 async function inlineFont([family, file]) {
-  const response = await fetch(new URL(file, document.baseURI));
+  const response = await fetch(assetUrl(file));
   if (!response.ok) throw new Error(`${file}: HTTP ${response.status}`);
   const binary = Array.from(new Uint8Array(await response.arrayBuffer()), (byte) => String.fromCharCode(byte)).join("");
   return `@font-face{font-family:"${family}";font-weight:100 900;src:url(data:font/woff2;base64,${btoa(binary)})}`;
@@ -27,7 +28,7 @@ async function inlineFont([family, file]) {
 /** @returns {Promise<Styles>} */
 export async function loadStyles() {
   const rules = [...document.styleSheets]
-    .filter(({ href }) => href?.startsWith(`${location.origin}/`))
+    .filter(({ href }) => href?.startsWith(singleFile ? "blob:" : `${location.origin}/`))
     .flatMap(({ cssRules }) => [...cssRules])
     .filter((rule) => !(rule instanceof CSSMediaRule));
   const sheet = new CSSStyleSheet();

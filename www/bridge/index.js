@@ -1,5 +1,6 @@
 // Connects the running page to the browser features that are driven from JavaScript.
 
+import { singleFile } from "./assets.js";
 import { connectDownloads } from "./download.js";
 import { connectHost } from "./embed.js";
 import { connectFiles } from "./files.js";
@@ -27,6 +28,6 @@ export function connect(program) {
     connectHost();
   } else {
     connectFiles();
-    connectUpdates();
+    if (!singleFile) connectUpdates();
   }
 }

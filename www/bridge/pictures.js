@@ -11,7 +11,8 @@ const MIN_LONG_SIDE = 1920;
 /** A video has the shape of a slide, whatever the shape of its first frame. */
 const VIDEO_SIZE = { width: 1920, height: 1080 };
 const LAST_FRAME_MS = 1500;
-const VIDEO_TYPES = ["video/webm;codecs=vp8", "video/webm", "video/mp4"];
+/** MP4 with H.264 comes first, because more slide programs play it. */
+const VIDEO_TYPES = ["video/mp4;codecs=avc1", "video/webm;codecs=vp8", "video/webm", "video/mp4"];
 
 /** @param {Drawing} drawing */
 const toBlob = ({ text }) => new Blob([text], { type: "image/svg+xml" });

@@ -1,6 +1,6 @@
 // Runs searches and experiments in a worker. Stopping one terminates the worker; an idle worker takes the next task.
 
-import { assets, assetUrl } from "./assets.js";
+import { WORKER_OPTIONS, assetUrl, assetUrls } from "./assets.js";
 import { onText, send } from "./events.js";
 
 /** The link to an experiment starts its task while the page is being created, before the worker is connected. */
@@ -24,13 +24,13 @@ export function connectWorker(program) {
   start = (task) => {
     if (isIdle) {
       isIdle = !task;
-      if (task) worker?.postMessage({ ...program, assets, task });
+      if (task) worker?.postMessage({ ...program, assets: assetUrls(), task });
       return;
     }
     worker?.terminate();
     if (!task) return;
     try {
-      worker = new Worker(url, { type: "module" });
+      worker = new Worker(url, WORKER_OPTIONS);
     } catch (error) {
       reportBlocked(String(error).includes("Trusted") ? "require-trusted-types-for" : String(error));
       return;
@@ -40,7 +40,7 @@ export function connectWorker(program) {
       else send("hunted", data);
     });
     worker.addEventListener("error", () => send("hunted", ""));
-    worker.postMessage({ ...program, assets, task });
+    worker.postMessage({ ...program, assets: assetUrls(), task });
   };
   start(earlyTask);
 }

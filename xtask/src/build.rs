@@ -4,26 +4,14 @@ use crate::process::{cargo, command, empty_directory, root, run, step, target_di
 use crate::toolchain::{Toolchain, compiler};
 use crate::tools::{node_modules, npm_tool, trunk, wasm_bindgen};
 use anyhow::Result;
-use raftwerk_site::{Site, assemble};
+use raftwerk_site::{Site, assemble, package_docs};
 use std::path::PathBuf;
 
 /// The version of everything that is published.
 pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Files that are copied into the npm package unchanged.
-const PACKAGE_TEXTS: [&str; 11] = [
-    "LICENSE-MIT",
-    "LICENSE-APACHE",
-    "CHANGELOG.md",
-    "docs/api.md",
-    "docs/embed.md",
-    "docs/examples.md",
-    "docs/own-raft.md",
-    "docs/raft.md",
-    "docs/scenario.schema.json",
-    "docs/trace.schema.json",
-    "docs/traces.md",
-];
+const PACKAGE_TEXTS: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "CHANGELOG.md"];
 
 /// WebAssembly features that all supported browsers implement.
 const WASM_FEATURES: [&str; 6] = [
@@ -47,6 +35,8 @@ pub(crate) fn quick_site() -> Result<PathBuf> {
         let mut site = assemble(&root(), |binary| compiler.binary(binary))?;
         site.join_stylesheets()?;
         site.enable_offline()?;
+        site.add_reading_pages(&root())?;
+        site.finish(None)?;
         let directory = empty_directory(site_dir(true))?;
         site.write(&directory)?;
         Ok(directory)
@@ -75,12 +65,11 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
         let options = ["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."];
         run(npm_tool("esbuild")?.current_dir(&dist).args(names).args(options))?;
         let mut site = Site::read(&dist)?;
-        if let Some(base) = base_url {
-            site.set_base_url(base)?;
-        }
         site.hash_on_demand_files()?;
         site.join_stylesheets()?;
         site.enable_offline()?;
+        site.add_reading_pages(&root())?;
+        site.finish(base_url)?;
         site.compress()?;
         site.write(&empty_directory(dist.clone())?)?;
         // Node.js has the reference encoder, which spares every `serve` the compilation of another.
@@ -99,6 +88,9 @@ pub(crate) fn package(quick: bool) -> Result<()> {
         }
         for name in PACKAGE_TEXTS {
             package.files.insert(name.into(), fs_err::read(root().join(name))?);
+        }
+        for (name, content) in package_docs(&root())?.files {
+            package.files.insert(format!("docs/{name}"), content);
         }
         package.write(&empty_directory(root().join("pkg"))?)?;
         if !quick {

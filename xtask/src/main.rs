@@ -60,7 +60,7 @@ enum Task {
         /// Build with Cargo alone, into target/site/
         #[arg(long)]
         quick: bool,
-        /// The site's public URL, for link previews
+        /// The site's public URL, for link previews, the sitemap and links from the single file
         #[arg(long, value_name = "URL", value_parser = raftwerk_site::base_url, conflicts_with = "quick")]
         base_url: Option<String>,
     },

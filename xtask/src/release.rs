@@ -4,7 +4,7 @@ use crate::browsers::node_test;
 use crate::build::{VERSION, package, release_site};
 use crate::process::{cargo, command, empty_directory, output, root, run, step, target_dir};
 use anyhow::{Context, Result, ensure};
-use raftwerk_site::Site;
+use raftwerk_site::{SINGLE_FILE, Site};
 use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 
@@ -19,6 +19,7 @@ pub(crate) fn release() -> Result<()> {
     test_install(None)?;
     println!(
         "Version {VERSION} is in release/:
+  raftwerk-{VERSION}.html           the whole site as one file
   raftwerk-page-{VERSION}.tar.gz    the static site; see docs/hosting.md
   raftwerk-{VERSION}-TARGET.tar.gz  the command, for this system
   raftwerk-{VERSION}.tgz            the npm package: `npm publish ./release/raftwerk-{VERSION}.tgz`
@@ -55,6 +56,7 @@ pub(crate) fn build_packages() -> Result<()> {
             .arg(member))
     };
     tar(&format!("raftwerk-page-{VERSION}"), &dist, ".")?;
+    fs_err::copy(dist.join(SINGLE_FILE), release.join(format!("raftwerk-{VERSION}.html")))?;
     run(command("npm").current_dir(&release).args(["pack", "--silent", "../pkg"]))?;
 
     let (source, target) = (release.join("source"), install_target_dir());
@@ -94,6 +96,8 @@ fn publishable_workspace(dist: &Path) -> Result<Site> {
 
     let page = Site::read(dist)?.files.into_iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br"));
     workspace.files.extend(page.map(|(name, content)| (format!("cli/page/{name}"), content)));
+    // The command packs this file itself.
+    workspace.files.remove(&format!("cli/page/{SINGLE_FILE}"));
     workspace.replace("cli/Cargo.toml", "default = [\"build-page\"]", "default = []")?;
 
     for directory in ["cli", "site", "src/engine"] {

@@ -3,7 +3,7 @@
 use crate::process::{root, step};
 use crate::toolchain::compiler;
 use anyhow::{Result, anyhow};
-use raftwerk_site::{Compiler, Files, SOURCES, Server, Site, assemble};
+use raftwerk_site::{Compiler, Files, SINGLE_FILE, SOURCES, Server, Site, assemble};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::thread;
@@ -12,11 +12,35 @@ use walkdir::WalkDir;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
+/// A site whose pages to read and single file are added when they are first requested, so that no rebuild waits for them.
+struct Served {
+    site: Site,
+    files: Files,
+}
+
+impl Served {
+    fn new(site: Site) -> Self {
+        Self { files: site.clone().into(), site }
+    }
+
+    fn files_for(&mut self, path: &str) -> Result<Files> {
+        let name = path.trim_start_matches('/');
+        if !name.is_empty() && !self.site.files.contains_key(name) {
+            self.site.add_reading_pages(&root())?;
+            if name == SINGLE_FILE {
+                self.site.finish(None)?;
+            }
+            self.files = self.site.clone().into();
+        }
+        Ok(self.files.clone())
+    }
+}
+
 /// The latest build, and the modification times of the sources when it started.
 struct Build {
     compiler: Compiler,
     sources: Vec<(PathBuf, SystemTime)>,
-    site: Result<Files>,
+    site: Result<Served>,
 }
 
 impl Build {
@@ -28,7 +52,7 @@ impl Build {
         if sources != self.sources {
             self.sources = sources;
             self.site =
-                step("building the page", || assemble(&root(), |binary| self.compiler.binary(binary))).map(Files::from);
+                step("building the page", || assemble(&root(), |binary| self.compiler.binary(binary))).map(Served::new);
             if let Err(error) = &self.site {
                 eprintln!("{error:#}");
             }
@@ -55,7 +79,7 @@ pub(crate) fn serve_built(directory: &Path, port: u16, opens_browser: bool) -> R
 pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
     // Report a port in use before the long build, but accept no connection until the page exists.
     drop(Server::bind("127.0.0.1", port)?);
-    let mut build = Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(Site::default().into()) };
+    let mut build = Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(Served::new(Site::default())) };
     build.refresh();
     let server = listen(port, opens_browser)?;
     let build = Arc::new(Mutex::new(build));
@@ -71,6 +95,6 @@ pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
         if matches!(path, "/" | "/index.html") {
             build.refresh();
         }
-        build.site.as_ref().cloned().map_err(|error| anyhow!("{error:#}"))
+        build.site.as_mut().map_err(|error| anyhow!("{error:#}"))?.files_for(path)
     })
 }

@@ -226,7 +226,7 @@ fn build(options: &Options) -> Result<()> {
 
 fn e2e_command(options: &Options) -> Result<Command> {
     let paths = options.paths()?;
-    if options.includes("engines") {
+    if options.includes("engines") || options.includes("single-file") {
         set_up_other_engines()?;
     }
     let mut node = browser_tests(options.name.as_deref(), !options.release)?;

@@ -26,6 +26,7 @@ fn bad_input_exits_with_status_2_and_names_the_cause() {
         (&["trace", "\x1b[2J"], b"", "cannot read \u{fffd}[2J"),
         (&["hunt", "--off", "one_vot"], b"", "one_vote"),
         (&["site", "out", "--base-url", "example.org"], b"", "https://"),
+        (&["site", "out", "--single-file", "out.html"], b"", "cannot be used with"),
     ];
     for (args, input, cause) in cases {
         let result = raftwerk(args, input);

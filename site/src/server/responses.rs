@@ -69,7 +69,7 @@ impl From<Site> for Files {
     }
 }
 
-/// The file system that [`ServeDir`] sees. Only its root counts as a directory.
+/// The file system that [`ServeDir`] sees.
 #[derive(Clone)]
 struct Memory(Files);
 
@@ -77,7 +77,7 @@ struct Memory(Files);
 struct Entry {
     content: Cursor<Bytes>,
     modified: SystemTime,
-    is_root: bool,
+    is_directory: bool,
 }
 
 impl Backend for Memory {
@@ -89,9 +89,9 @@ impl Backend for Memory {
     fn open(&self, path: PathBuf) -> Self::OpenFuture {
         let Files { contents, modified } = &self.0;
         let path = path.strip_prefix(".").unwrap_or(&path);
-        let is_root = path.as_os_str().is_empty();
-        let content = contents.get(path).cloned().or(is_root.then(Bytes::new)).ok_or(ErrorKind::NotFound.into());
-        ready(content.map(|content| Entry { content: Cursor::new(content), modified: *modified, is_root }))
+        let is_directory = path.as_os_str().is_empty() || contents.contains_key(&path.join("index.html"));
+        let content = contents.get(path).cloned().or(is_directory.then(Bytes::new)).ok_or(ErrorKind::NotFound.into());
+        ready(content.map(|content| Entry { content: Cursor::new(content), modified: *modified, is_directory }))
     }
 
     fn metadata(&self, path: PathBuf) -> Self::MetadataFuture {
@@ -101,7 +101,7 @@ impl Backend for Memory {
 
 impl Metadata for Entry {
     fn is_dir(&self) -> bool {
-        self.is_root
+        self.is_directory
     }
 
     fn modified(&self) -> io::Result<SystemTime> {

@@ -12,6 +12,16 @@ pub fn url(route: &Route) -> String {
     route.to_url(&browser::address())
 }
 
+/// A link for other people.
+pub fn shared(route: &Route) -> String {
+    route.to_url(&browser::shared_address())
+}
+
+/// Another page of the site, such as `manual/guide.html#sharing`.
+pub fn of_page(path: &str) -> String {
+    if browser::single_file_site().is_some() { format!("?page={path}") } else { path.to_owned() }
+}
+
 pub fn of(subject: impl Into<Subject>) -> String {
     url(&current().to(subject.into()))
 }

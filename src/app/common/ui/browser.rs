@@ -113,6 +113,23 @@ pub fn address() -> String {
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
+/// In the single HTML file, the address of its public site, which is empty if there is none.
+pub fn single_file_site() -> Option<String> {
+    document().get_element_by_id("raftwerk-site")?.get_attribute("content")
+}
+
+/// Stands for the path of a file in links. The path is of no use to others, and may contain the user's name.
+pub const FILE_ADDRESS: &str = "raftwerk.html";
+
+/// The page's address in links for other people.
+pub fn shared_address() -> String {
+    match single_file_site() {
+        Some(site) if !site.is_empty() => site,
+        Some(_) if !address().starts_with("http") => FILE_ADDRESS.to_owned(),
+        _ => address(),
+    }
+}
+
 /// The value of a parameter in the address, if it is there.
 pub fn query(word: &str) -> Option<String> {
     UrlSearchParams::new_with_str(&window().location().search().ok()?).ok()?.get(word)

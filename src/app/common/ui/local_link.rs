@@ -1,6 +1,6 @@
-//! Marks links that other devices cannot open, because the page has a loopback address.
+//! Marks links that other devices cannot open, because the page has a loopback address or is a file.
 
-use super::browser;
+use super::browser::{self, FILE_ADDRESS};
 use crate::app::common::model::loopback::is_loopback;
 use crate::label;
 use yew::prelude::*;
@@ -11,7 +11,17 @@ pub fn is_local(text: &str) -> bool {
     is_loopback(&host) && text.contains(&browser::address())
 }
 
-/// The note for a text with a local link. Of several notes in one row of buttons, only one is displayed.
+/// Whether a text contains a link that names no site, and so has to be pasted into another copy.
+pub fn is_from_file(text: &str) -> bool {
+    text.contains(FILE_ADDRESS) && browser::shared_address() == FILE_ADDRESS
+}
+
+/// Why others cannot simply open the link in a text.
+pub fn limitation(text: &str) -> Option<String> {
+    if is_from_file(text) { Some(label!("link-from-file")) } else { is_local(text).then(|| label!("link-local")) }
+}
+
+/// The note for a text with a local link. Of several notes in one row of buttons, only the last is displayed.
 pub fn local_note(text: &str) -> Html {
-    html! { if is_local(text) { <small class="local-link">{ label!("link-local") }</small> } }
+    html! { if let Some(note) = limitation(text) { <small class="local-link">{ note }</small> } }
 }

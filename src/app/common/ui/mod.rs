@@ -9,6 +9,7 @@ pub mod dropdown;
 pub mod form;
 pub mod languages;
 pub mod local_link;
+pub mod manual;
 pub mod number_field;
 pub mod number_form;
 pub mod select;

@@ -1,5 +1,6 @@
 //! The link from an embedded figure to the full page.
 
+use crate::app::common::ui::address;
 use crate::app::common::ui::clipboard::ManualCopy;
 use crate::label;
 use wasm_bindgen::JsValue;
@@ -30,4 +31,11 @@ pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
             }
         </>
     }
+}
+
+/// Offers an assignment in its own tab, because browsers partition a frame's storage and may not keep it.
+pub fn frame_warning() -> Html {
+    let mut route = address::current();
+    route.other.take("embed");
+    html! { <aside class="note frame-warning">{ label!("frame-storage") }{ " " }<OpenInFull href={address::url(&route)} /></aside> }
 }

@@ -98,7 +98,7 @@ fn panel(page: &Page, on: &Callbacks) -> Option<Html> {
             Some(table) => share::ui::form::table_panel(table, !page.state_editor.pasted.is_pending(), send),
             None => share::ui::form::panel(
                 context,
-                &page.address_of_view(&browser::address()),
+                &page.address_of_view(&browser::shared_address()),
                 page.offered_walkthrough().map(|it| (it, page.shared_walkthrough().is_some())),
                 on.page.reform(|()| PageMsg::Walkthrough(AuthorMsg::Open)),
                 on.root.reform(|(format, from, to)| RootMsg::Export(format, from, to)),

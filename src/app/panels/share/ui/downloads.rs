@@ -43,7 +43,7 @@ pub fn walkthrough(walkthrough: &crate::lesson::walkthrough::Walkthrough) {
 /// Offers the answers of the current lesson for download.
 pub fn answers(run: RunContext<'_>) {
     if let (Some(course), Some(session)) = (run.school.latest(), run.session) {
-        let [.., result] = links::lesson(course, session, &crate::app::common::ui::browser::address());
+        let [.., result] = links::lesson(course, session, &crate::app::common::ui::browser::shared_address());
         download(&format!("{}.txt", course.name()), "text/plain", &result);
     }
 }

@@ -9,7 +9,7 @@ use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::text_field::Text;
-use crate::app::common::ui::{address, browser};
+use crate::app::common::ui::{address, browser, manual};
 use crate::app::common::view::wording::language;
 use crate::app::panels::share::model::links;
 use crate::app::panels::state_editor::view::summary;
@@ -22,7 +22,7 @@ use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 fn link_to(fragment: &str) -> String {
-    address::url(&Route { fragment: fragment.to_owned(), ..Route::default() })
+    address::shared(&Route { fragment: fragment.to_owned(), ..Route::default() })
 }
 
 /// A walkthrough with its link and embed code, or with the reason why it has none.
@@ -34,7 +34,7 @@ pub struct SharedWalkthrough {
 
 impl SharedWalkthrough {
     pub fn new(content: &Walkthrough) -> Self {
-        let address = browser::address();
+        let address = browser::shared_address();
         let has_panels =
             content.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
         let size = if has_panels { (1100, 680) } else { (640, 560) };
@@ -137,6 +137,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 { for_class(class, &copied) }
             }
             <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} code={code.clone()} copied={copied.clone()} />
+            { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
     }
 }
@@ -310,7 +311,7 @@ pub fn panel(
             walkthrough={walkthrough.map(|it| SharedWalkthrough::new(it.0))}
             starts_with_walkthrough={walkthrough.is_some_and(|it| it.1)}
             class={lesson.map(|course| links::lesson(course, session, address))}
-            code={run.school.lesson().map_or_else(|| links::figure(session, &browser::address()), |it| links::lesson_figure(it, &browser::address()))}
+            code={run.school.lesson().map_or_else(|| links::figure(session, &browser::shared_address()), |it| links::lesson_figure(it, &browser::shared_address()))}
             title={session.base().title.clone()} here_us={session.playhead_us()}
             {on_author} on_title={send.reform(Effect::Rename)}
             on_note={send.reform(|text| Effect::Look(LookMsg::Ask(Asks { text, ..Asks::default() })))}

@@ -1,6 +1,7 @@
-//! A link with its copy button and QR code. On a screen that shows no run, it is all that *Share* offers.
+//! A link with its copy button, QR code and HTML file. On a screen that shows no run, it is all that *Share* offers.
 
 use super::qr::Qr;
+use super::single_file::SingleFile;
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::view::wording::language;
 use crate::label;
@@ -22,6 +23,7 @@ pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<Str
             <div class="do">
                 <CopyButton class="button primary" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
                 <Qr link={link.to_owned()} />
+                <SingleFile link={link.to_owned()} />
             </div>
             <p class="field">
                 <label for="link">{ label.to_owned() }</label>

@@ -4,3 +4,4 @@ pub mod downloads;
 pub mod form;
 pub mod link;
 pub mod qr;
+pub mod single_file;

@@ -1,6 +1,6 @@
 //! A link as a QR code.
 
-use crate::app::common::ui::local_link::is_local;
+use crate::app::common::ui::local_link::{is_from_file, is_local};
 use crate::label;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
@@ -38,6 +38,9 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
     use_effect_with((dialog.clone(), *is_open), |(dialog, _)| {
         dialog.cast::<web_sys::HtmlDialogElement>().map(|it| it.show_modal());
     });
+    if is_from_file(link) {
+        return Html::default();
+    }
     if link.len() > CAPACITY {
         return html! { <p class="note">{ label!("qr-too-long", length = link.len(), limit = CAPACITY) }</p> };
     }

@@ -302,7 +302,7 @@ fn TableForm(
                     </button>
                 }
                 if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
-                    <CopyButton class="button" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::address())} {copied} />
+                    <CopyButton class="button" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::shared_address())} {copied} />
                 }
                 <span class="note" role="status">{ verdict }</span>
                 if !editor.table.has_fixed_voters() {

@@ -26,7 +26,11 @@ fn markup_length(text: &[u8]) -> usize {
     };
     match text {
         [b'<', b'/' | b'a'..=b'z' | b'A'..=b'Z', ..] => {
-            let length = until(b'>', TAG_MAX, |byte| !b"<\r\n".contains(byte));
+            let length = until(b'>', TAG_MAX, |&byte| byte != b'<');
+            // Editors wrap tags between attributes. Otherwise, a ">" on a later line is a quotation mark.
+            if text[..length].contains(&b'\n') && !text[..length].contains(&b'=') {
+                return 0;
+            }
             // Angle brackets around a result are not a tag.
             if text[..length].windows(2).any(|pair| pair.eq_ignore_ascii_case(b"RW")) { 0 } else { length }
         }
@@ -67,6 +71,7 @@ fn symbols(text: &str) -> (String, Vec<usize>) {
         } else if letter == '\n' {
             lines.push(symbols.len());
         }
+        lines.extend(rest[..markup].matches('\n').map(|_| symbols.len()));
         rest = &rest[markup.max(letter.len_utf8())..];
     }
     (symbols, lines)

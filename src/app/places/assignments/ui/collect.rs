@@ -8,6 +8,7 @@ use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::number_field::typed;
 use crate::app::panels::share::ui::qr::Qr;
+use crate::app::panels::share::ui::single_file::SingleFile;
 use crate::app::places::assignments::model::collect::{Collect, CollectMsg};
 use crate::app::places::assignments::model::pages::{AssignmentPage, heading, untitled};
 use crate::app::places::assignments::model::report::Report;
@@ -37,7 +38,7 @@ fn report(state: &Collect, on: &Callback<CollectMsg>) -> Html {
 
 pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<CollectMsg>) -> Html {
     let assignment = &state.collection.assignment;
-    let link = address::url(&Subject::from(AssignmentPage::Solve(*assignment, title.to_owned())).into());
+    let link = address::shared(&Subject::from(AssignmentPage::Solve(*assignment, title.to_owned())).into());
     let (text, submit) = (state.text.clone(), on.clone());
     let add = Callback::from(move |_| {
         submit.emit(CollectMsg::Submitted);
@@ -54,7 +55,8 @@ pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<Colle
                 <div>
                     <h2>{ label!("assignment-distribute") }</h2>
                     <Copyable name={label!("assignment-link")} text={link.clone()} button={label!("assignment-copy-link")}>
-                        <Qr {link} />
+                        <Qr link={link.clone()} />
+                        <SingleFile {link} />
                     </Copyable>
                     <p class="note">{ label!("assignment-not-secure") }</p>
                     <p class="note">{ create_assignment() }</p>

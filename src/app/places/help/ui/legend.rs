@@ -1,5 +1,6 @@
 //! The help page: a legend of all symbols, the keyboard shortcuts and the glossary.
 
+use crate::app::common::ui::manual;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::ui::svg::{hue, look};
 use crate::app::stage::cluster::view::arrows::Route;
@@ -119,6 +120,8 @@ pub fn marks(found: Option<usize>) -> Html {
     html! {
         <>
             <h1 class="headline" tabindex="-1">{ label!("navigation-help") }</h1>
+            <p class="note version">{ label!("manual-version", version = env!("CARGO_PKG_VERSION")) }</p>
+            { manual::links(&[manual::CONTENTS, manual::SANDBOX]) }
             { for language().signs().iter().map(group) }
             <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
             { crate::app::places::help::ui::glossary::glossary(found) }

@@ -167,7 +167,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
         Tab::Experiment | Tab::Search => WIDE,
     };
     let svg = picture(results, measure, width, false);
-    let link = address::url(&source.route());
+    let link = address::shared(&source.route());
     let (for_svg, for_csv) = (results.clone(), results.clone());
     let save_svg = move |_| download("experiment.svg", "image/svg+xml", &picture(&for_svg, measure, WIDE, true));
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());

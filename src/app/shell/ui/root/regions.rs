@@ -126,7 +126,7 @@ impl Root {
             return lesson_sheet(course, session);
         }
         let table = Rc::new(node_table(session, &Request { width_rem: PRINT_REM, ..Request::default() }));
-        let [link, _] = links::links(session, &browser::address(), &Asks::default());
+        let [link, _] = links::links(session, &browser::shared_address(), &Asks::default());
         html! {
             <section class="sheet">
                 <p><b>{ plain(&session.base().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>

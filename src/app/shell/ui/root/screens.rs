@@ -2,8 +2,8 @@
 
 use super::Root;
 use crate::app::common::model::route::Screen;
-use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::{address, manual};
 use crate::app::common::view::wording::language;
 use crate::app::panels::why;
 use crate::app::places::help::ui::legend::marks;
@@ -11,17 +11,27 @@ use crate::app::places::lessons::model::record::Record;
 use crate::app::places::lessons::ui::list::Lessons;
 use crate::app::places::welcome::ui::Welcome;
 use crate::app::places::{check_logs, what_if};
-use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::app::{AppMsg, PracticePage};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::shell::ui::embed::OpenInFull;
+use crate::app::shell::ui::embed::{OpenInFull, frame_warning};
 use crate::app::shell::ui::header::{Header, Shared};
+use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
 use crate::app::stage::run::model::look::Panel;
 use crate::app::stage::story::ui::{story_classes, story_regions};
 use std::rc::Rc;
 use yew::prelude::*;
+
+const fn manual_topics(screen: Screen) -> &'static [manual::Topic] {
+    match screen {
+        Screen::Lessons => &[manual::TEACHING],
+        Screen::WhatIf => &[manual::WHAT_IF],
+        Screen::CheckLogs => &[manual::LOGS, manual::JSON_LINES, manual::OWN_RAFT],
+        _ => &[],
+    }
+}
 
 impl Root {
     pub(super) fn content(&self) -> Html {
@@ -76,7 +86,11 @@ impl Root {
             return Some(html! {
                 <div class="screen">
                     if !browser::is_embedded() { { self.header() } }
-                    <div class="screen-body practice">{ super::practice::content(practice, places, &on.app) }</div>
+                    <div class="screen-body practice">
+                        if matches!(practice, PracticePage::Assignment(_)) && is_framed() { { frame_warning() } }
+                        { super::practice::content(practice, places, &on.app) }
+                        if !browser::is_embedded() { { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) } }
+                    </div>
                 </div>
             });
         }
@@ -114,7 +128,7 @@ impl Root {
         Some(html! {
             <main key={language().code()} class={classes!("screen", class)}>
                 { self.header() }
-                <div class="screen-body" key={class}>{ content }{ on.notice(page) }</div>
+                <div class="screen-body" key={class}>{ content }{ manual::links(manual_topics(page.screen()?)) }{ on.notice(page) }</div>
             </main>
         })
     }
@@ -124,7 +138,7 @@ impl Root {
             return self.embed_header();
         }
         let shared = match self.app.shared_route() {
-            Some(route) => Shared::Link(address::url(&route)),
+            Some(route) => Shared::Link(address::shared(&route)),
             None => Shared::Run { is_open: self.app.page().look.panel == Panel::Share },
         };
         let place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().place() };

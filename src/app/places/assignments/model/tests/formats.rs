@@ -127,6 +127,7 @@ fn a_result_survives_the_ways_in_which_it_is_sent() {
         "\u{200b}",
         "\u{a0}",
         "<br />\n&gt;&nbsp;",
+        "<span\nlang=EN-US>",
         "<wbr>",
         "\\r\\n",
         "</p><p class=\"MsoNormal\">",

@@ -1,0 +1,132 @@
+//! Converts one page of the manual.
+
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
+use std::collections::BTreeMap;
+
+/// Search engines show about this many characters.
+const DESCRIPTION_MAX: usize = 160;
+
+/// A heading of the index page, with the path and the text of each link that starts a list item below it.
+pub(super) struct Section {
+    pub heading: String,
+    pub pages: Vec<(String, String)>,
+}
+
+pub(super) fn parse(text: &str) -> Parser<'_> {
+    Parser::new_ext(text, Options::ENABLE_TABLES)
+}
+
+pub(super) fn is_external(link: &str) -> bool {
+    link.split(['/', '?', '#']).next().is_some_and(|start| start.contains(':'))
+}
+
+/// The link to the rendered form of a Markdown file. Other links are unchanged.
+pub(super) fn html_path(link: &str) -> String {
+    let (path, anchor) = link.split_at(link.find('#').unwrap_or(link.len()));
+    match path.strip_suffix(".md").filter(|_| !is_external(link)) {
+        Some(stem) => format!("{}.html{anchor}", stem.replace("README", "index")),
+        None => link.into(),
+    }
+}
+
+/// The plain text of the element that the first event starts.
+fn text_of(events: &[Event<'_>]) -> String {
+    let [Event::Start(tag), rest @ ..] = events else { return String::new() };
+    let inside = rest.iter().take_while(|&event| *event != Event::End(tag.to_end()));
+    inside
+        .map(|event| match event {
+            Event::Text(text) | Event::Code(text) => text,
+            Event::SoftBreak | Event::HardBreak => " ",
+            _ => "",
+        })
+        .collect()
+}
+
+/// The first heading, and as many sentences of the first paragraph as suit a description.
+pub(super) fn summary(text: &str) -> Option<(String, String)> {
+    let events: Vec<_> = parse(text).collect();
+    let heading = events.iter().position(|event| matches!(event, Event::Start(Tag::Heading { .. })))?;
+    let paragraph = text_of(&events[events.iter().position(|event| *event == Event::Start(Tag::Paragraph))?..]);
+    let mut description = String::new();
+    for sentence in paragraph.split_inclusive(". ") {
+        if !description.is_empty() && description.len() + sentence.len() > DESCRIPTION_MAX {
+            break;
+        }
+        description += sentence;
+    }
+    Some((text_of(&events[heading..]), description.trim_end_matches([' ', ':']).into()))
+}
+
+pub(super) fn sections(index: &str) -> Vec<Section> {
+    let events: Vec<_> = parse(index).filter(|event| *event != Event::Start(Tag::Paragraph)).collect();
+    let mut sections: Vec<Section> = Vec::new();
+    for rest in (0..events.len()).map(|at| &events[at..]) {
+        match (rest, sections.last_mut()) {
+            ([Event::Start(Tag::Heading { .. }), ..], _) => {
+                sections.push(Section { heading: text_of(rest), pages: Vec::new() });
+            }
+            ([Event::Start(Tag::Item), Event::Start(Tag::Link { dest_url, .. }), ..], Some(section))
+                if !is_external(dest_url) =>
+            {
+                section.pages.push((dest_url.to_string(), text_of(&rest[1..])));
+            }
+            _ => {}
+        }
+    }
+    sections
+}
+
+/// The anchor that GitHub gives a heading, so that the same links work in both places.
+fn anchor(heading: &str, counts: &mut BTreeMap<String, usize>) -> String {
+    let mut anchor = heading.to_lowercase().replace(' ', "-");
+    anchor.retain(|letter| letter.is_alphanumeric() || "-_".contains(letter));
+    match *counts.entry(anchor.clone()).and_modify(|count| *count += 1).or_default() {
+        0 => anchor,
+        count => format!("{anchor}-{count}"),
+    }
+}
+
+pub(super) fn to_html(text: &str) -> String {
+    let (events, mut anchors): (Vec<_>, _) = (parse(text).collect(), BTreeMap::new());
+    let converted = events.iter().cloned().enumerate().map(|(at, mut event)| {
+        match &mut event {
+            Event::Start(Tag::Heading { id, .. }) => *id = Some(anchor(&text_of(&events[at..]), &mut anchors).into()),
+            Event::Start(Tag::Link { dest_url, .. }) => *dest_url = html_path(dest_url).into(),
+            Event::Html(markup) | Event::InlineHtml(markup) => return Event::Text(markup.clone()),
+            Event::End(TagEnd::Table) => return Event::Html("</tbody></table></div>\n".into()),
+            _ => {}
+        }
+        event
+    });
+    let mut output = String::new();
+    html::push_html(&mut output, converted);
+    // Whatever scrolls must take the focus, a header cell needs text, and the policy forbids style attributes.
+    [
+        ("<table>", r#"<div class="table" tabindex="0"><table>"#),
+        ("<pre>", r#"<pre tabindex="0">"#),
+        ("<th></th>", "<td></td>"),
+        (r#"<th style="text-align: "#, r#"<th class=""#),
+        (r#"<td style="text-align: "#, r#"<td class=""#),
+    ]
+    .iter()
+    .fold(output, |output, (old, new)| output.replace(old, new))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn anchors_are_those_of_github_and_markup_stays_text() {
+        let html = to_html("# One node's `view`\n## Why?\n## Why\n[a](README.md#x) [b](https://example.org/b.md) <i>");
+        for part in ["\"one-nodes-view\"", "\"why\"", "\"why-1\"", "\"index.html#x\"", "org/b.md\"", "&lt;i&gt;"] {
+            assert!(html.contains(part), "{part} in {html}");
+        }
+    }
+
+    #[test]
+    fn a_description_ends_with_a_whole_sentence() {
+        let text = format!("# The `site`\nIt is\n[static](x.md). {}.", "Long ".repeat(40));
+        assert_eq!(summary(&text), Some(("The site".into(), "It is static.".into())));
+    }
+}

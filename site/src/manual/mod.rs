@@ -1,0 +1,80 @@
+//! Renders `docs/` into the site's `manual/`. The headings and lists of `docs/README.md` become the navigation.
+
+mod markdown;
+mod sources;
+
+use crate::files::Site;
+use crate::pages::{Page, escape, root_from};
+use anyhow::{Context, Result, ensure};
+use markdown::{Section, html_path};
+use std::path::Path;
+
+pub use sources::package_docs;
+
+const INDEX: &str = "README.md";
+
+fn navigation(sections: &[Section], current: &str) -> String {
+    let link = |path: &str, text: &str| {
+        let state = if path == current { r#" aria-current="page""# } else { "" };
+        format!(r#"<a href="{}{}"{state}>{}</a>"#, root_from(current), escape(&html_path(path)), escape(text))
+    };
+    let mut html = link(INDEX, "Manual");
+    for Section { heading, pages } in sections.iter().filter(|section| !section.pages.is_empty()) {
+        let items: String = pages.iter().map(|(path, text)| format!("<li>{}</li>\n", link(path, text))).collect();
+        html += &format!("<h2>{}</h2>\n<ul>\n{items}</ul>\n", escape(heading));
+    }
+    html
+}
+
+impl Site {
+    /// Adds the pages to read of the repository at `root`. Call it after [`Self::enable_offline`].
+    pub fn add_reading_pages(&mut self, root: &Path) -> Result<()> {
+        self.add_manual(&sources::read(root, |path| self.files.contains_key(path))?)
+    }
+
+    fn add_manual(&mut self, docs: &Self) -> Result<()> {
+        let index = docs.files.get(INDEX).with_context(|| format!("docs/{INDEX} is missing"))?;
+        let sections = markdown::sections(str::from_utf8(index)?);
+        for (name, content) in &docs.files {
+            let path = format!("manual/{}", html_path(name));
+            if !name.ends_with(".md") {
+                self.files.insert(path, content.clone());
+                continue;
+            }
+            let is_listed = sections.iter().flat_map(|section| &section.pages).any(|(path, _)| path == name);
+            ensure!(is_listed || name == INDEX, "docs/{name} is not listed in docs/{INDEX}");
+            let text = str::from_utf8(content)?;
+            let (title, description) =
+                markdown::summary(text).with_context(|| format!("docs/{name} needs a heading and a paragraph"))?;
+            let page = Page {
+                language: "en",
+                title: &title,
+                description: &description,
+                content: &markdown::to_html(text),
+                navigation_label: "Contents",
+                navigation: &navigation(&sections, name),
+            };
+            self.add_page(&path, &page);
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_navigation_follows_the_index_which_must_list_every_page() {
+        let index = "# Manual\nText.\n## Tutorials\n- [First](start/one.md): unlike [this](two.md)\n";
+        let files = [(INDEX, index), ("start/one.md", "# One\nText.")];
+        let mut docs = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
+        let mut site = Site::default();
+        site.add_manual(&docs).unwrap();
+        let list =
+            "<h2>Tutorials</h2>\n<ul>\n<li><a href=\"../start/one.html\" aria-current=\"page\">First</a></li>\n</ul>";
+        assert!(str::from_utf8(&site.files["manual/start/one.html"]).unwrap().contains(list));
+        docs.files.insert("two.md".into(), "# Two\nText.".into());
+        assert!(site.add_manual(&docs).unwrap_err().to_string().contains("two.md is not listed"));
+    }
+}

@@ -1,0 +1,101 @@
+//! Packs a site into one HTML file, which `assets/loader.js` unpacks in the browser.
+//!
+//! The archive has one line "OFFSET LENGTH NAME" per file, a zero byte, and the contents. It is compressed with gzip,
+//! prefixed with its length, and written in base 85, which is 6 % shorter than base 64.
+
+use crate::files::{Site, is_precompressed};
+use crate::pages::escape;
+use anyhow::Result;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use flate2::{Compression, write::GzEncoder};
+use std::collections::BTreeMap;
+use std::io::Write;
+
+/// The name of the single file within the site, from which *Share* downloads it.
+pub const SINGLE_FILE: &str = "raftwerk.html";
+
+/// Files that have a use only on a server.
+const SERVER_ONLY: [&str; 6] =
+    [SINGLE_FILE, "embed.html", "offline.js", "page.webmanifest", "picture.png", "sitemap.xml"];
+
+/// Mail allows 998 characters in a line.
+const BYTES_PER_LINE: usize = 768;
+
+/// Writes four bytes as five of the characters from `(` to `}`, without `<`.
+fn base85(bytes: &[u8]) -> String {
+    let mut text = String::new();
+    for line in bytes.chunks(BYTES_PER_LINE) {
+        text.push('\n');
+        for group in line.chunks(4) {
+            let mut word = [0; 4];
+            word[..group.len()].copy_from_slice(group);
+            let (word, mut unit) = (u32::from_be_bytes(word), 85 * 85 * 85 * 85);
+            while unit > 0 {
+                let digit = b'(' + (word / unit % 85) as u8;
+                text.push(char::from(if digit < b'<' { digit } else { digit + 1 }));
+                unit /= 85;
+            }
+        }
+    }
+    text
+}
+
+impl Site {
+    /// Files with equal contents, such as a hashed copy and its original, are stored once.
+    fn archive(&self) -> Vec<u8> {
+        let (mut index, mut contents, mut offsets) = (String::new(), Vec::new(), BTreeMap::new());
+        for (name, content) in &self.files {
+            if SERVER_ONLY.contains(&name.as_str()) || is_precompressed(name) {
+                continue;
+            }
+            let offset = offsets.entry(content).or_insert_with(|| {
+                contents.extend_from_slice(content);
+                contents.len() - content.len()
+            });
+            index += &format!("{offset} {} {name}\n", content.len());
+        }
+        [index.as_bytes(), &[0], &contents].concat()
+    }
+
+    /// The whole site as one HTML file. Its links for other people lead to `base`, if there is one.
+    pub fn single_file(&self, base: Option<&str>) -> Result<Vec<u8>> {
+        let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+        encoder.write_all(&self.archive())?;
+        let gzip = encoder.finish()?;
+        // The block keeps the loader's names out of the global scope. Browsers normalise line ends before they hash.
+        let loader = format!("\"use strict\";{{\n{}}}", include_str!("../assets/loader.js").replace('\r', ""));
+        let html = format!(
+            include_str!("../assets/single-file.html"),
+            hash = BASE64_STANDARD.encode(hmac_sha256::Hash::hash(loader.as_bytes())),
+            site = escape(base.unwrap_or_default()),
+            loader = loader,
+            files = base85(&[&u32::try_from(gzip.len())?.to_be_bytes()[..], &gzip].concat()),
+        );
+        Ok(html.into_bytes())
+    }
+
+    /// Adds what derives from all other files and from the public address: the single file, preview tags and the sitemap.
+    pub fn finish(&mut self, base: Option<&str>) -> Result<()> {
+        self.files.insert(SINGLE_FILE.into(), self.single_file(base)?);
+        base.map_or(Ok(()), |base| self.set_base_url(base))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_file_is_packed_and_equal_contents_are_stored_once() {
+        let files = [("a.json", "one"), ("a.json.gz", "x"), ("b/new", "two"), ("c.json", "one"), (SINGLE_FILE, "x")];
+        let site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
+        assert_eq!(site.archive(), b"0 3 a.json\n3 3 b/new\n0 3 c.json\n\0onetwo");
+    }
+
+    #[test]
+    fn no_digit_can_end_the_script_element() {
+        let text = base85(&(0..85_u32).flat_map(u32::to_be_bytes).collect::<Vec<_>>());
+        let digits: String = text.chars().skip(5).step_by(5).collect();
+        assert_eq!(digits, ('('..='}').filter(|&digit| digit != '<').collect::<String>());
+    }
+}

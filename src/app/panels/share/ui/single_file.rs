@@ -1,0 +1,55 @@
+//! Offers a link as one HTML file, which contains all of Raftwerk and opens there.
+
+use crate::app::common::model::files::file_name;
+use crate::app::common::ui::local_link::limitation;
+use crate::label;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    /// See `www/bridge/download.js`.
+    #[wasm_bindgen(js_name = saveSingleFile)]
+    fn save_single_file(name: &str, link: &str) -> js_sys::Promise;
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Download {
+    Idle,
+    Running,
+    Failed,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct SingleFileProps {
+    pub link: String,
+}
+
+#[component]
+pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
+    let download = use_state_eq(|| Download::Idle);
+    let (target, state) = (link.clone(), download.clone());
+    let onclick = move |_| {
+        if *state == Download::Running {
+            return;
+        }
+        state.set(Download::Running);
+        let name = format!("{}.html", file_name(&gloo_utils::document().title()));
+        let (saved, state) = (JsFuture::from(save_single_file(&name, &target)), state.clone());
+        spawn_local(async move { state.set(if saved.await.is_ok() { Download::Idle } else { Download::Failed }) });
+    };
+    html! {
+        <>
+            <button class="button" type="button" title={label!("single-file-about")} {onclick}>
+                { if *download == Download::Running { label!("single-file-running") } else { label!("single-file-download") } }
+            </button>
+            if let Some(note) = limitation(link) {
+                <small class="local-link">{ note }{ " " }{ label!("single-file-suggestion") }</small>
+            }
+            if *download == Download::Failed {
+                <p class="wrong" role="alert">{ label!("single-file-failed") }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,164 @@
+// The single HTML file: saving it from Share, and using it without a server.
+
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { act, ask, button, moment, ready, site, stepEvent, whatIf } from "./browser.mjs";
+import * as driver from "./engines.mjs";
+import { LINKS, download, dropFile, openScenario, openShare, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const folder = mkdtempSync(join(tmpdir(), "raftwerk-file-"));
+after(async () => { await driver.closeBrowsers(); rmSync(folder, { recursive: true }); });
+
+const STILL = { real: true, reducedMotion: "reduce" };
+const OFFLINE = { ...STILL, offline: true };
+const source = readFileSync(join(site, "raftwerk.html"), "utf8");
+const assignment = readFileSync(new URL("../golden/assignments.txt", import.meta.url), "utf8").split("\n")[1].split("\t")[0];
+
+/** Writes a file away from the site, and returns its URL. */
+function store(content) {
+  const path = join(folder, `讲义 (${readdirSync(folder).length}).html`);
+  writeFileSync(path, content);
+  return pathToFileURL(path).href;
+}
+
+const save = async (page) => store((await download(page, "Download as HTML")).bytes);
+
+/** A link contains the position and the digest of its run. */
+async function saveElection(t) {
+  const page = await visit(t, "", STILL);
+  for (let step = 0; step < 9; step += 1) await stepEvent(page);
+  await button(page, "Share").click();
+  await page.getByText("You can send the HTML file instead.").waitFor();
+  const saved = { link: await moment(page), file: await save(page) };
+  await page.close();
+  return saved;
+}
+
+test("a saved election opens offline at the same moment, and a reload keeps later work [quick]", async (t) => {
+  const { file, link } = await saveElection(t);
+  const page = await visit(t, file, OFFLINE);
+  await page.locator(".node").first().waitFor();
+  assert.equal(await moment(page), link);
+  await act(page, 2, "Crash");
+  await ask(page, "pause");
+  await page.reload();
+  await page.locator(".node.down").waitFor();
+});
+
+for (const [name, launch] of Object.entries(driver.engines)) {
+  const options = { skip: !driver.has[name] && `${name} is not installed`, timeout: 400_000 };
+
+  test(`${name}: a saved file has the same moment, lessons, experiments, log import and the manual`, options, async (t) => {
+    const { file, link } = await saveElection(t);
+    const page = await launch();
+    t.after(() => page.close());
+    const shown = (selector) => driver.wait(selector, () => driver.text(page, selector), 60);
+    const press = (selector, text) => driver.press(page, selector, text);
+    const seen = (words) => driver.wait(words, async () => (await driver.text(page, "#page")).includes(words), 60);
+    await page.go(file);
+    await shown("main:not(.first) .node");
+    assert.equal((await driver.ask(page, "state")).link, link);
+
+    await page.go(`${file}?lang=zh&experiment=${encodeURIComponent('{"trials":3}')}`);
+    assert.match(await shown(".results .finding"), /\p{Script=Han}/u);
+
+    await page.run(`() => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(["a became leader at term 2"], "a.log"));
+      document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    }`);
+    await seen("a.log:1");
+
+    await page.go(`${file}?lang=en&lesson=who-leads`);
+    await shown("main:not(.first) .lesson");
+    await page.run("() => { const frame = requestAnimationFrame.bind(window); window.requestAnimationFrame = (draw) => frame((now) => draw(5 * now)); }");
+    await press('.node[data-node="2"]');
+    for (const next of ["Count the votes", "What does a leader do?", "Crash the leader"]) await press("button", next);
+    await seen("Which node will be the next leader?");
+    await press('.node[data-node="2"]');
+    await seen("Correct!");
+    await press(".lesson .primary");
+    await seen("Make it impossible to elect a leader.");
+    for (const id of [2, 3]) {
+      await press(`.node[data-node="${id}"]`);
+      await press(".inspector button", "Crash");
+      await shown(`.node.down[data-node="${id}"]`);
+    }
+    await seen("You did it.");
+
+    await page.go(`${file}?page=manual/index.html`);
+    await press("#site-navigation a", "Hosting");
+    await shown("#nginx");
+    assert.deepEqual(await page.faults(), []);
+  });
+}
+
+test("a search finds a violation offline", async (t) => {
+  const page = await visit(t, store(source), { ...OFFLINE, script: () => { Math.random = () => 0.6; } });
+  await whatIf(page, "Find a violation");
+  await page.getByRole("combobox", { name: "Change" }).selectOption("A node sends its vote without persisting it");
+  await button(page, "Search").click();
+  await button(page, "Show me").waitFor({ timeout: 120_000 });
+});
+
+test("user text stays text in a copy of a copy, and the policy blocks other scripts", async (t) => {
+  const title = "</script>\"><img src=x> $& $' <!--";
+  let page = await visit(t, "", STILL);
+  await openScenario(page, { title });
+  for (let copy = 0; copy < 2; copy += 1) {
+    await button(page, "Share").click();
+    page = await visit(t, await save(page), OFFLINE);
+    await page.locator(".node").first().waitFor();
+    assert.ok((await page.title()).includes(title));
+  }
+  const lecturer = await visit(t, `?title=${encodeURIComponent(title)}&assignment=${assignment}&collect`, STILL);
+  const student = await visit(t, await save(lecturer), OFFLINE);
+  await student.locator(".assignment:not(.collect) h1", { hasText: title }).waitFor();
+
+  const altered = await visit(t, store(source.replace("<body>", "<body><script>globalThis.hasRun = true</script>")), { ...OFFLINE, before: () => {} });
+  await ready(altered);
+  assert.equal(await altered.evaluate(() => globalThis.hasRun), undefined);
+});
+
+test("links from a file use the public address, or else can be pasted into another copy", async (t) => {
+  for (const address of ["https://example.org/raft/", ""]) {
+    const page = await visit(t, store(source.replace('name="raftwerk-site" content="', `$&${address}`)) + LINKS.write, OFFLINE);
+    await button(page, "Share").click();
+    const link = await page.locator("#link").inputValue();
+    assert.ok(link.startsWith(`${address || "raftwerk.html"}#1.`), link);
+    assert.equal(await page.locator(".local-link:visible", { hasText: "paste it" }).count(), address ? 0 : 1);
+    const other = await visit(t, "", STILL);
+    await dropFile(other, link);
+    await other.locator(".node.leader").waitFor();
+    assert.equal(await moment(other), await moment(page));
+  }
+});
+
+test("without storage, the file says so and exports the same picture as the site", async (t) => {
+  const script = () => {
+    for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } });
+  };
+  const page = await visit(t, store(source) + LINKS.write, { ...OFFLINE, script });
+  await page.locator("#update p", { hasText: "no storage" }).getByRole("button").click();
+  const picture = async (from) => {
+    await openShare(from);
+    return new Set((await download(from, /SVG/)).bytes.toString().match(/@font-face[^}]{80}|fill="[^"]+"/g));
+  };
+  assert.deepEqual(await picture(page), await picture(await visit(t, LINKS.write, STILL)));
+});
+
+test("a truncated file and a failed download are reported", async (t) => {
+  const options = { ...STILL, before: (page) => page.route("**/raftwerk.html", (route) => route.fulfill({ status: 404 }), { times: 1 }) };
+  await (await visit(t, store(source.slice(0, 1_000_000)), options)).getByText("This file is damaged").waitFor();
+  const page = await visit(t, "", options);
+  await ready(page);
+  await button(page, "Share").click();
+  await button(page, "Download as HTML").click();
+  await page.getByRole("alert").getByText("could not be downloaded").waitFor();
+  await save(page);
+});

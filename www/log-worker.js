@@ -4,9 +4,15 @@
 /** @type {{ readAsArrayBuffer(blob: Blob): ArrayBuffer }} */
 const reader = new (Reflect.get(globalThis, "FileReaderSync"))();
 
+/** @typedef {File | { name: string, size: number, bytes: Uint8Array }} Input See bridge/programs.js. */
+
+/** @param {Input} file */
+const read = (file, start = 0, end = file.size) =>
+  file instanceof File ? new Uint8Array(reader.readAsArrayBuffer(file.slice(start, end))) : file.bytes.subarray(start, end);
+
 /**
  * The `Source` objects of src/log_worker.rs.
- * @param {File[]} files
+ * @param {Input[]} files
  */
 function sources(files) {
   const total = files.reduce((sum, file) => sum + file.size, 0);
@@ -19,7 +25,7 @@ function sources(files) {
       fill(buffer) {
         if (offset >= file.size) return 0;
         postMessage(Math.floor(100 * done / total));
-        const bytes = new Uint8Array(reader.readAsArrayBuffer(file.slice(offset, offset + buffer.length)));
+        const bytes = read(file, offset, offset + buffer.length);
         buffer.set(bytes);
         offset += bytes.length;
         done += bytes.length;
@@ -33,11 +39,11 @@ function sources(files) {
 addEventListener("message", async ({ data: { files, patterns, mail, program: name, js = `./${name}.js`, wasm = `./${name}_bg.wasm` } }) => {
   let isLoaded = false;
   try {
-    const program = await import(js);
+    const program = Reflect.get(globalThis, "bindings") ?? await import(js);
     await program.default({ module_or_path: wasm });
     isLoaded = true;
     if (mail) {
-      postMessage(JSON.parse(program.readMail(new Uint8Array(reader.readAsArrayBuffer(mail)))));
+      postMessage(JSON.parse(program.readMail(read(mail))));
       return;
     }
     const result = program.importLogs(sources(files), patterns);

@@ -71,6 +71,12 @@ function urlOf(name) {
 }
 
 /**
+ * A copy of a file's content, because sending a view to a worker would copy the whole archive.
+ * @param {string} file Its name or its URL.
+ */
+const read = (file) => files.get([...urls].find(([, url]) => url === file)?.[0] ?? file)?.slice();
+
+/**
  * Parses a page, and points its references into this file.
  * @param {string} path
  */
@@ -108,7 +114,7 @@ async function show(page) {
   document.head.append(...page.head.children);
   await Promise.all(styles);
   document.body.replaceWith(page.body);
-  document.getElementById(new URLSearchParams(`id=${location.hash.slice(1)}`).get("id") || "top")?.scrollIntoView();
+  [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === location.hash)?.scrollIntoView();
   for (const { attributes } of scripts) {
     // A parsed script does not run, but a copy does.
     const script = document.createElement("script");
@@ -129,7 +135,7 @@ addEventListener("DOMContentLoaded", async () => {
   try {
     const source = `<!doctype html>\n${document.documentElement.outerHTML}`;
     await unpack(document.getElementById("raftwerk-files")?.textContent ?? "");
-    Object.assign(globalThis, { singleFile: { source, urlOf } });
+    Object.assign(globalThis, { singleFile: { source, urlOf, read } });
     goToStart();
     const asked = new URLSearchParams(location.search).get("page") ?? "";
     await show(parsePage(asked.endsWith(".html") && files.has(asked) ? asked : "index.html"));

@@ -93,7 +93,8 @@ for (const [name, launch] of Object.entries(driver.engines)) {
 
     await page.go(`${file}?page=manual/index.html`);
     await press("#site-navigation a", "Hosting");
-    await shown("#nginx");
+    // A script fails while the browser navigates.
+    await driver.wait("the next page", () => driver.text(page, "#nginx").catch(() => ""));
     assert.deepEqual(await page.faults(), []);
   });
 }

@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { launch, quickSite, serve, site } from "../e2e/browser.mjs";
+import { pathToFileURL } from "node:url";
+import { launch, open, quickSite, serve, site } from "../e2e/browser.mjs";
 import { assertElectsLeader } from "../e2e/smoke.mjs";
+import { dropFile } from "../e2e/visitor.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -24,4 +26,12 @@ test("both builds contain the same files", () => {
     .map((name) => name.replace(/-[0-9a-f]{8,16}/, "-HASH"))
     .sort();
   assert.deepEqual(names(quickSite), names(site));
+});
+
+test("the single file starts both workers from minified scripts", async () => {
+  const { page, done } = await open(browser, `${pathToFileURL(site)}/raftwerk.html?experiment={"trials":2}`, { real: true, offline: true });
+  await page.locator(".results .finding").waitFor();
+  await dropFile(page, "a became leader at term 2");
+  await page.getByText("run.json:1").waitFor();
+  await done();
 });

@@ -4,19 +4,16 @@
 const hashed = ["HASHED_FILES"];
 
 /** The hashed name of each file, by its plain name. */
-const assets = new Map(hashed.map((name) => [name.replace(/-[0-9a-f]{16}(?=\.\w+$)/, ""), name]));
+export const assets = new Map(hashed.map((name) => [name.replace(/-[0-9a-f]{16}(?=\.\w+$)/, ""), name]));
 
-/** @type {{ source: string, urlOf(name: string): string | undefined } | undefined} Set by site/assets/loader.js. */
+/**
+ * Set by site/assets/loader.js. `read` takes a file's name or its URL.
+ * @type {{ source: string, urlOf(name: string): string | undefined, read(name: string): Uint8Array | undefined } | undefined}
+ */
 export const singleFile = Reflect.get(globalThis, "singleFile");
 
 /** @param {string} name */
 export const assetUrl = (name) => singleFile?.urlOf(name) ?? new URL(assets.get(name) ?? name, document.baseURI).href;
-
-/** The URL of each file, for a worker. */
-export const assetUrls = () => new Map([...assets.keys()].map((name) => [name, assetUrl(name)]));
-
-/** @type {WorkerOptions} Chromium starts no module worker from a file, so workers must not use static imports. */
-export const WORKER_OPTIONS = { type: singleFile ? "classic" : "module" };
 
 /**
  * Downloads a text file. The Rust code calls this as a global function.

@@ -1,7 +1,7 @@
 // Imports logs in a worker. Cancelling terminates the worker.
 
 import { onData, send } from "./events.js";
-import { programUrls, startReader } from "./reader.js";
+import { askReader, startReader } from "./reader.js";
 
 /** Patterns are applied once typing has paused for this long. */
 const TYPING_MS = 250;
@@ -51,7 +51,7 @@ function start(files, patterns, event) {
     else finish(data);
   });
   worker.addEventListener("error", reportUnavailable);
-  worker.postMessage({ files, patterns, ...programUrls() });
+  void askReader(worker, { files, patterns });
   send("logs-progress", 0);
 }
 

@@ -1,6 +1,6 @@
 // Recognises mail, and has the worker find the results in it.
 
-import { programUrls, startReader } from "./reader.js";
+import { askReader, startReader } from "./reader.js";
 
 /** @import { MailItem } from "./protocol.js" */
 
@@ -34,7 +34,7 @@ export class MailReader {
       this.#worker ??= startReader();
       this.#worker.onmessage = ({ data }) => resolve(data);
       this.#worker.onerror = reject;
-      this.#worker.postMessage({ mail, ...programUrls() });
+      void askReader(this.#worker, { mail });
     }).catch(() => "unavailable");
     if (Array.isArray(reply)) return reply;
     this.#isUnavailable = reply === "unavailable";

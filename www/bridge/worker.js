@@ -1,7 +1,8 @@
 // Runs searches and experiments in a worker. Stopping one terminates the worker; an idle worker takes the next task.
 
-import { WORKER_OPTIONS, assetUrl, assetUrls } from "./assets.js";
+import { assets, assetUrl } from "./assets.js";
 import { onText, send } from "./events.js";
+import { forWorker, startWorker } from "./programs.js";
 
 /** The link to an experiment starts its task while the page is being created, before the worker is connected. */
 let earlyTask = "";
@@ -12,6 +13,7 @@ onText("hunt", (task) => start(task));
 /** @param {{ js: string, wasm: string }} program The URLs of the page's own program, which the worker loads again. */
 export function connectWorker(program) {
   const url = assetUrl("hunter.js");
+  const files = () => ({ js: program.js, wasm: forWorker(program.wasm), assets: new Map([...assets.keys()].map((name) => [name, forWorker(name)])) });
   /** @type {Worker | undefined} */
   let worker;
   let isIdle = false;
@@ -24,13 +26,13 @@ export function connectWorker(program) {
   start = (task) => {
     if (isIdle) {
       isIdle = !task;
-      if (task) worker?.postMessage({ ...program, assets: assetUrls(), task });
+      if (task) worker?.postMessage({ ...files(), task });
       return;
     }
     worker?.terminate();
     if (!task) return;
     try {
-      worker = new Worker(url, WORKER_OPTIONS);
+      worker = startWorker("hunter.js", program.js);
     } catch (error) {
       reportBlocked(String(error).includes("Trusted") ? "require-trusted-types-for" : String(error));
       return;
@@ -40,7 +42,7 @@ export function connectWorker(program) {
       else send("hunted", data);
     });
     worker.addEventListener("error", () => send("hunted", ""));
-    worker.postMessage({ ...program, assets: assetUrls(), task });
+    worker.postMessage({ ...files(), task });
   };
   start(earlyTask);
 }

@@ -14,7 +14,7 @@ fn every_command_has_help_with_an_example() {
 #[test]
 fn bad_input_exits_with_status_2_and_names_the_cause() {
     let oversized = vec![b' '; 16_000_001];
-    let cases: [(&[&str], &[u8], &str); 11] = [
+    let cases: [(&[&str], &[u8], &str); 12] = [
         (&["run", "missing.json"], b"", "cannot read missing.json"),
         (&["run", "scenarios"], b"", "cannot read scenarios"),
         (&["run", "-"], b"", "JSON"),

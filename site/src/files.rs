@@ -1,9 +1,9 @@
 //! A static site in memory.
 
-use anyhow::{Result, ensure};
-use flate2::Compression;
+use anyhow::{Context, Result, ensure};
+use flate2::{Compression, write::GzEncoder};
 use std::collections::BTreeMap;
-use std::hash::{DefaultHasher, Hash};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::Write;
 use std::path::Path;
 use walkdir::WalkDir;

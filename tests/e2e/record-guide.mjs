@@ -1,10 +1,23 @@
 // Draws the pictures of the manual. Run by `cargo xtask fix pictures`.
 
-import { mkdir } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { ask, button, chooseChange, elect, go, launch, menu, open, pass, serve } from "./browser.mjs";
+import { ask, button, chooseChange, elect, go, launch, load, menu, open, pass, serve } from "./browser.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
+
+/**
+ * Reduces a screenshot to a palette, because the single HTML file includes these pictures.
+ * @param {Buffer} screenshot
+ */
+function withFewColours(screenshot) {
+  const [{ PNG }, { applyPalette, quantize }] = [load("pngjs"), load("gifenc")];
+  const image = PNG.sync.read(screenshot);
+  const pixels = new Uint8Array(image.data);
+  const palette = quantize(pixels, 64);
+  applyPalette(pixels, palette).forEach((colour, index) => image.data.set(palette[colour], 4 * index));
+  return PNG.sync.write(image, { colorType: 2, filterType: 0, deflateStrategy: 0 });
+}
 
 /** Cuts off the leader with one follower, and writes on both sides. */
 async function splitBrain(page) {
@@ -46,7 +59,7 @@ for (const [name, [query, arrange, height = 650]] of Object.entries(PICTURES)) {
   await arrange(page);
   await pass(page, 1_000);
   await page.mouse.move(1, 1);
-  await page.screenshot({ path: `${folder}${name}.png`, animations: "disabled" });
+  await writeFile(`${folder}${name}.png`, withFewColours(await page.screenshot({ animations: "disabled" })));
   await done();
 }
 await Promise.all([browser.close(), server.close()]);

@@ -6,7 +6,7 @@ use super::elections::TWO_CANDIDATES;
 use super::logs::{MISSED_ENTRY, STALE_CANDIDATE, new_leader, old_entry, one_behind, second_try, with_logs};
 use crate::challenges::design::Design;
 use crate::steps::Step::{Crash, Heal, Wait, Write};
-use raftwerk::lesson::challenge::Tool;
+use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::{Activity, Chapter, Flaw, Vocabulary};
 use raftwerk::raft::classic::Rule;
 
@@ -34,9 +34,12 @@ pub fn raft() -> Vec<Chapter> {
             ..raft.target()
         },
     );
+    let Activity::Attack(mut free) = attack.activity.clone() else { unreachable!("it is an attack") };
+    free.goal = vec![Check::Flaw(Flaw::Erased)];
     let healthy = raft.clip(FIRST_BID, &[]);
     vec![
         chapter("rematch", healthy.clone(), Activity::Rematch(trials)),
+        chapter("free-attack", raft.clip(FIRST_BID, &[]), Activity::Explore(free)),
         attack,
         chapter("figure-2", healthy, Activity::Summary),
     ]

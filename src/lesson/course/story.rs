@@ -26,7 +26,9 @@ pub(super) fn steps(story: &Arc<Story>) -> Vec<Step> {
         let (text, Clip { run, start, end, .. }) = (story.text_of(chapter), chapter.clip.clone());
         let (position, prompt) = match &chapter.activity {
             Activity::Watch => (start, Prompt::Authored { correct: None }),
-            Activity::Attack(challenge) => (start, Prompt::Challenge(Box::new(Attempt::new((**challenge).clone(), 0)))),
+            Activity::Attack(challenge) | Activity::Explore(challenge) => {
+                (start, Prompt::Challenge(Box::new(Attempt::new((**challenge).clone(), 0))))
+            }
             Activity::Compare(_) => (end, Prompt::Authored { correct: text.choices.len().checked_sub(1) }),
             Activity::Repair(_) => (end, Prompt::Authored { correct: chapter.sound_trial() }),
             Activity::Rematch(_) => (end, Prompt::Authored { correct: None }),

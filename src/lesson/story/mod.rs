@@ -72,6 +72,8 @@ pub enum Activity {
     Repair(Vec<Clip>),
     /// Runs the earlier attacks against Raft.
     Rematch(Vec<Clip>),
+    /// Attacks Raft freely. The goal is out of reach, so the student decides when to go on.
+    Explore(Box<Challenge>),
     /// Reads the rules as Figure 2.
     Summary,
 }

@@ -58,7 +58,9 @@ impl StoryChapter<'_> {
         let next_lesson = Some(self.course.next().to_owned()).filter(|it| !it.is_empty() && self.course.is_over());
         let mut buttons = match chapter.activity {
             Activity::Watch => vec![button(Style::Primary, text.button.clone(), SchoolMsg::Guess(Guess::ShowMe))],
-            Activity::Rematch(_) => vec![skip(Style::Secondary, label!("navigation-next-chapter"), 1)],
+            Activity::Rematch(_) | Activity::Explore(_) => {
+                vec![skip(Style::Primary, label!("navigation-next-chapter"), 1)]
+            }
             Activity::Summary => next_lesson.is_none().then(next).into_iter().collect(),
             _ => vec![show_me()],
         };
@@ -100,10 +102,12 @@ impl StoryChapter<'_> {
             shown if shown < text.hints.len() => "challenge-next-hint",
             _ => "challenge-hide-hint",
         };
-        card.buttons.insert(
-            0,
-            Button { style: Style::Secondary, text: label!(id), msg: Effect::Challenge(ChallengeMsg::Hint) },
-        );
+        if !text.hints.is_empty() {
+            card.buttons.insert(
+                0,
+                Button { style: Style::Secondary, text: label!(id), msg: Effect::Challenge(ChallengeMsg::Hint) },
+            );
+        }
         card.buttons.extend(has_acted.then(|| retry(Style::Secondary)));
         card
     }
@@ -145,7 +149,9 @@ impl StoryChapter<'_> {
                 (Verdict::Correct, label!("lessons-correct"), vec![next()])
             }
             Activity::Compare(_) => (Verdict::Neutral, text.asks.clone(), vec![next()]),
-            Activity::Watch | Activity::Summary => (Verdict::Neutral, self.heading(), vec![next()]),
+            Activity::Watch | Activity::Explore(_) | Activity::Summary => {
+                (Verdict::Neutral, self.heading(), vec![next()])
+            }
         };
         let trial = trial.map(|index| &text.trials[index]);
         Card {

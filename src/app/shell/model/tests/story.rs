@@ -93,6 +93,16 @@ fn the_backup_sees_the_same_after_a_crash_and_after_a_partition() {
 }
 
 #[test]
+fn a_free_attack_stays_open_without_a_majority_until_the_student_goes_on() {
+    let mut tab = BrowserTab::open(&url("free-attack"));
+    (1..=3).for_each(|node| tab.crash(node));
+    assert!(tab.page().context().offers_actions() && card(&tab).verdict.is_none());
+    next(&mut tab);
+    assert_eq!(chapter(&tab), "limits");
+    assert!(tab.page().session().unwrap().leader().is_some());
+}
+
+#[test]
 fn back_returns_from_a_failure_to_figure_2() {
     let mut tab = BrowserTab::open(&url("figure-2"));
     assert_eq!(rule_count(&tab), 11);
@@ -129,7 +139,14 @@ fn assert_shows_nothing_early(tab: &BrowserTab) {
 
 #[test]
 fn every_run_plays_within_half_a_minute_and_shows_nothing_before_it_is_invented() {
-    for it in STORY.story.as_ref().unwrap().chapters.iter().filter(|it| it.activity != Activity::Summary) {
+    for it in STORY
+        .story
+        .as_ref()
+        .unwrap()
+        .chapters
+        .iter()
+        .filter(|it| !matches!(it.activity, Activity::Summary | Activity::Explore(_)))
+    {
         let choices = (0..it.trials().len()).map(Guess::Choice);
         for guess in choices.chain(it.trials().is_empty().then_some(Guess::ShowMe)) {
             let mut tab = BrowserTab::open(&url(&it.id));

@@ -7,6 +7,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::Beside;
 use crate::app::stage::run::model::course::{School, SchoolMsg};
 use crate::explain::entry_on;
+use crate::lesson::story::Activity;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart, Stage};
 use crate::text::Notice;
@@ -39,6 +40,11 @@ impl RunControl<'_> {
                 }
             }
             SchoolMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
+            SchoolMsg::Next
+                if self.context().story().is_some_and(|it| matches!(it.chapter.activity, Activity::Explore(_))) =>
+            {
+                self.skip_chapters(1);
+            }
             // The chapter has not been read yet: skip the animation, not the chapter.
             SchoolMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
             SchoolMsg::Next => {

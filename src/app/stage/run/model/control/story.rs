@@ -3,6 +3,7 @@
 use super::RunControl;
 use crate::app::common::model::environment::Outside;
 use crate::app::stage::cluster::model::actions::{Act, commands};
+use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::lesson::story::{leaders, receipts};
@@ -22,7 +23,12 @@ impl RunControl<'_> {
     /// Goes forward by this many chapters.
     pub(crate) fn skip_chapters(&mut self, count: usize) {
         if let Some(course) = self.school.course_mut() {
-            course.go_to(course.place().0 + count);
+            let (index, total) = course.place();
+            // A walkthrough can end with the chapter that is skipped.
+            if index + count >= total {
+                return self.learn(SchoolMsg::Leave);
+            }
+            course.go_to(index + count);
             self.show_chapter(false);
         }
     }

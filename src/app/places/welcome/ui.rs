@@ -89,7 +89,7 @@ impl Component for Welcome {
         let (WelcomeProps { is_still, on_sandbox }, motion) = (ctx.props(), self.viewport.motion.clone());
         html! {
             <>
-                <section class="invitation">
+                <section class="welcome-text">
                     <h1>{ label!("welcome-title") }</h1>
                     <p>{ label!("welcome-about") }</p>
                     <a class="button primary" href={address::of_lesson(story::NAME)}>{ label!("welcome-story") }</a>

@@ -217,8 +217,8 @@ test("lessons are found by the words of what one sees, and what is done by hand 
   await page.getByRole("link").first().waitFor();
   await page.getByRole("searchbox", { name: "What do you want to know?" }).fill("split brain");
   await page.getByRole("region", { name: "Results" }).getByRole("link").first().click();
-  await page.getByText("How many nodes will act as leader?").waitFor();
-  await button(page, "two").click();
+  await page.locator(".lesson").getByText("That failure is known as split brain.").waitFor();
+  await page.locator(".choices button").first().click();
   await waits(page);
   await node(page, 5).click();
   await action(page, /^Crash/).click();

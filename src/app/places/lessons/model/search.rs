@@ -188,7 +188,8 @@ impl Search {
                 title: &words.title,
                 keywords: &words.found_by,
                 chapters: &chapters,
-                weight: 1.1,
+                // An elective treats a special case, which a general question does not ask about.
+                weight: if lesson.path == 0 { 1.25 } else { 1.05 },
                 is_kafka,
             });
             let (kind, detail) = match lesson.minutes {
@@ -254,7 +255,8 @@ impl Search {
         for it in Variant::ALL {
             let (name, rule) = (it.name(), it.rule());
             let title = translations(&format!("variant-{}", name.replace('_', "-")));
-            self.add(variant(name, change(name), &wording(rule)), [&title, "", &translations(&message_id(rule))], 0.9);
+            // A variant reads like a rule of Raft, so it must not outrank the rule that it changes.
+            self.add(variant(name, change(name), &wording(rule)), [&title, "", &translations(&message_id(rule))], 0.65);
         }
     }
 }

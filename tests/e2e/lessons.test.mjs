@@ -214,7 +214,7 @@ test("lessons are found by the words of what one sees, and what is done by hand 
   const it = await open(browser, server.address);
   const { page } = it;
   await go(page, "Lessons");
-  await page.getByRole("link").first().waitFor();
+  await page.locator(".course").waitFor();
   await page.getByRole("searchbox", { name: "What do you want to know?" }).fill("split brain");
   await page.getByRole("region", { name: "Results" }).getByRole("link").first().click();
   await page.locator(".lesson").getByText("That failure is known as split brain.").waitFor();

@@ -17,6 +17,9 @@ const SCREENS = [{ width: 1366, height: 650 }, { width: 390, height: 844 }];
  */
 async function follow(page, query, kind) {
   await go(page, /^(Lessons|课程)$/);
+  // The results change their places when the lessons have loaded.
+  await page.getByRole("searchbox").clear();
+  await page.locator(".course").waitFor();
   await page.getByRole("searchbox").fill(query);
   await page.locator(".hits button", { has: page.locator("small", { hasText: new RegExp(`^${kind} ·`) }) }).first().press("Enter");
 }

@@ -83,6 +83,8 @@ for (const [name, launch] of Object.entries(driver.engines)) {
     await press('.node[data-node="2"]');
     await seen("Correct!");
     await press(".lesson .primary");
+    await press(".choices.long button");
+    await press(".lesson .primary");
     await seen("Make it impossible to elect a leader.");
     for (const id of [2, 3]) {
       await press(`.node[data-node="${id}"]`);
@@ -98,6 +100,13 @@ for (const [name, launch] of Object.entries(driver.engines)) {
     assert.deepEqual(await page.faults(), []);
   });
 }
+
+test("the first screen leads into the story offline", async (t) => {
+  const page = await visit(t, store(source), { ...OFFLINE, lessons: true });
+  await page.locator("main:not(.first)").getByRole("link", { name: "Invent Raft" }).click();
+  await button(page, "Place the first bid").click();
+  await page.locator(".story-clients .saved").waitFor();
+});
 
 test("a search finds a violation offline", async (t) => {
   const page = await visit(t, store(source), { ...OFFLINE, script: () => { Math.random = () => 0.6; } });

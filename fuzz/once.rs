@@ -1,7 +1,7 @@
 //! Reads bytes as the payload of a link with a valid checksum, as a fragment, and as a scenario file. Nothing may panic,
 //! and a decoded run must survive a round trip. The fuzzer and a test both call this.
 
-#[path = "../course/src/plain.rs"]
+#[path = "../crates/course/src/plain.rs"]
 pub mod plain;
 
 use plain::seal;

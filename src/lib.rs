@@ -5,31 +5,19 @@
 )]
 
 pub use compat::paths::{page, view};
+#[doc(hidden)]
+pub use raftwerk_core::{cause, outcome, practice, setup};
+pub use raftwerk_core::{experiment, explain, hunt, lesson, scenario, session};
 pub use raftwerk_engine::{executor, raft, sim};
+pub use raftwerk_trace::trace;
 
 #[cfg(all(feature = "api", target_arch = "wasm32"))]
 pub mod api;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod app;
-#[doc(hidden)]
-pub mod cause;
 #[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the product no longer uses it")]
 mod compat;
-pub mod experiment;
-pub mod explain;
-pub mod hunt;
-pub mod lesson;
-#[doc(hidden)]
-pub mod outcome;
-#[doc(hidden)]
-#[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "a frozen generator, without extensions")]
-pub mod practice;
-pub mod scenario;
-pub mod session;
-#[doc(hidden)]
-pub mod setup;
 pub mod text;
-pub mod trace;
 
 /// The views of the page that the command and the package use. They are not a stable interface.
 #[doc(hidden)]

@@ -392,15 +392,19 @@ fn sources(folder: &Path, all: &mut Vec<PathBuf>) {
     }
 }
 
+/// The sources of the library crates. Each imports the modules of those below it at its root, so paths are alike in all.
+const SOURCE_FOLDERS: [&str; 4] = ["crates/engine/src", "crates/trace/src", "crates/core/src", "src"];
+
 /// The sources by their module paths.
 fn files() -> BTreeMap<Vec<String>, String> {
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut all = Vec::new();
-    sources(&src, &mut all);
+    for folder in SOURCE_FOLDERS {
+        sources(Path::new(folder), &mut all);
+    }
     assert!(all.len() > 30, "the sources are found");
     let file = |path: PathBuf| {
-        let inside = path.strip_prefix(&src).expect("below src").with_extension("");
-        let inside = inside.strip_prefix("engine/src").unwrap_or(&inside);
+        let inside = SOURCE_FOLDERS.iter().find_map(|folder| path.strip_prefix(folder).ok());
+        let inside = inside.expect("below a source folder").with_extension("");
         let mut parts: Vec<String> = inside.iter().map(|part| part.to_string_lossy().into_owned()).collect();
         if parts.last().is_some_and(|last| last == "mod") {
             parts.pop();

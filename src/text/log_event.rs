@@ -12,6 +12,7 @@ pub(crate) fn node(id: ReplicaId) -> Sentence {
 }
 
 /// Describes an event. `term_word` is the protocol's word for a term.
+#[deny(clippy::wildcard_enum_match_arm)]
 pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) -> Sentence {
     macro_rules! event {
         ($id:tt $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
@@ -48,6 +49,7 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::ForcedNewCluster => event!("trace-event-forced"),
             Note::Pause { .. } => event!("trace-event-pause"),
             Note::Announced => describe(language, term_word, &Event { what: What::State, ..event.clone() }),
+            _ => unreachable!("the note has no sentence"),
         },
         What::Send(ref message) | What::Receive(ref message) if message.from == message.to => match message.kind {
             Kind::Vote | Kind::PreVote => event!("trace-event-own-vote"),

@@ -17,6 +17,7 @@ import { assertElectsLeader } from "../e2e/smoke.mjs";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const version = process.env.RAFTWERK_VERSION;
+const libraries = ["raftwerk", "raftwerk-core", "raftwerk-engine", "raftwerk-site", "raftwerk-trace"];
 const released = (name) => join(root, "release", name);
 // A nested Cargo cannot use the directory that the outer one has locked.
 const wasmTargetDir = join(process.env.CARGO_TARGET_DIR, "nested");
@@ -49,7 +50,7 @@ function withClone(install) {
 
 /** Cargo takes the files of a Git checkout to be unchanged, so it would reuse the build of an earlier commit. */
 function removeEarlierBuilds() {
-  const packages = ["raftwerk", "raftwerk-cli", "raftwerk-engine", "raftwerk-site"].flatMap((name) => ["--package", name]);
+  const packages = [...libraries, "raftwerk-cli"].flatMap((name) => ["--package", name]);
   const wasm = ["--profile", "web", "--target", "wasm32-unknown-unknown", "--target-dir", wasmTargetDir];
   for (const build of [["--release"], wasm]) execute("cargo", ["clean", "--quiet", ...packages, ...build], { cwd: root });
 }
@@ -143,8 +144,7 @@ test("cargo install from the crates", () => {
   const sources = newDirectory();
   const crate = (name) => join(unpack(`${name}-${version}.crate`, sources), `${name}-${version}`);
   // Patches stand in for the registry, which does not have this version yet.
-  const patches = ["raftwerk", "raftwerk-engine", "raftwerk-site"]
-    .flatMap((name) => ["--config", `patch.crates-io.${name}.path=${JSON.stringify(crate(name))}`]);
+  const patches = libraries.flatMap((name) => ["--config", `patch.crates-io.${name}.path=${JSON.stringify(crate(name))}`]);
   const cli = crate("raftwerk-cli");
   execute("cargo", ["fetch", ...patches], { cwd: cli });
   const binary = cargoInstall(["--path", cli, "--debug", ...patches], { CARGO_PROFILE_DEV_DEBUG: "false" });

@@ -1,11 +1,19 @@
 //! Compares the public API of the library crates with that of the last release.
+//!
+//! `cargo-semver-checks` does not follow a re-export into another crate. So it compares copies of both workspaces, in
+//! which the library contains the modules that it otherwise re-exports. That covers the items and their paths at once.
 
-use crate::process::{command, output, run, step};
+use crate::process::{command, empty_directory, output, root, run, step, target_dir};
 use crate::tools::semver_checks;
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
+use raftwerk_site::Site;
+use std::path::{Path, PathBuf};
 
-/// The commit of release 1.3.0. Update it after each release, so that the additions are protected too.
-const BASELINE: &str = "a2fa226aa11201350f45211a02350ddbcd9d4293";
+/// The commit of release 1.4.0. Update it after each release, so that the additions are protected too.
+const BASELINE: &str = "84b4a5bc61150ca369df8265db5e077418287b74";
+
+/// The crates in `crates/` that are API only through the library. The engine is also released under its own name.
+const MERGED_CRATES: [&str; 2] = ["core", "trace"];
 
 pub(crate) fn check() -> Result<()> {
     ensure!(
@@ -14,12 +22,100 @@ pub(crate) fn check() -> Result<()> {
     );
     let program = semver_checks()?.join("cargo-semver-checks");
     step("Rust API", || {
-        run(command(program).args(["semver-checks", "--package", "raftwerk-engine", "--package", "raftwerk"]).args([
-            "--baseline-rev",
-            BASELINE,
-            "--release-type",
-            "minor",
-            "--default-features",
-        ]))
+        let (baseline, current) = (copy_baseline()?, copy_checkout()?);
+        merge_crates(&baseline)?;
+        merge_crates(&current)?;
+        run(command(program)
+            .current_dir(current)
+            .env("CARGO_TARGET_DIR", target_dir().join("api/target"))
+            .args(["semver-checks", "--package", "raftwerk-engine", "--package", "raftwerk"])
+            .args(["--release-type", "minor", "--default-features", "--baseline-root"])
+            .arg(baseline))
     })
+}
+
+fn copy_baseline() -> Result<PathBuf> {
+    let directory = empty_directory(target_dir().join("api/baseline"))?;
+    run(command("git").args(["archive", BASELINE, "--output"]).arg(directory.join("source.tar")))?;
+    run(command("tar").current_dir(&directory).args(["-xmf", "source.tar"]))?;
+    Ok(directory)
+}
+
+/// Includes uncommitted changes.
+fn copy_checkout() -> Result<PathBuf> {
+    let names = output(command("git").args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]));
+    let mut checkout = Site::default();
+    for name in names.context("cannot list the files of the checkout")?.split_terminator('\0') {
+        if root().join(name).is_file() {
+            checkout.files.insert(name.into(), fs_err::read(root().join(name))?);
+        }
+    }
+    let directory = empty_directory(target_dir().join("api/current"))?;
+    checkout.write(&directory)?;
+    Ok(directory)
+}
+
+/// Gives the library the modules and the dependencies of each merged crate.
+fn merge_crates(workspace: &Path) -> Result<()> {
+    let (library, manifest) = (workspace.join("src/lib.rs"), workspace.join("Cargo.toml"));
+    for name in MERGED_CRATES {
+        let directory = workspace.join("crates").join(name);
+        // The baseline may be older than the crate.
+        if directory.is_dir() {
+            let merged_manifest = fs_err::read_to_string(directory.join("Cargo.toml"))?;
+            fs_err::write(&manifest, add_dependencies(&fs_err::read_to_string(&manifest)?, &merged_manifest))?;
+            fs_err::write(&library, mount_modules(&fs_err::read_to_string(&library)?, name))?;
+        }
+    }
+    Ok(())
+}
+
+/// Turns each module that the library re-exports from a crate into a module of its own, with the same attribute.
+fn mount_modules(library: &str, crate_name: &str) -> String {
+    let re_export = format!("pub use raftwerk_{crate_name}::");
+    let (mut mounted, mut attribute) = (String::new(), "");
+    for line in library.lines() {
+        if line == "#[doc(hidden)]" {
+            attribute = line;
+            continue;
+        }
+        if let Some(modules) = line.strip_prefix(&re_export) {
+            for module in modules.trim_matches(['{', '}', ';']).split(", ") {
+                let path = format!("../crates/{crate_name}/src/{module}/mod.rs");
+                mounted += &format!("{attribute}#[path = {path:?}] pub mod {module};\n");
+            }
+        } else {
+            mounted += &format!("{attribute}\n{line}\n");
+        }
+        attribute = "";
+    }
+    mounted
+}
+
+/// Shared dependencies come from the workspace, so their lines are equal in both manifests.
+fn add_dependencies(manifest: &str, other_manifest: &str) -> String {
+    const HEADING: &str = "[dependencies]";
+    fn dependencies(manifest: &str) -> Vec<&str> {
+        manifest.lines().skip_while(|line| *line != HEADING).skip(1).take_while(|line| !line.is_empty()).collect()
+    }
+    let existing = dependencies(manifest);
+    let mut lines = vec![HEADING];
+    lines.extend(dependencies(other_manifest).into_iter().filter(|line| !existing.contains(line)));
+    manifest.replace(HEADING, &lines.join("\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_re_exported_modules_are_mounted_and_hidden_ones_stay_hidden() {
+        let library = "#[doc(hidden)]\npub use raftwerk_core::{cause, setup};\npub use raftwerk_core::hunt;";
+        let expected = [
+            r#"#[doc(hidden)]#[path = "../crates/core/src/cause/mod.rs"] pub mod cause;"#,
+            r#"#[doc(hidden)]#[path = "../crates/core/src/setup/mod.rs"] pub mod setup;"#,
+            r#"#[path = "../crates/core/src/hunt/mod.rs"] pub mod hunt;"#,
+        ];
+        assert_eq!(mount_modules(library, "core").lines().collect::<Vec<_>>(), expected);
+    }
 }

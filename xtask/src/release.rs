@@ -9,7 +9,8 @@ use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
-const CRATES: [&str; 4] = ["raftwerk-engine", "raftwerk", "raftwerk-site", "raftwerk-cli"];
+const CRATES: [&str; 6] =
+    ["raftwerk-engine", "raftwerk-core", "raftwerk-trace", "raftwerk", "raftwerk-site", "raftwerk-cli"];
 
 pub(crate) fn release() -> Result<()> {
     let changes = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
@@ -100,7 +101,7 @@ fn publishable_workspace(dist: &Path) -> Result<Site> {
     workspace.files.remove(&format!("cli/page/{SINGLE_FILE}"));
     workspace.replace("cli/Cargo.toml", "default = [\"build-page\"]", "default = []")?;
 
-    for directory in ["cli", "site", "src/engine"] {
+    for directory in ["cli", "crates/core", "crates/engine", "crates/site", "crates/trace"] {
         for license in LICENSES {
             workspace.files.insert(format!("{directory}/{license}"), workspace.files[license].clone());
         }

@@ -1,4 +1,4 @@
-//! The committed lessons and rule demos match their scripts in `course/`, and the text fits the chapters.
+//! The committed lessons and rule demos match their scripts in `crates/course/`, and the text fits the chapters.
 
 mod answers;
 mod cases;

@@ -70,7 +70,11 @@ struct Code {
 impl Code {
     fn read() -> Self {
         let mut code = Self::default();
-        for file in ["src", "cli/src", "site/src/lessons"].into_iter().flat_map(|folder| files(folder, "rs")) {
+        for file in
+            ["src", "cli/src", "crates/core/src", "crates/engine/src", "crates/trace/src", "crates/site/src/lessons"]
+                .into_iter()
+                .flat_map(|folder| files(folder, "rs"))
+        {
             code.scan(fs::read_to_string(file).unwrap().parse().unwrap());
         }
         code

@@ -31,7 +31,7 @@ fn arguments_stay_text_and_nodes_stay_nodes() {
 /// A name with a space is prose. The others are identifiers of the paper or of Kafka.
 #[test]
 fn protocol_fields_in_prose_are_translated_and_keep_their_package_key() {
-    let files = ["src/engine/src/raft/classic", "src/engine/src/raft/kraft"]
+    let files = ["crates/engine/src/raft/classic", "crates/engine/src/raft/kraft"]
         .into_iter()
         .flat_map(|it| std::fs::read_dir(it).unwrap());
     let source: &str = files.flat_map(|file| std::fs::read_to_string(file.unwrap().path())).collect::<String>().leak();

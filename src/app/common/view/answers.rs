@@ -40,7 +40,7 @@ impl<'a> Answerer<'a> {
 
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
         let (sim, words) = (self.sim, self.say.1);
-        let Prospect { because, votes, after } = prospect(sim, self.now_us, id);
+        let Prospect { because, votes, after, .. } = prospect(sim, self.now_us, id);
         let is_shutting_down =
             || sim.timers(id).is_some_and(|(it, _)| it.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown));
         let term = sim.status(id).map_or(0, |status| status.epoch);

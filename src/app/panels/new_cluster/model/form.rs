@@ -25,8 +25,9 @@ pub struct NewCluster {
 
 impl NewCluster {
     /// Proposes the current cluster with another seed and the standard rules.
-    pub fn propose(&mut self, current: Run, seed: u64) {
-        let mut run = Run { seed, ..current }.into_new_run();
+    pub fn propose(&mut self, mut current: Run, seed: u64) {
+        current.seed = seed;
+        let mut run = current.into_new_run();
         run.protocol.clear_changes();
         self.update(NewClusterMsg::Choose(Some(Box::new(run))));
     }

@@ -349,7 +349,9 @@ impl Draft {
     /// The cluster of `base` at its start, with the fields of the form. It keeps its extensions.
     pub(crate) fn apply(&self, base: &Run) -> Result<Run, InputError> {
         let record = self.record(&Record::without_extensions(base.at_start(base.seed)))?;
-        Ok(Run { extensions: base.extensions.clone(), ..record.into() })
+        let mut run = Run::from(record);
+        run.extensions = base.extensions.clone();
+        Ok(run)
     }
 
     /// The record that is meant: `base` with the fields of the form.

@@ -47,21 +47,23 @@ fn first_choices(record: &Run, on: &Callback<Run>) -> Html {
     let network = Network::ALL.into_iter().find(|network| network.links() == record.links);
     let on_family = {
         let (replicas, seed, extensions) = (record.replicas, record.seed, record.extensions.clone());
-        on.reform(move |family| Run {
-            extensions: extensions.clone(),
-            ..cluster(family, replicas, network.unwrap_or_default(), seed).into()
+        on.reform(move |family| {
+            let mut run = Run::from(cluster(family, replicas, network.unwrap_or_default(), seed));
+            run.extensions = extensions.clone();
+            run
         })
     };
     let on_nodes = {
         let record = record.clone();
-        on.reform(move |replicas| {
-            // A smaller cluster may lack the nodes that these are about.
-            Run { starts: Vec::new(), names: Vec::new(), replicas, ..record.clone() }
-        })
+        on.reform(move |replicas| record.clone().resized(replicas))
     };
     let on_network = {
         let record = record.clone();
-        on.reform(move |network: Network| Run { links: network.links(), ..record.clone() })
+        on.reform(move |network: Network| {
+            let mut run = record.clone();
+            run.links = network.links();
+            run
+        })
     };
     let other_nodes = {
         let on_nodes = on_nodes.clone();

@@ -51,7 +51,10 @@ pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
             if chapters.len() == 1 {
                 chapters.clear();
             }
-            Ok(Run { title: label!("history-title"), chapters, ..found.run.rewound() })
+            let mut run = found.run.rewound();
+            run.title = label!("history-title");
+            run.chapters = chapters;
+            Ok(run)
         }
         Answer::Unreachable(it) if has_open_term(table, &it) => {
             Err(label!("history-unreachable-in-any-term", reason = reason(&it)))
@@ -107,7 +110,10 @@ pub fn report(table: &Table, progress: &mut dyn FnMut(u32)) -> Value {
     };
     let reason = problem.map(|it| json!({ "code": code(&it.problem), "node": row(it).map(|row| row + 1) }));
     let (fragment, text) = match captioned(table, answer) {
-        Ok(run) => (Some(Run { position: end, ..run }.to_link()), told(None)),
+        Ok(mut run) => {
+            run.position = end;
+            (Some(run.to_link()), told(None))
+        }
         Err(text) => (None, text),
     };
     json!({ "code": name, "text": text, "reason": reason, "terms": terms, "fragment": fragment })

@@ -85,7 +85,8 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
         let reason = outcome.findings.first().map(|it| finding(&it.problem, Family::PAPER).plain(&[]));
         InputError::new(Code::Contradiction, "starts", reason.unwrap_or_default())
     })?;
+    let mut named = run.clone();
+    named.names = ids.iter().zip(1..).map(name).collect();
     // The names in a log need not be valid node names.
-    Session::from_run(Run { names: ids.iter().zip(1..).map(name).collect(), ..run.clone() })
-        .or_else(|_| Session::from_run(run))
+    Session::from_run(named).or_else(|_| Session::from_run(run))
 }

@@ -69,6 +69,7 @@ fn node_names(trace: &Trace, nodes: ReplicaSet) -> String {
     nodes.iter().map(|id| node_name(trace, id)).collect::<Vec<_>>().join(", ")
 }
 
+#[deny(clippy::wildcard_enum_match_arm)]
 fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
     let leader = election.previous.map_or_else(|| label!("trace-old-leader"), |id| node_name(trace, id));
     let (code, text) = match election.cause {
@@ -106,6 +107,7 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
         Cause::ForcedNewCluster(node) => {
             ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }
+        _ => unreachable!("the cause has no sentence"),
     };
     match election.missing_quorum {
         Some(nodes) => ("no_quorum", label!("trace-cause-no-quorum", cause = text, nodes = node_names(trace, nodes))),
@@ -191,12 +193,14 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
     partial.into_iter().flatten().chain(impossible).map(|(code, text)| Unchecked { code, text }).collect()
 }
 
+#[deny(clippy::wildcard_enum_match_arm)]
 fn reason(restart: Restart) -> String {
     match restart {
         Restart::Snapshot => label!("trace-restart-snapshot"),
         Restart::Reformatted => label!("trace-restart-reformatted"),
         Restart::Empty => label!("trace-restart-empty"),
         Restart::OlderData => label!("trace-restart-older"),
+        _ => unreachable!("the restart has no reason"),
     }
 }
 

@@ -56,7 +56,7 @@ impl Choice {
         let mut record = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
         if self.name == QUORUM {
             if record.replicas != self.nodes {
-                record = Run { replicas: self.nodes, names: Vec::new(), starts: Vec::new(), ..record };
+                record = record.resized(self.nodes);
             }
             record.protocol.set_quorum(self.quorum);
         } else {

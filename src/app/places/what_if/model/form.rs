@@ -160,7 +160,8 @@ impl Form {
 
     pub fn design(&self) -> Result<Design, InputError> {
         let trials = number(&self.trials, "trials").ok_or_else(|| not_a_number(&self.trials, "trials", 1))?;
-        let mut design = Design { trials, ..Design::default() };
+        let mut design = Design::default();
+        design.trials = trials;
         (design.preset, design.seed) = (self.preset, self.seed);
         if self.preset == Preset::CurrentMoment {
             (design.keep_messages, design.keep_timers) = (self.keep_messages, self.keep_timers);

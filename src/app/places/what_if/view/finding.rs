@@ -15,11 +15,13 @@ pub fn node(number: u8, names: &[String]) -> String {
 }
 
 /// The name of an ending, for a heading.
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn ending(ending: Ending, names: &[String]) -> String {
     match ending {
         Ending::Winner(number) => crate::text::capital(&label!("experiment-winner", node = node(number, names))),
         Ending::SplitVote => label!("outcome-split"),
         Ending::Limit => label!("experiment-reached-limit"),
+        _ => unreachable!("the ending has no name"),
     }
 }
 
@@ -63,13 +65,15 @@ fn elections(trials: &[Trial], names: &[String]) -> Vec<String> {
     winner.into_iter().chain(split).collect()
 }
 
-fn stretch(Stretch { from, to, ending }: Stretch, names: &[String]) -> String {
+#[deny(clippy::wildcard_enum_match_arm)]
+fn stretch(Stretch { from, to, ending, .. }: Stretch, names: &[String]) -> String {
     let range = if from == to { from.to_string() } else { format!("{from}–{to}") };
+    let Some(ending) = ending else { return label!("result-stretch-mixed", range = range) };
     match ending {
-        Some(Ending::Winner(number)) => label!("result-stretch-winner", range = range, node = node(number, names)),
-        Some(Ending::SplitVote) => label!("result-stretch-split", range = range),
-        Some(Ending::Limit) => label!("result-stretch-limit", range = range),
-        None => label!("result-stretch-mixed", range = range),
+        Ending::Winner(number) => label!("result-stretch-winner", range = range, node = node(number, names)),
+        Ending::SplitVote => label!("result-stretch-split", range = range),
+        Ending::Limit => label!("result-stretch-limit", range = range),
+        _ => unreachable!("the ending has no sentence"),
     }
 }
 

@@ -54,12 +54,14 @@ pub fn share(share: Share) -> String {
     format!("{}% ({}–{})", percent(share.share), percent(share.low), percent(share.high))
 }
 
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn published(value: Published) -> String {
     let message = match value {
         Published::Over(_) => "published-over",
         Published::Median(_) => "published-median",
         Published::Mean(_) => "published-mean",
         Published::Worst(_) => "published-worst",
+        _ => unreachable!("the published value has no sentence"),
     };
     label!(message, ms = value.ms())
 }

@@ -47,17 +47,20 @@ fn forms() -> Vec<Case> {
         (
             vec![show(Overlay::NewCluster)],
             |text| {
-                PageMsg::NewCluster(NewClusterMsg::Settings(Box::new(Draft::of_run(&Run {
-                    seed: text.parse().unwrap(),
-                    ..Run::newcomer()
-                }))))
+                PageMsg::NewCluster(NewClusterMsg::Settings(Box::new(Draft::of_run(
+                    &Run::newcomer().at_start(text.parse().unwrap()),
+                ))))
                 .into()
             },
             |app| format!("{:?}", app.page().panels.new_cluster.settings),
         ),
         (
             vec![show(Overlay::NewCluster)],
-            |title| PageMsg::NewCluster(NewClusterMsg::Choose(Some(Box::new(Run { title, ..Run::newcomer() })))).into(),
+            |title| {
+                let mut run = Run::newcomer();
+                run.title = title;
+                PageMsg::NewCluster(NewClusterMsg::Choose(Some(Box::new(run)))).into()
+            },
             |app| format!("{:?}", app.page().panels.new_cluster.chosen),
         ),
         (

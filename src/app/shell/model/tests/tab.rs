@@ -181,8 +181,7 @@ impl BrowserTab {
 
 /// The link to a run with this seed, after its first election.
 pub fn run_link(seed: u64) -> String {
-    let mut session =
-        crate::session::Session::from_run(crate::scenario::Run { seed, ..crate::scenario::Run::newcomer() }).unwrap();
+    let mut session = crate::session::Session::from_run(crate::scenario::Run::newcomer().at_start(seed)).unwrap();
     session.seek(40);
     session.run().to_link()
 }

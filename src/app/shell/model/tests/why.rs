@@ -68,7 +68,7 @@ fn the_replay_without_a_cause_is_a_safe_branch() {
 
 fn failover(seed: u64) -> Session {
     let mut session =
-        Session::from_run(Run { replicas: 5, seed, ..Run::of(Family::ALL[usize::from(seed < 20)]) }).unwrap();
+        Session::from_run(Run::of(Family::ALL[usize::from(seed < 20)]).resized(5).at_start(seed)).unwrap();
     while session.leader().is_none() && session.step() {}
     session.act(Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: true }).unwrap();
     while session.leader().is_none() && session.step() {}

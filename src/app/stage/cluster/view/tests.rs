@@ -27,7 +27,7 @@ fn ground((width, height): Point) -> Ground {
 }
 
 fn elected(family: Family, replicas: u8) -> Session {
-    let mut session = Session::from_run(Run { replicas, ..Run::of(family) }).unwrap();
+    let mut session = Session::from_run(Run::of(family).resized(replicas)).unwrap();
     while session.leader().is_none() {
         assert!(session.step());
     }
@@ -121,7 +121,7 @@ fn a_node_keeps_its_place_when_it_stops_being_a_voter() {
 fn a_picture_has_one_name_for_a_message_type() {
     let mut pairs = 0;
     for (family, area) in Family::ALL.into_iter().flat_map(|family| [AREAS[0], AREAS[4]].map(|area| (family, area))) {
-        let mut session = Session::from_run(Run { replicas: 5, ..Run::of(family) }).unwrap();
+        let mut session = Session::from_run(Run::of(family).resized(5)).unwrap();
         let mut layout = Arrows::default();
         for turn in 0..300 {
             match session.leader().filter(|_| turn % 25 == 0) {

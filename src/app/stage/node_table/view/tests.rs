@@ -21,8 +21,7 @@ fn known_commit(sim: &Sim, id: ReplicaId) -> u64 {
 /// ever reported as committed.
 fn random_runs(mut check: impl FnMut(&Session, &BTreeMap<u64, Entry>, &str)) {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..10_u8).map(move |seed| (family, seed))) {
-        let mut session =
-            Session::from_run(Run { replicas: 3 + seed % 3, seed: seed.into(), ..Run::of(family) }).unwrap();
+        let mut session = Session::from_run(Run::of(family).resized(3 + seed % 3).at_start(seed.into())).unwrap();
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         let mut below = |bound: u8| u8::try_from(scale(stream.draw(), bound.into())).unwrap();
         let mut committed = BTreeMap::new();

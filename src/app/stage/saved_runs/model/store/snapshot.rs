@@ -116,8 +116,9 @@ impl Snapshot {
     pub(super) fn is_blank(&self) -> bool {
         matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
             && self.run().is_some_and(|record| {
-                let default = Run { seed: record.seed, ..Run::newcomer() }.into_new_run();
-                record.position == 0 && default == record.rewound().into_new_run()
+                let mut default = Run::newcomer();
+                default.seed = record.seed;
+                record.position == 0 && default.into_new_run() == record.rewound().into_new_run()
             })
     }
 

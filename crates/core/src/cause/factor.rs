@@ -1,0 +1,230 @@
+//! What can be a cause: the faults, requests and unusual settings of a run, whom each affects, and for how long.
+
+use crate::raft::{ReplicaId, ReplicaSet, TimerKind};
+use crate::scenario::Run;
+use crate::sim::{Action, Command, EventName, Groups, PPM};
+use serde::Serialize;
+use std::ops::Range;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Kind {
+    Crash,
+    Shutdown,
+    Pause,
+    Partition,
+    BlockedLinks,
+    HeldMessage,
+    MessageLoss,
+    Latency,
+    Clock,
+    SyncTime,
+    ApplyTime,
+    SnapshotTime,
+    DiskStall,
+    SyncInterval,
+    // The remaining kinds happen in an instant.
+    DataLoss,
+    DroppedMessages,
+    DelayedMessage,
+    CancelledTask,
+    ForcedTimeout,
+    ChangedTimer,
+    Transfer,
+    Resignation,
+    MembershipChange,
+}
+
+impl Kind {
+    pub(super) const fn lasts(self) -> bool {
+        (self as u8) < Self::DataLoss as u8
+    }
+
+    /// Whether it stops all messages of a node or a link.
+    pub(super) const fn disconnects(self) -> bool {
+        matches!(self, Self::Crash | Self::Shutdown | Self::Pause | Self::Partition | Self::BlockedLinks)
+    }
+
+    pub(super) const fn is_request(self) -> bool {
+        matches!(self, Self::Transfer | Self::Resignation | Self::MembershipChange)
+    }
+
+    /// Whether an action is so small that it could at most tip a race. Only a lease depends on precise clocks.
+    pub(super) fn is_slight(self, run: &Run, action: Action) -> bool {
+        match (self, action) {
+            (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
+                rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases()
+            }
+            (Self::SyncTime, Action::SetDurations { durations, .. }) => durations.sync_us < high_latency_us(run) / 50,
+            _ => false,
+        }
+    }
+
+    /// Whether simultaneous actions of this kind are one factor.
+    pub(super) const fn is_collective(self) -> bool {
+        use Kind::{ApplyTime, BlockedLinks, Latency, MessageLoss, SnapshotTime, SyncInterval, SyncTime};
+        matches!(self, BlockedLinks | MessageLoss | Latency | SyncTime | ApplyTime | SnapshotTime | SyncInterval)
+    }
+}
+
+/// One action of a factor. An initial setting is the equivalent action at position 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Part {
+    pub action: Action,
+    /// The position after it.
+    pub step: u64,
+    /// The first position at which it no longer acts.
+    pub(super) until: u64,
+    /// The position of a fault that was overwritten when its value was first set.
+    pub(super) replaces: Option<u64>,
+}
+
+impl Part {
+    /// Whether it acts at some time between two positions.
+    pub(super) const fn acts(&self, steps: &Range<u64>) -> bool {
+        self.step <= steps.end && self.until > steps.start
+    }
+
+    /// Whether it disturbs one of two nodes, or the link between them.
+    fn affects(&self, [one, other]: [ReplicaId; 2]) -> bool {
+        match (self.action.as_command(), self.link()) {
+            (Some(Command::Partition { groups }), _) => groups.are_apart(one, other),
+            (_, Some(link)) => link == (one, other) || link == (other, one),
+            _ => node_of(self.action).is_none_or(|id| id == one || id == other),
+        }
+    }
+
+    #[must_use]
+    pub fn link(&self) -> Option<(ReplicaId, ReplicaId)> {
+        match self.action.as_command()? {
+            Command::SetLink { link, .. } => link,
+            Command::SetCut { from, to, .. }
+            | Command::Drop { from, to, .. }
+            | Command::Delay { from, to, .. }
+            | Command::SetHeld { from, to, .. } => Some((from, to)),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Factor {
+    pub kind: Kind,
+    /// Never empty.
+    pub parts: Vec<Part>,
+}
+
+impl Factor {
+    /// The position after its first action.
+    #[must_use]
+    pub fn step(&self) -> u64 {
+        self.parts[0].step
+    }
+
+    #[must_use]
+    pub fn nodes(&self) -> ReplicaSet {
+        let places = self.parts.iter().filter_map(|part| node_of(part.action));
+        places.filter(|id| id.0 < crate::raft::REPLICAS_MAX).collect()
+    }
+
+    pub(super) fn acts(&self, steps: &Range<u64>) -> bool {
+        self.parts.iter().any(|part| part.acts(steps))
+    }
+
+    pub(super) fn is_slight(&self, run: &Run) -> bool {
+        self.kind.is_slight(run, self.parts[0].action)
+    }
+
+    /// The position of a fault that it has replaced, other than those in `omitted`. A replay without it has neither.
+    pub fn replaced(&self, omitted: &[Self]) -> Option<u64> {
+        let parts = || omitted.iter().chain([self]).filter(|it| it.kind == self.kind).flat_map(|it| &it.parts);
+        self.parts.iter().filter_map(|part| part.replaces).find(|&step| parts().all(|it| it.step != step))
+    }
+
+    /// Whether it strikes at random.
+    pub(super) fn is_random(&self) -> bool {
+        self.kind == Kind::MessageLoss
+            && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. }) if conditions.loss_ppm < PPM)
+    }
+
+    pub(super) fn fits(&self, clue: &Clue) -> bool {
+        clue.kinds.contains(&self.kind)
+            && self.parts.iter().any(|part| part.acts(&clue.steps) && clue.nodes.is_none_or(|it| part.affects(it)))
+    }
+}
+
+/// Something that a chain has observed, and that factors of some kinds would explain.
+#[derive(Clone, Debug)]
+pub(super) struct Clue {
+    pub kinds: &'static [Kind],
+    /// The ends of a link, or one node twice. `None` stands for any nodes.
+    pub nodes: Option<[ReplicaId; 2]>,
+    pub steps: Range<u64>,
+}
+
+/// The node of an action, unless it concerns the whole cluster.
+pub(super) const fn node_of(action: Action) -> Option<ReplicaId> {
+    use Command::{AddClient, Heal, NumberEntries, Partition, SetLink, SpaceTimers};
+    match action {
+        Action::Reseed { .. }
+        | Action::Command(
+            Partition { .. }
+            | Heal
+            | SetLink { link: None, .. }
+            | SpaceTimers { .. }
+            | NumberEntries
+            | AddClient { .. },
+        ) => None,
+        _ => Some(action.place()),
+    }
+}
+
+/// A latency counts as high if a round trip can take more than half of the shortest timeout.
+pub(super) fn high_latency_us(run: &Run) -> u32 {
+    run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000 / 4)
+}
+
+/// The factors that an action introduces.
+pub(super) fn kinds(run: &Run, action: Action) -> Vec<Kind> {
+    let those = |all: &[(Kind, bool)]| all.iter().filter(|it| it.1).map(|it| it.0).collect();
+    vec![match action {
+        Action::SetDurations { durations: it, .. } => {
+            let (sync, apply, snapshot) = (it.sync_us > 0, it.apply_us > 0, it.snapshot_us > 0);
+            return those(&[(Kind::SyncTime, sync), (Kind::ApplyTime, apply), (Kind::SnapshotTime, snapshot)]);
+        }
+        Action::StallDisk { duration_us: 1.., .. } => Kind::DiskStall,
+        Action::SetSyncInterval { interval_us: 1.., .. } => Kind::SyncInterval,
+        Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } => Kind::DataLoss,
+        Action::Command(command) => match command {
+            Command::SetLink { conditions: it, .. } => {
+                let is_slow = it.latency_max_us > high_latency_us(run);
+                return those(&[(Kind::MessageLoss, it.loss_ppm > 0), (Kind::Latency, is_slow)]);
+            }
+            Command::Crash { .. } => Kind::Crash,
+            Command::Shutdown { .. } => Kind::Shutdown,
+            Command::Pause { .. } => Kind::Pause,
+            Command::Partition { groups } if groups != Groups::default() => Kind::Partition,
+            Command::SetCut { is_cut: true, .. } => Kind::BlockedLinks,
+            Command::SetHeld { is_held: true, .. } => Kind::HeldMessage,
+            Command::SetClock { rate_ppm, .. } if rate_ppm != PPM => Kind::Clock,
+            Command::Restart { is_wiped: true, .. } => Kind::DataLoss,
+            Command::Drop { .. } => Kind::DroppedMessages,
+            Command::Delay { .. } => Kind::DelayedMessage,
+            Command::Cancel { .. } => Kind::CancelledTask,
+            Command::RunNow { event: EventName::Timer { timer, .. } }
+                if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch) =>
+            {
+                Kind::ForcedTimeout
+            }
+            Command::RunNow { event: EventName::Timer { .. } }
+            | Command::PushBack { event: EventName::Timer { .. }, .. }
+            | Command::SetTimeout { .. }
+            | Command::SpaceTimers { .. } => Kind::ChangedTimer,
+            Command::Transfer { .. } => Kind::Transfer,
+            Command::Resign { .. } => Kind::Resignation,
+            Command::ChangeMembers { .. } => Kind::MembershipChange,
+            _ => return Vec::new(),
+        },
+        _ => return Vec::new(),
+    }]
+}

@@ -1,0 +1,261 @@
+//! The questions that a moment raises, and the chain that answers each.
+
+use super::builder::{Builder, DETAIL, ESSENTIAL};
+use super::chain::{Effect, EntryId, Event, Link, Premise, Remark, Topic};
+use super::deviation;
+use super::investigation::Investigation;
+use super::journal::{Change, EVENTS_MAX, Fact, Journal};
+use super::succession::is_timeout;
+use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
+use crate::explain::{Headline, headline, is_superseded, stored_log};
+use crate::raft::{ReplicaId, RoleKind, Theme};
+use crate::session::Session;
+use crate::sim::{TraceEvent, What};
+
+/// In a longer run, a changed rule is assumed to have acted.
+const COMPARED_EVENTS_MAX: u64 = 5_000;
+
+/// What the headline of a moment is about, apart from a violation or a stall.
+#[derive(Clone, Copy, Debug)]
+pub struct Focus {
+    pub topic: Topic,
+    /// The entry that it names.
+    pub offset: Option<u64>,
+    /// The candidate that it names.
+    pub node: Option<ReplicaId>,
+}
+
+/// A moment of a run, with its journal.
+#[derive(Clone, Debug)]
+pub struct Inquiry {
+    session: Session,
+    journal: Journal,
+    focus: Focus,
+}
+
+/// The first write among some entries, or else the first entry.
+fn notable(entries: &[EntryId]) -> Option<EntryId> {
+    entries.iter().find(|entry| entry.is_write()).or(entries.first()).copied()
+}
+
+impl Inquiry {
+    /// Asks about the present moment of a run.
+    #[must_use]
+    pub fn new(session: &Session, focus: Focus) -> Self {
+        let session = session.ending_at(session.position());
+        Self { journal: Journal::of(&session), session, focus }
+    }
+
+    /// The run, which ends at the moment.
+    #[must_use]
+    pub const fn session(&self) -> &Session {
+        &self.session
+    }
+
+    pub fn stall(&self) -> Option<Stall> {
+        let run = &self.session;
+        if matches!(headline(run.sim(), None), Headline::TooFew { .. }) {
+            return without_quorum(run.sim());
+        }
+        diagnose(run.sim(), Past { now_us: run.playhead_us(), marks: run.marks(), commands: run.actions() })
+    }
+
+    /// False if the headline has this topic, but names another entry.
+    fn is_meant(&self, topic: Topic, entry: EntryId) -> bool {
+        self.focus.topic != topic || self.focus.offset.is_none_or(|offset| offset == entry.offset)
+    }
+
+    fn uncommitted(&self) -> Option<EntryId> {
+        let sim = self.session.sim();
+        let (leader, _) = sim.leader()?;
+        let (log, known) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
+        let offsets = known.max(sim.committed_log().end_offset())..log.end_offset();
+        let mut entries = offsets.filter_map(|at| Some(EntryId::new(at, log.get(at)?)));
+        entries.find(|it| it.is_write() && self.is_meant(Topic::Uncommitted, *it))
+    }
+
+    fn seeks_votes(&self, id: ReplicaId) -> bool {
+        let sim = self.session.sim();
+        sim.replica(id)
+            .and(sim.status(id))
+            .is_some_and(|it| matches!(it.role, RoleKind::Prospective | RoleKind::Candidate))
+    }
+
+    fn is_vacant(&self) -> bool {
+        let sim = self.session.sim();
+        self.session.position() > 0 && sim.leader().is_none() && !sim.ids().any(|id| self.seeks_votes(id))
+    }
+
+    /// A write that a running voter still holds, although it conflicts with the committed log.
+    fn superseded(&self) -> Option<EntryId> {
+        let sim = self.session.sim();
+        sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).find_map(|id| {
+            let log = stored_log(sim, id)?;
+            let entries = (0..log.end_offset()).rev().map_while(|at| Some(EntryId::new(at, log.get(at)?)));
+            let lost = entries.take_while(|it| is_superseded(sim, it.offset, it.entry()));
+            lost.filter(|it| it.is_write() && self.is_meant(Topic::Loss, *it)).last()
+        })
+    }
+
+    /// The latest first commit of a write.
+    fn commit(&self) -> Option<(&Fact, EntryId)> {
+        let committed = self.session.sim().committed_log();
+        let mut entries = (0..committed.end_offset()).rev().map_while(|at| Some(EntryId::new(at, committed.get(at)?)));
+        let entry = entries.find(|entry| entry.is_write() && self.is_meant(Topic::Commit, *entry))?;
+        Some((Builder::new(&self.session, &self.journal).first_commit(entry.offset)?, entry))
+    }
+
+    /// The fact that a topic is about.
+    fn fact(&self, topic: Topic) -> Option<&Fact> {
+        if topic == Topic::Commit {
+            return self.commit().map(|(fact, _)| fact);
+        }
+        if topic == Topic::Election {
+            let is_meant = |id| self.focus.node.is_none_or(|it| it == id) && self.seeks_votes(id);
+            return self.journal.last(u64::MAX, &|fact| is_timeout(fact) && is_meant(fact.node));
+        }
+        if topic == Topic::Leader && self.focus.topic == topic {
+            let leader = self.session.sim().leader();
+            return self.journal.last(
+                u64::MAX,
+                &|it| matches!(it.change, Change::Elected { term } if leader == Some((it.node, term))),
+            );
+        }
+        self.journal.last(u64::MAX, &|fact| {
+            matches!(
+                (topic, &fact.change),
+                (Topic::Loss, Change::Lost(_))
+                    | (Topic::Read, Change::Read { .. })
+                    | (Topic::StepDown, Change::SteppedDown { .. })
+                    | (Topic::Leader, Change::Elected { .. })
+            )
+        })
+    }
+
+    /// The topics that have a chain, the most pressing first: that of the headline, then the most recent.
+    #[must_use]
+    pub fn topics(&self) -> Vec<Topic> {
+        let (sim, position) = (self.session.sim(), self.session.position());
+        let is_vote = |event: &TraceEvent| matches!(event.what, What::Note(note) if matches!(note.summary().theme, Theme::Vote | Theme::VoteRefused));
+        let recency = |topic| match topic {
+            Topic::Violation => sim.violations().first().filter(|it| it.step > self.journal.start).map(|_| u64::MAX),
+            Topic::Stall => self.stall().map(|_| u64::MAX),
+            Topic::Loss if self.superseded().is_some() => Some(position.saturating_sub(1)),
+            Topic::Uncommitted => self.uncommitted().map(|_| position),
+            Topic::Election if self.is_vacant() => Some(position),
+            Topic::Event if self.session.last_step().iter().any(is_vote) => Some(position),
+            Topic::Event => (position > 0).then_some(0),
+            _ => self.fact(topic).map(|fact| fact.step),
+        };
+        let urgency = |topic| {
+            let step = recency(topic)?;
+            // While the headline only names the leader, what has just happened is of more interest.
+            let is_news = self.focus.topic == Topic::Leader
+                && step == position
+                && !matches!(topic, Topic::Uncommitted | Topic::Commit);
+            Some(step.max(if is_news {
+                position + 2
+            } else if topic == self.focus.topic {
+                position + 1
+            } else {
+                0
+            }))
+        };
+        let mut all: Vec<(u64, usize)> =
+            Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - urgency(topic)?, topic as usize))).collect();
+        all.sort();
+        all.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
+    }
+
+    /// The node and the entry that a topic is about, without the cost of its chain.
+    #[must_use]
+    pub fn subject(&self, topic: Topic) -> (Option<ReplicaId>, Option<EntryId>) {
+        match (topic, self.fact(topic)) {
+            (Topic::Loss, _) if let Some(entry) = self.superseded() => (None, Some(entry)),
+            (_, Some(Fact { node, change: Change::Lost(all), .. })) => {
+                let named = all.iter().find(|it| it.is_write() && self.is_meant(topic, **it));
+                (Some(*node), named.copied().or_else(|| notable(all)))
+            }
+            (Topic::Uncommitted, _) => (None, self.uncommitted()),
+            (Topic::Commit, Some(fact)) => (Some(fact.node), self.commit().map(|(_, entry)| entry)),
+            (_, fact) => (fact.map(|fact| fact.node), None),
+        }
+    }
+
+    /// Adds the links of a topic, and returns the effect that faults may have caused.
+    fn follow(&self, topic: Topic, builder: &mut Builder<'_>) -> Option<Effect> {
+        let (sim, position, fact) = (self.session.sim(), self.session.position(), self.fact(topic));
+        match topic {
+            Topic::Violation => {
+                builder.explain_violation(*sim.violations().first()?);
+                return Some(Effect::Violation).filter(|_| builder.links.iter().all(|link| !link.is_cause));
+            }
+            Topic::Stall => return Some(builder.explain_stall(self.stall()?)),
+            Topic::Loss => {
+                let (node, entry) = self.subject(topic);
+                builder.explain_loss(entry?, fact.filter(|_| node.is_some()));
+                return Some(Effect::Loss { entry: entry? });
+            }
+            Topic::StepDown => {
+                let leader = builder.add_step_down(fact?)?;
+                builder.add_election_of(leader, DETAIL);
+                return Some(Effect::StepDown { node: leader.node, term: leader.term });
+            }
+            Topic::Leader => return builder.explain_leader(fact?),
+            Topic::Uncommitted => return builder.explain_wait(self.uncommitted()?),
+            Topic::Election if self.is_vacant() => return builder.explain_vacancy(),
+            Topic::Election => return builder.explain_campaign(fact?),
+            Topic::Read => builder.explain_read(fact?, None),
+            Topic::Commit => builder.explain_commit(fact?, self.commit()?.1),
+            Topic::Event => builder.thread(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2),
+        }
+        None
+    }
+
+    /// Marks the first event in which the standard rules act differently.
+    fn add_deviation(&self, builder: &mut Builder<'_>, end: u64) -> Option<()> {
+        let (step, difference) = (end <= EVENTS_MAX).then(|| deviation::first(&self.session, end))??;
+        builder.thread(step, ESSENTIAL, 0);
+        let links = builder.links.iter_mut().filter(|link| link.step == step);
+        let link = links.max_by_key(|link| link.event != Event::Violated)?;
+        (link.remark, link.weight) = (Some(Remark::Deviation(difference)), ESSENTIAL);
+        if let Some(&hop) = link.hops.last() {
+            builder.add_origin(hop);
+        }
+        Some(())
+    }
+
+    /// Whether the standard rules would give the same answer: a majority has an entry of its leader's term, or no
+    /// majority can communicate.
+    fn is_standard(&self, builder: &Builder<'_>, topic: Topic, effect: Option<Effect>) -> bool {
+        let is_ordinary_commit = |link: &Link| match link.event {
+            Event::Committed { entry, term, holders, miscounted: None, .. } if entry.term == term => link
+                .node
+                .and_then(|id| builder.state(link.step).votes(id))
+                .is_some_and(|it| it.voters.both().is_none() && it.voters.is_majority(holders)),
+            _ => false,
+        };
+        self.session.base().protocol.quorum().is_none()
+            && self.session.sim().violations().is_empty()
+            && (effect == Some(Effect::NoQuorum)
+                || topic == Topic::Commit && builder.links.iter().any(is_ordinary_commit))
+    }
+
+    /// The chain of a topic, before any replay has tested its causes. `None` if the topic does not apply to this moment.
+    #[must_use]
+    pub fn investigate(&self, topic: Topic) -> Option<Investigation> {
+        let session = &self.session;
+        let mut builder = Builder::new(session, &self.journal);
+        let effect = self.follow(topic, &mut builder);
+        let end = builder.links.iter().map(|link| link.step).max()?;
+        builder.add_healing(end);
+        let is_changed = !session.base().protocol.changes().is_empty() && !self.is_standard(&builder, topic, effect);
+        let is_marked =
+            is_changed && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();
+        // Once a changed rule has acted, a reader must not take the events for those of the standard protocol.
+        if is_changed && !is_marked && (end > COMPARED_EVENTS_MAX || deviation::first(session, end).is_some()) {
+            builder.add_premise(Premise::ChangedRules, false);
+        }
+        Some(Investigation::new(builder, topic, effect, end))
+    }
+}

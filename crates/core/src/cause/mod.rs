@@ -1,0 +1,43 @@
+//! Finds the chain of events that produced something in a run.
+//!
+//! | File | Job |
+//! |---|---|
+//! | `journal` | Replays the run, and records which event supplied each vote, entry and commit |
+//! | `builder` | Collects the links of a chain, and the clues to its causes |
+//! | `elections`, `succession`, `entries`, `violations`, `waiting` | Follow the journal backwards for one topic |
+//! | `obstacles` | Finds what became of a message that never came |
+//! | `factor`, `lifetime`, `repair` | List the faults, requests and settings that can be causes, and take one out of a run |
+//! | `blame`, `replay`, `verdict` | Choose the suspects, replay the run without them, and decide |
+//! | `deviation` | Replays the run under the standard rules until it differs |
+//! | `inquiry`, `investigation` | The topics of a moment, and the answer to one of them |
+
+mod blame;
+mod builder;
+mod chain;
+mod deviation;
+mod elections;
+mod entries;
+mod factor;
+mod inquiry;
+mod investigation;
+mod journal;
+mod lifetime;
+mod obstacles;
+mod repair;
+mod replay;
+mod succession;
+mod verdict;
+mod violations;
+mod waiting;
+
+pub use blame::REPLAYED_EVENTS_MAX;
+pub use chain::{
+    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Obstacle, Premise, Remark, Response, SENTENCES_MAX,
+    Topic,
+};
+pub use deviation::{Difference, Variable};
+pub use factor::{Factor, Kind, Part};
+pub use inquiry::{Focus, Inquiry};
+pub use investigation::Investigation;
+pub use journal::EVENTS_MAX;
+pub use obstacles::awaits_sync;

@@ -1,0 +1,74 @@
+//! Which entries can never be committed, although no conflicting entry is committed yet.
+//!
+//! Only a leader that holds an entry can commit it. Suppose that every election needs a voter whose log is more
+//! up-to-date than some bound, and that no holder's log is. Then no holder is elected, as long as those logs stay above
+//! the bound. They may not: a leader that repairs a log first truncates it, so every such repair is checked.
+
+use super::durability::{is_provable, restarted};
+use super::entry::{divergence, entry_on, holders};
+use crate::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::sim::Sim;
+use std::collections::BTreeSet;
+
+/// The last term and the length of a log, in the order in which voters compare them.
+type Last = (u32, u64);
+
+/// The least up-to-date state of a follower's log while a leader repairs it.
+fn during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -> Option<Last> {
+    let shorter = sim.log(leader)?.end_offset().min(sim.log(follower)?.end_offset());
+    let shared = divergence(sim, leader, follower, (0, shorter));
+    // Raft replaces a conflicting entry in one step. KRaft truncates first, and fetches later.
+    let end = shared + u64::from(shared < shorter && sim.settings().protocol.family() == Family::PAPER);
+    Some((entry_on(sim, leader, end.checked_sub(1)?)?.epoch, end))
+}
+
+/// Whether a node leads, or may have been given the vote of a node in `ahead`.
+fn may_lead(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> bool {
+    sim.status(id).is_none_or(|own| {
+        let mut voters = ahead.iter().filter_map(|it| sim.status(it));
+        let may_have_vote = voters.any(|it| it.epoch > own.epoch || (it.epoch, it.voted) == (own.epoch, Some(id)));
+        own.role == RoleKind::Leader || own.role == RoleKind::Candidate && may_have_vote
+    })
+}
+
+/// Whether a message of a former leader can still change a log.
+fn has_stray_entries(sim: &Sim) -> bool {
+    let is_raft = sim.settings().protocol.family() == Family::PAPER;
+    sim.flights().any(|(key, flight)| {
+        let it = flight.message.summary();
+        let changes_log = if is_raft {
+            (it.traffic(), it.verdict) == (Traffic::Entries, Verdict::Asks)
+        } else {
+            matches!(it.traffic(), Traffic::Entries | Traffic::Quiet) && it.verdict != Verdict::Asks
+        };
+        changes_log && sim.status(key.from).is_none_or(|from| (from.role, from.epoch) != (RoleKind::Leader, it.epoch))
+    })
+}
+
+/// The voters whose logs keep every holder of an entry from ever being elected with it.
+pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSet> {
+    let holders = holders(sim, offset, entry);
+    let has_queued_tasks = |id| {
+        let work = sim.node_work(id, sim.now_us());
+        work.inbox > 0 || !work.ready.is_empty()
+    };
+    if sim.leader().is_some_and(|(id, _)| holders.contains(id)) || !is_provable(sim) || sim.ids().any(has_queued_tasks)
+    {
+        return None;
+    }
+    let sim = &Some(restarted(sim)).filter(|sim| !has_stray_entries(sim))?;
+    let last = |id| sim.log(id).map(Log::last);
+    let voters = sim.votes(sim.ids().max_by_key(|&id| last(id))?)?.voters;
+    let best = holders.iter().filter_map(last).max()?;
+    let bounds: BTreeSet<Last> = sim.ids().filter_map(last).filter(|&it| it >= best).collect();
+    bounds.into_iter().map(Some).find_map(|bound| {
+        let ahead: ReplicaSet = sim.ids().filter(|&id| last(id) > bound).collect();
+        let stays_ahead = |id| {
+            sim.replica(id).map(|it| it.clone().stop(false).log().last()) > bound
+                && ahead.iter().all(|leader| during_repair(sim, leader, id) > bound)
+        };
+        let is_proven = !voters.is_majority(voters.all().without(ahead))
+            && sim.ids().all(|id| if ahead.contains(id) { stays_ahead(id) } else { !may_lead(sim, id, ahead) });
+        Some(ahead.intersection(voters.all())).filter(|it| is_proven && !it.is_empty())
+    })
+}

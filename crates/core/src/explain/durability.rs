@@ -1,0 +1,119 @@
+//! Which uncommitted entries can never be overwritten, by the argument of the paper's §5.4.3.
+//!
+//! Suppose that the nodes without an entry are not a majority, and that each of their logs is less up-to-date than the
+//! entry itself. Then no holder votes for any of them, so every future leader holds the entry and all entries before it.
+//! Elections that are already decided or under way, and messages in flight, must not be able to change that.
+//!
+//! It is not enough that all nodes that can win now hold the entry: a later leader can truncate a holder's log, after
+//! which that holder votes for other candidates.
+
+use super::election::votes_cast;
+use super::entry::{holders, stored_log};
+use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::sim::{Command, Placed, Sim};
+use std::collections::BTreeMap;
+
+/// Consecutive entries of one term that the same nodes hold.
+#[derive(Clone, Copy, Debug)]
+pub struct Segment {
+    /// The first and the last offset.
+    pub first: u64,
+    pub last: u64,
+    /// The last entry.
+    pub entry: Entry,
+    pub holders: ReplicaSet,
+}
+
+/// The end of the entries that some node has known to be committed.
+pub fn committed_end(sim: &Sim) -> u64 {
+    sim.ids().filter_map(|id| sim.status(id)?.committed).fold(sim.committed_log().end_offset(), u64::max)
+}
+
+/// The offset from which a node's entries are not committed.
+fn uncommitted_from(sim: &Sim, id: ReplicaId) -> u64 {
+    let Some(log) = stored_log(sim, id) else { return 0 };
+    let end = committed_end(sim).min(log.end_offset());
+    let is_stale =
+        |offset: &u64| log.get(*offset).is_some_and(|entry| super::entry::is_superseded(sim, *offset, entry));
+    (0..end).rev().take_while(is_stale).last().unwrap_or(end)
+}
+
+/// All entries that are not committed, ordered by offset and term.
+pub fn segments(sim: &Sim) -> Vec<Segment> {
+    let mut runs = BTreeMap::new();
+    for (id, log) in sim.ids().filter_map(|id| Some((id, stored_log(sim, id)?))) {
+        let mut first = uncommitted_from(sim, id);
+        while let Some(term) = log.get(first).map(|entry| entry.epoch) {
+            let last = log.end_offset_for_epoch(term).end_offset.max(first + 1) - 1;
+            runs.extend(log.get(last).map(|entry| ((term, last), (first, entry))));
+            first = last + 1;
+        }
+    }
+    let mut all: Vec<Segment> = Vec::new();
+    for ((term, last), (first, entry)) in runs {
+        let first = all.last().filter(|it| it.entry.epoch == term).map_or(first, |it| first.max(it.last + 1));
+        all.push(Segment { first, last, entry, holders: holders(sim, last, entry) });
+    }
+    all.sort_by_key(|it| (it.first, it.entry.epoch));
+    all
+}
+
+/// Whether Raft's guarantees apply: no change endangers the log, safety has held, and the disks keep what they
+/// acknowledge.
+pub fn has_guarantees(sim: &Sim) -> bool {
+    let has_reliable_disks = !sim.has_lost_a_disk() && sim.ids().all(|id| sim.sync_interval_us(id) == 0);
+    sim.settings().protocol.protects_log(sim.replicas()) && sim.violations().is_empty() && has_reliable_disks
+}
+
+/// Whether the argument applies: the cluster [`has_guarantees`], no membership change is pending, and no write or
+/// message waits for work.
+pub fn is_provable(sim: &Sim) -> bool {
+    let changes_members = |id| {
+        let mut entries = (uncommitted_from(sim, id)..).map_while(|offset| stored_log(sim, id)?.get(offset));
+        entries.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }))
+    };
+    has_guarantees(sim) && !sim.ids().any(|id| changes_members(id) || sim.has_unfinished_work(id))
+}
+
+/// The cluster with all nodes restarted from their disks, whose configurations are then known.
+pub fn restarted(sim: &Sim) -> Sim {
+    let mut fork = sim.clone();
+    for replica in sim.ids().filter(|&id| sim.replica(id).is_none()) {
+        let _ = fork.apply(Placed::by_hand(fork.steps(), fork.now_us(), Command::Restart { replica, is_wiped: false }));
+    }
+    fork
+}
+
+/// Whether every future leader holds a segment, in a cluster that [`is_provable`].
+pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) -> bool {
+    let Some(voters) = holders.iter().find_map(|id| sim.votes(id)).map(|it| it.voters) else { return false };
+    let lacking: ReplicaSet = sim.ids().filter(|&id| !holders.contains(id)).collect();
+    // A KRaft leader loses the records that it has not flushed if it crashes.
+    let durable: ReplicaSet = holders
+        .iter()
+        .filter(|&id| sim.replica(id).is_none_or(|it| it.clone().stop(false).log().end_offset() > last))
+        .collect();
+    let others = voters.all().without(durable);
+    let is_threat = |id: ReplicaId| {
+        let later = sim.status(id).filter(|it| it.epoch > entry.epoch);
+        let may_lead = later.is_some_and(|status| match status.role {
+            RoleKind::Leader => sim.replica(id).is_some(),
+            // A holder may have voted before it received the entry, and moved on to a later term since.
+            RoleKind::Candidate => {
+                let moved_on =
+                    sim.ids().filter(|&it| sim.status(it).is_some_and(|it| it.epoch > status.epoch)).collect();
+                voters.is_majority(votes_cast(sim, status.epoch, |it| it == id).union(moved_on).union(others))
+            }
+            _ => false,
+        });
+        may_lead || stored_log(sim, id).is_some_and(|log| log.last_epoch() > entry.epoch)
+    };
+    let has_holding_leader =
+        |term| holders.iter().filter_map(|id| sim.status(id)).any(|it| (it.role, it.epoch) == (RoleKind::Leader, term));
+    let may_conflict = sim.flights().map(|(_, flight)| flight.message.summary()).any(|it| {
+        let may_truncate = it.traffic() == Traffic::Entries && it.verdict != Verdict::Refused
+            || sim.settings().protocol.family() != crate::raft::Family::PAPER && it.traffic() == Traffic::Quiet;
+        may_truncate && it.epoch > entry.epoch && !has_holding_leader(it.epoch)
+    });
+    !voters.all().is_empty() && !voters.is_majority(others) && !lacking.iter().any(is_threat) && !may_conflict
+}

@@ -1,0 +1,256 @@
+//! Which nodes can win an election, with whose votes, and what prevents the others.
+//!
+//! A node *can win* if it is elected when it times out first, again if necessary, and its messages arrive in time. Each
+//! candidate is judged by its own configuration (dissertation §4.1).
+
+use super::because::{Because, small};
+use super::trial::{Trial, is_counted, is_loyal_until_timer};
+use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
+use crate::sim::{PPM, Sim, WorkKind};
+
+/// The prospects of one node.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Prospect {
+    /// [`Because::Nothing`] if it can win.
+    pub because: Because,
+    /// The voters that it can count on.
+    pub votes: ReplicaSet,
+    /// The voters that vote for it only after they have timed out on a leader that is gone.
+    #[doc(hidden)]
+    pub after: ReplicaSet,
+}
+
+impl Prospect {
+    fn new(because: Because, votes: ReplicaSet) -> Self {
+        Self { because, votes, after: ReplicaSet::default() }
+    }
+}
+
+pub fn is_running(sim: &Sim, id: ReplicaId) -> bool {
+    sim.replica(id).is_some() && !sim.is_paused(id)
+}
+
+pub(crate) fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
+    !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM
+}
+
+/// The voters with which a node can exchange messages, itself included.
+#[must_use]
+pub fn reach(sim: &Sim, replica: ReplicaId, voters: Voters) -> ReplicaSet {
+    let responds = |id| is_running(sim, id) && delivers(sim, replica, id) && delivers(sim, id, replica);
+    voters.all().iter().filter(|&id| id == replica || responds(id)).collect()
+}
+
+/// The voters of a replica's configuration that no longer have the disk that it lists.
+pub fn wiped_voters(sim: &Sim, replica: &AnyReplica) -> ReplicaSet {
+    replica.votes().voters.all().iter().filter(|&id| !replica.counts_as_voter(id, sim.directory(id))).collect()
+}
+
+/// Whether the task of the timer that would start a node's next election was cancelled.
+pub fn is_timer_cancelled(sim: &Sim, id: ReplicaId) -> bool {
+    sim.raft_client(id).is_some_and(|client| {
+        client.replica().campaigns_on().is_some_and(|timer| client.waking().all(|(waking, _)| waking != timer))
+    })
+}
+
+/// The running voters whose own logs do not list them as voters yet.
+pub fn unaware_voters(sim: &Sim) -> ReplicaSet {
+    sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some_and(|it| !it.may_campaign())).collect()
+}
+
+/// Whether a node is a running leader, or keeps hearing from one.
+pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
+    let followed = sim.status(id).and_then(|status| status.leader);
+    followed.or_else(|| Some(sim.leader()?.0)).is_some_and(|leader| {
+        // A KRaft follower hears from its leader only in response to its own requests.
+        let is_pushed = sim.settings().protocol.family() == Family::PAPER;
+        let is_in_touch = id == leader || delivers(sim, leader, id) && (is_pushed || delivers(sim, id, leader));
+        is_running(sim, leader) && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader) && is_in_touch
+    })
+}
+
+/// The voters in later terms, if a leader has no commit quorum without them.
+pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
+    let (term, voters) = (sim.status(leader)?.epoch, sim.settings().protocol.committers(sim.votes(leader)?.voters));
+    let later: ReplicaSet =
+        voters.all().iter().filter(|&id| sim.status(id).is_some_and(|it| it.epoch > term)).collect();
+    (!later.is_empty() && !voters.is_majority(voters.all().without(later))).then_some(later)
+}
+
+/// A leader without a connected commit quorum whose messages keep resetting a follower's election timer.
+pub fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
+    let (protocol, status) = (&sim.settings().protocol, sim.status(id)?);
+    let leader = status.leader.filter(|&leader| sim.status(leader).is_some_and(|it| it.epoch == status.epoch))?;
+    let voters = protocol.committers(sim.votes(leader)?.voters);
+    let resets_timer = protocol.variants().all(|variant| variant != Variant::NoResetOnAppend);
+    (resets_timer && has_active_leader(sim, id) && !voters.is_majority(reach(sim, leader, voters))).then_some(leader)
+}
+
+/// Whether a node leads or may campaign, and `available` includes a majority of its own voters.
+pub(crate) fn has_quorum(sim: &Sim, id: ReplicaId, available: impl Fn(Voters) -> ReplicaSet) -> bool {
+    sim.replica(id).filter(|it| it.may_campaign() || it.status().role == RoleKind::Leader).is_some_and(|it| {
+        let voters = it.votes().voters;
+        voters.is_majority(available(voters).without(wiped_voters(sim, it)))
+    })
+}
+
+/// The nodes that have voted in `term` for a node that satisfies `is_for`.
+pub(super) fn votes_cast(sim: &Sim, term: u32, is_for: impl Fn(ReplicaId) -> bool) -> ReplicaSet {
+    sim.ids().filter(|&id| sim.status(id).is_some_and(|it| it.epoch == term && it.voted.is_some_and(&is_for))).collect()
+}
+
+/// Whether a node can be elected at `now_us`, in global microseconds.
+#[must_use]
+pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
+    let because = match sim.replica(id) {
+        None => Because::IsDown,
+        Some(_) if sim.is_paused(id) => Because::IsPaused,
+        Some(it) if it.status().role == RoleKind::Leader => Because::Leads,
+        Some(it) if !it.may_campaign() => Because::IsObserver,
+        Some(it) => return campaign_after_timeouts(sim, now_us, id, it),
+    };
+    Prospect::new(because, ReplicaSet::default())
+}
+
+/// Loyalty to a leader that is gone ends with a timeout, so it is not what prevents an election.
+fn campaign_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
+    let immediate = campaign(sim, now_us, id, candidate, ReplicaSet::default());
+    let refusing = match immediate.because {
+        Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => refusing,
+        // Under a variant, a voter may reject every term, so that the loyalty of a single other voter decides.
+        Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
+            reach(sim, id, candidate.votes().voters).without(immediate.votes).without(ReplicaSet::only(id))
+        }
+        _ => return immediate,
+    };
+    let never_times_out = |voter| is_timer_cancelled(sim, voter) && is_loyal_until_timer(sim, voter, id);
+    let lapsing: ReplicaSet =
+        refusing.iter().filter(|&voter| !has_active_leader(sim, voter) && !never_times_out(voter)).collect();
+    if lapsing.is_empty() {
+        return immediate;
+    }
+    let later = campaign(sim, now_us, id, candidate, lapsing);
+    Prospect { after: lapsing.intersection(later.votes), ..later }
+}
+
+fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsing: ReplicaSet) -> Prospect {
+    let (status, tally) = (candidate.status(), candidate.votes());
+    let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));
+    let wins = |votes| Prospect::new(too_slow(sim, now_us, id, votes).unwrap_or(Because::Nothing), votes);
+    let mut trial = Trial::new(sim, now_us, id, candidate, reach);
+    trial.let_time_out(lapsing);
+    if lapsing.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
+        trial.finish_current_round();
+        if trial.is_won() {
+            return wins(trial.supporters());
+        }
+    }
+    if let Some(set) = voters.lacking(reach) {
+        let because = Because::TooFewInReach { reach: reach.intersection(set.all()), need: small(set.majority()) };
+        return Prospect::new(because, reach);
+    }
+    // A round can end with the candidate learning one later term or its leader, so the number of rounds is bounded.
+    let mut obstacle = None;
+    for _ in 0..2 * sim.replicas() + 2 {
+        if !trial.run_round() || trial.is_won() {
+            break;
+        }
+        obstacle = rejection(sim, &trial, voters, reach);
+        if obstacle.is_some() && trial.with(Ballot::TermTaken).is_empty() {
+            break;
+        }
+    }
+    let votes = trial.supporters();
+    if !trial.is_won() {
+        return obstacle.unwrap_or_else(|| Prospect::new(Because::Unknown, votes));
+    }
+    let gone = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
+    let left = votes.without(gone).union(tally.granted);
+    match (wins(votes), voters.lacking(left)) {
+        (Prospect { because: Because::Nothing, .. }, Some(set)) if status.role == RoleKind::Candidate => {
+            Prospect::new(Because::VotesAreGone { gone, need: small(set.majority()) }, left)
+        }
+        (prospect, _) => prospect,
+    }
+}
+
+/// The rejections of the last round that deny the candidate a majority, the most lasting cause first.
+fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
+    let wiped = trial.with(Ballot::WrongDisk);
+    let votes = reach.without(wiped);
+    if let Some(set) = voters.lacking(votes) {
+        return Some(Prospect::new(Because::DisksReplaced { wiped, need: small(set.majority()) }, votes));
+    }
+    let (ahead, refusing) = (trial.with(Ballot::LogBehind), trial.with(Ballot::HasLeader));
+    if let Some(set) = voters.lacking(votes.without(ahead)) {
+        let rest = trial.supporters().intersection(votes.without(ahead)).intersection(set.all());
+        let because = Because::LogBehind { ahead, rest, need: small(set.majority()) };
+        return Some(Prospect::new(because, votes.without(ahead)));
+    }
+    let votes = votes.without(ahead).without(refusing);
+    voters.lacking(votes)?;
+    let mut leaders = refusing.iter().map(|id| sim.status(id).and_then(|status| status.leader));
+    let because = match leaders.next()? {
+        Some(leader) if leaders.all(|other| other == Some(leader)) => Because::OthersFollow { refusing, leader },
+        _ => Because::LeaseActive { refusing },
+    };
+    Some(Prospect::new(because, votes))
+}
+
+/// Compares the shortest round trip to a majority of `votes` with the longest time that the candidate waits (§5.6).
+fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<Because> {
+    let (candidate, clock) = (sim.replica(id)?, sim.clock(id));
+    let (tally, status) = (candidate.votes(), candidate.status());
+    let round_trip = |voter| {
+        if voter == id {
+            0
+        } else {
+            // The request waits for the candidate's sync, and the response for the voter's.
+            let one_way = |from, to| {
+                u64::from(sim.disk_settings(from).wait_us(WorkKind::Sync))
+                    + u64::from(sim.link(from, to).latency_min_us)
+            };
+            one_way(id, voter) + one_way(voter, id)
+        }
+    };
+    let within = |limit_us: u64| votes.iter().filter(|&voter| round_trip(voter) <= limit_us).collect::<ReplicaSet>();
+    let timeout_us = sim.settings().protocol.vote_timeout_us() * u64::from(PPM) / u64::from(clock.rate_ppm.max(1));
+    if tally.voters.is_majority(within(timeout_us)) {
+        return None;
+    }
+    if status.role == RoleKind::Candidate {
+        // The user may have delivered messages early or delayed the timer, so the current election can still succeed.
+        let deadline_us = clock.global_us(candidate.timers().deadline_us(candidate.campaigns_on()?));
+        let arriving = sim.flights().filter(|(key, flight)| {
+            key.to == id && key.at_us < deadline_us && is_counted(sim, now_us, id, key.from, &flight.message)
+        });
+        let in_time = tally.granted.union(arriving.map(|(key, _)| key.from).collect());
+        if tally.voters.is_majority(in_time.union(within(deadline_us.saturating_sub(now_us)))) {
+            return None;
+        }
+    }
+    let round_trip_us = votes.iter().map(round_trip).filter(|&us| tally.voters.is_majority(within(us))).min()?;
+    Some(Because::TooSlow { round_trip_us, timeout_us })
+}
+
+/// Groups the nodes by their prospects. Observers are in no group.
+pub(super) fn standings(sim: &Sim, now_us: u64) -> Because {
+    let [mut leading, mut free, mut stopped, mut apart, mut behind, mut refused] = [ReplicaSet::default(); 6];
+    for id in sim.ids() {
+        let group = match prospect(sim, now_us, id).because {
+            Because::Leads => &mut leading,
+            Because::Nothing | Because::VotesAreGone { .. } => &mut free,
+            Because::IsDown | Because::IsPaused if sim.is_voter(id) => &mut stopped,
+            Because::TooFewInReach { .. } | Because::DisksReplaced { .. } | Because::TooSlow { .. } => &mut apart,
+            Because::LogBehind { .. } => &mut behind,
+            Because::OthersFollow { .. } | Because::LeaseActive { .. } => &mut refused,
+            _ => continue,
+        };
+        group.insert(id);
+    }
+    let candidates = free.union(apart).union(behind).union(refused);
+    let need = candidates.iter().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.majority()).max();
+    let need = small(need.unwrap_or_else(|| sim.voters().majority()));
+    Because::Standings { leading, free, stopped, apart, behind, refused, need }
+}

@@ -1,0 +1,115 @@
+//! Which nodes hold a log entry, and whether it is committed. An entry is identified by its offset and its term.
+
+use super::because::{Because, small};
+use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet};
+use crate::sim::Sim;
+
+/// The payloads differ only if a safety rule is disabled.
+pub fn is_same(one: Entry, other: Entry) -> bool {
+    (one.epoch, one.payload) == (other.epoch, other.payload)
+}
+
+/// A node's log, in memory or on its disk.
+pub fn stored_log(sim: &Sim, id: ReplicaId) -> Option<&Log> {
+    sim.log(id).or_else(|| sim.disk_log(id))
+}
+
+/// The entry that a node holds at an offset. A snapshot holds the committed entries that it covers (§7).
+#[must_use]
+pub fn entry_on(sim: &Sim, id: ReplicaId, offset: u64) -> Option<Entry> {
+    let log = stored_log(sim, id)?;
+    if offset < log.start().end_offset { committed_entry(sim, offset) } else { log.get(offset) }
+}
+
+fn knows_commit(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
+    sim.replica(id).is_some_and(|it| offset < it.status().committed.unwrap_or(0).max(it.log().start().end_offset))
+}
+
+/// The committed entry at an offset. A commit index from a custom initial state counts too.
+pub fn committed_entry(sim: &Sim, offset: u64) -> Option<Entry> {
+    let mut informed = sim.ids().filter(|&id| knows_commit(sim, id, offset));
+    sim.ever_committed(offset).or_else(|| informed.find_map(|id| sim.log(id)?.get(offset)))
+}
+
+/// The entry that an offset alone refers to: the committed one, or else the leader's, or else the one with the latest term.
+#[must_use]
+pub fn entry_at(sim: &Sim, offset: u64) -> Option<Entry> {
+    committed_entry(sim, offset)
+        .or_else(|| entry_on(sim, sim.leader()?.0, offset))
+        .or_else(|| sim.ids().filter_map(|id| entry_on(sim, id, offset)).max_by_key(|entry| entry.epoch))
+}
+
+/// The nodes that hold an entry, whether or not they are running.
+#[must_use]
+pub fn holders(sim: &Sim, offset: u64, entry: Entry) -> ReplicaSet {
+    sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|it| is_same(it, entry))).collect()
+}
+
+/// The voters that hold an entry.
+pub(super) fn voting_holders(sim: &Sim, offset: u64, entry: Entry) -> ReplicaSet {
+    holders(sim, offset, entry).iter().filter(|&id| sim.is_voter(id)).collect()
+}
+
+/// How many voters have an entry in their logs. The disk of a node that is down counts too.
+#[must_use]
+pub fn copies(sim: &Sim, offset: u64, entry: Entry) -> u32 {
+    voting_holders(sim, offset, entry).len()
+}
+
+/// Whether an entry can never be committed: another entry is committed at its offset, or one of a later term before it.
+#[must_use]
+pub fn is_superseded(sim: &Sim, offset: u64, entry: Entry) -> bool {
+    committed_entry(sim, offset).map_or(entry.epoch < sim.committed_log().last_epoch(), |it| !is_same(it, entry))
+}
+
+/// The voters that a leader knows to hold its entry at an offset.
+pub fn acknowledged(sim: &Sim, leader: ReplicaId, offset: u64) -> ReplicaSet {
+    let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
+    peers.iter().filter(|it| it.is_voter && it.matched.is_some_and(|end| end > offset)).map(|it| it.id).collect()
+}
+
+/// Whether an entry is committed, and if not, why.
+#[must_use]
+pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> Because {
+    let holders = holders(sim, offset, entry);
+    if holders.iter().any(|id| knows_commit(sim, id, offset)) {
+        return Because::IsCommitted { holders };
+    }
+    let leading = sim.leader().and_then(|(id, _)| Some((id, sim.replica(id)?.commits_from()?)));
+    if committed_entry(sim, offset).is_some_and(|it| is_same(it, entry)) {
+        return match leading {
+            Some((leader, epoch_start)) if holders.contains(leader) && offset < epoch_start => {
+                Because::WasCommitted { leader, epoch_start }
+            }
+            _ if holders.is_empty() => Because::NoSuchEntry,
+            _ => Because::IsCommitted { holders },
+        };
+    }
+    let Some((leader, epoch_start)) = leading else { return Because::NoLeader { holders } };
+    if !holders.contains(leader) {
+        return Because::NotInTheLeadersLog { leader };
+    }
+    let told = acknowledged(sim, leader, offset);
+    match sim.committers().lacking(told) {
+        Some(set) => Because::TooFewHaveIt { told: told.intersection(set.all()), need: small(set.majority()) },
+        None if offset < epoch_start => Because::OfAnOlderEpoch { leader, epoch_start },
+        None => Because::Unknown,
+    }
+}
+
+/// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from there on.
+pub(super) fn divergence(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
+    while start < end {
+        let middle = start.midpoint(end);
+        match (entry_on(sim, leader, middle), entry_on(sim, id, middle)) {
+            (Some(one), Some(other)) if is_same(one, other) => start = middle + 1,
+            _ => end = middle,
+        }
+    }
+    start
+}
+
+/// Whether the rule of §5.4.2 is disabled, so that enough replicas also commit an entry of an earlier term.
+pub fn commits_older_by_count(sim: &Sim) -> bool {
+    sim.settings().protocol.switched_off().iter().any(|rule| ["count_own_term", "own_epoch"].contains(rule))
+}

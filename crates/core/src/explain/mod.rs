@@ -1,0 +1,232 @@
+//! Finds out why something happened. The answers are codes with arguments; the room `text` makes sentences of them.
+//!
+//! The trace of a step has many lines. [`explain`] picks those that the sentence about the step needs: what caused the
+//! step, the note that says why, and the change of a role, if there was one.
+//!
+//! Holds always: each step has exactly one explanation.
+
+mod ask;
+mod because;
+#[doc(hidden)]
+pub mod dead_end;
+#[doc(hidden)]
+pub mod durability;
+mod election;
+mod entry;
+mod moment;
+mod reason;
+#[doc(hidden)]
+pub mod slow_work;
+#[doc(hidden)]
+pub mod stall;
+mod trial;
+
+pub use ask::{Question, ask};
+pub use because::Because;
+pub use election::{Prospect, prospect, reach};
+pub(crate) use election::{delivers, has_quorum};
+#[doc(hidden)]
+pub use election::{
+    deposing_voters, has_active_leader, is_running, is_timer_cancelled, suppressing_leader, unaware_voters,
+    wiped_voters,
+};
+#[doc(hidden)]
+pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same, stored_log};
+pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
+pub use moment::{Change, Headline, Write, change, headline};
+pub use reason::{Reason, reason};
+pub(crate) use trial::is_loyal_until_timer;
+
+use crate::raft::{
+    AnyKind, AnyNote, Fault, MessageSummary, NoteSummary, ReplicaId, RequestError, TaskKind, Theme, Timer,
+};
+use crate::sim::{Alarm, CallNote, Command, EventName, StepTrace, TraceEvent, What};
+
+/// What caused a step.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Trigger {
+    /// Nothing: the run is at its start.
+    Began,
+    /// Somebody carried out a command.
+    Command(Command),
+    /// A message arrived.
+    Delivery {
+        from: ReplicaId,
+        to: ReplicaId,
+        /// Its number on its link.
+        number: u32,
+        summary: MessageSummary<AnyKind>,
+        /// Whether the message is lost because its receiver does not run.
+        is_wasted: bool,
+    },
+    /// A timer went off.
+    Timer { replica: ReplicaId, timer: Timer },
+    /// An executor ran a task that was waiting and belongs to no timer.
+    Task {
+        /// The node whose executor ran it.
+        replica: ReplicaId,
+        /// The kind of the task; unknown until it has run.
+        kind: Option<TaskKind>,
+    },
+    /// A client's alarm went off.
+    Client {
+        /// The client, counted from 0.
+        client: u8,
+        alarm: Alarm,
+    },
+}
+
+/// Everything that the sentence about a step needs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Explanation {
+    /// What caused the step.
+    pub trigger: Trigger,
+    /// The note that says why, and the node that made it.
+    pub why: Option<(ReplicaId, AnyNote)>,
+    /// The note about what followed from that, and its node. `None` if the first note says enough.
+    pub then: Option<(ReplicaId, AnyNote)>,
+    /// The fault that stopped a replica.
+    pub fault: Option<(ReplicaId, Fault)>,
+    /// Why a replica refused a request of its user.
+    pub refused: Option<(ReplicaId, RequestError)>,
+    /// What happened to requests of clients, each with the client or the node where it happened.
+    pub calls: Vec<(ReplicaId, CallNote)>,
+    /// How many messages the step sent.
+    pub sent: usize,
+    /// Whether some tasks of the step have not run yet.
+    pub is_open: bool,
+}
+
+/// Explains a step from its trace; `is_open` says that the trace is not complete yet.
+#[must_use]
+pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
+    explain_step(StepTrace::new(trace, &[]), is_open)
+}
+
+/// Like [`explain`], for a complete trace. [`Trigger`] cannot hold an extended action, so one counts as a task of its node.
+#[doc(hidden)]
+pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
+    let trace = step.events;
+    let trigger = trace
+        .iter()
+        .find_map(|event| match event.what {
+            What::Command(command) => Some(Trigger::Command(command)),
+            What::Delivered { from, number, summary, is_wasted } => {
+                Some(Trigger::Delivery { from, to: event.replica, number, summary, is_wasted })
+            }
+            What::Fired { event: EventName::Timer { replica, timer, .. } } => Some(Trigger::Timer { replica, timer }),
+            What::Fired { event: EventName::Client { client, alarm, .. } } => Some(Trigger::Client { client, alarm }),
+            What::Fired { event: EventName::Task { replica, .. } } => Some(Trigger::Task {
+                replica,
+                kind: trace.iter().find_map(|event| match event.what {
+                    What::Task { kind, .. } => Some(kind),
+                    _ => None,
+                }),
+            }),
+            _ => None,
+        })
+        .unwrap_or(Trigger::Began);
+    let trigger = step.action().map_or(trigger, |action| Trigger::Task { replica: action.place(), kind: None });
+    let notes = trace.iter().filter_map(|event| match event.what {
+        What::Note(note) => Some((event.replica, note)),
+        _ => None,
+    });
+    let all: Vec<_> = notes.map(|(id, note)| (id, note, note.summary())).collect();
+    let role = all.iter().rev().find(|(.., summary)| summary.theme == Theme::Role).copied();
+    let others = all.iter().filter(|(.., summary)| summary.theme != Theme::Role);
+    let other = others.max_by_key(|(.., summary)| summary.weight).copied();
+    let line = |part: Option<(ReplicaId, AnyNote, NoteSummary)>| part.map(|(id, note, _)| (id, note));
+    let (why, then) = match (role, other.map(|(.., summary)| summary.theme)) {
+        _ if matches!(trigger, Trigger::Began) => (None, None),
+        // The counted answer is the reason for the new role.
+        (Some(_), Some(Theme::Count)) => (line(other), line(role)),
+        // The node first took over the higher epoch, and then answered the candidate or the new leader.
+        (Some(_), Some(Theme::Vote | Theme::VoteRefused | Theme::Log | Theme::Cut | Theme::Refusal)) => {
+            (line(role), line(other))
+        }
+        (Some(_), _) => (line(role), None),
+        // The node appended entries, and learned in the same step that more entries are committed.
+        (None, Some(Theme::Commit)) => {
+            let log = all.iter().rev().find(|(.., summary)| matches!(summary.theme, Theme::Log | Theme::Cut)).copied();
+            if log.is_some() { (line(log), line(other)) } else { (line(other), None) }
+        }
+        (None, _) => (line(other), None),
+    };
+    let fault = trace.iter().find_map(|event| match event.what {
+        What::Failed(fault, _) => Some((event.replica, fault)),
+        _ => None,
+    });
+    let refused = trace.iter().find_map(|event| match event.what {
+        What::Refused(why) => Some((event.replica, why)),
+        _ => None,
+    });
+    let call = |event: &TraceEvent| match event.what {
+        What::Call(note) => Some((event.replica, note)),
+        _ => None,
+    };
+    let calls = trace.iter().filter_map(call).collect();
+    let sent = trace.iter().filter(|event| matches!(event.what, What::Sent { .. })).count();
+    Explanation { trigger, why, then, fault, refused, calls, sent, is_open }
+}
+
+/// Whether a step fired a node's timer by hand, directly or by running the timer's task.
+#[doc(hidden)]
+pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
+    let runs_timer = || trace.iter().any(|it| matches!(it.what, What::Task { kind: TaskKind::Timer(_), .. }));
+    trace.iter().any(|event| match event.what {
+        What::Command(Command::RunNow { event: EventName::Timer { .. } }) => true,
+        What::Command(Command::RunNow { event: EventName::Task { .. } }) => runs_timer(),
+        _ => false,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::RoleKind;
+    use crate::raft::kraft::{Cause, MessageKind, Note};
+    use crate::raft::{Either, LogEnd, Verdict};
+
+    #[test]
+    fn a_vote_is_told_after_the_epoch_and_an_election_after_the_count() {
+        let event = |what| TraceEvent { at_us: 0, replica: ReplicaId(1), what };
+        let summary =
+            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::Asks, entries: 0 };
+        let delivered = What::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };
+        let became = |to, cause| {
+            What::Note(Either::KRaft(Note::Became {
+                from: Some(RoleKind::Candidate),
+                to,
+                epoch: 1,
+                cause,
+                leader: None,
+            }))
+        };
+        let granted = What::Note(Either::KRaft(Note::Granted {
+            to: ReplicaId(0),
+            epoch: 1,
+            pre_vote: false,
+            theirs: LogEnd { epoch: 0, end: 0 },
+            ours: LogEnd { epoch: 0, end: 0 },
+        }));
+        let vote = explain(
+            &[event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)],
+            false,
+        );
+        assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
+        assert!(matches!(vote.then, Some((_, Either::KRaft(Note::Granted { .. })))));
+        let counted = What::Note(Either::KRaft(Note::Counted {
+            from: ReplicaId(0),
+            granted: true,
+            pre_vote: false,
+            have: 2,
+            need: 2,
+        }));
+        let election = explain(
+            &[event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))],
+            false,
+        );
+        assert!(matches!(election.why, Some((_, Either::KRaft(Note::Counted { .. })))));
+        assert!(matches!(election.then, Some((_, Either::KRaft(Note::Became { to: RoleKind::Leader, .. })))));
+    }
+}

@@ -1,0 +1,140 @@
+//! Why a node is in its present state, for example why it leads. The menu of a node begins with the sentence for it.
+
+use super::because::Because;
+use super::election::{deposing_voters, prospect, reach, wiped_voters};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::sim::Sim;
+
+/// Why a node is in its present state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reason {
+    /// The node does not run. Its disk still holds its epoch and its log.
+    Down {
+        epoch: u32,
+        /// How many entries the log has.
+        entries: u64,
+    },
+    /// The node is paused: it runs no task, and messages to it wait.
+    Paused,
+    /// The node leads, and it can exchange messages with a majority.
+    Leads {
+        /// How many voters are a majority.
+        need: u32,
+        /// How many nodes have a vote.
+        of: u32,
+    },
+    /// The node leads, but it can exchange messages with less than a majority, so it can commit nothing.
+    LeadsInVain {
+        /// The voters that it can reach, itself not included.
+        with: ReplicaSet,
+        /// How many nodes have a vote.
+        of: u32,
+    },
+    /// The node leads an old epoch, because it has not heard of the later one.
+    LeftBehind {
+        /// The later epoch.
+        epoch: u32,
+    },
+    /// The node asks for votes.
+    Asks {
+        /// How many votes it has.
+        votes: u32,
+        /// How many votes it needs.
+        need: u32,
+    },
+    /// The node asks for votes but cannot win this term: too many voters have voted for others.
+    CannotWin,
+    /// The node follows this leader and can reach it.
+    Follows(ReplicaId),
+    /// The node is an observer: it copies the log and has no vote.
+    Observes {
+        /// Who has one, by the leader's log.
+        voters: ReplicaSet,
+    },
+    /// The node hears no leader. It will ask for votes when its election timeout ends.
+    Waits,
+    /// The node hears no leader, and the others would not elect it now.
+    WouldLose {
+        /// Whether the node can reach too few voters. Otherwise too many of them have a more up-to-date log.
+        is_apart: bool,
+    },
+    /// The node led and has resigned.
+    Resigned,
+    /// The node asks whether it would be elected.
+    AsksPreVotes { votes: u32, need: u32 },
+    /// The node cannot win because of the election restriction (§5.4.1). Logs are given as (last term, end offset).
+    LogBehind {
+        own: (u32, u64),
+        /// The voters that reject it.
+        ahead: ReplicaSet,
+        /// The least up-to-date of their logs.
+        theirs: (u32, u64),
+    },
+    /// The node is an observer because its disk has a new directory id (KIP-853).
+    NewDisk,
+    /// The node leads during a membership change, and needs a majority of these voters that it cannot reach.
+    LacksMajorityOf(ReplicaSet),
+}
+
+impl Reason {
+    #[doc(hidden)]
+    pub fn log_behind(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> Self {
+        let last = |id| sim.log(id).map_or((0, 0), |log| log.last());
+        Self::LogBehind { own: last(id), ahead, theirs: ahead.iter().map(last).min().unwrap_or_default() }
+    }
+}
+
+#[must_use]
+pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
+    let Some(replica) = sim.replica(id) else {
+        let epoch = sim.status(id).map_or(0, |status| status.epoch);
+        return Reason::Down { epoch, entries: sim.disk_log(id).map_or(0, |log| log.end_offset()) };
+    };
+    if sim.is_paused(id) {
+        return Reason::Paused;
+    }
+    let (status, votes) = (replica.status(), replica.votes());
+    let voters = votes.voters;
+    let compares_as_usual = !sim.settings().protocol.changes_log_comparison();
+    let because = || prospect(sim, sim.now_us(), id).because;
+    match status.role {
+        RoleKind::Leader => {
+            let voters = sim.settings().protocol.committers(voters);
+            let deposing = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
+            let latest = deposing.map(|it| it.epoch).fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
+            let (reach, of) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
+            match voters.lacking(reach) {
+                _ if latest > status.epoch => Reason::LeftBehind { epoch: latest },
+                Some(set) if set != voters || !voters.contains(id) => Reason::LacksMajorityOf(set.all()),
+                Some(_) => Reason::LeadsInVain { with: reach.without(ReplicaSet::only(id)), of },
+                None => Reason::Leads { need: voters.needed_with(ReplicaSet::default()), of },
+            }
+        }
+        RoleKind::Candidate | RoleKind::Prospective => {
+            let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
+            match because() {
+                Because::VotesAreGone { .. } => Reason::CannotWin,
+                Because::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
+                _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
+                _ => Reason::Asks { votes, need },
+            }
+        }
+        _ if !sim.voters().contains(id) => Reason::Observes { voters: sim.voters().all() },
+        _ if !sim.is_voter(id) => Reason::NewDisk,
+        RoleKind::Resigned => Reason::Resigned,
+        RoleKind::Follower | RoleKind::Unattached => {
+            let leads = |&leader: &ReplicaId| {
+                reach(sim, id, Voters::new(ReplicaSet::only(leader))).contains(leader)
+                    && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader)
+            };
+            if let Some(leader) = status.leader.filter(leads) {
+                return Reason::Follows(leader);
+            }
+            match because() {
+                Because::TooFewInReach { .. } | Because::DisksReplaced { .. } => Reason::WouldLose { is_apart: true },
+                Because::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
+                _ => Reason::Waits,
+            }
+        }
+    }
+}

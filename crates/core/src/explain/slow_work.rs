@@ -1,0 +1,83 @@
+//! Finds the nodes whose work is slow compared with the protocol's timeouts.
+
+use super::election::is_running;
+use crate::executor::MICROS_PER_MILLI;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::{Sim, WorkKind};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slowness {
+    Stalled,
+    Duration(WorkKind),
+}
+
+/// Nodes that are slow for the same reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SlowNodes {
+    pub nodes: ReplicaSet,
+    pub slowness: Slowness,
+    /// The longest of their durations for that work.
+    pub duration_us: u32,
+}
+
+/// A quarter of the shortest timeout. An election takes two syncs and a round trip.
+fn threshold_us(sim: &Sim) -> u64 {
+    u64::from(sim.settings().protocol.timing().shortest_timeout_ms) * MICROS_PER_MILLI / 4
+}
+
+/// The work in progress, if it is long, or if tasks have been waiting for long.
+pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
+    sim.work_event(id).filter(|_| is_running(sim, id))?;
+    let node = sim.node_work(id, now_us);
+    let waited_us = node.ready.first().map_or(0, |task| now_us - task.due_us);
+    let mut all = node.busy.into_iter().chain(node.background_sync);
+    let kind = all.find(|work| waited_us.max(work.end_us - work.start_us) >= threshold_us(sim))?.kind;
+    if kind != WorkKind::Apply && node.stalled_until_us.is_some() {
+        return Some(Slowness::Stalled);
+    }
+    (sim.disk_settings(id).wait_us(kind) > 0).then_some(Slowness::Duration(kind))
+}
+
+/// The longest delay that a node's work in progress or its next write causes, if that is long. Future applies and
+/// snapshots count only if the cluster `commits`.
+pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, commits: bool) -> Option<(u64, Slowness)> {
+    let current = current_slowness(sim, now_us, id);
+    let is_stalled = sim.stalled_until_us(id, now_us).is_some() && sim.sync_interval_us(id) == 0;
+    if is_stalled || current == Some(Slowness::Stalled) {
+        return is_running(sim, id).then_some((u32::MAX.into(), Slowness::Stalled));
+    }
+    let of = |kind| {
+        let (slowness, wait_us) = (Slowness::Duration(kind), u64::from(sim.disk_settings(id).wait_us(kind)));
+        if current == Some(slowness) {
+            let node = sim.node_work(id, now_us);
+            let waited_us = node.ready.first().map_or(0, |task| now_us - task.due_us);
+            let busy_us = node.busy.filter(|it| it.kind == kind).map_or(0, |it| it.end_us - it.start_us);
+            return Some((wait_us.max(waited_us).max(busy_us), slowness));
+        }
+        let is_used = match kind {
+            WorkKind::Apply => commits && sim.committed_log().end_offset() > 0,
+            WorkKind::Snapshot => commits && sim.latest_snapshot(id).is_some(),
+            _ => true,
+        };
+        (is_used && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
+    };
+    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(of).max_by_key(|it| it.0)
+}
+
+/// The reason for a node's [longest delay](delay_us).
+pub fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
+    delay_us(sim, now_us, id, true).map(|it| it.1)
+}
+
+impl SlowNodes {
+    /// The nodes that are slow like the leader, or else like the first slow node.
+    pub fn find(sim: &Sim, of: impl Fn(ReplicaId) -> Option<Slowness>) -> Option<Self> {
+        let slowness = sim.leader().map(|(leader, _)| leader).into_iter().chain(sim.ids()).find_map(&of)?;
+        let nodes: ReplicaSet = sim.ids().filter(|&id| of(id) == Some(slowness)).collect();
+        let duration_us = match slowness {
+            Slowness::Stalled => 0,
+            Slowness::Duration(kind) => nodes.iter().map(|id| sim.disk_settings(id).wait_us(kind)).max()?,
+        };
+        Some(Self { nodes, slowness, duration_us })
+    }
+}

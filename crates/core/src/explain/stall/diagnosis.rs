@@ -1,0 +1,121 @@
+//! What is reported about a stall, and what it is derived from.
+
+use crate::explain::slow_work::SlowNodes;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::{Action, Mark, Placed};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stall {
+    pub symptom: Symptom,
+    pub cause: Cause,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Symptom {
+    /// Follows from the state. The others are observed.
+    CannotCommit,
+    NoLeader,
+    UnstableLeader,
+    NoCommits,
+}
+
+/// One of the two voter sets of a joint configuration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum JointSet {
+    Old,
+    New,
+}
+
+/// What restores communication between nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repair {
+    Start { down: ReplicaSet, paused: ReplicaSet },
+    HealPartition,
+    RestoreLinks,
+    ReduceLoss,
+}
+
+/// Why a cluster has stalled. Durations are in milliseconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cause {
+    TooFewRunning {
+        running: u32,
+        need: u32,
+        set: Option<JointSet>,
+        repair: Repair,
+    },
+    LostDisks(ReplicaSet),
+    Partitioned,
+    Disconnected(Repair),
+    /// The leader's messages still suppress elections.
+    IsolatedLeader {
+        leader: ReplicaId,
+        has_check_quorum: bool,
+        repair: Repair,
+    },
+    /// The leader is isolated, and nothing is known to keep the other nodes from replacing it.
+    NoSuccessor {
+        leader: ReplicaId,
+        repair: Repair,
+    },
+    /// Every node that can reach a majority has an outdated log.
+    OutdatedLog {
+        node: ReplicaId,
+        ahead: ReplicaSet,
+        repair: Repair,
+    },
+    UnawareVoters(ReplicaSet),
+    Disruptive {
+        leader: ReplicaId,
+        node: ReplicaId,
+        has_pre_vote: bool,
+        repair: Repair,
+    },
+    RemovedNode(ReplicaId),
+    SlowWork(SlowNodes),
+    Latency {
+        round_trip: u64,
+        timeout: u32,
+    },
+    /// The leader lasts, so no timeout is at fault.
+    SlowAcknowledgements {
+        round_trip: u64,
+    },
+    /// The heartbeat interval, or the time that a Fetch waits at the leader, against the timeout that it must beat.
+    IdleInterval {
+        interval: u32,
+        timeout: u32,
+    },
+    NarrowTimeouts {
+        spread: u32,
+    },
+    Clocks(ReplicaSet),
+    Loss {
+        percent: u32,
+    },
+    CancelledTimers(ReplicaSet),
+    OlderEntries,
+    /// Followers that have lost entries, under a behaviour that does not repair them.
+    Unrepaired {
+        nodes: ReplicaSet,
+        leader: ReplicaId,
+    },
+    /// A node's outdated leader hint sends a client round a loop of nodes that excludes the leader.
+    MisdirectedClient {
+        client: u8,
+        by: ReplicaId,
+        to: ReplicaId,
+    },
+    DisconnectedClient {
+        client: u8,
+        repair: Repair,
+    },
+}
+
+/// The past of a run up to the moment that is examined.
+#[derive(Clone, Copy)]
+pub struct Past<'a> {
+    pub now_us: u64,
+    pub marks: &'a [Mark],
+    pub commands: &'a [Placed<Action>],
+}

@@ -1,0 +1,36 @@
+//! Detects that a cluster makes no progress, and finds the cause.
+//!
+//! A cluster without a connected majority is reported at once. Any other stall is reported only after it has been
+//! observed for some time, and only if a cause is found.
+
+mod connectivity;
+mod diagnosis;
+mod protocol;
+mod symptom;
+mod timing;
+
+use crate::sim::Sim;
+pub(crate) use connectivity::abandoned_leader;
+pub use diagnosis::{Cause, JointSet, Past, Repair, Stall, Symptom};
+pub(crate) use symptom::WINDOW_TIMEOUTS;
+
+/// The stall of a cluster in which too few voters are running.
+pub fn without_quorum(sim: &Sim) -> Option<Stall> {
+    connectivity::cause(sim).map(|cause| Stall { symptom: Symptom::CannotCommit, cause })
+}
+
+/// Whether a cluster makes no progress, for whatever reason.
+pub(crate) fn has_symptom(sim: &Sim, past: Past<'_>) -> bool {
+    connectivity::prevents_commits(sim) || symptom::observe(sim, past).is_some()
+}
+
+pub fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {
+    if connectivity::prevents_commits(sim) {
+        return without_quorum(sim);
+    }
+    let symptom = symptom::observe(sim, past)?;
+    // The other causes assume the standard rules.
+    let is_standard = sim.settings().protocol.variants().next().is_none();
+    let cause = connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom).filter(|_| is_standard))?;
+    Some(Stall { symptom, cause })
+}

@@ -1,0 +1,150 @@
+//! A student's attempt at a challenge: its case and seed, its setting, the hint on display and its failure.
+
+use super::{Challenge, Help, Outcome};
+use crate::executor::NEVER;
+use crate::session::Session;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Attempt {
+    /// The definition that this attempt uses.
+    pub challenge: Challenge,
+    seed: u64,
+    /// The challenge with all its cases.
+    whole: Challenge,
+    /// Whether the attempt is for an assignment that predates the cases.
+    is_fixed: bool,
+    /// Selects one of [`Challenge::rounds`].
+    round: usize,
+    pub help: Help,
+    pub setting: usize,
+    /// The number of the hint on display, from 1.
+    pub hint: usize,
+    /// The position at which the attempt failed, and why. Playing on does not revive it; going back does.
+    failure: Option<(u64, Outcome)>,
+}
+
+impl Attempt {
+    pub fn new(challenge: Challenge, round: usize) -> Self {
+        let (whole, help) = (challenge.clone(), Help::default());
+        let mut attempt =
+            Self { challenge, seed: 0, whole, is_fixed: false, round, help, setting: 0, hint: 0, failure: None };
+        attempt.select(round, false);
+        attempt
+    }
+
+    fn select(&mut self, round: usize, is_fixed: bool) {
+        let rounds = self.whole.rounds(is_fixed);
+        if let Some((challenge, seed)) = round.checked_rem(rounds.len()).map(|index| rounds[index]) {
+            (self.challenge, self.seed, self.round) = (challenge.clone(), seed, round);
+        }
+    }
+
+    fn select_seed(&mut self, seed: u64) {
+        for is_fixed in [false, true] {
+            if let Some(round) = self.whole.rounds(is_fixed).iter().position(|it| it.1 == seed) {
+                return self.select(round, is_fixed);
+            }
+        }
+    }
+
+    pub const fn seed(&self) -> u64 {
+        self.seed
+    }
+
+    pub const fn has_cases(&self) -> bool {
+        !self.whole.cases.is_empty()
+    }
+
+    /// Gives the attempt to a student, with the help that they have had so far.
+    pub fn assign(&mut self, round: usize, is_fixed: bool, help: Help) {
+        (self.is_fixed, self.help) = (is_fixed, help);
+        self.select(round, is_fixed);
+        self.skip_shown();
+    }
+
+    /// Moves on to a case whose solution has not been shown, if one is left.
+    pub fn skip_shown(&mut self) {
+        for _ in 0..self.whole.cases.len() {
+            if self.help.shown.contains(&self.seed) {
+                self.select(self.round + 1, self.is_fixed);
+            }
+        }
+    }
+
+    /// Returns to the case whose solution was shown last.
+    pub fn return_to_shown(&mut self) {
+        if let Some(&seed) = self.help.shown.last() {
+            self.select_seed(seed);
+        }
+    }
+
+    /// Shows the next of `count` hints, or hides the last one.
+    pub fn next_hint(&mut self, count: usize) {
+        self.hint = (self.hint + 1) % (count + 1);
+        self.help.hints = self.help.hints.max(self.hint);
+    }
+
+    pub fn start(&self) -> Option<Session> {
+        self.challenge.start(self.setting, self.seed())
+    }
+
+    /// The solution's run at the start of the challenge. Its end is the known future.
+    pub fn solution(&self) -> Option<Session> {
+        let start = self.challenge.start(self.challenge.setting, self.seed())?.position();
+        let (mut session, _) = self.challenge.solve(self.seed())?;
+        session.seek(start);
+        session.look_back();
+        Some(session)
+    }
+
+    /// Starts again with the same seed.
+    pub const fn choose(&mut self, setting: usize) {
+        (self.setting, self.failure) = (setting, None);
+    }
+
+    /// Starts again with the next case or seed. The hint is hidden, because it could give the new case away.
+    pub fn retry(&mut self) {
+        self.select(self.round + 1, self.is_fixed);
+        self.hint = 0;
+        self.choose(0);
+    }
+
+    /// Takes the seed and the setting from a stored attempt.
+    pub fn adopt(&mut self, session: &Session) {
+        self.select_seed(session.base().seed);
+        self.setting = self.challenge.setting_of(session.base()).unwrap_or(0);
+    }
+
+    pub fn failure(&self) -> Option<Outcome> {
+        self.failure.map(|(_, outcome)| outcome)
+    }
+
+    /// Judges the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
+    /// action is left and waiting would not solve it.
+    pub fn watch(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
+        self.failure.take_if(|(position, _)| session.position() < *position);
+        if self.failure.is_some() {
+            return None;
+        }
+        let is_stuck = || {
+            is_paused
+                && self.challenge.actions_left(session) == Some(0)
+                && self.challenge.wait(&mut session.clone()) != Outcome::Solved
+        };
+        let outcome = self.challenge.judge(session).or_else(|| is_stuck().then_some(Outcome::OutOfActions))?;
+        self.failure = (outcome != Outcome::Solved).then_some((session.position(), outcome));
+        Some(outcome)
+    }
+
+    /// The position to which the run plays after an action: to the goal if no further action is needed, and otherwise
+    /// for one turn. A new setting plays to its outcome, unless the student has a number of actions to take.
+    pub fn turn_end(&self, session: &Session) -> u64 {
+        let Challenge { actions, turn_ms, .. } = self.challenge;
+        let is_new_setting = actions == 0 && session.to_undo().is_none();
+        let until_us = if is_new_setting { NEVER } else { session.playhead_us() + turn_ms * 1_000 };
+        let mut future = session.clone();
+        let outcome = self.challenge.play(&mut future, until_us);
+        let end = future.position();
+        if outcome.is_none() && self.challenge.wait(&mut future) == Outcome::Solved { future.position() } else { end }
+    }
+}

@@ -1,0 +1,223 @@
+//! The challenge that ends a lesson: a goal to reach on a live cluster, with a limited set of actions.
+//!
+//! A challenge is a run of scheduled actions, so it works with any seed. The actions before `start_ms` set up the
+//! cluster. The later ones are either faults that happen to the student, or the solution. [`Challenge::judge`] looks only
+//! at the run, so any valid solution counts.
+
+mod attempt;
+mod check;
+mod help;
+mod tool;
+
+pub use attempt::Attempt;
+pub use check::Check;
+pub use help::Help;
+pub use tool::Tool;
+
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Action, Command, Placed, Plan};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Challenge {
+    /// A link for each setting that the student can choose. The first is the initial one.
+    pub runs: Vec<String>,
+    /// The seeds with which the solution succeeds and waiting does not.
+    pub seeds: Vec<u64>,
+    pub start_ms: u64,
+    /// The time that the student has, from the start.
+    pub limit_ms: u64,
+    /// How long the run plays after each action.
+    pub turn_ms: u64,
+    pub tools: Vec<Tool>,
+    /// The most actions; 0 for no limit.
+    pub actions: usize,
+    /// All of these must hold at once.
+    pub goal: Vec<Check>,
+    /// Each of these puts the goal out of reach.
+    pub failures: Vec<Check>,
+    /// Whether a safety violation is part of the challenge. Otherwise it is a failure.
+    pub is_unsafe: bool,
+    /// The solution's setting, and the indexes of its actions among the scheduled ones.
+    pub setting: usize,
+    pub solution: Vec<usize>,
+    /// The same task with other roles and logs, each with a seed of its own. If there are cases, the fields above serve
+    /// only the assignments and the attempts that predate them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cases: Vec<Self>,
+    /// In a case, the numbers of the nodes that the text calls `{1}`, `{2}` and so on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub roles: Vec<u8>,
+}
+
+/// How an attempt ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Solved,
+    OutOfTime,
+    OutOfActions,
+    /// The run has an action that the challenge does not allow.
+    Forbidden,
+    Violation,
+    /// One of [`Challenge::failures`] holds.
+    Failed(usize),
+}
+
+impl Challenge {
+    pub const fn start_us(&self) -> u64 {
+        self.start_ms * 1_000
+    }
+
+    pub const fn deadline_us(&self) -> u64 {
+        (self.start_ms + self.limit_ms) * 1_000
+    }
+
+    /// The definition and the seed of each attempt in turn. `is_fixed` ignores the cases.
+    #[must_use]
+    pub fn rounds(&self, is_fixed: bool) -> Vec<(&Self, u64)> {
+        let all = if is_fixed || self.cases.is_empty() { std::slice::from_ref(self) } else { &self.cases };
+        all.iter().flat_map(|case| case.seeds.iter().map(move |&seed| (case, seed))).collect()
+    }
+
+    /// The index of the first check of the goal that does not hold.
+    #[must_use]
+    pub fn unmet(&self, session: &Session) -> Option<usize> {
+        self.goal.iter().position(|check| !check.holds(session, self.start_us()))
+    }
+
+    /// The run of a setting without the solution, and the solution's actions.
+    fn split(&self, setting: usize) -> Option<(Run, Vec<Plan<Action>>)> {
+        let mut run = Run::from_link(self.runs.get(setting)?).ok()??;
+        let mut solution = Vec::new();
+        for (index, plan) in std::mem::take(&mut run.plans).into_iter().enumerate() {
+            if self.solution.contains(&index) { &mut solution } else { &mut run.plans }.push(plan);
+        }
+        Some((run, solution))
+    }
+
+    /// The cluster as the student receives it. `None` if the file is damaged.
+    #[must_use]
+    pub fn start(&self, setting: usize, seed: u64) -> Option<Session> {
+        let mut session = Session::from_run(Run { seed, ..self.split(setting)?.0 }).ok()?;
+        while session.next_due_us() <= self.start_us() && session.step() {}
+        session.set_playhead(self.start_us());
+        Some(session)
+    }
+
+    /// Plays the solution up to its outcome.
+    #[must_use]
+    pub fn solve(&self, seed: u64) -> Option<(Session, Outcome)> {
+        let mut session = self.start(self.setting, seed)?;
+        for Plan { at_us, command } in self.split(self.setting)?.1 {
+            if let Some(outcome) = self.play(&mut session, at_us) {
+                return Some((session, outcome));
+            }
+            // A forced timeout is stored without the timer's number, which depends on the seed.
+            let action = match command {
+                Action::Command(Command::SetTimeout { replica, .. }) => {
+                    Command::RunNow { event: session.sim().campaign(replica)? }.into()
+                }
+                other => other,
+            };
+            session.act_without_undo(action).ok()?;
+        }
+        let outcome = self.wait(&mut session);
+        Some((session, outcome))
+    }
+
+    /// The setting that a run uses.
+    pub(crate) fn setting_of(&self, run: &Run) -> Option<usize> {
+        (0..self.runs.len()).find(|&setting| self.split(setting).is_some_and(|(it, _)| it.protocol == run.protocol))
+    }
+
+    /// Whether the manual actions of a run solve the challenge. They are replayed on the challenge's own cluster, so
+    /// nothing else in the run can help. `None` if they cannot be replayed.
+    pub fn replay(&self, run: &Run) -> Option<Outcome> {
+        let mut session = self.start(self.setting_of(run)?, run.seed).filter(|_| self.seeds.contains(&run.seed))?;
+        for placed in run.commands.iter().filter(|placed| is_manual(placed)) {
+            while session.position() < placed.step {
+                let outcome = self.judge(&session);
+                if outcome.is_some() || !session.step_unseen() {
+                    return outcome;
+                }
+            }
+            while session.position() == placed.step && session.sim().tasks_into() < placed.tasks && session.step_task()
+            {
+            }
+            session.set_playhead(placed.at_us);
+            session.act_without_undo(placed.command).ok()?;
+        }
+        Some(self.wait(&mut session))
+    }
+
+    /// Runs until the attempt ends, or else until a time.
+    pub fn play(&self, session: &mut Session, until_us: u64) -> Option<Outcome> {
+        loop {
+            let outcome = self.judge(session);
+            if outcome.is_some() {
+                return outcome;
+            }
+            if session.next_due_us() > until_us || !session.step_unseen() {
+                session.set_playhead(until_us);
+                return None;
+            }
+        }
+    }
+
+    /// Runs until the attempt ends.
+    pub fn wait(&self, session: &mut Session) -> Outcome {
+        self.play(session, self.deadline_us()).unwrap_or(Outcome::OutOfTime)
+    }
+
+    /// The outcome at the current position; `None` while the attempt is open.
+    #[must_use]
+    pub fn judge(&self, session: &Session) -> Option<Outcome> {
+        let holds = |check: &Check| check.holds(session, self.start_us());
+        if session.playhead_us() < self.start_us() && session.next_due_us() <= self.start_us() {
+            None
+        } else if !manual_actions(session).all(|(at_us, action)| at_us >= self.start_us() && self.allows(action)) {
+            Some(Outcome::Forbidden)
+        } else if self.actions > 0 && actions_used(session) > self.actions {
+            Some(Outcome::OutOfActions)
+        } else if session.sim().now_us() > self.deadline_us() {
+            Some(Outcome::OutOfTime)
+        } else if !self.is_unsafe && !session.sim().violations().is_empty() {
+            Some(Outcome::Violation)
+        } else if self.goal.iter().all(holds) {
+            Some(Outcome::Solved)
+        } else {
+            self.failures.iter().position(holds).map(Outcome::Failed)
+        }
+    }
+
+    #[must_use]
+    pub fn allows(&self, action: Action) -> bool {
+        is_free(action) || Tool::of(action).is_some_and(|tool| self.tools.contains(&tool))
+    }
+
+    /// `None` if there is no limit.
+    pub fn actions_left(&self, session: &Session) -> Option<usize> {
+        (self.actions > 0).then(|| self.actions.saturating_sub(actions_used(session)))
+    }
+}
+
+/// A client joins by itself with the first write or read.
+const fn is_free(action: Action) -> bool {
+    matches!(action, Action::Command(Command::AddClient { .. }))
+}
+
+/// Numbering the initial entries belongs to the setup, but cannot be scheduled.
+fn is_manual(placed: &Placed<Action>) -> bool {
+    !placed.is_planned && placed.command != Command::NumberEntries.into()
+}
+
+/// The student's actions up to the current position, with their times.
+fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Action)> {
+    let past = session.actions().iter().filter(|placed| is_manual(placed) && placed.step < session.begun());
+    past.map(|placed| (placed.at_us, placed.command))
+}
+
+fn actions_used(session: &Session) -> usize {
+    manual_actions(session).filter(|&(_, action)| !is_free(action)).count()
+}

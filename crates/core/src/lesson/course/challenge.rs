@@ -1,0 +1,78 @@
+//! The steps of a course that are challenges.
+
+use super::step::{Prompt, Step};
+use super::{Course, Guess, Stage};
+use crate::lesson::challenge::{Attempt, Help, Outcome};
+use crate::session::Session;
+
+impl Course {
+    /// The attempt, if the current step is a challenge.
+    #[doc(hidden)]
+    pub fn attempt(&self) -> Option<&Attempt> {
+        if let Prompt::Challenge(attempt) = &self.current().prompt { Some(attempt) } else { None }
+    }
+
+    #[doc(hidden)]
+    pub fn attempt_mut(&mut self) -> Option<&mut Attempt> {
+        if let Prompt::Challenge(attempt) = &mut self.steps[self.index].prompt { Some(attempt) } else { None }
+    }
+
+    /// Gives the lesson's challenge to a student.
+    #[doc(hidden)]
+    pub fn assign_challenge(&mut self, is_fixed: bool, help: Help) {
+        if let Some(step) = self.steps.last_mut()
+            && let Prompt::Challenge(attempt) = &mut step.prompt
+        {
+            attempt.assign(self.variant, is_fixed, help);
+            step.cast_text();
+        }
+    }
+
+    /// Notes a solution that is about to be shown, or leaves such a case before the next attempt.
+    #[doc(hidden)]
+    pub fn prepare_challenge(&mut self) {
+        match (self.stage, self.attempt_mut()) {
+            (Stage::Told, Some(attempt)) => attempt.skip_shown(),
+            (Stage::Guessed(Guess::ShowMe), Some(attempt)) => attempt.help.show(attempt.seed()),
+            _ => {}
+        }
+        self.steps[self.index].cast_text();
+    }
+
+    /// Continues with the case and the setting of a stored attempt.
+    #[doc(hidden)]
+    pub fn adopt_attempt(&mut self, session: &Session) {
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.adopt(session);
+        }
+        self.steps[self.index].cast_text();
+    }
+
+    /// The help that the student has had with the lesson's challenge.
+    #[doc(hidden)]
+    pub fn help(&self) -> Option<&Help> {
+        if let Prompt::Challenge(attempt) = &self.steps.last()?.prompt { Some(&attempt.help) } else { None }
+    }
+
+    #[doc(hidden)]
+    pub fn precedes_challenge(&self) -> bool {
+        !self.precedes_follow_up() && self.steps.get(self.index + 1).is_some_and(Step::is_challenge)
+    }
+
+    /// Whether the current step is finished, and only challenges follow it.
+    #[doc(hidden)]
+    pub fn is_read(&self) -> bool {
+        self.is_step_finished() && self.steps[self.index + 1..].iter().all(Step::is_challenge)
+    }
+
+    /// Judges the open challenge. Returns true if the attempt has just ended.
+    #[doc(hidden)]
+    pub fn watch_challenge(&mut self, session: &Session, is_paused: bool) -> bool {
+        let is_open = self.is_open();
+        let outcome = self.attempt_mut().filter(|_| is_open).and_then(|attempt| attempt.watch(session, is_paused));
+        if outcome == Some(Outcome::Solved) {
+            self.solve();
+        }
+        outcome.is_some()
+    }
+}

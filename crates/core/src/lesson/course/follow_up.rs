@@ -1,0 +1,75 @@
+//! The question that follows a chapter and asks why. Links and stored progress count chapters, so it has no number.
+
+use super::step::{Prompt, Step};
+use super::{Course, Guess, Stage};
+use crate::lesson::ChapterWords;
+use crate::lesson::unit::FollowUp;
+
+impl Step {
+    pub(super) fn add_follow_up(&mut self, FollowUp { mut words, wrong }: FollowUp) {
+        // The button announces the next chapter, so it comes last.
+        words.button = std::mem::take(&mut self.words.button);
+        let (position, prompt) = (self.answer_position.unwrap_or(self.position), Prompt::authored(&wrong));
+        self.follow_up = Some(Box::new(Self { position, words, corrections: wrong, prompt, ..self.clone() }));
+    }
+}
+
+impl Course {
+    #[doc(hidden)]
+    pub const fn is_at_follow_up(&self) -> bool {
+        self.is_at_follow_up
+    }
+
+    #[doc(hidden)]
+    pub fn precedes_follow_up(&self) -> bool {
+        self.current().follow_up.is_some()
+    }
+
+    /// Moves to the current chapter's follow-up question. Returns false if none is ahead.
+    #[doc(hidden)]
+    pub fn enter_follow_up(&mut self) -> bool {
+        let is_ahead = self.precedes_follow_up();
+        if is_ahead {
+            (self.is_at_follow_up, self.stage) = (true, Stage::Told);
+        }
+        is_ahead
+    }
+
+    pub(super) fn set_given(&mut self, guess: Guess) {
+        let step = &mut self.steps[self.index];
+        match &mut step.follow_up {
+            Some(follow_up) if self.is_at_follow_up => follow_up.given = Some(guess),
+            _ => step.given = Some(guess),
+        }
+    }
+
+    /// Like [`questions`](Self::questions), for the follow-up questions.
+    #[doc(hidden)]
+    pub fn follow_ups(&self) -> impl Iterator<Item = (usize, &ChapterWords, Option<Guess>)> {
+        self.steps
+            .iter()
+            .enumerate()
+            .filter_map(|(index, step)| step.follow_up.as_ref().map(|it| (index, &it.words, it.given)))
+    }
+
+    /// The questions of both kinds, in order.
+    #[doc(hidden)]
+    pub fn all_questions(&self) -> impl Iterator<Item = (usize, &ChapterWords, Option<Guess>)> {
+        (0..self.steps.len())
+            .flat_map(|index| self.questions().chain(self.follow_ups()).filter(move |it| it.0 == index))
+    }
+
+    #[doc(hidden)]
+    pub fn is_follow_up_missed(&self, chapter: usize) -> bool {
+        self.steps[chapter].follow_up.as_ref().is_some_and(|it| it.given.is_some() && it.given != it.answer(None))
+    }
+
+    #[doc(hidden)]
+    pub fn restore_follow_ups(&mut self, stored: impl Fn(usize) -> Option<Guess>) {
+        for (index, step) in self.steps.iter_mut().enumerate() {
+            if let Some(step) = &mut step.follow_up {
+                step.given = stored(index).filter(|&guess| step.accepts(guess));
+            }
+        }
+    }
+}

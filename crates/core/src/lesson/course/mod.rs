@@ -1,0 +1,404 @@
+//! The student's progress through a list of steps. The released calls name a step a chapter.
+
+mod challenge;
+mod follow_up;
+mod lost_write;
+mod parts;
+mod selection;
+mod sources;
+mod step;
+mod story;
+
+pub use step::Guess;
+pub use step::Origin;
+pub use story::StoryPlace;
+
+use super::unit::Notes;
+use super::walkthrough::{self, Walkthrough};
+use super::{ChapterWords, LessonStart, replay};
+use crate::raft::ReplicaId;
+use crate::session::{Condition, Session};
+use step::{Prompt, Step};
+
+/// The progress within a chapter.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Stage {
+    /// The text is on display, and any question or task is open.
+    #[default]
+    Told,
+    /// The student has answered, and the run has yet to show the correct answer.
+    Guessed(Guess),
+    /// The correct answer is on display.
+    Shown(Guess),
+}
+
+/// The origin of the steps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Source {
+    Lesson { name: String, next: String },
+    Walkthrough(Walkthrough),
+    Goal,
+}
+
+/// A lesson in progress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Course {
+    source: Source,
+    title: String,
+    steps: Vec<Step>,
+    variant: usize,
+    /// The index of the current step.
+    index: usize,
+    is_at_follow_up: bool,
+    stage: Stage,
+    outcome: (Option<Guess>, bool),
+    /// Whether more nodes are correct than the one in `outcome`.
+    has_other_answers: bool,
+    /// Whether a class votes first, so that an answer is shown only on request.
+    has_class: bool,
+}
+
+impl Course {
+    fn current(&self) -> &Step {
+        let step = &self.steps[self.index];
+        step.follow_up.as_deref().filter(|_| self.is_at_follow_up).unwrap_or(step)
+    }
+
+    fn open_prompt(&self) -> Option<&Prompt> {
+        self.is_open().then(|| &self.current().prompt)
+    }
+
+    fn is_step_finished(&self) -> bool {
+        !self.is_open() && !matches!(self.stage, Stage::Guessed(_))
+    }
+
+    #[doc(hidden)]
+    pub const fn is_lesson(&self) -> bool {
+        matches!(self.source, Source::Lesson { .. })
+    }
+
+    #[doc(hidden)]
+    pub const fn is_goal(&self) -> bool {
+        matches!(self.source, Source::Goal)
+    }
+
+    #[doc(hidden)]
+    pub fn notes(&self) -> &Notes {
+        &self.current().notes
+    }
+
+    /// Why the answer on display is wrong.
+    #[doc(hidden)]
+    pub fn correction(&self) -> Option<&str> {
+        let index = match self.stage {
+            Stage::Shown(Guess::Choice(index)) => index,
+            Stage::Shown(Guess::Node(_)) => 0,
+            _ => return None,
+        };
+        self.current().corrections.get(index).filter(|_| !self.outcome.1).map(String::as_str)
+    }
+
+    /// Whether the question of a chapter was answered wrongly or skipped.
+    #[doc(hidden)]
+    pub fn is_missed(&self, chapter: usize) -> bool {
+        let step = &self.steps[chapter];
+        let (Some(guess), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct: Some(_) }) =
+            (step.given, &step.prompt)
+        else {
+            return false;
+        };
+        step.answered_run().is_some_and(|session| !step.is_correct(guess, &session))
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn walkthrough(&self) -> Option<&Walkthrough> {
+        if let Source::Walkthrough(walkthrough) = &self.source { Some(walkthrough) } else { None }
+    }
+
+    /// The current step as the author of a walkthrough wrote it.
+    #[doc(hidden)]
+    pub fn step(&self) -> Option<&walkthrough::Step> {
+        if let Origin::Moment(step) = self.origin() { Some(step) } else { None }
+    }
+
+    #[doc(hidden)]
+    pub fn origin(&self) -> &Origin {
+        &self.current().origin
+    }
+
+    /// The id of the lesson and the index of the current chapter in it, also if a walkthrough includes that lesson.
+    #[doc(hidden)]
+    pub fn chapter(&self) -> Option<(&str, usize)> {
+        if let Origin::Chapter(lesson, index) = self.origin() { Some((lesson, *index)) } else { None }
+    }
+
+    /// The goal of a link, or of the current step of a walkthrough.
+    #[doc(hidden)]
+    pub fn goal(&self) -> Option<Condition> {
+        let Prompt::Task(all) = &self.current().prompt else { return None };
+        all.first().copied().filter(|_| self.chapter().is_none())
+    }
+
+    /// Whether an open question or task has something to reveal. A goal has no solution, but may have an explanation.
+    #[doc(hidden)]
+    pub fn can_reveal(&self) -> bool {
+        self.is_open() && (self.goal().is_none() || !self.words().then.is_empty())
+    }
+
+    /// Whether nothing is left to show.
+    #[doc(hidden)]
+    pub fn is_at_end(&self) -> bool {
+        self.index + 1 == self.steps.len()
+            && !self.can_reveal()
+            && !self.precedes_follow_up()
+            && !matches!(self.stage, Stage::Guessed(_))
+    }
+
+    /// The name of the lesson.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        if let Source::Lesson { name, .. } = &self.source { name } else { "" }
+    }
+
+    /// The question that the lesson answers.
+    #[must_use]
+    pub fn title(&self) -> &str {
+        &self.title
+    }
+
+    /// The name of the lesson to take next; empty after the last one.
+    #[must_use]
+    pub fn next(&self) -> &str {
+        if let Source::Lesson { next, .. } = &self.source { next } else { "" }
+    }
+
+    /// Whether the last chapter is finished.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.index + 1 == self.steps.len() && self.is_step_finished() && !self.precedes_follow_up()
+    }
+
+    /// The index of the current chapter, and the number of chapters.
+    #[must_use]
+    pub fn place(&self) -> (usize, usize) {
+        (self.index, self.steps.len())
+    }
+
+    /// The progress within the current chapter.
+    #[must_use]
+    pub const fn stage(&self) -> Stage {
+        self.stage
+    }
+
+    /// The text of the current chapter.
+    #[must_use]
+    pub fn words(&self) -> &ChapterWords {
+        &self.current().words
+    }
+
+    /// The text of the earlier chapters.
+    #[must_use]
+    pub fn said_before(&self) -> Vec<&str> {
+        self.steps[..self.index].iter().flat_map(|step| [step.words.says.as_str(), &step.words.then]).collect()
+    }
+
+    /// The numbers of the nodes to highlight.
+    #[must_use]
+    pub fn looks_at(&self) -> &[u8] {
+        &self.current().nodes
+    }
+
+    /// Whether the chapter has an unanswered question or an unsolved task.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.current().prompt != Prompt::Read && self.stage == Stage::Told
+    }
+
+    /// Whether the chapter has an unsolved task.
+    #[must_use]
+    pub fn has_task(&self) -> bool {
+        matches!(self.open_prompt(), Some(Prompt::Task(_) | Prompt::Challenge(_)))
+    }
+
+    /// Whether a question waits for an answer.
+    #[must_use]
+    pub fn has_question(&self) -> bool {
+        self.is_open() && !self.has_task()
+    }
+
+    /// Whether a class has voted, and the answer is still hidden.
+    #[must_use]
+    pub const fn waits_for_class(&self) -> bool {
+        self.has_class && matches!(self.stage, Stage::Guessed(Guess::Node(_) | Guess::Choice(_)))
+    }
+
+    /// The index of the variant.
+    #[must_use]
+    pub const fn variant(&self) -> usize {
+        self.variant
+    }
+
+    /// The index, the text and the given answer of each chapter that has a question or a task.
+    pub fn questions(&self) -> impl Iterator<Item = (usize, &ChapterWords, Option<Guess>)> {
+        let all = self.steps.iter().enumerate().filter(|(_, step)| !step.words.asks.is_empty());
+        all.map(|(index, step)| (index, &step.words, step.given))
+    }
+
+    /// The correct answer to the question of a chapter; `None` for a task.
+    #[must_use]
+    pub fn answer(&self, chapter: usize) -> Option<Guess> {
+        let step = self.steps.get(chapter)?;
+        step.answer(step.answered_run().as_ref())
+    }
+
+    /// Closes the open task if the run solves it, and says whether it did.
+    pub fn watch(&mut self, session: &Session) -> bool {
+        let Some(Prompt::Task(all)) = self.open_prompt() else { return false };
+        let holds = |&condition: &Condition| {
+            session.holds(condition, self.begins())
+                || condition == Condition::Vanished && lost_write::has_lost_direct_write(session, self.begins())
+        };
+        let is_done = !all.is_empty() && all.iter().all(holds);
+        if is_done {
+            self.solve();
+        }
+        is_done
+    }
+
+    #[doc(hidden)]
+    pub fn solve(&mut self) {
+        self.stage = Stage::Shown(Guess::Did);
+        self.steps[self.index].given = Some(Guess::Did);
+    }
+
+    /// The start that leads to the current chapter.
+    #[must_use]
+    pub const fn start(&self) -> LessonStart {
+        LessonStart { variant: self.variant, chapter: self.index, has_class: self.has_class }
+    }
+
+    /// The latest answer in the current chapter.
+    #[doc(hidden)]
+    pub fn given(&self) -> Option<Guess> {
+        self.current().given
+    }
+
+    /// Adopts the stored answer of each chapter, unless it does not fit the question.
+    #[doc(hidden)]
+    pub fn restore_answers(&mut self, stored: impl Fn(usize) -> Option<Guess>) {
+        for (index, step) in self.steps.iter_mut().enumerate() {
+            step.given = stored(index).filter(|&guess| step.accepts(guess));
+        }
+    }
+
+    /// The run at the start of the chapter.
+    #[must_use]
+    pub fn open(&self) -> Option<Session> {
+        replay(self.run(), self.begins())
+    }
+
+    /// The start of the run with which the chapter compares its own.
+    #[doc(hidden)]
+    pub fn paired_run(&self) -> Option<Session> {
+        replay(&self.current().next_run, 0)
+    }
+
+    /// The chapter's run, as the fragment of a link.
+    #[must_use]
+    pub fn run(&self) -> &str {
+        self.trial().map_or(&self.current().run, |trial| &trial.run)
+    }
+
+    /// The position at which the chapter starts.
+    #[must_use]
+    pub fn begins(&self) -> u64 {
+        self.trial().map_or(self.current().position, |trial| trial.start)
+    }
+
+    /// The position to show: the chapter's start, or its answer once the student has responded.
+    #[must_use]
+    pub fn position(&self) -> u64 {
+        let answer = self.trial().map(|trial| trial.end).or(self.current().answer_position);
+        answer.filter(|_| self.stage != Stage::Told).unwrap_or_else(|| self.begins())
+    }
+
+    /// Like [`position`](Self::position). The solution of a challenge is played to its end.
+    #[doc(hidden)]
+    pub fn target(&self, session: &Session) -> u64 {
+        if self.attempt().is_some() { session.length() } else { self.position() }
+    }
+
+    /// Records the student's answer. The run can then play to the correct one.
+    pub fn guess(&mut self, guess: Guess) {
+        if self.is_open() || self.waits_for_class() {
+            self.stage = Stage::Guessed(guess);
+            self.set_given(guess);
+        }
+    }
+
+    /// Marks the guess if the run has reached the answer. The result is kept, because the run may continue.
+    pub fn arrive(&mut self, session: &Session) {
+        if let Stage::Guessed(guess) = self.stage
+            && session.position() >= self.target(session)
+        {
+            self.outcome = (self.current().answer(Some(session)), self.current().is_correct(guess, session));
+            let correct = session.sim().ids().filter(|&id| self.current().is_correct(Guess::Node(id), session));
+            self.has_other_answers = self.is_about_nodes() && correct.count() > 1;
+            self.stage = Stage::Shown(guess);
+        }
+    }
+
+    /// Moves to the next chapter. Returns false if there is none.
+    pub fn go_on(&mut self) -> bool {
+        if self.enter_follow_up() {
+            return true;
+        }
+        let has_next = self.index + 1 < self.steps.len();
+        if has_next {
+            self.go_to(self.index + 1);
+        }
+        has_next
+    }
+
+    /// Moves to a step, or to the last one.
+    #[doc(hidden)]
+    pub fn go_to(&mut self, index: usize) {
+        (self.index, self.stage) = (index.min(self.steps.len() - 1), Stage::Told);
+        self.is_at_follow_up = false;
+    }
+
+    /// Returns to the question, or to the previous chapter.
+    pub fn go_back(&mut self) {
+        if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
+            self.index = self.index.saturating_sub(1);
+        }
+        self.stage = Stage::Told;
+    }
+
+    /// Whether the chapter asks for a node.
+    #[must_use]
+    pub fn is_about_nodes(&self) -> bool {
+        matches!(self.current().prompt, Prompt::Node(_))
+    }
+
+    #[doc(hidden)]
+    pub const fn has_other_answers(&self) -> bool {
+        self.has_other_answers
+    }
+
+    /// The node that was guessed.
+    #[must_use]
+    pub const fn flag(&self) -> Option<ReplicaId> {
+        match self.stage {
+            Stage::Guessed(Guess::Node(id)) | Stage::Shown(Guess::Node(id)) => Some(id),
+            _ => None,
+        }
+    }
+
+    /// The correct answer, and whether the guess was correct. Valid only in [`Stage::Shown`].
+    #[must_use]
+    pub const fn outcome(&self) -> (Option<Guess>, bool) {
+        self.outcome
+    }
+}

@@ -1,0 +1,117 @@
+//! Converts a walkthrough into steps. Each of its parts is a moment, or some chapters of a lesson.
+
+use super::step::{Origin, Prompt, Step};
+use super::{Course, Source};
+use crate::lesson::unit::Unit;
+use crate::lesson::walkthrough::{self, LINE_MAX, NOTE_MAX, Walkthrough};
+use crate::lesson::{ChapterWords, LessonStart};
+use crate::scenario::{Run, plain};
+use std::ops::Range;
+
+impl Course {
+    /// Starts a walkthrough with its lessons from `units`. `None` if it is invalid.
+    #[doc(hidden)]
+    pub fn of_walkthrough(walkthrough: Walkthrough, units: &[Unit]) -> Option<Self> {
+        let mut steps = Vec::new();
+        for (part, step) in walkthrough.steps.iter().enumerate() {
+            let own = if step.is_lesson() { included_steps(step, units) } else { vec![authored_step(step)?] };
+            steps.extend(own.into_iter().map(|step| Step { part, ..step }));
+        }
+        let title = plain(&walkthrough.title, LINE_MAX);
+        Self::of_steps(Source::Walkthrough(walkthrough), title, steps, LessonStart::default())
+    }
+
+    /// Replaces the text of the included lessons, unless different ones are missing now.
+    #[doc(hidden)]
+    pub fn translate_parts(&mut self, units: &[Unit]) {
+        let translated = self.walkthrough().and_then(|it| Self::of_walkthrough(it.clone(), units));
+        if let Some(translated) = translated.filter(|it| it.missing().eq(self.missing())) {
+            self.adopt_text(translated);
+        }
+    }
+
+    /// The index of the current part.
+    #[doc(hidden)]
+    pub fn part(&self) -> usize {
+        self.steps[self.index].part
+    }
+
+    /// The title of the included lesson that is on display, or else of the course.
+    #[doc(hidden)]
+    pub fn part_title(&self) -> &str {
+        self.steps[self.index].title.as_ref().unwrap_or(&self.title)
+    }
+
+    /// The steps of each part, and its lesson's title or its own text.
+    #[doc(hidden)]
+    pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
+        self.steps.chunk_by(|step, next| step.part == next.part).scan(0, |end, steps| {
+            let Step { title, words, .. } = &steps[0];
+            let text = title.as_ref().unwrap_or(if words.says.is_empty() { &words.asks } else { &words.says });
+            *end += steps.len();
+            Some((*end - steps.len()..*end, text.as_str()))
+        })
+    }
+
+    /// The references that lead to no lesson or no chapter.
+    #[doc(hidden)]
+    pub fn missing(&self) -> impl Iterator<Item = &Origin> {
+        self.steps.iter().map(|step| &step.origin).filter(|origin| matches!(origin, Origin::Missing(..)))
+    }
+}
+
+/// All steps of a lesson, or of a figure of the paper, which is a walkthrough itself.
+fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
+    if unit.lesson.chapters.is_empty() {
+        return Walkthrough::from_link(&unit.lesson.fragment(&unit.words))
+            .ok()??
+            .steps
+            .iter()
+            .map(authored_step)
+            .collect();
+    }
+    Some(Course::of_unit(unit.clone(), LessonStart::default())?.steps)
+}
+
+/// The chapters that a reference names. One step stands in for all that are missing.
+fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
+    let name = plain(&reference.lesson, LINE_MAX);
+    let missing = |chapter| Step {
+        origin: Origin::Missing(name.clone(), chapter),
+        run: Run::newcomer().to_link(),
+        ..Step::default()
+    };
+    let unit = units.iter().find(|unit| unit.lesson.name == reference.lesson);
+    let Some((unit, all)) = unit.zip(unit.and_then(unit_steps)) else {
+        return vec![Step { title: Some(name.clone()), ..missing(None) }];
+    };
+    let count = all.len();
+    let [first, last] = reference.chapters.map_or([1, count], |range| range.map(usize::from));
+    let mut steps: Vec<Step> = all.into_iter().take(last).skip(first.saturating_sub(1)).collect();
+    if let Some(step) = steps.last_mut() {
+        // It announces a chapter that does not follow here.
+        step.words.button.clear();
+        step.follow_up.iter_mut().for_each(|it| it.words.button.clear());
+    }
+    steps.extend((last > count).then(|| missing(Some(first.max(count + 1)))));
+    steps.into_iter().map(|step| Step { title: Some(unit.words.title.clone()), ..step }).collect()
+}
+
+fn authored_step(step: &walkthrough::Step) -> Option<Step> {
+    let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
+    let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
+    let mut words = ChapterWords { choices, then: text(&step.explanation), ..ChapterWords::default() };
+    let run = step.run().ok()?;
+    let prompt = if let Some(goal) = step.goal_in(&run) {
+        words.says = text(&step.note);
+        Prompt::Task(vec![goal])
+    } else if words.choices.is_empty() && step.explanation.trim().is_empty() {
+        words.says = text(&step.note);
+        Prompt::Read
+    } else {
+        words.asks = text(&step.note);
+        Prompt::Authored { correct: step.options().position(|(index, _)| Some(index) == step.right) }
+    };
+    let origin = Origin::Moment(Box::new(step.clone()));
+    Some(Step { origin, run: step.link.clone(), position: run.position, words, prompt, ..Step::default() })
+}

@@ -1,0 +1,46 @@
+//! Answers that the student gives by selecting something in the picture.
+
+use super::step::Prompt;
+use super::{Course, Guess};
+use crate::raft::ReplicaId;
+use crate::session::Condition;
+use crate::sim::Sim;
+
+/// The node that a choice is about.
+fn node(condition: &Condition) -> Option<ReplicaId> {
+    match *condition {
+        Condition::Role { node, .. } | Condition::Committed { node, .. } => node.checked_sub(1).map(ReplicaId),
+        _ => None,
+    }
+}
+
+impl Course {
+    /// The choices of the open question, if they are different nodes or the entries of different nodes.
+    #[doc(hidden)]
+    pub fn selectable_choices(&self) -> Option<&[Condition]> {
+        match self.open_prompt()? {
+            Prompt::Choices(all) if all.len() > 1 && node(&all[0]) != node(&all[1]) => Some(all),
+            _ => None,
+        }
+    }
+
+    /// The answer that selecting a node gives to the open question.
+    #[doc(hidden)]
+    pub fn guess_for_node(&self, id: ReplicaId) -> Option<Guess> {
+        if self.is_open() && self.is_about_nodes() {
+            return Some(Guess::Node(id));
+        }
+        self.selectable_choices()?.iter().position(|condition| node(condition) == Some(id)).map(Guess::Choice)
+    }
+
+    /// The answer that selecting an entry gives, in any log or in a message.
+    #[doc(hidden)]
+    pub fn guess_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<Guess> {
+        let is_about_entry = |condition: &Condition| {
+            let own = node(condition).and_then(|id| sim.log(id)?.get(offset));
+            matches!(*condition, Condition::Committed { offset: asked, .. } if asked == offset)
+                && own.is_some_and(|entry| entry.epoch == term)
+        };
+        self.selectable_choices()?.iter().position(is_about_entry).map(Guess::Choice)
+    }
+}

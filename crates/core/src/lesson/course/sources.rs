@@ -1,0 +1,178 @@
+//! Converts a lesson or the goal of a link into steps.
+
+use super::step::{Origin, Prompt, Step};
+use super::{Course, Source, Stage};
+use crate::lesson::challenge::Attempt;
+use crate::lesson::unit::{ChallengeWords, Unit};
+use crate::lesson::{ChapterWords, Lesson, LessonStart, Question, Words};
+use crate::session::{Condition, Session};
+
+impl Course {
+    /// Starts a lesson. `None` if its files do not match, or it has no such chapter or variant.
+    #[must_use]
+    pub fn new(lesson: Lesson, words: Words, start: LessonStart) -> Option<Self> {
+        Self::of_unit((lesson, words).into(), start)
+    }
+
+    pub(super) fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
+        let LessonStart { variant, chapter: index, has_class } = start;
+        let (stage, outcome) = (Stage::Told, (None, false));
+        (index < steps.len()).then_some(Self {
+            source,
+            title,
+            steps,
+            variant,
+            index,
+            is_at_follow_up: false,
+            stage,
+            outcome,
+            has_other_answers: false,
+            has_class,
+        })
+    }
+
+    /// Like [`new`](Self::new), with the challenge as the last step.
+    #[doc(hidden)]
+    pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
+        if let Some(story) = &unit.story {
+            let source = Source::Lesson { name: unit.lesson.name, next: unit.lesson.next };
+            return Self::of_steps(source, unit.words.title, super::story::steps(story), start)
+                .filter(|_| start.variant == 0);
+        }
+        let Unit {
+            lesson: Lesson { name, next, chapters, variants, .. },
+            words,
+            challenge,
+            notes,
+            corrections,
+            follow_ups,
+            ..
+        } = unit;
+        let is_consistent = chapters.len() == words.chapters.len()
+            && variants.iter().all(|it| it.places.len() == chapters.len() && !it.runs.is_empty());
+        let variant = variants.get(start.variant).filter(|_| is_consistent)?;
+        let mut corrections = corrections.into_iter();
+        let chapters = chapters.into_iter().zip(words.chapters).zip(&variant.places);
+        let steps = chapters.map(|((chapter, words), &(position, answer_position))| Step {
+            run: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
+            next_run: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
+            position,
+            answer_position,
+            nodes: chapter.looks_at,
+            words,
+
+            prompt: match chapter.asks {
+                None => Prompt::Read,
+                Some(Question::Node(condition)) => Prompt::Node(condition),
+                Some(Question::Choices(all)) if all.is_empty() => {
+                    Prompt::authored(corrections.as_slice().first().map_or(&[], Vec::as_slice))
+                }
+                Some(Question::Choices(all)) => Prompt::Choices(all),
+                Some(Question::Task(all)) => Prompt::Task(all),
+            },
+            corrections: corrections.next().unwrap_or_default(),
+            ..Step::default()
+        });
+        let challenge = challenge.map(|challenge| Step {
+            words: challenge_words(&notes.challenge),
+            prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, start.variant))),
+            ..Step::default()
+        });
+        let place = |(index, step)| Step { origin: Origin::Chapter(name.clone(), index), notes: notes.clone(), ..step };
+        let mut steps: Vec<Step> = steps.chain(challenge).enumerate().map(place).collect();
+        for (step, follow_up) in steps.iter_mut().zip(follow_ups) {
+            if let Some(follow_up) = follow_up {
+                step.add_follow_up(follow_up);
+            }
+        }
+        steps.iter_mut().for_each(Step::cast_text);
+        Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)
+    }
+
+    /// A single task that starts at the current moment of a run.
+    #[doc(hidden)]
+    pub fn of_goal(session: &Session, goal: Condition, title: String) -> Option<Self> {
+        let (run, position) = (session.run().to_link(), session.position());
+        let step = Step { run, position, prompt: Prompt::Task(vec![goal]), ..Step::default() };
+        Self::of_steps(Source::Goal, title, vec![step], LessonStart::default())
+    }
+
+    /// Replaces the text, unless the translation has a different number of chapters.
+    pub fn translate(&mut self, words: &Words) {
+        if words.chapters.len() == self.steps.len() {
+            self.title.clone_from(&words.title);
+            self.steps.iter_mut().zip(&words.chapters).for_each(|(step, words)| step.words.clone_from(words));
+        }
+    }
+
+    /// Like [`translate`](Self::translate), with the corrections and the text of the challenge.
+    #[doc(hidden)]
+    pub fn translate_unit(&mut self, unit: &Unit) {
+        let Some(translated) = Self::of_unit(unit.clone(), self.start()) else { return };
+        // A lesson that `new` has started lacks the challenge.
+        if unit.story.is_some()
+            || unit.words.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
+        {
+            self.adopt_text(translated);
+        }
+    }
+
+    pub(super) fn adopt_text(&mut self, translated: Self) {
+        self.title = translated.title;
+        for (step, translated) in self.steps.iter_mut().zip(translated.steps) {
+            step.adopt_text(translated);
+        }
+    }
+}
+
+impl Step {
+    fn adopt_text(&mut self, mut translated: Self) {
+        let mut follow_up = self.follow_up.take();
+        if let Some((own, translated)) = follow_up.as_mut().zip(translated.follow_up.take()) {
+            own.adopt_text(*translated);
+        }
+        *self = Self { prompt: std::mem::take(&mut self.prompt), given: self.given, follow_up, ..translated };
+        self.cast_text();
+    }
+
+    /// Makes the text of a challenge name the nodes of its current case.
+    pub(super) fn cast_text(&mut self) {
+        if let Prompt::Challenge(attempt) = &self.prompt
+            && attempt.has_cases()
+        {
+            self.notes.challenge = self.notes.template.cast(&attempt.challenge.roles);
+            self.words = challenge_words(&self.notes.challenge);
+        }
+    }
+}
+
+fn challenge_words(ChallengeWords { says, asks, then, .. }: &ChallengeWords) -> ChapterWords {
+    ChapterWords { says: says.clone(), asks: asks.clone(), then: then.clone(), ..ChapterWords::default() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::{Guess, unit};
+
+    #[test]
+    fn a_translation_replaces_all_text_and_keeps_the_answers_and_the_attempt() {
+        let files = [
+            include_str!("../../../../../locales/en/first-lesson.json"),
+            include_str!("../../../../../locales/zh/first-lesson.json"),
+        ];
+        let [english, chinese] = files.map(|text| unit::first(text).unwrap());
+        let play = |unit: &Unit| {
+            let mut course = Course::of_unit(unit.clone(), LessonStart::default()).unwrap();
+            course.guess(Guess::ShowMe);
+            while course.go_on() {}
+            course.attempt_mut().unwrap().retry();
+            course.prepare_challenge();
+            course
+        };
+        assert_ne!(english.corrections, chinese.corrections);
+        let mut course = play(&english);
+        course.translate_unit(&chinese);
+        assert_eq!(course, play(&chinese));
+    }
+}

@@ -1,0 +1,134 @@
+//! One step of a lesson, a walkthrough or a goal, and how its answer is marked.
+
+use crate::lesson::challenge::Attempt;
+use crate::lesson::story::Story;
+use crate::lesson::unit::Notes;
+use crate::lesson::{ChapterWords, replay, walkthrough};
+use crate::raft::ReplicaId;
+use crate::session::{Condition, Session};
+use std::sync::Arc;
+
+/// The student's response to a question or a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Guess {
+    Node(ReplicaId),
+    /// The index of a choice.
+    Choice(usize),
+    /// The student skipped to the answer.
+    ShowMe,
+    /// The student solved the task.
+    Did,
+}
+
+/// What a step asks of the student.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) enum Prompt {
+    /// Only read the text.
+    #[default]
+    Read,
+    /// Select a node for which the condition will hold.
+    Node(Condition),
+    /// Choose the first condition that will hold. One further choice means none of them.
+    Choices(Vec<Condition>),
+    /// Answer a question for which the author, not the run, decides the correct choice, if there is one.
+    Authored {
+        correct: Option<usize>,
+    },
+    /// Make all conditions hold at once, with any actions.
+    Task(Vec<Condition>),
+    Challenge(Box<Attempt>),
+}
+
+impl Prompt {
+    /// A question whose correct choice is the one without a correction.
+    pub fn authored(corrections: &[String]) -> Self {
+        Self::Authored { correct: corrections.iter().position(String::is_empty) }
+    }
+}
+
+/// Where a step comes from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// The goal of a link.
+    #[default]
+    Link,
+    /// The id of a lesson, and the index of its chapter or challenge.
+    Chapter(String, usize),
+    /// A moment of a walkthrough.
+    Moment(Box<walkthrough::Step>),
+    /// The id of an included lesson that is unknown, or that lacks the chapter with this number.
+    Missing(String, Option<usize>),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Step {
+    pub origin: Origin,
+    /// The index of the walkthrough's step that this one belongs to. An included lesson is one part.
+    pub part: usize,
+    /// The title of the included lesson.
+    pub title: Option<String>,
+    pub notes: Notes,
+    /// The story, if this is one of its chapters.
+    pub story: Option<Arc<Story>>,
+    /// The link to the run. Empty for a challenge, whose attempt provides the run.
+    pub run: String,
+    /// The link to the lesson's next run, which the chapter may show beside its own.
+    pub next_run: String,
+    pub position: u64,
+    /// The position at which the run shows the answer.
+    pub answer_position: Option<u64>,
+    /// The numbers of the nodes to highlight.
+    pub nodes: Vec<u8>,
+    pub words: ChapterWords,
+    /// Why each choice is wrong.
+    pub corrections: Vec<String>,
+    pub prompt: Prompt,
+    /// The student's latest response.
+    pub given: Option<Guess>,
+    /// A further question about the same moment. It shares the number of this step.
+    pub follow_up: Option<Box<Self>>,
+}
+
+impl Step {
+    pub const fn is_challenge(&self) -> bool {
+        matches!(self.prompt, Prompt::Challenge(_))
+    }
+
+    /// The run at the position that shows the answer.
+    pub fn answered_run(&self) -> Option<Session> {
+        replay(&self.run, self.answer_position?)
+    }
+
+    /// The correct answer, given the run that shows it.
+    pub fn answer(&self, session: Option<&Session>) -> Option<Guess> {
+        match (&self.prompt, session) {
+            (Prompt::Node(condition), Some(session)) => {
+                session.sim().ids().find(|&id| session.holds(condition.of(id), 0)).map(Guess::Node)
+            }
+            (Prompt::Choices(all), Some(session)) => {
+                Some(Guess::Choice(all.iter().position(|&it| session.holds(it, 0)).unwrap_or(all.len())))
+            }
+            (Prompt::Authored { correct }, _) => correct.map(Guess::Choice),
+            _ => None,
+        }
+    }
+
+    pub fn is_correct(&self, guess: Guess, session: &Session) -> bool {
+        match (guess, &self.prompt) {
+            // Several nodes can be correct.
+            (Guess::Node(id), Prompt::Node(condition)) => session.holds(condition.of(id), 0),
+            _ => self.answer(Some(session)) == Some(guess),
+        }
+    }
+
+    /// Whether the student could have given this response.
+    pub fn accepts(&self, guess: Guess) -> bool {
+        match (guess, &self.prompt) {
+            (_, Prompt::Read) => false,
+            (Guess::Node(id), Prompt::Node(_)) => replay(&self.run, 0).is_some_and(|it| id.0 < it.sim().replicas()),
+            (Guess::Choice(index), Prompt::Choices(_) | Prompt::Authored { .. }) => index < self.words.choices.len(),
+            (Guess::Did, Prompt::Task(_) | Prompt::Challenge(_)) | (Guess::ShowMe, _) => true,
+            _ => false,
+        }
+    }
+}

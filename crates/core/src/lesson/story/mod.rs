@@ -1,0 +1,154 @@
+//! *Invent Raft*: a lesson in which the student breaks a design, repairs it, and so arrives at Raft.
+//!
+//! Every design is Raft with some rules disabled or changed. `crates/course/src/story` generates the runs in
+//! `lessons/story.json`, and the text is in `lessons/<language>-story.json`.
+
+mod flaw;
+mod receipt;
+mod text;
+
+pub use flaw::Flaw;
+pub use receipt::{Receipt, Status, receipts, values};
+pub use receipt::{committed_values, leaders};
+pub use text::{ChapterText, FigureBox, FigureRule, Text, TrialText};
+
+use super::challenge::Challenge;
+use super::{Lesson, Words};
+use crate::session::Session;
+use serde::{Deserialize, Serialize};
+
+/// The id of the story among the lessons.
+pub const NAME: &str = "invent-raft";
+const MINUTES: u8 = 25;
+/// The lesson that follows the story.
+const NEXT: &str = "why-consensus";
+
+/// The latest idea that has been introduced. The page shows none of the later ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Vocabulary {
+    Server,
+    Backups,
+    Confirmations,
+    Heartbeats,
+    Votes,
+    /// Nodes, leaders and followers replace servers, primaries and backups.
+    Roles,
+    Terms,
+    Logs,
+    Rpcs,
+}
+
+/// A stretch of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Clip {
+    /// The fragment of a link.
+    pub run: String,
+    pub start: u64,
+    pub end: u64,
+    pub vocabulary: Vocabulary,
+    /// What has gone wrong at the end.
+    pub flaw: Option<Flaw>,
+}
+
+impl Clip {
+    /// `None` if the file is damaged.
+    #[must_use]
+    pub fn at(&self, position: u64) -> Option<Session> {
+        super::replay(&self.run, position)
+    }
+}
+
+/// What the student does in a chapter.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Activity {
+    Watch,
+    /// Breaks the design. The chapter's clip is one solution.
+    Attack(Box<Challenge>),
+    /// Tries to tell the chapter's clip from this one, as node 2 sees them. The last choice says that it cannot.
+    Compare(Clip),
+    /// Chooses among repairs, each with its trial. The one without a flaw is correct.
+    Repair(Vec<Clip>),
+    /// Runs the earlier attacks against Raft.
+    Rematch(Vec<Clip>),
+    /// Attacks Raft freely. The goal is out of reach, so the student decides when to go on.
+    Explore(Box<Challenge>),
+    /// Reads the rules as Figure 2.
+    Summary,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Chapter {
+    /// The key of its text.
+    pub id: String,
+    /// The index of its part.
+    pub part: usize,
+    pub clip: Clip,
+    pub activity: Activity,
+    /// Whether it offers to skip the rest of its part.
+    pub is_optional: bool,
+    /// Whether its rule suspends the previous one, until there is another.
+    pub suspends_rule: bool,
+}
+
+impl Chapter {
+    /// The run that each choice leads to.
+    #[must_use]
+    pub fn trials(&self) -> &[Clip] {
+        if let Activity::Repair(trials) | Activity::Rematch(trials) = &self.activity { trials } else { &[] }
+    }
+
+    /// The index of the first trial that ends well.
+    #[must_use]
+    pub fn sound_trial(&self) -> Option<usize> {
+        self.trials().iter().position(|trial| trial.flaw.is_none())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    pub chapters: Vec<Chapter>,
+    pub text: Text,
+}
+
+impl Story {
+    /// `None` if a file is damaged, or the two do not match.
+    #[must_use]
+    pub fn read(chapters: &str, text: &str) -> Option<Self> {
+        let (chapters, text): (Vec<Chapter>, Text) =
+            (serde_json::from_str(chapters).ok()?, serde_json::from_str(text).ok()?);
+        let has_text = |chapter: &Chapter| {
+            chapter.part < text.parts.len()
+                && text.chapters.get(&chapter.id).is_some_and(|it| it.trials.len() == chapter.trials().len())
+        };
+        (!chapters.is_empty() && chapters.iter().all(has_text)).then_some(Self { chapters, text })
+    }
+
+    #[must_use]
+    pub fn text_of(&self, chapter: &Chapter) -> &ChapterText {
+        &self.text.chapters[&chapter.id]
+    }
+
+    /// The index of a part's first chapter.
+    #[must_use]
+    pub fn start_of(&self, part: usize) -> usize {
+        self.chapters.partition_point(|chapter| chapter.part < part)
+    }
+
+    /// The story as a lesson that belongs to no section of the list.
+    pub(super) fn as_lesson(&self) -> (Lesson, Words) {
+        let lesson = Lesson {
+            name: NAME.to_owned(),
+            path: usize::MAX,
+            minutes: MINUTES,
+            still: self.chapters[0].clip.run.clone(),
+            next: NEXT.to_owned(),
+            chapters: vec![super::Chapter::default(); self.chapters.len()],
+            variants: Vec::new(),
+        };
+        let chapters = self.chapters.iter().map(|chapter| self.text_of(chapter).words(chapter.sound_trial())).collect();
+        let words = Words { title: self.text.title.clone(), found_by: self.text.found_by.clone(), chapters };
+        (lesson, words)
+    }
+}

@@ -1,0 +1,177 @@
+//! A lesson with the parts that the released [`Lesson`] and [`Words`] cannot hold. Both are read from the same files.
+
+use super::challenge::Challenge;
+use super::story::Story;
+use super::{ChapterWords, Lesson, Words};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unit {
+    /// Set for the story, whose chapters have their runs there.
+    pub story: Option<Arc<Story>>,
+    pub lesson: Lesson,
+    pub words: Words,
+    pub challenge: Option<Challenge>,
+    pub notes: Notes,
+    /// For each chapter, why each choice is wrong; empty for the correct one. A question for a node has one text, with
+    /// `{node}`.
+    pub corrections: Vec<Vec<String>>,
+    /// For each chapter, the question that follows it and asks for a reason.
+    pub follow_ups: Vec<Option<FollowUp>>,
+    pub answers: Vec<Answer>,
+}
+
+/// A common question that a lesson answers.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Answer {
+    /// The chapter that shows the matter, from 1.
+    pub chapter: usize,
+    /// The question to display, followed by other phrasings for the search.
+    pub questions: Vec<String>,
+    /// True in general, not only of the chapter's run.
+    pub answer: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct FollowUp {
+    #[serde(flatten)]
+    pub words: ChapterWords,
+    /// Why each choice is wrong; empty for the correct one.
+    pub wrong: Vec<String>,
+}
+
+/// The text of a lesson that belongs to no chapter.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
+pub struct Notes {
+    pub challenge: ChallengeWords,
+    /// The same text with `{1}`, `{2}` and so on for the nodes whose roles vary.
+    #[serde(skip)]
+    pub template: ChallengeWords,
+    /// The name and the URL of the report that the lesson retells.
+    pub source: Vec<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ChallengeWords {
+    pub says: String,
+    pub asks: String,
+    pub then: String,
+    pub hints: Vec<String>,
+    /// For each check of [`Challenge::goal`], what is true while it does not hold.
+    pub lacks: Vec<String>,
+    /// One for each of [`Challenge::failures`].
+    pub failures: Vec<String>,
+    /// One for each of [`Challenge::runs`], if there are several.
+    pub settings: Vec<String>,
+}
+
+/// Replaces each role, such as `{2}`, with the name of its node.
+fn fill(text: &str, name: impl Fn(u8) -> String) -> String {
+    (1..=9).fold(text.to_owned(), |text, role| text.replace(&format!("{{{role}}}"), &name(role)))
+}
+
+impl ChallengeWords {
+    /// The text of a template for [`Challenge::roles`]. Without roles, `{2}` is node 2.
+    #[must_use]
+    pub fn cast(&self, roles: &[u8]) -> Self {
+        let mut words = self.clone();
+        let lists = [&mut words.hints, &mut words.lacks, &mut words.failures].into_iter().flatten();
+        for text in lists.chain([&mut words.says, &mut words.asks, &mut words.then]).filter(|it| it.contains('{')) {
+            *text = fill(text, |role| roles.get(usize::from(role) - 1).unwrap_or(&role).to_string());
+        }
+        words
+    }
+
+    /// The task of a template, whatever the case.
+    #[must_use]
+    pub fn general_task(&self) -> String {
+        fill(&self.asks, |_| "N".to_owned())
+    }
+}
+
+/// An entry of `lessons/all.json`.
+#[derive(Deserialize)]
+struct LessonEntry {
+    #[serde(flatten)]
+    lesson: Lesson,
+    challenge: Option<Challenge>,
+}
+
+/// An entry of a language's file.
+#[derive(Deserialize)]
+struct TextEntry {
+    title: String,
+    found_by: String,
+    #[serde(default)]
+    chapters: Vec<ChapterEntry>,
+    #[serde(default)]
+    answers: Vec<Answer>,
+    #[serde(flatten)]
+    notes: Notes,
+}
+
+#[derive(Deserialize)]
+struct ChapterEntry {
+    #[serde(flatten)]
+    words: ChapterWords,
+    #[serde(default)]
+    wrong: Vec<String>,
+    why: Option<FollowUp>,
+}
+
+fn join(LessonEntry { lesson, challenge }: LessonEntry, text: TextEntry) -> Unit {
+    let TextEntry { title, found_by, mut chapters, answers, mut notes } = text;
+    (notes.challenge, notes.template) = (notes.challenge.cast(&[]), notes.challenge);
+    let follow_ups = chapters.iter_mut().map(|it| it.why.take()).collect();
+    let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
+    let words = Words { title, found_by, chapters };
+    Unit { story: None, lesson, words, challenge, notes, corrections, follow_ups, answers }
+}
+
+impl Unit {
+    /// The number of chapters, with the challenge.
+    pub fn step_count(&self) -> usize {
+        self.words.chapters.len() + usize::from(self.challenge.is_some())
+    }
+}
+
+impl From<(Lesson, Words)> for Unit {
+    fn from((lesson, words): (Lesson, Words)) -> Self {
+        Self {
+            story: None,
+            lesson,
+            words,
+            challenge: None,
+            notes: Notes::default(),
+            corrections: Vec::new(),
+            follow_ups: Vec::new(),
+            answers: Vec::new(),
+        }
+    }
+}
+
+impl From<Story> for Unit {
+    fn from(story: Story) -> Self {
+        let unit = story.as_lesson().into();
+        Self { story: Some(Arc::new(story)), ..unit }
+    }
+}
+
+/// All lessons. `None` if a file is damaged or lacks a lesson.
+#[must_use]
+pub fn all(lessons: &str, words: &str) -> Option<Vec<Unit>> {
+    let lessons: Vec<LessonEntry> = serde_json::from_str(lessons).ok()?;
+    let mut texts: BTreeMap<String, TextEntry> = serde_json::from_str(words).ok()?;
+    lessons.into_iter().map(|entry| texts.remove(&entry.lesson.name).map(|text| join(entry, text))).collect()
+}
+
+/// The lesson of a first visit, which is part of the page.
+#[must_use]
+pub fn first(words: &str) -> Option<Unit> {
+    Some(join(serde_json::from_str(super::FIRST).ok()?, serde_json::from_str(words).ok()?))
+}

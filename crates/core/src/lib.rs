@@ -1,0 +1,31 @@
+//! Runs and what is computed from them: their encodings, history, explanations, searches, exercises and lessons.
+//!
+//! This crate knows no wording and no browser. Use it through `raftwerk`, which re-exports its modules. Hidden items are
+//! public only so that the page can use them, and may change in any release.
+
+#![cfg_attr(
+    test,
+    allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "tests cover the released calls")
+)]
+
+use raftwerk_engine::{executor, raft, sim};
+
+#[doc(hidden)]
+pub mod cause;
+pub mod experiment;
+pub mod explain;
+pub mod hunt;
+pub mod lesson;
+#[doc(hidden)]
+pub mod outcome;
+#[doc(hidden)]
+#[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "a frozen generator, without extensions")]
+pub mod practice;
+pub mod scenario;
+pub mod session;
+#[doc(hidden)]
+pub mod setup;
+
+#[cfg(test)]
+#[path = "../../course/src/files.rs"]
+pub mod generated_files;

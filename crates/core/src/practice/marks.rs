@@ -1,0 +1,115 @@
+//! Grades an answer by rule: each field counts for the rule that determines its value.
+
+use super::answer::Field;
+use super::case::{Case, Kind};
+use super::delivery::Delivery;
+use super::election::Election;
+use super::problem::{Problem, Question};
+use crate::raft::ReplicaId;
+use crate::raft::checks::ProtocolRule;
+
+/// A rule that an answer had to apply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Mark {
+    pub rule: &'static ProtocolRule,
+    pub is_correct: bool,
+}
+
+/// The only rule that changes the receiver's currentTerm.
+pub fn term_rule() -> &'static ProtocolRule {
+    Case::VoteInNewTerm.rule()
+}
+
+impl Kind {
+    /// The rules for which an answer to this kind can count.
+    pub fn marked_rules(self) -> Vec<&'static ProtocolRule> {
+        if self == Self::Node {
+            return Self::ALL.into_iter().flat_map(Self::marked_rules).collect();
+        }
+        let mut rules = self.rules();
+        rules.extend((self == Self::Append).then(term_rule));
+        rules
+    }
+}
+
+impl Problem {
+    /// One mark for each rule, in the order of the fields. The answer is correct if all marks are. A run has one
+    /// mark for each decision: its first mistake, or else its deciding rule.
+    pub fn marks(&self, given: &[Vec<u64>]) -> Vec<Mark> {
+        if self.kind == Kind::Node {
+            let mark = |(decision, given): (&Self, _)| {
+                decision
+                    .marks(given)
+                    .into_iter()
+                    .find(|it| !it.is_correct)
+                    .unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
+            };
+            return self.split(given).map(mark).collect();
+        }
+        let (mut marks, mut is_reply_wrong) = (Vec::<Mark>::new(), false);
+        for ((field, correct), given) in self.answer().into_iter().zip(given) {
+            let is_correct = *given == correct;
+            is_reply_wrong |= field == Field::Success && !is_correct;
+            // After the wrong reply, the log and commitIndex say nothing about their own rules.
+            if is_reply_wrong && matches!(field, Field::Log | Field::CommitIndex) {
+                continue;
+            }
+            let case = match &self.question {
+                _ if field == Field::Term => Some(Case::VoteInNewTerm),
+                Question::Delivery(_) if self.kind == Kind::Append => append_case(self.case, field),
+                Question::Delivery(delivery) if self.kind == Kind::Commit && !is_correct => {
+                    commit_mistake(delivery, given)
+                }
+                Question::Election(election) if !is_correct => election_mistake(election, given),
+                _ => None,
+            };
+            let rule = case.unwrap_or(self.case).rule();
+            match marks.iter_mut().find(|mark| mark.rule == rule) {
+                Some(mark) => mark.is_correct &= is_correct,
+                None => marks.push(Mark { rule, is_correct }),
+            }
+        }
+        marks
+    }
+
+    /// Whether the student has to adopt a higher term.
+    pub fn adopts_term(&self) -> bool {
+        matches!(&self.question, Question::Delivery(it) if it.correct.state.term > it.before.term)
+    }
+}
+
+// The following functions return a case of the rule behind a field, or `None` for the problem's deciding rule.
+
+fn append_case(case: Case, field: Field) -> Option<Case> {
+    match (case, field) {
+        // The reason for a rejection is also why nothing changes.
+        (Case::StaleLeader | Case::MissingEntry | Case::TermMismatch, _) => None,
+        (_, Field::Success) => Some(Case::TermMismatch),
+        (_, Field::CommitIndex) => Some(Case::CommitLimited),
+        (Case::CommitLimited, _) => Some(Case::NewEntries),
+        _ => None,
+    }
+}
+
+fn commit_mistake(Delivery { before, correct, .. }: &Delivery, given: &[u64]) -> Option<Case> {
+    let index = *given.first().filter(|&&index| index > before.commit_index)?;
+    let is_old = index <= correct.state.majority_index() && before.term_at(index) != Some(before.term);
+    Some(if is_old { Case::OldTermEntry } else { Case::NoMajority })
+}
+
+fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
+    let last = |id: ReplicaId| election.nodes[id.index()].last();
+    let logs = |is_selected| {
+        let ids = election.candidacies.iter().map(|it| it.id);
+        ids.filter(move |id| given.contains(&(u64::from(id.0) + 1)) == is_selected).map(last)
+    };
+    let worst = logs(true).min()?;
+    if logs(false).any(|other| other >= worst) {
+        // A selected log is no better than one that was left out, which no count of votes explains.
+        Some(Case::LongerLogLoses)
+    } else {
+        // Only the most up-to-date log is selected, as if a candidate needed every vote.
+        (logs(true).all(|log| log == worst) && given.len() < election.candidacies.iter().filter(|it| it.wins).count())
+            .then_some(Case::WinsDespiteRejection)
+    }
+}

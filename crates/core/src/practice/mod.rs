@@ -1,0 +1,28 @@
+//! Generated practice problems for the paper's Raft, without text.
+//!
+//! A seed selects a [`Case`]. The generator then plays runs with random faults until that case occurs, and takes the
+//! answer from the engine.
+//!
+//! **The generator is frozen.** Teachers assign seeds, so no draw, constant, order or filter in this module may change;
+//! `tests/golden/practice.txt` guards them. A different generator needs a new [`Kind`]. Only behaviour that links also
+//! depend on is used: no default settings, no explanations and no recorded checks.
+
+mod answer;
+mod case;
+mod delivery;
+mod election;
+mod marks;
+mod play;
+mod problem;
+mod random;
+mod response;
+mod run;
+
+pub use answer::{Answer, Field};
+pub use case::{Case, Kind};
+pub use delivery::{Delivery, Message, NodeState, Outcome};
+pub use election::{Candidacy, Election};
+pub use marks::{Mark, term_rule};
+pub use problem::{Problem, Question};
+pub use random::Draws;
+pub use response::{Reply, Response};

@@ -1,0 +1,33 @@
+//! A run as data, and its encodings.
+//!
+//! A [`Run`] holds the settings, the seed, the actions and the moment to show. It travels as a [`link`] and as JSON. All
+//! input passes [`Run::validate`], whose errors name the field.
+//!
+//! Each format is frozen in a module of its own, with types of its own: nothing of the simulation is serialised, everything
+//! is converted by hand.
+
+pub(crate) mod document;
+mod json;
+pub mod link;
+#[doc(hidden)]
+pub mod number;
+mod plain;
+mod released;
+mod run;
+pub mod v1;
+mod validate;
+
+pub use json::read_json;
+#[doc(hidden)]
+pub use json::{action_from_wire, action_to_wire, from_current, to_current};
+pub use plain::{plain, plain_names};
+#[expect(clippy::disallowed_types, reason = "a released path")]
+pub use released::Record;
+pub use released::{
+    command_from_json, command_to_wire, from_json, into_command, into_record, read_scenario, to_json, to_wire, validate,
+};
+pub use run::{Chapter, Run, Start};
+#[doc(hidden)]
+pub use validate::validate_action;
+pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};
+pub use validate::{Code, InputError, POSITION_MAX, validate_command};

@@ -1,0 +1,81 @@
+//! Numbers that people type, in the units in which they think.
+//!
+//! A field is text until it is used. Then it becomes a whole number of the smallest unit, or an error that names the field.
+
+use super::validate::{Code, InputError};
+
+/// A number of the smallest unit as people write it, where `unit` of them are a whole one: 1500 µs of 1000 are `1.5`.
+#[must_use]
+pub fn shown(value: u32, unit: u32) -> String {
+    let (whole, rest) = (value / unit, value % unit);
+    if rest == 0 {
+        return whole.to_string();
+    }
+    let digits = unit.ilog10() as usize;
+    format!("{whole}.{rest:0digits$}").trim_end_matches('0').to_owned()
+}
+
+/// Converts the digits and decimal points of East Asian and Arabic keyboards to ASCII.
+pub fn ascii_number(text: &str) -> String {
+    let digit = |letter: char, zero: char| char::from_digit(u32::from(letter).checked_sub(zero.into())?, 10);
+    let convert = |letter| match letter {
+        '．' | '。' | '\u{66b}' => '.',
+        _ => ['０', '\u{660}', '\u{6f0}'].into_iter().find_map(|zero| digit(letter, zero)).unwrap_or(letter),
+    };
+    let text: String = text.chars().map(convert).collect();
+    // Many phone keypads offer only a decimal comma. "1,000" is ambiguous and stays an error.
+    match text.split_once(',') {
+        Some((whole, fraction)) if fraction.len() != 3 || whole == "0" => format!("{whole}.{fraction}"),
+        _ => text,
+    }
+}
+
+/// What somebody typed, as a number of the smallest unit.
+///
+/// # Errors
+/// [`InputError`] for the field at `path`.
+pub fn read(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
+    let bad = || InputError::new(Code::Shape, path, format!("“{}” is not a valid number for this field", text.trim()));
+    let text = ascii_number(text.trim());
+    let (whole, rest) = text.split_once('.').unwrap_or((&text, "0"));
+    let digits = unit.ilog10() as usize;
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    if !is_digits(whole) || !is_digits(rest) || rest.len() > digits.max(1) {
+        return Err(bad());
+    }
+    let rest: u32 = format!("{rest:0<digits$}").parse().map_err(|_| bad())?;
+    if unit == 1 && rest != 0 {
+        return Err(bad());
+    }
+    whole.parse::<u32>().ok().and_then(|whole| whole.checked_mul(unit)?.checked_add(rest)).ok_or_else(bad)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_from_other_keyboards_are_accepted() {
+        for text in ["１．５", "1。5", "1,5", "\u{661}\u{66b}\u{665}", "\u{3000}１.５"] {
+            assert_eq!(read("x", text, 1_000), Ok(1_500), "{text}");
+        }
+        assert!(read("x", "1,500", 1_000).is_err());
+    }
+
+    #[test]
+    fn numbers_come_back_as_they_went() {
+        for (value, unit, text) in
+            [(1_500, 1_000, "1.5"), (60_000, 1_000, "60"), (7, 1, "7"), (1, 1_000_000, "0.000001")]
+        {
+            assert_eq!(shown(value, unit), text);
+            assert_eq!(read("x", text, unit), Ok(value));
+        }
+    }
+
+    #[test]
+    fn what_is_no_number_names_its_field() {
+        for text in ["", "-1", "1.", ".5", "1.2345", "1e3", "4294967296", "x"] {
+            assert_eq!(read("delay", text, 1_000).map_err(|error| error.path), Err("delay".into()), "{text}");
+        }
+    }
+}

@@ -1,0 +1,236 @@
+//! Continues a run so that a chosen node starts an election, commits its log, or overwrites the entries that it lacks.
+//! Only faults that Raft tolerates are used: timeouts, delayed or lost messages, crashes and restarts.
+
+use super::Session;
+use super::driver::{Budget, Driver, in_flight, is_working};
+use crate::explain::{Because, holders, is_loyal_until_timer, prospect, stored_log};
+use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
+use crate::sim::{Command, EventName, FlightName, LinkConditions, Marked, NextEvent, PPM, Sim};
+
+/// For each phase.
+const BUDGET: Budget = Budget(4_000);
+/// A candidate may need several elections to learn the current term before it wins.
+const ELECTIONS_MAX: u32 = 12;
+/// An election takes four waves of messages with a pre-vote, and those of an earlier one may precede them.
+const WAVES_MAX: u32 = 8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Demonstration {
+    /// The node starts an election, which it wins or loses.
+    Election(ReplicaId),
+    /// The node becomes the leader and overwrites an entry.
+    Overwrite { by: ReplicaId, offset: u64, entry: Entry },
+}
+
+/// The strategy that favours one node.
+struct Campaign {
+    run: Session,
+    node: ReplicaId,
+    /// Whether messages are dropped while it waits, so that no log changes before the election.
+    is_undisturbed: bool,
+}
+
+fn is_vote_message(sim: &Sim, node: ReplicaId, message: FlightName) -> bool {
+    sim.flights().any(|(key, flight)| {
+        (key.from, key.to, key.number, key.is_copy) == message
+            && node == if flight.message.summary().verdict == Verdict::Asks { key.from } else { key.to }
+            && !sim.is_paused(key.to)
+            && flight.message.summary().traffic() == Traffic::Votes
+    })
+}
+
+fn role(sim: &Sim, node: ReplicaId) -> Option<RoleKind> {
+    sim.replica(node).map(|replica| replica.status().role)
+}
+
+impl Campaign {
+    fn leads(&self) -> bool {
+        role(self.run.sim(), self.node) == Some(RoleKind::Leader)
+    }
+
+    /// Runs until a condition holds, and postpones the election timeouts of all other nodes.
+    fn run_until(&mut self, is_reached: impl Fn(&Sim) -> bool) {
+        let after_us = u32::try_from(self.run.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
+        let intercept = |sim: &Sim, next: NextEvent| match next.name {
+            event if next.replica != self.node && sim.campaign(next.replica) == Some(event) => {
+                Some(Command::PushBack { event, by_us: after_us })
+            }
+            EventName::Delivery { from, to, number, is_copy } if self.is_undisturbed => {
+                Some(Command::Drop { from, to, number, is_copy })
+            }
+            _ => None,
+        };
+        self.run.drive_until(BUDGET, |run| is_reached(run.sim()), intercept);
+    }
+
+    /// Waits until the voters that the node needs have timed out on a leader that is gone.
+    fn await_timeouts(&mut self) {
+        let node = self.node;
+        let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).after;
+        for voter in waiting(self.run.sim()).iter() {
+            if is_loyal_until_timer(self.run.sim(), voter, node) && self.run.time_out(voter) {
+                self.run.drop_where(|(from, ..)| from == voter);
+            }
+        }
+        self.run_until(|sim| waiting(sim).is_empty());
+    }
+
+    /// Makes the node's links deliver every message, unless they are down altogether.
+    fn stop_random_loss(&mut self) {
+        let node = self.node;
+        for (from, to) in self.run.sim().ids().filter(|&id| id != node).flat_map(|id| [(node, id), (id, node)]) {
+            let link = self.run.sim().link(from, to);
+            if (1..PPM).contains(&link.loss_ppm) {
+                self.run.apply(Command::SetLink {
+                    link: Some((from, to)),
+                    conditions: LinkConditions { loss_ppm: 0, ..link },
+                });
+            }
+        }
+    }
+
+    /// Holds elections until the node wins. With `is_instant`, their messages overtake everything else.
+    fn elect(&mut self, elections: u32, is_instant: bool) {
+        let node = self.node;
+        let leads = |sim: &Sim| role(sim, node) == Some(RoleKind::Leader);
+        for election in 0..=elections {
+            if election > 0 {
+                self.run.time_out(node);
+            } else if !matches!(role(self.run.sim(), node), Some(RoleKind::Candidate | RoleKind::Prospective)) {
+                continue;
+            }
+            if is_instant {
+                // In waves, so that a request that is retried without end does not hold up the others.
+                for _ in 0..WAVES_MAX {
+                    self.run.finish_work(BUDGET, |sim, _| !leads(sim));
+                    self.run.deliver_where(|sim, message| !leads(sim) && is_vote_message(sim, node, message));
+                }
+            } else {
+                let limit_us = self.run.playhead_us() + self.run.base().protocol.longest_timeout_us();
+                self.run_until(|sim| {
+                    leads(sim)
+                        || sim.now_us() > limit_us
+                        || !in_flight(sim).any(|message| is_vote_message(sim, node, message))
+                            && !sim.ids().any(|id| is_working(sim, id))
+                });
+            }
+            if self.leads() {
+                return;
+            }
+        }
+    }
+
+    /// Makes all nodes reachable, and removes the other leaders and their messages. With `is_thorough`, it also restarts
+    /// the followers, so that they forget their leader, and makes the links fast and reliable.
+    fn remove_obstacles(&mut self, is_thorough: bool) {
+        for replica in self.run.sim().ids() {
+            let is_rival = replica != self.node
+                && matches!(role(self.run.sim(), replica), Some(RoleKind::Leader | RoleKind::Candidate));
+            if is_rival || is_thorough || self.run.sim().is_paused(replica) {
+                self.run.apply(Command::Crash { replica, keep_unflushed: true });
+            }
+            self.run.apply(Command::Restart { replica, is_wiped: false });
+        }
+        if is_thorough || !self.leads() {
+            self.run.drop_where(|_| true);
+        }
+        self.run.apply(Command::Heal);
+        if is_thorough {
+            let conditions =
+                LinkConditions { latency_min_us: 5_000, latency_max_us: 5_000, ..LinkConditions::default() };
+            self.run.apply(Command::SetLink { link: None, conditions });
+        }
+    }
+
+    /// Appends an entry that conflicts with everything the leader lacks, and replicates it to all voters.
+    fn replicate(&mut self, is_enough: &impl Fn(&Sim) -> bool) -> bool {
+        let (replica, sim) = (self.node, self.run.sim());
+        let newest = sim.ids().filter_map(|id| sim.log(id)).filter_map(|log| log.get(log.end_offset().checked_sub(1)?));
+        let values =
+            newest.filter_map(|entry| if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None });
+        let (value, end) =
+            (values.max().unwrap_or(0).wrapping_add(1), sim.log(replica).map_or(0, crate::raft::Log::end_offset));
+        self.run.apply(Command::Append { replica, key: 0, value, count: 1 });
+        let is_replicated = |sim: &Sim| {
+            let entry = sim.log(replica).and_then(|log| log.get(end));
+            is_enough(sim) || entry.is_some_and(|entry| sim.voters().all().without(holders(sim, end, entry)).is_empty())
+        };
+        self.run_until(|sim| is_replicated(sim) || role(sim, replica) != Some(RoleKind::Leader));
+        is_replicated(self.run.sim())
+    }
+}
+
+impl Session {
+    /// A continuation in which `node` leads and every voter has its log, or `is_enough` holds before that.
+    #[doc(hidden)]
+    pub fn takeover(&self, node: ReplicaId, is_enough: impl Fn(&Sim) -> bool) -> Option<Self> {
+        self.as_leader(node, |campaign| campaign.replicate(&is_enough))
+    }
+
+    /// A continuation in which `node` leads and commits all entries of its log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn commit_log_of(&self, node: ReplicaId) -> Option<Self> {
+        let end = stored_log(self.sim(), node)?.end_offset();
+        let is_committed = |sim: &Sim| sim.status(node).and_then(|it| it.committed) >= Some(end);
+        self.ending_at(self.position()).as_leader(node, |campaign| {
+            if campaign.replicate(&is_committed) {
+                campaign.run_until(|sim| is_committed(sim) || role(sim, node) != Some(RoleKind::Leader));
+            }
+            is_committed(campaign.run.sim())
+        })
+    }
+
+    /// A continuation in which `node` leads, and then `achieve` succeeds.
+    fn as_leader(&self, node: ReplicaId, achieve: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
+        [false, true].into_iter().find_map(|is_thorough| {
+            let mut campaign = Campaign { run: self.detached(), node, is_undisturbed: false };
+            campaign.remove_obstacles(is_thorough);
+            if !campaign.leads() {
+                let because = prospect(campaign.run.sim(), campaign.run.playhead_us(), node).because;
+                if matches!(because, Because::LogBehind { .. } | Because::IsObserver) {
+                    return None;
+                }
+                campaign.elect(ELECTIONS_MAX, false);
+            }
+            (campaign.leads() && achieve(&mut campaign)).then_some(campaign.run)
+        })
+    }
+
+    /// Whether no voter holds an entry any more.
+    #[doc(hidden)]
+    pub fn is_overwritten(sim: &Sim, offset: u64, entry: Entry) -> bool {
+        holders(sim, offset, entry).intersection(sim.voters().all()).is_empty()
+    }
+
+    /// This run, continued to the end of a demonstration. `None` if the strategy does not produce the predicted result.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn demonstrate(&self, demonstration: Demonstration) -> Option<Self> {
+        match demonstration {
+            Demonstration::Election(node) => {
+                let wins = prospect(self.sim(), self.playhead_us(), node).because == Because::Nothing;
+                [(false, false), (true, false), (true, true)].into_iter().find_map(|(is_instant, is_undisturbed)| {
+                    let mut campaign = Campaign { run: self.detached(), node, is_undisturbed };
+                    if is_undisturbed {
+                        campaign.stop_random_loss();
+                    }
+                    if wins {
+                        campaign.await_timeouts();
+                    }
+                    campaign.elect(if wins { ELECTIONS_MAX } else { 1 }, is_instant);
+                    // A node that is shutting down resigns in the event that elects it.
+                    let mut marks = campaign.run.marks().iter().filter(|mark| mark.step > self.position());
+                    let has_won = marks.any(|mark| {
+                        mark.replica == node && matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+                    });
+                    (has_won == wins && campaign.run.position() > self.position()).then_some(campaign.run)
+                })
+            }
+            Demonstration::Overwrite { by, offset, entry } => {
+                let is_overwritten = |sim: &Sim| Self::is_overwritten(sim, offset, entry);
+                self.takeover(by, is_overwritten).filter(|run| is_overwritten(run.sim()))
+            }
+        }
+    }
+}

@@ -1,0 +1,565 @@
+//! A session is a run that somebody looks at: its record, its history, the playhead and its branches. The page and the
+//! JavaScript package both use it.
+//!
+//! The *playhead* is a time between the last step and the next one, and the picture is drawn for this time. The
+//! position and the playhead together are the moment. A session reads no real clock: its caller moves the playhead.
+//!
+//! | file | holds |
+//! | --- | --- |
+//! | `opening` | replaying a record, in pieces |
+//! | `preview` | migrating a run of the preview release |
+//! | `branches` | acting in the past, undo and redo, switching |
+//! | `saved` | branches as records, for storage |
+//! | `driver` | the moves of a scripted run |
+//! | `dry_run` | trying such moves on a copy of the cluster |
+//! | `demonstration` | branches in which a node is elected or an entry is overwritten |
+//! | `moment` | finding the moment of another record in this run |
+//! | `condition` | what can be true at a moment |
+//! | `until` | going on until a condition holds |
+//! | `released` | the calls that cannot carry extensions |
+//! | `recent` | the traces of the steps around the present position |
+
+mod branch;
+mod branches;
+mod condition;
+mod demonstration;
+mod driver;
+mod dry_run;
+mod moment;
+mod opening;
+mod preview;
+mod recent;
+mod released;
+mod reserve;
+mod saved;
+mod until;
+
+pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
+pub use condition::Condition;
+#[doc(hidden)]
+pub use demonstration::Demonstration;
+pub(crate) use driver::{Budget, Driver};
+pub(crate) use dry_run::{DryRun, elected};
+pub use opening::{Difference, Opening};
+#[doc(hidden)]
+pub use saved::SavedBranch;
+pub use until::{Jump, Search};
+
+use crate::executor::NEVER;
+use crate::raft::{AnyDisk, DiskContents, Log, Payload, ProtocolSettings, Replica, ReplicaId, RoleKind};
+use crate::scenario::{AT_US_MAX, InputError, POSITION_MAX, Run, Start, plain_names};
+use crate::sim::{
+    Action, Command, CommandError, Digests, ExtendedEvent, Fate, History, Mark, Placed, Plan, Sim, SimSettings,
+    StepTrace, TraceEvent, What,
+};
+use branch::{Branch, Kept};
+use recent::Recent;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// How long a campaign may take, in steps.
+const ELECTION_STEPS: u32 = 2_000;
+
+/// A message that was lost on its way and is still drawn.
+#[derive(Clone, Copy, Debug)]
+pub struct LostFlight {
+    /// The line of the trace that says what was sent.
+    pub sent: TraceEvent,
+    /// When it would have arrived, in global microseconds.
+    pub at_us: u64,
+}
+
+/// A run that somebody looks at.
+#[derive(Clone, Debug)]
+pub struct Session {
+    /// The run as it was opened, without its actions, which are in the history.
+    base: Run,
+    /// What [`settings`](Self::settings) returns.
+    #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
+    released: crate::scenario::Record,
+    /// The names of the nodes, made fit to be shown.
+    names: Vec<String>,
+    history: History,
+    playhead_us: u64,
+    lost: Vec<LostFlight>,
+    last_trace: Vec<TraceEvent>,
+    last_extended: Vec<ExtendedEvent>,
+    recent: Recent,
+    /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
+    before: Option<Arc<Sim>>,
+    /// The number, the name and the origin of the current branch.
+    head: branch::Head,
+    /// The other branches.
+    others: Vec<Rc<Branch>>,
+    undo: Vec<Kept>,
+    redo: Vec<Kept>,
+    /// How many branches there have ever been. This is also the number of the next branch.
+    branched: u32,
+    difference: Option<Difference>,
+}
+
+/// The disk with which a replica starts. Each record of its log is a batch of its own, and its value is its place in
+/// the log, counted from 1.
+fn disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
+    let mut log = Log::default();
+    for (offset, &epoch) in (0..).zip(&start.log) {
+        log.append_batch(epoch, &[Payload::Set { key: 0, value: offset + 1 }]);
+    }
+    let Start { epoch, leader, voted, high_watermark: committed, .. } = *start;
+    protocol.disk_of(DiskContents { epoch, leader, voted, committed, log })
+}
+
+#[expect(clippy::disallowed_types, reason = "a released call returns it")]
+fn released_view(run: &Run) -> crate::scenario::Record {
+    crate::scenario::Record::without_extensions(run.clone())
+}
+
+fn sim_settings(record: &Run) -> SimSettings {
+    SimSettings {
+        replicas: record.replicas,
+        seed: record.seed,
+        links: record.links,
+        client: record.client,
+        protocol: record.protocol.clone(),
+        disks: record.starts.iter().map(|start| disk(&record.protocol, start)).collect(),
+    }
+}
+
+/// The history of a run at its start.
+fn start(run: &Run) -> History {
+    let sim = Sim::with_extensions(sim_settings(run), run.extensions.clone());
+    History::starting_from(sim, run.commands.clone(), run.plans.clone())
+}
+
+impl Session {
+    /// Opens a run at its moment.
+    ///
+    /// # Errors
+    /// [`InputError`] if the run is invalid, or one of its actions is not possible at its position.
+    pub fn from_run(run: Run) -> Result<Self, InputError> {
+        Opening::of(run)?.finish()
+    }
+
+    /// Where the run first differs from the one that was shared, if it does.
+    #[must_use]
+    pub const fn difference(&self) -> Option<Difference> {
+        self.difference
+    }
+
+    /// Lets a node campaign until it leads. False if it is not elected.
+    pub fn elect(&mut self, id: ReplicaId) -> bool {
+        let leads = Condition::Role { node: id.0 + 1, role: RoleKind::Leader };
+        if let Some(event) = self.sim().campaign(id)
+            && self.act(Command::RunNow { event }).is_err()
+        {
+            return false;
+        }
+        for _ in 0..ELECTION_STEPS {
+            let role = self.sim().replica(id).map(|replica| replica.status().role);
+            if self.holds(leads, 0)
+                || !matches!(role, Some(RoleKind::Candidate | RoleKind::Prospective))
+                || !self.step()
+            {
+                break;
+            }
+        }
+        self.holds(leads, 0)
+    }
+
+    /// The session of a visitor who comes without a link.
+    #[must_use]
+    pub fn newcomer() -> Self {
+        let record = Run::newcomer();
+        let history = start(&record);
+        Self::at(record, history)
+    }
+
+    /// A session that begins at the present position of a history.
+    fn at(record: Run, history: History) -> Self {
+        let now_us = history.now().now_us();
+        let playhead_us = record.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
+        let mut session = Self {
+            names: plain_names(&record.names),
+            released: released_view(&record),
+            base: Run { commands: Vec::new(), plans: Vec::new(), ..record },
+            history,
+            playhead_us,
+            lost: Vec::new(),
+            last_trace: Vec::new(),
+            last_extended: Vec::new(),
+            recent: Recent::default(),
+            before: None,
+            head: branch::Head::default(),
+            others: Vec::new(),
+            undo: Vec::new(),
+            redo: Vec::new(),
+            branched: 1,
+            difference: None,
+        };
+        session.look_back();
+        session
+    }
+
+    /// The cluster as it is now.
+    #[must_use]
+    pub const fn sim(&self) -> &Sim {
+        self.history.now()
+    }
+
+    /// The run as it was opened, with the current title and without its actions; see [`run`](Self::run).
+    #[must_use]
+    pub const fn base(&self) -> &Run {
+        &self.base
+    }
+
+    /// The names of the nodes as they are shown. The name is empty if a node has only its number; the list is empty if
+    /// no node has a name.
+    #[must_use]
+    pub fn names(&self) -> &[String] {
+        &self.names
+    }
+
+    /// The run with all its actions. It opens at the present moment.
+    #[must_use]
+    pub fn run(&self) -> Run {
+        self.run_of(&self.history, self.playhead_us)
+    }
+
+    fn run_of(&self, history: &History, playhead_us: u64) -> Run {
+        Run {
+            commands: history.actions().to_vec(),
+            plans: history.all_scheduled(),
+            position: history.now().steps(),
+            tasks: history.now().tasks_into(),
+            playhead_us,
+            digest: Some(history.now().short_digest()),
+            ..self.base.clone()
+        }
+    }
+
+    /// The position, in steps.
+    #[must_use]
+    pub const fn position(&self) -> u64 {
+        self.history.now().steps()
+    }
+
+    /// The furthest position reached.
+    #[must_use]
+    pub const fn length(&self) -> u64 {
+        self.history.end()
+    }
+
+    /// The playhead, in global microseconds.
+    #[must_use]
+    pub const fn playhead_us(&self) -> u64 {
+        self.playhead_us
+    }
+
+    /// How far the run is known, in global microseconds: the playhead, or the end of a future that was seen before.
+    #[must_use]
+    pub fn known_us(&self) -> u64 {
+        self.history.end_us().max(self.playhead_us)
+    }
+
+    /// When the next step is, in global microseconds; [`NEVER`] if nothing is left to do.
+    #[must_use]
+    pub fn next_due_us(&self) -> u64 {
+        self.history.next_due_us()
+    }
+
+    /// The trace of the last step.
+    #[must_use]
+    pub fn last_step(&self) -> &[TraceEvent] {
+        &self.last_trace
+    }
+
+    /// The lost messages that are still drawn, because they would not have arrived yet.
+    #[must_use]
+    pub fn lost(&self) -> &[LostFlight] {
+        &self.lost
+    }
+
+    /// The position after the last step. A step counts as soon as its first task has run.
+    #[must_use]
+    pub fn begun(&self) -> u64 {
+        self.position() + u64::from(self.is_open())
+    }
+
+    /// The traces that are kept of the steps around the present position, each with the position after its step. Steps
+    /// after the present position are among them if they are known.
+    pub fn recent(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
+        self.traces().map(|(step, trace)| (step, trace.events))
+    }
+
+    /// Like [`recent`](Self::recent), with the extended events.
+    #[doc(hidden)]
+    pub fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
+        self.recent.iter()
+    }
+
+    /// The trace of the step that ends at a position, if it is kept.
+    #[doc(hidden)]
+    pub fn trace_at(&self, step: u64) -> Option<StepTrace<'_>> {
+        self.recent.get(step)
+    }
+
+    /// Like [`last_step`](Self::last_step), with the extended events.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_trace(&self) -> StepTrace<'_> {
+        StepTrace::new(&self.last_trace, &self.last_extended)
+    }
+
+    /// The messages that were sent up to the present position, in order, as far as traces are kept.
+    pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
+        let here = self.begun();
+        let past = self.recent().take_while(move |&(step, _)| step <= here);
+        past.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, What::Sent { .. }))
+    }
+
+    /// The cluster before the last step; `None` while the run plays.
+    #[must_use]
+    pub fn before(&self) -> Option<&Sim> {
+        self.before.as_deref()
+    }
+
+    /// Replays the run and gives the cluster right after a step; `None` if the run has not come so far.
+    #[must_use]
+    pub fn after_step(&self, step: u64) -> Option<Sim> {
+        let mut found = None;
+        self.history.visit(step, step, |sim, _| found = Some(sim.clone()));
+        found
+    }
+
+    /// Replays the steps from `first` to `last`, as far as the run is known, and gives the trace of each step to
+    /// `each`. A step is named by the position after it. The session itself stays where it is.
+    pub fn visit(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, &[TraceEvent])) {
+        self.visit_traces(first, last, &mut |step, trace| each(step, trace.events));
+    }
+
+    /// Like [`visit`](Self::visit), with the extended events.
+    #[doc(hidden)]
+    pub fn visit_traces(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, StepTrace<'_>)) {
+        let last = last.min(self.length());
+        self.history.visit(first.max(1), last, |sim, _| each(sim.steps(), sim.last_trace()));
+    }
+
+    /// Like [`visit`](Self::visit), with the cluster after each step. Position 0 is the start.
+    pub(crate) fn visit_states(&self, first: u64, last: u64, each: &mut dyn FnMut(&Sim)) {
+        self.history.visit(first, last.min(self.length()), |sim, _| each(sim));
+    }
+
+    pub fn set_title(&mut self, title: String) {
+        self.released.title.clone_from(&title);
+        self.base.title = title;
+    }
+
+    /// The actions of the whole run in order, including those after the present position.
+    #[must_use]
+    pub fn actions(&self) -> &[Placed<Action>] {
+        self.history.actions()
+    }
+
+    /// The scheduled actions that are still waiting, ordered by time.
+    #[must_use]
+    pub fn scheduled(&self) -> &[Plan<Action>] {
+        &self.history.scheduled()[self.history.about_to_skip(self.playhead_us).count()..]
+    }
+
+    /// The scheduled actions that the cluster refused, and why.
+    pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
+        self.history.skipped().chain(self.history.about_to_skip(self.playhead_us))
+    }
+
+    /// The marks of the whole run, in order: new roles, commits, faults, and broken safety properties.
+    #[must_use]
+    pub fn marks(&self) -> &[Mark] {
+        self.history.marks()
+    }
+
+    /// Goes to the last position at or before a time, as far as the run has come.
+    pub fn seek_time(&mut self, at_us: u64) {
+        let _ = self.history.seek_time(at_us);
+        self.playhead_us = self.sim().now_us();
+        self.look_around();
+        self.set_playhead(at_us);
+    }
+
+    #[must_use]
+    pub fn digests(&self) -> Digests {
+        self.sim().digests()
+    }
+
+    /// Whether any message moves at the playhead. A message that is held or waits for a paused node does not.
+    #[must_use]
+    pub fn is_anything_flying(&self) -> bool {
+        let now_us = self.playhead_us;
+        let flies = |held: Option<(u64, u64)>, door_us: Option<u64>| {
+            held.is_none() && door_us.is_none_or(|at_us| at_us > now_us)
+        };
+        self.sim().flights().any(|(_, flight)| flies(flight.held, flight.door_us)) || !self.lost.is_empty()
+    }
+
+    /// Who leads: the leader with the highest epoch.
+    #[must_use]
+    pub fn leader(&self) -> Option<(ReplicaId, u32)> {
+        self.sim().leader()
+    }
+
+    /// Moves the playhead. It stays between the last step and the next one.
+    pub fn set_playhead(&mut self, at_us: u64) {
+        self.playhead_us = at_us.clamp(self.sim().now_us(), self.next_due_us().max(self.sim().now_us()));
+        if self.playhead_us == NEVER {
+            self.playhead_us = self.sim().now_us();
+        }
+        // A record cannot hold a later time.
+        self.playhead_us = self.playhead_us.min(AT_US_MAX).max(self.sim().now_us());
+    }
+
+    /// Whether the run is as long as a record may be, so that it can take no more steps.
+    #[must_use]
+    pub const fn is_full(&self) -> bool {
+        self.position() >= POSITION_MAX
+    }
+
+    /// Whether the last step is not complete: some of its executor tasks have not run.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.sim().tasks_into() > 0
+    }
+
+    /// Takes the next step; false if nothing is left to do or the run [is full](Self::is_full).
+    pub fn step(&mut self) -> bool {
+        self.before = None;
+        self.go_on(History::step)
+    }
+
+    /// Takes the next step, and keeps the cluster [before](Self::before) it.
+    pub fn step_and_look(&mut self) -> bool {
+        self.before = Some(Arc::new(self.sim().clone()));
+        self.go_on(History::step)
+    }
+
+    /// Runs one executor task of the next step; false if nothing is left to do or the run [is full](Self::is_full).
+    pub fn step_task(&mut self) -> bool {
+        self.before = Some(Arc::new(self.sim().clone()));
+        self.go_on(History::step_task)
+    }
+
+    /// Takes the next step without keeping its trace for lists and drawings, which makes long runs a third faster. Call
+    /// [`look_back`](Self::look_back) after the last such step.
+    pub fn step_unseen(&mut self) -> bool {
+        // No error is lost here: all commands on record were checked when the record was opened.
+        let has_stepped = !self.is_full() && self.history.step().unwrap_or(false);
+        self.playhead_us = if has_stepped { self.sim().now_us() } else { self.playhead_us };
+        has_stepped
+    }
+
+    fn go_on(&mut self, go: impl FnOnce(&mut History) -> Result<bool, CommandError>) -> bool {
+        if self.is_full() || !go(&mut self.history).unwrap_or(false) {
+            return false;
+        }
+        self.playhead_us = self.sim().now_us();
+        let now_us = self.playhead_us;
+        self.lost.retain(|lost| lost.at_us > now_us);
+        self.take_in();
+        true
+    }
+
+    fn copy_last_trace(&mut self) {
+        let trace = self.history.now().last_trace();
+        trace.events.clone_into(&mut self.last_trace);
+        trace.extended.clone_into(&mut self.last_extended);
+    }
+
+    /// Keeps the trace of the last step for lists and drawings.
+    fn take_in(&mut self) {
+        self.copy_last_trace();
+        collect_lost(&mut self.lost, &self.last_trace);
+        self.recent.put(self.begun(), self.history.now().last_trace());
+    }
+
+    /// Goes to a position.
+    pub fn seek(&mut self, step: u64) {
+        self.seek_task(step, 0);
+    }
+
+    /// Goes to a position within a step: to where `tasks` of its tasks have run.
+    pub fn seek_task(&mut self, step: u64, tasks: u32) {
+        let _ = self.history.seek(step, tasks);
+        self.playhead_us = self.sim().now_us();
+        self.look_around();
+    }
+
+    /// Takes one step back; within a step, goes to its start.
+    pub fn step_back(&mut self) {
+        self.seek(if self.is_open() { self.position() } else { self.position().saturating_sub(1) });
+    }
+
+    /// Collects what lists and drawings need at this position. It replays the steps around it only if their traces are
+    /// not kept.
+    fn look_around(&mut self) {
+        let here = self.position();
+        if self.is_open() || !self.recent.covers(here.saturating_sub(LOST_STEPS), here) {
+            self.look_back();
+            return;
+        }
+        let now_us = self.sim().now_us();
+        let before = self.history.before().filter(|before| before.steps() + 1 == here);
+        self.before = before.cloned().or_else(|| self.after_step(here.checked_sub(1)?)).map(Arc::new);
+        self.lost.clear();
+        let near = self.recent.iter().filter(|&(step, _)| step + LOST_STEPS > here && step <= here);
+        for (_, trace) in near {
+            collect_lost(&mut self.lost, trace.events);
+        }
+        self.copy_last_trace();
+        self.lost.retain(|flight| flight.at_us > now_us);
+    }
+
+    /// Replays the steps around the present position, and keeps what lists and drawings need of them.
+    pub fn look_back(&mut self) {
+        let here = self.position();
+        let now_us = self.sim().now_us();
+        let mut lost = Vec::new();
+        let mut recent = Recent::default();
+        let mut before = None;
+        let is_open = self.is_open();
+        let last = if is_open { here } else { self.length().min(here + LOOK_AHEAD) };
+        self.history.visit(here.saturating_sub(LOOK_BACK), last, |sim, trace| {
+            let step = sim.steps();
+            if step + LOST_STEPS > here && step <= here {
+                collect_lost(&mut lost, trace);
+            }
+            if step + u64::from(!is_open) == here {
+                before = Some(Arc::new(sim.clone()));
+            }
+            if step > 0 {
+                recent.put(step, sim.last_trace());
+            }
+        });
+        self.recent = recent;
+        self.before = before;
+        self.lost = lost;
+        if is_open {
+            self.take_in();
+        } else {
+            self.copy_last_trace();
+        }
+        self.lost.retain(|flight| flight.at_us > now_us);
+    }
+}
+
+/// How many steps back lost messages are searched. No cluster takes as many steps during one flight.
+const LOST_STEPS: u64 = 200;
+/// How many steps are replayed for lists and drawings: before the present position, and after it if the run is known
+/// there.
+const LOOK_BACK: u64 = 800;
+const LOOK_AHEAD: u64 = 200;
+
+fn collect_lost(lost: &mut Vec<LostFlight>, trace: &[TraceEvent]) {
+    for event in trace {
+        if let What::Sent { at_us, fate: Fate::Lost | Fate::Cut, .. } = event.what {
+            lost.push(LostFlight { sent: *event, at_us });
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! Finds the moment of one session in another.
+
+use super::Session;
+use crate::scenario::Run;
+
+impl Session {
+    /// A copy of this session at the moment of `other`, if the known part of the current branch passes through it.
+    #[doc(hidden)]
+    pub fn at_moment_of(&self, other: &Self) -> Option<Self> {
+        let settings = |it: &Self| Run { title: String::new(), ..it.base.at_start(it.base.seed) };
+        if other.position() > self.length() || settings(self) != settings(other) {
+            return None;
+        }
+        let mut copy = self.clone();
+        copy.seek_task(other.position(), other.sim().tasks_into());
+        copy.set_playhead(other.playhead_us());
+        (copy.digests() == other.digests()).then_some(copy)
+    }
+
+    /// Like [`at_moment_of`](Self::at_moment_of), but searches all branches, starting with the current one.
+    #[doc(hidden)]
+    pub fn find_moment(&self, other: &Self) -> Option<Self> {
+        self.at_moment_of(other).or_else(|| {
+            self.others.iter().find_map(|branch| {
+                let mut copy = self.clone();
+                copy.switch(branch.head.id);
+                copy.at_moment_of(other)
+            })
+        })
+    }
+}

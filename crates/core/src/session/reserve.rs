@@ -1,0 +1,39 @@
+//! Adds a node to an open run.
+
+use super::{ActError, Edit, Opening, Session};
+use crate::raft::ReplicaId;
+use crate::scenario::InputError;
+use crate::sim::Command;
+
+/// How many nodes are reserved at a time. Each reservation replays the run and clears the undo history.
+const RESERVED_AT_ONCE: u8 = 4;
+
+impl Session {
+    /// Starts one more node, which is not a voter, as an edit that can be undone.
+    #[doc(hidden)]
+    pub fn start_new_node(&mut self) -> Result<ReplicaId, ActError> {
+        if self.sim().next_reserve().is_none() {
+            *self = self.with_more_reserve()?;
+        }
+        let replica = ReplicaId(self.sim().replicas());
+        self.act(Command::Restart { replica, is_wiped: false })?;
+        if let Some(kept) = self.undo.last_mut() {
+            kept.edit = Edit::Search;
+        }
+        Ok(replica)
+    }
+
+    /// The same branches with more reserve nodes. The events stay the same; only the state digests change.
+    fn with_more_reserve(&self) -> Result<Self, InputError> {
+        let reserve_nodes = (self.sim().capacity() - self.base.replicas + RESERVED_AT_ONCE).min(24);
+        let mut branches = self.save_branches().into_iter().map(|mut saved| {
+            (saved.run.extensions.reserve_nodes, saved.run.digest) = (reserve_nodes, None);
+            Ok(Opening::of(saved.run.clone())?.through(saved.length).finish()?.into_branch(&saved))
+        });
+        let mut session: Self = branches.next().expect("a run has at least one branch")?;
+        for branch in branches {
+            session.add_branch(branch?);
+        }
+        Ok(session)
+    }
+}

@@ -1,0 +1,61 @@
+//! Splits a session into one record per branch, and joins replayed branches into a session again. The undo history is
+//! not saved.
+
+use super::Session;
+use super::branch::{Branch, Fork, Head};
+use crate::scenario::Run;
+use crate::sim::{Action, History};
+use std::iter;
+use std::rc::Rc;
+
+/// Everything needed to rebuild one branch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SavedBranch {
+    pub id: u32,
+    #[doc(hidden)]
+    pub name: String,
+    #[doc(hidden)]
+    pub fork: Option<Fork<Action>>,
+    /// The furthest position reached, which may be after the record's position.
+    pub length: u64,
+    pub run: Run,
+}
+
+impl From<Run> for SavedBranch {
+    fn from(run: Run) -> Self {
+        Self { id: 0, name: String::new(), fork: None, length: 0, run }
+    }
+}
+
+impl Session {
+    /// All branches, the current one first.
+    #[doc(hidden)]
+    pub fn save_branches(&self) -> Vec<SavedBranch> {
+        let save = |head: &Head, history: &History, playhead_us| SavedBranch {
+            id: head.id,
+            name: head.name.clone(),
+            fork: head.fork,
+            length: history.end(),
+            run: self.run_of(history, playhead_us),
+        };
+        let others = self.others.iter().map(|branch| save(&branch.head, &branch.history, branch.playhead_us));
+        iter::once(save(&self.head, &self.history, self.playhead_us)).chain(others).collect()
+    }
+
+    /// Gives a session that was replayed from `saved.run` the id, name and origin of that branch.
+    #[doc(hidden)]
+    pub fn into_branch(mut self, saved: &SavedBranch) -> Self {
+        self.head = Head { id: saved.id, name: saved.name.clone(), fork: saved.fork };
+        self.branched = saved.id + 1;
+        self
+    }
+
+    /// Adds the current branch of `other`, which has the same settings and an unused id.
+    #[doc(hidden)]
+    pub fn add_branch(&mut self, other: Self) {
+        let Self { head, history, playhead_us, branched, .. } = other;
+        self.branched = self.branched.max(branched);
+        let place = self.others.partition_point(|branch| branch.head.id < head.id);
+        self.others.insert(place, Rc::new(Branch { head, history, playhead_us }));
+    }
+}

@@ -1,0 +1,120 @@
+//! Replays a history, and divides it into episodes: each election, the rest of each term, and the final faults.
+
+use super::plan::common_prefix;
+use super::strategy::{History, Stage, commit, log};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::session::Session;
+use crate::sim::{Command, Sim, What};
+use std::collections::BTreeMap;
+
+/// The first and the last index that a node has gained, and whether they replaced other entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Entries {
+    pub first: usize,
+    pub last: usize,
+    pub replaces: bool,
+}
+
+/// What has happened between the previous episode and `position`.
+#[derive(Clone, Debug, Default)]
+pub struct Episode {
+    pub position: u64,
+    /// `None` after the last term.
+    pub stage: Option<Stage>,
+    pub is_election: bool,
+    pub restarted: ReplicaSet,
+    pub crashed: ReplicaSet,
+    /// The winner's earlier elections, which have failed.
+    pub failed_elections: u32,
+    pub appended: Option<Entries>,
+    pub received: BTreeMap<Entries, ReplicaSet>,
+    /// The nodes whose commit index has risen, by its new value.
+    pub committed: BTreeMap<usize, ReplicaSet>,
+    /// The receivers of lost messages, by sender.
+    pub lost: BTreeMap<ReplicaId, ReplicaSet>,
+}
+
+impl Episode {
+    fn read_step(&mut self, sim: &Sim) {
+        for event in sim.last_step() {
+            match event.what {
+                What::Command(Command::Crash { replica, .. }) => self.crashed.insert(replica),
+                What::Command(Command::Restart { replica, .. }) => {
+                    self.crashed.remove(replica);
+                    self.restarted.insert(replica);
+                }
+                What::Command(Command::Drop { from, to, .. }) => self.lost.entry(from).or_default().insert(to),
+                _ => {}
+            }
+        }
+    }
+
+    fn compare(&mut self, before: &Sim, after: &Sim) {
+        let term = |sim: &Sim, id| sim.status(id).map_or(0, |status| status.epoch);
+        let leader = self.stage.and_then(|stage| stage.leader);
+        self.failed_elections = leader.map_or(0, |id| term(after, id).saturating_sub(term(before, id) + 1));
+        for id in after.ids() {
+            let (old, new) = (log(before, id), log(after, id));
+            let kept = common_prefix(&old, &new);
+            let entries = Entries { first: kept + 1, last: new.len(), replaces: kept < old.len() };
+            if kept < new.len() && leader == Some(id) {
+                self.appended = Some(entries);
+            } else if kept < new.len() {
+                self.received.entry(entries).or_default().insert(id);
+            }
+            if commit(after, id) > commit(before, id) {
+                self.committed.entry(commit(after, id)).or_default().insert(id);
+            }
+        }
+    }
+
+    fn play(mut self, session: &mut Session, end: u64, is_over: impl Fn(&Sim) -> bool) -> Self {
+        let before = session.sim().clone();
+        while session.position() < end && !is_over(session.sim()) && session.step() {
+            self.read_step(session.sim());
+        }
+        self.compare(&before, session.sim());
+        Self { position: session.position(), ..self }
+    }
+}
+
+fn is_elected(stage: &Stage, sim: &Sim) -> bool {
+    let has_voted = |id| sim.status(id).is_some_and(|it| (it.epoch, it.voted) == (stage.term, stage.leader));
+    stage.leader.and_then(|id| sim.status(id)).is_some_and(|it| it.role == RoleKind::Leader)
+        && stage.voters.iter().all(has_voted)
+}
+
+impl History {
+    /// The position before the restarts, timeouts and faults that only set up the table's state.
+    fn end_of_terms(&self) -> u64 {
+        use Command::{Crash, Partition, Restart, SetCut, SetLink, SetTimeout};
+        let commands = self.run.commands.iter().rev().map(|placed| placed.command.as_command());
+        let is_setup = |it: &Option<Command>| {
+            matches!(
+                it,
+                Some(
+                    Crash { .. }
+                        | Restart { .. }
+                        | SetTimeout { .. }
+                        | SetLink { .. }
+                        | SetCut { .. }
+                        | Partition { .. }
+                )
+            )
+        };
+        self.run.position - commands.take_while(is_setup).count() as u64
+    }
+
+    pub fn episodes(&self) -> Vec<Episode> {
+        let Ok(mut session) = Session::from_run(self.run.clone().rewound()) else { return Vec::new() };
+        let ends = self.stages.iter().skip(1).map(|stage| stage.event).chain([self.end_of_terms()]);
+        let mut episodes = Vec::new();
+        for (stage, end) in self.stages.iter().zip(ends) {
+            let episode = |is_election| Episode { stage: Some(*stage), is_election, ..Episode::default() };
+            episodes.push(episode(true).play(&mut session, end, |sim| is_elected(stage, sim)));
+            episodes.push(episode(false).play(&mut session, end, |_| false));
+        }
+        episodes.push(Episode::default().play(&mut session, self.run.position, |_| false));
+        episodes
+    }
+}

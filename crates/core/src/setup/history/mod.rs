@@ -1,0 +1,104 @@
+//! Finds a history of plain Raft that leads from empty nodes to the state in a table.
+//!
+//! `plan` searches term by term for leaders and replicated prefixes that give the logs, terms and votes. `strategy` plays
+//! a plan in the simulator, and also steers the commit indexes. Only a run that ends in the state is an answer.
+//! `completion` supplies other terms for empty cells, and `episode` divides the run for its captions.
+
+mod completion;
+mod episode;
+mod goal;
+mod plan;
+mod strategy;
+
+pub use episode::{Entries, Episode};
+pub use strategy::{History, Stage};
+
+use super::finding::{Finding, Problem};
+use super::invariants::check;
+use super::parse::{State, parse};
+use super::table::{Role, Table};
+use crate::raft::Family;
+use completion::{completions, refutation};
+use goal::{Goal, default_goals, open_goals};
+use plan::Planner;
+
+pub const NODES_MAX: usize = 9;
+pub const TERM_MAX: u32 = 50;
+pub const ENTRIES_MAX: usize = 50;
+/// The most plans that are played.
+pub const ATTEMPTS_MAX: u32 = 480;
+/// The most partial plans that are examined.
+pub const STATES_MAX: u32 = 800_000;
+/// The shares of one completion. The editor's defaults get half of each limit.
+const COMPLETION_ATTEMPTS: u32 = 12;
+const COMPLETION_STATES: u32 = 20_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    Found(Box<History>),
+    /// The state violates a property of Raft.
+    Unreachable(Finding),
+    /// A cell cannot be read.
+    Invalid(Finding),
+    /// The table is not one of Raft with fixed voters, or exceeds a limit of size.
+    Unsupported,
+    NotFound,
+}
+
+struct Search<'a> {
+    table: &'a Table,
+    state: &'a State,
+    progress: &'a mut dyn FnMut(u32),
+    played: u32,
+    examined: u32,
+}
+
+impl Search<'_> {
+    fn attempt(&mut self, goals: &[Goal<'_>], attempts: u32, states: u32) -> Option<History> {
+        let states = states.min(STATES_MAX - self.examined);
+        let mut planner = Planner::new(goals, states);
+        for attempt in 0..attempts.min(ATTEMPTS_MAX - self.played) {
+            let Some(plan) = planner.plan(attempt / 2) else { break };
+            if let Some(history) = strategy::play(self.table, self.state, goals, &plan, attempt) {
+                return Some(history);
+            }
+            self.played += 1;
+            (self.progress)(self.played);
+        }
+        self.examined += states - planner.unused_budget();
+        None
+    }
+}
+
+/// `progress` is called with the number of plans that have been played.
+pub fn find(table: &Table, progress: &mut dyn FnMut(u32)) -> Answer {
+    let state = match parse(table) {
+        Ok(state) => state,
+        Err(mut findings) => {
+            let is_proof = |it: &Finding| matches!(it.problem, Problem::Gap { .. } | Problem::TermDecreases { .. });
+            return match findings.iter().position(|it| !is_proof(it)) {
+                Some(index) => Answer::Invalid(findings.swap_remove(index)),
+                None => Answer::Unreachable(findings.swap_remove(0)),
+            };
+        }
+    };
+    let settings = table.settings();
+    let has_spare = state.nodes.iter().any(|node| node.role == Role::Spare);
+    if settings.protocol.family() != Family::PAPER || has_spare || !table.has_fixed_voters() {
+        return Answer::Unsupported;
+    }
+    if let Some(finding) = refutation(&state) {
+        return Answer::Unreachable(finding);
+    }
+    if state.nodes.len() > NODES_MAX || state.nodes.iter().any(|it| it.term > TERM_MAX || it.log.len() > ENTRIES_MAX) {
+        return Answer::Unsupported;
+    }
+    let mut search = Search { table, state: &state, progress, played: 0, examined: 0 };
+    let defaults = if check(&state, true).is_empty() { default_goals(&state) } else { Vec::new() };
+    let share = 2 * u32::try_from(defaults.len()).unwrap_or(1);
+    let found = defaults.iter().find_map(|goals| search.attempt(goals, ATTEMPTS_MAX / share, STATES_MAX / share));
+    let found = found.or_else(|| {
+        completions(&state).find_map(|it| search.attempt(&open_goals(&it), COMPLETION_ATTEMPTS, COMPLETION_STATES))
+    });
+    found.map_or(Answer::NotFound, |history| Answer::Found(Box::new(history)))
+}

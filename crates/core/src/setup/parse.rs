@@ -1,0 +1,250 @@
+//! Parses the cells of a table, and chooses values for the empty ones.
+
+use super::finding::{Cell, Finding, Problem};
+use super::log_cell::{GAP, entries};
+use super::table::{Column, Role, Table};
+use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::scenario::number::read;
+use std::ops::RangeInclusive;
+
+pub const ENTRIES_MAX: usize = 10_000;
+const TERM_MAX: u32 = 999_999_999;
+const INDEX_MAX: u32 = 1_000_000;
+const TIME_US_MAX: u32 = 600_000_000;
+pub(super) const NO_VOTE: &str = "-";
+pub(super) const BLOCKED: &str = "x";
+
+#[derive(Clone, Debug)]
+pub(super) struct Node {
+    pub id: ReplicaId,
+    pub role: Role,
+    pub has_role: bool,
+    pub log: Vec<u32>,
+    pub term: u32,
+    pub has_term: bool,
+    pub vote: Option<ReplicaId>,
+    pub has_vote: bool,
+    pub commit: usize,
+    pub has_commit: bool,
+    pub next: Option<u32>,
+    pub matched: Option<u32>,
+    pub timeout_us: Option<u32>,
+    pub side: u32,
+}
+
+/// The last term and the length, which order logs by how up-to-date they are.
+pub(super) fn last(log: &[u32]) -> (u32, usize) {
+    (log.last().copied().unwrap_or(0), log.len())
+}
+
+impl Node {
+    /// The entries from earlier terms.
+    pub fn before(&self, term: u32) -> &[u32] {
+        &self.log[..self.log.partition_point(|&it| it < term)]
+    }
+
+    pub fn common_prefix(&self, other: &Self) -> usize {
+        self.log.iter().zip(&other.log).take_while(|(ours, theirs)| ours == theirs).count()
+    }
+
+    /// Whether this node's log allowed it to vote for the leader of `term`, whose earlier entries `witness` holds. A
+    /// node in a later term may have received its log afterwards.
+    pub fn could_elect(&self, witness: &Self, term: u32) -> bool {
+        self.term > term || last(self.before(term)) <= last(witness.before(term))
+    }
+
+    pub const fn cell(&self, column: Column) -> Cell {
+        Cell::Text(self.id.index(), column)
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct State {
+    pub nodes: Vec<Node>,
+    /// The latency range of a link in microseconds, or `None` if it is blocked.
+    pub links: Vec<(ReplicaId, ReplicaId, Option<RangeInclusive<u32>>)>,
+}
+
+impl State {
+    pub fn those(&self, test: impl Fn(&Node) -> bool) -> ReplicaSet {
+        self.nodes.iter().filter(|node| test(node)).map(|node| node.id).collect()
+    }
+
+    pub fn is_majority(&self, test: impl Fn(&Node) -> bool) -> bool {
+        Voters::new(self.those(|node| node.role != Role::Spare)).is_majority(self.those(test))
+    }
+
+    /// The leader with the highest term, to which nextIndex and matchIndex belong.
+    pub fn leader(&self) -> Option<&Node> {
+        self.nodes.iter().filter(|node| node.role == Role::Leader).max_by_key(|node| node.term)
+    }
+
+    /// Sets the empty terms to the highest term in the table, or to the next one if the logs require another election.
+    fn fill_terms(&mut self) {
+        let newest = self.nodes.iter().max_by_key(|node| last(&node.log)).expect("a table has rows");
+        let log_term = last(&newest.log).0;
+        let is_new_leader =
+            |node: &Node| node.role == Role::Leader && !node.has_term && (log_term == 0 || node.log != newest.log);
+        let needs_election =
+            self.nodes.iter().any(is_new_leader) || !self.is_majority(|node| node.could_elect(newest, log_term));
+        let typed = self
+            .nodes
+            .iter()
+            .map(|node| node.term.saturating_sub(u32::from(node.role == Role::Candidate)))
+            .max()
+            .unwrap_or(0);
+        let leader_term = self.leader().filter(|node| node.has_term).map(|node| node.term);
+        let term = typed.max(log_term + u32::from(needs_election && leader_term != Some(log_term)));
+        for node in self.nodes.iter_mut().filter(|node| !node.has_term) {
+            node.term = term + u32::from(node.role == Role::Candidate);
+        }
+        for index in 0..self.nodes.len() {
+            if let Node { has_term: false, vote: Some(candidate), term, .. } = self.nodes[index] {
+                self.nodes[index].term = term.max(self.nodes[candidate.index()].term).max(1);
+            }
+        }
+    }
+
+    /// Fills in the votes that elected each leader, so that no other node can win the same term.
+    fn fill_votes(&mut self) {
+        for node in self.nodes.iter_mut().filter(|it| !it.has_vote && matches!(it.role, Role::Leader | Role::Candidate))
+        {
+            node.vote = Some(node.id);
+        }
+        let is_contested =
+            |term| self.nodes.iter().any(|it| it.term < term || it.term == term && it.role == Role::Candidate);
+        let has_led = |it: &Node| {
+            it.term > 0
+                && last(&it.log).0 == it.term
+                && it.vote.is_none_or(|vote| vote == it.id)
+                && is_contested(it.term)
+        };
+        let mut winners: Vec<Node> = self
+            .nodes
+            .iter()
+            .filter(|it| {
+                it.role == Role::Leader || it.role != Role::Spare && has_led(it) && it.has_vote == it.vote.is_some()
+            })
+            .cloned()
+            .collect();
+        winners
+            .sort_by_key(|it| std::cmp::Reverse((it.term, it.role == Role::Leader, it.log.len(), it.vote.is_some())));
+        winners.dedup_by_key(|it| it.term);
+        for winner in winners {
+            for node in
+                self.nodes.iter_mut().filter(|it| !it.has_vote && it.role != Role::Spare && it.term == winner.term)
+            {
+                node.vote = node.vote.or(node.could_elect(&winner, winner.term).then_some(winner.id));
+            }
+        }
+    }
+}
+
+fn number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
+    read("", text, 1).ok().filter(|it| (min..=max).contains(it)).ok_or_else(|| Problem::NotANumber {
+        text: text.to_owned(),
+        min,
+        max,
+    })
+}
+
+fn time_us(text: &str) -> Option<u32> {
+    read("", text.trim_end_matches("ms"), 1_000).ok().filter(|&us| us <= TIME_US_MAX)
+}
+
+pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
+    let (words, mut log) = (entries(text), Vec::new());
+    if words.len() > ENTRIES_MAX {
+        return Err(Problem::TooManyEntries(ENTRIES_MAX));
+    }
+    // Text that is not a term is reported first, because it may be the cause of an apparent violation.
+    let terms = words.iter().map(|word| (word != GAP).then(|| number(word, 1, TERM_MAX)).transpose());
+    for (index, term) in (1..).zip(terms.collect::<Result<Vec<_>, _>>()?) {
+        let (term, previous) = (term.ok_or(Problem::Gap { index })?, last(&log).0);
+        if term < previous {
+            return Err(Problem::TermDecreases { index, term, previous });
+        }
+        log.push(term);
+    }
+    Ok(log)
+}
+
+/// A node by its name or number, or an explicit "no vote".
+fn vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
+    let named = (0..).zip(&table.rows).find(|(_, row)| row.get(Column::Name).trim().eq_ignore_ascii_case(text));
+    let typed = read("", text.trim_start_matches(['s', 'S']), 1).ok();
+    match named.or_else(|| (0..).zip(&table.rows).find(|(id, _)| Some(u32::from(*id) + 1) == typed)) {
+        Some((id, _)) => Ok(Some(ReplicaId(id))),
+        None if text == "null" || entries(text).is_empty() => Ok(None),
+        None => Err(Problem::UnknownNode(text.to_owned())),
+    }
+}
+
+fn delay(text: &str) -> Result<Option<RangeInclusive<u32>>, Problem> {
+    if text.eq_ignore_ascii_case(BLOCKED) {
+        return Ok(None);
+    }
+    let (min, max) = text.split_once(['-', '–']).unwrap_or((text, text));
+    match (time_us(min), time_us(max)) {
+        (Some(min), Some(max)) if min <= max && max >= 100 => Ok(Some(min..=max)),
+        _ => Err(Problem::NotADelay(text.to_owned())),
+    }
+}
+
+struct Parser<'a> {
+    table: &'a Table,
+    findings: Vec<Finding>,
+}
+
+impl Parser<'_> {
+    /// `None` if the cell is empty or invalid.
+    fn cell<T>(&mut self, id: ReplicaId, column: Column, parse: impl Fn(&str) -> Result<T, Problem>) -> Option<T> {
+        let text = Some(self.table.rows[id.index()].get(column).trim()).filter(|text| !text.is_empty())?;
+        parse(text).map_err(|problem| self.findings.push(problem.at(Cell::Text(id.index(), column)))).ok()
+    }
+
+    fn node(&mut self, id: ReplicaId) -> Node {
+        let table = self.table;
+        let role = table.rows[id.index()].role;
+        let lowest_term = u32::from(matches!(role, Role::Leader | Role::Candidate));
+        let term = self.cell(id, Column::Term, |text| number(text, lowest_term, TERM_MAX));
+        let vote = self.cell(id, Column::Vote, |text| vote(table, text));
+        let commit = self.cell(id, Column::Commit, |text| number(text, 0, INDEX_MAX));
+        Node {
+            id,
+            role,
+            has_role: table.rows[id.index()].chosen_role().is_some(),
+            log: self.cell(id, Column::Log, log).unwrap_or_default(),
+            term: term.unwrap_or(0),
+            has_term: term.is_some(),
+            vote: vote.flatten(),
+            has_vote: vote.is_some(),
+            commit: commit.unwrap_or(0) as usize,
+            has_commit: commit.is_some(),
+            next: self.cell(id, Column::Next, |text| number(text, 1, INDEX_MAX)),
+            matched: self.cell(id, Column::Match, |text| number(text, 0, INDEX_MAX)),
+            timeout_us: self
+                .cell(id, Column::Timeout, |text| time_us(text).ok_or_else(|| Problem::NotATime(text.to_owned()))),
+            side: self.cell(id, Column::Side, |text| number(text, 1, 25)).unwrap_or(1),
+        }
+    }
+}
+
+pub(super) fn parse(table: &Table) -> Result<State, Vec<Finding>> {
+    let ids = || (0..).map(ReplicaId).take(table.rows.len());
+    let mut parser = Parser { table, findings: Vec::new() };
+    let mut state = State { nodes: ids().map(|id| parser.node(id)).collect(), links: Vec::new() };
+    for (from, to) in ids().flat_map(|from| ids().map(move |to| (from, to))).filter(|(from, to)| from != to) {
+        match table.delay(from.index(), to.index()).map(delay) {
+            Some(Ok(latency)) => state.links.push((from, to, latency)),
+            Some(Err(problem)) => parser.findings.push(problem.at(Cell::Delay(from.index(), to.index()))),
+            None => {}
+        }
+    }
+    if !parser.findings.is_empty() {
+        return Err(parser.findings);
+    }
+    state.fill_terms();
+    state.fill_votes();
+    Ok(state)
+}

@@ -1,0 +1,138 @@
+//! What the user can say about a paste. Drafts store the answers, so their serialised names must stay readable.
+
+use crate::setup::table::Column;
+use serde::{Deserialize, Serialize};
+
+/// How a word or a number is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Meaning {
+    Unused,
+    /// A heading or a key, which only describes other parts.
+    Label,
+    /// The command of an entry, which a table does not hold.
+    Command,
+    Name,
+    Role,
+    /// The term of an entry, or a placeholder for an entry.
+    Entry,
+    /// An entry whose term is not given.
+    BareEntry,
+    /// Terms that have lost the spaces between them.
+    Digits,
+    Index,
+    /// The number of entries with the adjacent term.
+    Repeat,
+    /// The index of the last entry with the adjacent term.
+    RangeEnd,
+    /// The number of entries in the log, which is also its last index.
+    Length,
+    LastTerm,
+    /// Unlike a commit index, it counts entries even where offsets start at 0.
+    HighWatermark,
+    Variable(Column),
+}
+
+impl Meaning {
+    pub(super) const fn is_entry(self) -> bool {
+        matches!(self, Self::Entry | Self::BareEntry | Self::Digits)
+    }
+
+    /// Whether it is a value of which a node has only one.
+    pub(super) const fn is_variable(self) -> bool {
+        matches!(self, Self::Length | Self::LastTerm | Self::HighWatermark | Self::Variable(_))
+    }
+
+    /// Whether it contributes to the rows.
+    pub(super) const fn is_used(self) -> bool {
+        !matches!(self, Self::Unused | Self::Label | Self::Command)
+    }
+
+    /// Whether a word can have it.
+    pub(super) const fn fits_words(self) -> bool {
+        !self.is_used() || matches!(self, Self::Name | Self::BareEntry | Self::Variable(Column::Vote))
+    }
+}
+
+/// The parts that change together with the selected one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Scope {
+    /// Those in the same column, after the same key, or at the same place in a tuple.
+    Similar,
+    /// Of the similar parts of each node, the one at the same position.
+    FromStart,
+    FromEnd,
+    /// Every second one of the similar parts of each node.
+    Alternate,
+    Line,
+    Single,
+    /// All numbers outside names and headings.
+    Numbers,
+}
+
+impl Scope {
+    pub const ALL: [Self; 7] =
+        [Self::Similar, Self::FromStart, Self::FromEnd, Self::Alternate, Self::Line, Self::Single, Self::Numbers];
+}
+
+/// An option in a question about the whole text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Choice {
+    NoHeadings,
+    RowsAreNodes,
+    ColumnsAreNodes,
+    /// A value belongs to the heading above it.
+    Aligned,
+    /// Values fill the columns from the left.
+    Packed,
+    IndexFirst,
+    TermFirst,
+    UnnamedContinue,
+    UnnamedAreNodes,
+    /// Repeated names describe several states, of which this one is used. They count from 1.
+    State(usize),
+    RepeatsContinue,
+    RepeatsAreNodes,
+    /// The entries before this index are not shown, and get term 1.
+    KeepIndexes(u64),
+    /// This index becomes index 1.
+    Renumber(u64),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Answer {
+    Choose(Choice),
+    /// Gives a meaning to the part at this line and position, and to the others in the scope.
+    Mark((usize, usize), Scope, Meaning),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    pub options: Vec<Choice>,
+    pub chosen: Choice,
+}
+
+/// The questions that arise during one reading.
+pub(super) struct Questions<'a> {
+    pub answers: &'a [Answer],
+    pub asked: Vec<Question>,
+}
+
+impl Questions<'_> {
+    /// The option that the user chose last, or else the proposed one.
+    pub fn ask(&mut self, options: &[Choice], proposed: Choice) -> Choice {
+        let option = |answer: &Answer| options.iter().copied().find(|&it| *answer == Answer::Choose(it));
+        let chosen = self.answers.iter().rev().find_map(option).unwrap_or(proposed);
+        if !self.asked.iter().any(|it| it.options == options) {
+            self.asked.push(Question { options: options.to_vec(), chosen });
+        }
+        chosen
+    }
+
+    pub fn is_aligned(&mut self) -> bool {
+        self.ask(&[Choice::Aligned, Choice::Packed], Choice::Aligned) == Choice::Aligned
+    }
+}

@@ -1,0 +1,65 @@
+//! Runs the stages of the reader.
+
+use super::answers::{Answer, Questions};
+use super::reading::{BYTES_MAX, PasteError, Reading};
+use super::{markup, nodes, parts, plain, proposal, rows, table, token};
+use crate::raft::REPLICAS_MAX;
+use crate::scenario::{Code, InputError};
+use crate::setup::finding::Problem;
+use crate::setup::parse::ENTRIES_MAX;
+use crate::setup::table::{Row, Table};
+
+/// Reads a paste. The answers override the reader's proposal, and later answers override earlier ones.
+#[must_use]
+pub fn read(source: &str, answers: &[Answer]) -> Reading {
+    let is_too_long = source.len() > BYTES_MAX;
+    let text = if is_too_long { String::new() } else { markup::strip(source) };
+    let (mut questions, mut notes) = (Questions { answers, asked: Vec::new() }, Vec::new());
+    let tokens = token::tokens(&text);
+    let records = table::records(&token::lines(&tokens), &mut questions);
+    proposal::mark(&tokens, &records, &mut questions);
+    let mut parts = parts::parts(&tokens, &records);
+    parts::correct(&parts, &tokens, answers);
+    let rows = if is_too_long {
+        Err(PasteError::TooLong)
+    } else {
+        nodes::nodes(&records, &mut questions).and_then(|nodes| rows::rows(&nodes, &mut questions, &mut notes))
+    };
+    parts.iter_mut().for_each(|part| part.meaning = tokens[part.token].meaning());
+    let is_plain = answers.is_empty()
+        && notes.is_empty()
+        && !markup::is_typeset(source)
+        && rows.as_ref().is_ok_and(|rows| plain::is_plain(&tokens, &records, rows, &questions.asked));
+    Reading { text, parts, questions: questions.asked, notes, rows, is_plain }
+}
+
+impl PasteError {
+    pub fn problem(self) -> Problem {
+        let invalid = |cause: &str| Problem::Invalid(InputError::new(Code::Shape, "logs", cause));
+        match self {
+            Self::TooLong => invalid("the text is too long"),
+            Self::TooManyNodes => Problem::TooManyNodes(REPLICAS_MAX),
+            Self::TooManyEntries => Problem::TooManyEntries(ENTRIES_MAX),
+            Self::NoLogs => invalid("the text contains no logs"),
+        }
+    }
+}
+
+impl Table {
+    /// Replaces the rows with those of a reading.
+    pub fn use_rows(&mut self, rows: Vec<Row>) {
+        (self.rows, self.voters_changed) = (rows, false);
+    }
+
+    /// Replaces the rows with the reader's proposal. For a user's text, call [`read`], which also says whether the
+    /// rows need confirmation.
+    ///
+    /// # Errors
+    /// If the paste has no logs or exceeds a limit; then the table is unchanged.
+    pub fn paste(&mut self, text: &str) -> Result<(), Problem> {
+        if !text.trim().is_empty() {
+            self.use_rows(read(text, &[]).rows.map_err(PasteError::problem)?);
+        }
+        Ok(())
+    }
+}

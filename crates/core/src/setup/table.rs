@@ -1,0 +1,164 @@
+//! The state table as it was typed. This is also its stored form.
+
+use crate::raft::REPLICAS_MAX;
+use crate::scenario::document::Document;
+use crate::scenario::link::LinkError;
+use crate::scenario::v1::DocumentKind;
+use crate::scenario::{Code, InputError, Run};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Column {
+    Name,
+    Log,
+    Term,
+    Vote,
+    Commit,
+    Next,
+    Match,
+    Timeout,
+    Side,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Role {
+    #[default]
+    Follower,
+    Candidate,
+    Leader,
+    Crashed,
+    /// Running, but outside the voter set.
+    Spare,
+}
+
+#[derive(Clone, Debug, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Row {
+    pub role: Role,
+    /// Whether "follower" is only the default. A stored row without this field has a chosen role.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    any_role: bool,
+    cells: BTreeMap<Column, String>,
+    /// The delay of the link to each node, by its row.
+    pub delays: BTreeMap<usize, String>,
+}
+
+impl Default for Row {
+    fn default() -> Self {
+        Self { role: Role::Follower, any_role: true, cells: BTreeMap::new(), delays: BTreeMap::new() }
+    }
+}
+
+impl PartialEq for Row {
+    fn eq(&self, other: &Self) -> bool {
+        self.starts_like(other) && self.chosen_role() == other.chosen_role()
+    }
+}
+
+impl Row {
+    /// `None` if it is unspecified: the node starts as a follower, but a history may leave it in any role.
+    #[must_use]
+    pub fn chosen_role(&self) -> Option<Role> {
+        Some(self.role).filter(|&role| role != Role::Follower || !self.any_role)
+    }
+
+    pub fn choose_role(&mut self, role: Option<Role>) {
+        (self.role, self.any_role) = (role.unwrap_or_default(), role.is_none());
+    }
+
+    /// Whether both rows start the same node.
+    pub fn starts_like(&self, other: &Self) -> bool {
+        (self.role, &self.cells, &self.delays) == (other.role, &other.cells, &other.delays)
+    }
+
+    #[must_use]
+    pub fn get(&self, column: Column) -> &str {
+        self.cells.get(&column).map_or("", String::as_str)
+    }
+
+    pub fn set(&mut self, column: Column, text: impl Into<String>) {
+        self.cells.insert(column, text.into());
+        self.cells.retain(|_, text| !text.is_empty());
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Table {
+    /// The link of a run that has the protocol, its settings and the seed.
+    settings: String,
+    pub rows: Vec<Row>,
+    /// Whether it was taken from a run in which the membership changed or a disk was lost.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) voters_changed: bool,
+}
+
+impl Document for Table {
+    const KIND: DocumentKind = DocumentKind::StateTable;
+
+    fn links(&mut self) -> impl Iterator<Item = &mut String> {
+        std::iter::once(&mut self.settings)
+    }
+}
+
+impl Table {
+    /// Empty nodes with the settings of a run.
+    #[must_use]
+    pub fn empty(run: &Run) -> Self {
+        let mut table =
+            Self { settings: String::new(), rows: vec![Row::default(); run.replicas.into()], voters_changed: false };
+        table.set_settings(run);
+        table
+    }
+
+    pub const fn has_fixed_voters(&self) -> bool {
+        !self.voters_changed
+    }
+
+    pub fn set_settings(&mut self, run: &Run) {
+        let Run { seed, links, client, replicas, .. } = *run;
+        let settings = Run {
+            seed,
+            links,
+            client,
+            replicas,
+            protocol: run.protocol.clone(),
+            extensions: run.extensions.clone(),
+            ..Run::default()
+        };
+        self.settings = settings.into_new_run().to_link();
+    }
+
+    #[must_use]
+    pub fn settings(&self) -> Run {
+        Run::from_link(&self.settings).ok().flatten().unwrap_or_else(Run::newcomer)
+    }
+
+    /// The delay of a link. An empty cell takes the value of the opposite direction.
+    #[must_use]
+    pub fn delay(&self, from: usize, to: usize) -> Option<&str> {
+        let cell =
+            |from: usize, to| self.rows[from].delays.get(&to).map(|text| text.trim()).filter(|it| !it.is_empty());
+        cell(from, to).or_else(|| cell(to, from))
+    }
+
+    /// The URL fragment that opens this table in the editor.
+    ///
+    /// # Errors
+    /// If the table is too large for a link.
+    pub fn link(&self) -> Result<String, LinkError> {
+        self.encode()
+    }
+
+    pub fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
+        let Some(table) = Self::decode(fragment)? else { return Ok(None) };
+        Run::from_link(&table.settings)?.ok_or(LinkError::Damaged)?;
+        if !(1..=REPLICAS_MAX.into()).contains(&table.rows.len()) {
+            return Err(InputError::new(Code::Range, "rows", format!("expected 1 to {REPLICAS_MAX} nodes")).into());
+        }
+        Ok(Some(table))
+    }
+}

@@ -1,0 +1,119 @@
+//! Pages to read, which need no script: their template, their preview tags and the sitemap.
+
+use crate::files::Site;
+use anyhow::Result;
+
+/// The pages with this tag get preview tags and are listed in the sitemap.
+const PUBLIC_PAGE: &str = r#"<meta property="og:type""#;
+const PREVIEW_IMAGE: &str = r#"<meta property="og:image" content=""#;
+
+/// A page to read. `content` and `navigation` are HTML; the other fields are plain text.
+pub struct Page<'a> {
+    /// A language tag, such as `en`.
+    pub language: &'a str,
+    pub title: &'a str,
+    pub description: &'a str,
+    /// The main part, including its `h1`.
+    pub content: &'a str,
+    pub navigation_label: &'a str,
+    pub navigation: &'a str,
+}
+
+/// Escapes text for HTML or XML, including attribute values in double quotes.
+pub fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// As many sentences of a paragraph as a search engine shows, and at least one.
+#[cfg(feature = "build")]
+pub(crate) fn description(paragraph: &str) -> String {
+    const BYTES_MAX: usize = 160;
+    let mut description = String::new();
+    for sentence in paragraph.split_inclusive(". ").flat_map(|part| part.split_inclusive('。')) {
+        if !description.is_empty() && description.len() + sentence.len() > BYTES_MAX {
+            break;
+        }
+        description += sentence;
+    }
+    description.trim_end_matches([' ', ':']).into()
+}
+
+/// The relative URL of the top directory, from the file at `path`.
+pub(crate) fn root_from(path: &str) -> String {
+    if path.contains('/') { "../".repeat(path.matches('/').count()) } else { "./".into() }
+}
+
+impl Site {
+    /// Adds a page with its stylesheet. Call it after [`Self::enable_offline`], so that a first visit does not load it.
+    pub fn add_page(&mut self, path: &str, page: &Page<'_>) {
+        let html = format!(
+            include_str!("../assets/page.html"),
+            root = root_from(path),
+            language = escape(page.language),
+            title = escape(page.title),
+            description = escape(page.description),
+            content = page.content,
+            navigation_label = escape(page.navigation_label),
+            navigation = page.navigation,
+        );
+        self.files.insert(path.into(), html.into_bytes());
+        let styles = concat!(include_str!("../assets/reading.css"), include_str!("../assets/lesson.css"));
+        self.files.insert("reading.css".into(), styles.into());
+    }
+
+    /// Adds what needs absolute URLs: preview tags and the sitemap. `base` comes from [`crate::base_url`].
+    pub(crate) fn set_base_url(&mut self, base: &str) -> Result<()> {
+        let mut entries = String::new();
+        for (name, content) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
+            let html = str::from_utf8(content)?;
+            if !html.contains(PUBLIC_PAGE) {
+                continue;
+            }
+            let url = escape(&format!("{base}{name}").replace("/index.html", "/"));
+            entries += &format!("<url><loc>{url}</loc></url>\n");
+            let mut tags = String::from(r#"<meta name="twitter:card" content="summary_large_image">"#);
+            // On the application, a canonical URL would replace the query of a shared link.
+            if name != "index.html" {
+                tags += &format!(r#"<link rel="canonical" href="{url}"><meta property="og:url" content="{url}">"#);
+                tags += &format!(r#"{PREVIEW_IMAGE}picture.png">"#);
+            }
+            let html = html.replacen(PUBLIC_PAGE, &(tags + PUBLIC_PAGE), 1);
+            *content = html.replace(PREVIEW_IMAGE, &format!("{PREVIEW_IMAGE}{base}")).into_bytes();
+        }
+        let sitemap = format!(
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
+             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{entries}</urlset>\n"
+        );
+        self.files.insert("sitemap.xml".into(), sitemap.into_bytes());
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_base_url_reaches_the_previews_the_sitemap_and_the_single_file() {
+        let files = [("index.html", include_str!("../../../index.html")), ("embed.html", "")];
+        let mut site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
+        let page =
+            Page { language: "zh", title: "<\">", description: "", content: "", navigation_label: "", navigation: "" };
+        site.add_page("read/zh/index.html", &page);
+        site.finish(Some("https://example.org/raft/")).unwrap();
+        let text = |name: &str| str::from_utf8(&site.files[name]).unwrap();
+        for (name, part) in [
+            ("index.html", r#"og:image" content="https://example.org/raft/picture.png""#),
+            ("read/zh/index.html", r#"og:image" content="https://example.org/raft/picture.png""#),
+            ("read/zh/index.html", r#"og:url" content="https://example.org/raft/read/zh/""#),
+            ("read/zh/index.html", r#"og:title" content="&lt;&quot;&gt;""#),
+            ("read/zh/index.html", r#"href="../../reading.css""#),
+            ("raftwerk.html", r#"raftwerk-site" content="https://example.org/raft/""#),
+            ("sitemap.xml", "<loc>https://example.org/raft/</loc>"),
+            ("sitemap.xml", "<loc>https://example.org/raft/read/zh/</loc>"),
+        ] {
+            assert_eq!(text(name).matches(part).count(), 1, "{name}: {part}");
+        }
+        assert_eq!(text("sitemap.xml").matches("<loc>").count(), 2);
+    }
+}

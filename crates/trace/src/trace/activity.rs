@@ -1,0 +1,311 @@
+//! How a log ends: when each node last had a leader, when it last campaigned, and how it was answered.
+//!
+//! The report lists this, and the last row of the election table and the hints in `leaderless` follow from it.
+
+use super::calls::{Calls, Stage, stage};
+use super::import::{Format, Trace};
+use super::line::{Event, Kind, Message, Note, What};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// An event that shows a node with a leader, which may be the node itself.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Contact {
+    pub event: usize,
+    pub leader: Option<ReplicaId>,
+    pub term: Option<u32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Reply {
+    /// The log shows the request, but no result.
+    None,
+    Unreachable,
+    /// The voter answered, but the recording does not show the response arriving.
+    Undelivered,
+    Rejected,
+    Granted,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Campaign {
+    /// Its first event. For a node without lines, that is a voter's response.
+    pub event: usize,
+    pub term: Option<u32>,
+    pub is_pre_vote: bool,
+    pub replies: BTreeMap<ReplicaId, Reply>,
+}
+
+impl Campaign {
+    pub fn voters(&self, reply: Reply) -> ReplicaSet {
+        self.replies.iter().filter(|it| *it.1 == reply).map(|it| *it.0).collect()
+    }
+
+    fn note(&mut self, voter: ReplicaId, reply: Reply) {
+        let known = self.replies.entry(voter).or_insert(reply);
+        *known = reply.max(*known);
+    }
+}
+
+/// Repetitions of something: the first and the last event, and their number.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Repeats {
+    pub events: [usize; 2],
+    pub count: u32,
+}
+
+impl Repeats {
+    fn extended(earlier: Option<Self>, event: usize) -> Self {
+        let (first, count) = earlier.map_or((event, 0), |it| (it.events[0], it.count));
+        Self { events: [first, event], count: count + 1 }
+    }
+}
+
+/// One node at the end of a trace.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Activity {
+    pub has_lines: bool,
+    pub contact: Option<Contact>,
+    pub campaign: Option<Campaign>,
+    /// Its last start, and its stop unless it has started since.
+    pub started: Option<usize>,
+    pub stopped: Option<usize>,
+    /// Since it last had a leader: the lines that say that it has none, and the election that it aborted.
+    pub leaderless: Option<Repeats>,
+    pub aborted: Option<usize>,
+    /// Since it last had a leader: its consecutive rejections of each candidate.
+    rejections: BTreeMap<ReplicaId, Repeats>,
+    /// The last event at which a correct node resets its election timer.
+    pub(super) timer_reset: Option<usize>,
+    /// Whether it has led or won its term, so that it needs no election timer.
+    pub(super) is_leading: bool,
+    term: Option<u32>,
+    /// The last term that `leaderless` has counted.
+    leaderless_term: Option<u32>,
+    #[serde(skip)]
+    unreachable: ReplicaSet,
+}
+
+impl Activity {
+    /// The candidate that it has rejected most often while it had no leader. Single rejections are part of any election.
+    pub(super) fn rejected_candidate(&self) -> Option<(ReplicaId, Repeats)> {
+        let (&candidate, &lines) = self.rejections.iter().max_by_key(|(_, lines)| lines.count)?;
+        (lines.count > 1 && self.leaderless.is_some()).then_some((candidate, lines))
+    }
+
+    fn reach_term(&mut self, term: Option<u32>, event: usize) {
+        if term > self.term {
+            self.term = term;
+            if std::mem::take(&mut self.is_leading) {
+                self.timer_reset = Some(event);
+            }
+        }
+    }
+
+    fn meet(&mut self, contact: Contact) {
+        (self.contact, self.timer_reset) = (Some(contact), Some(contact.event));
+        (self.leaderless, self.leaderless_term, self.aborted) = (None, None, None);
+        if !self.rejections.is_empty() {
+            self.rejections.clear();
+        }
+    }
+
+    /// Several lines about one term count once.
+    fn lack_leader(&mut self, event: usize, term: Option<u32>) {
+        if self.leaderless.is_none() {
+            // It rejected those candidates because it had a leader.
+            self.rejections.retain(|_, lines| lines.events[0] == event);
+        }
+        match &mut self.leaderless {
+            Some(lines) if term.is_some() && term == self.leaderless_term => lines.events[1] = event,
+            lines => *lines = Some(Repeats::extended(*lines, event)),
+        }
+        self.leaderless_term = term.or(self.leaderless_term);
+    }
+
+    fn start_campaign(&mut self, event: usize, term: Option<u32>, is_pre_vote: bool) {
+        let replies = self.unreachable.iter().map(|peer| (peer, Reply::Unreachable)).collect();
+        (self.campaign, self.timer_reset) = (Some(Campaign { event, term, is_pre_vote, replies }), Some(event));
+    }
+
+    /// The campaign that a message belongs to, if that is the latest. Systems differ in the term of a pre-vote.
+    fn campaign_of(&mut self, kind: Kind, term: Option<u32>) -> Option<&mut Campaign> {
+        self.campaign.as_mut().filter(|it| match it.term.zip(term) {
+            Some((own, term)) if it.is_pre_vote => kind == Kind::PreVote && term >= own,
+            Some((own, term)) => kind == Kind::Vote && term == own,
+            None => true,
+        })
+    }
+
+    fn miss(&mut self, peer: ReplicaId, event: usize) {
+        self.unreachable.insert(peer);
+        let contact = self.contact.map(|it| it.event);
+        if let Some(campaign) = self.campaign.as_mut().filter(|it| Some(it.event) >= contact) {
+            campaign.note(peer, Reply::Unreachable);
+        }
+        if self.leaderless.is_some() {
+            self.lack_leader(event, None);
+        }
+    }
+
+    fn read_note(&mut self, node: ReplicaId, note: Note, event: usize, term: Option<u32>) {
+        // The line in which it gives up on a leader may be the only one that names it.
+        match note {
+            Note::Timeout { leader: Some(leader) } => {
+                self.meet(Contact { event, leader: Some(leader).filter(|&it| it != node), term: None });
+            }
+            Note::LostLeader(leader) if self.contact.is_none() => {
+                self.meet(Contact { event, leader: Some(leader), term: None });
+            }
+            _ => {}
+        }
+        match note {
+            Note::Follows => self.meet(Contact { event, leader: None, term }),
+            Note::NoLeader => self.lack_leader(event, None),
+            Note::ElectionAborted { .. } => {
+                if self.aborted.is_none() {
+                    self.lack_leader(event, None);
+                }
+                self.aborted = Some(event);
+            }
+            Note::LostLeader(_) => self.lack_leader(event, term),
+            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => self.miss(peer, event),
+            Note::Reachable(peer) => self.unreachable.remove(peer),
+            // An excerpt may lack the line in which the node became a candidate.
+            Note::Timeout { .. } if self.campaign.as_ref().is_none_or(|it| it.term.is_none()) => {
+                self.start_campaign(event, None, false);
+            }
+            Note::Gap => self.leaderless = None,
+            _ => {}
+        }
+    }
+
+    fn read_state(&mut self, format: Format, event: usize, Event { node, what, now, .. }: &Event) {
+        self.has_lines = true;
+        match *what {
+            What::Start | What::Note(Note::NewServer) => {
+                (self.started, self.stopped, self.timer_reset) = (Some(event), None, Some(event));
+                (self.is_leading, self.term, self.unreachable) = (false, None, ReplicaSet::default());
+            }
+            What::Stop => self.stopped = Some(event),
+            What::Note(note) => self.read_note(*node, note, event, now.term),
+            _ => {}
+        }
+        self.reach_term(now.term, event);
+        let term = now.term;
+        match (now.role, now.leader) {
+            (Some(role @ (RoleKind::Candidate | RoleKind::Prospective)), _) => {
+                let is_pre_vote = role == RoleKind::Prospective;
+                // A known system logs changes of role, while another program may repeat its role in every line.
+                let is_known =
+                    self.campaign.as_ref().is_some_and(|it| (it.term, it.is_pre_vote) == (term, is_pre_vote));
+                if !is_known || *what == What::State && (format.is_known_system() || term.is_none()) {
+                    self.start_campaign(event, term, is_pre_vote);
+                }
+            }
+            (Some(RoleKind::Leader), _) => self.meet(Contact { event, leader: Some(*node), term }),
+            (_, leader @ Some(_)) => {
+                self.meet(Contact { event, leader, term });
+                // Only etcd logs that a peer is reachable again.
+                if format != Format::Etcd {
+                    self.unreachable = ReplicaSet::default();
+                }
+            }
+            (Some(RoleKind::Unattached), _) => self.lack_leader(event, term),
+            // It does not log whether it then finds a leader.
+            (Some(RoleKind::Follower), _) if format == Format::Hashicorp => {
+                (self.leaderless, self.aborted, self.unreachable) = (None, None, ReplicaSet::default());
+            }
+            _ => {}
+        }
+    }
+
+    fn read_replication(&mut self, stage: Stage, message: &Message, event: usize) {
+        if stage <= Stage::HandlerStart && (message.term.is_none() || message.term >= self.term) {
+            self.meet(Contact { event, leader: Some(message.from), term: message.term });
+            self.is_leading = stage == Stage::Request;
+        }
+    }
+
+    fn request_vote(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
+        let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
+        // Rounds of pre-votes have the same term.
+        let is_next_round = |it: &mut Campaign| is_pre_vote && !logs_roles && it.replies.contains_key(&request.to);
+        // A pre-vote request may leave after the election for its term has begun.
+        let is_earlier = |it: &Campaign| it.term < term || it.term == term && (it.is_pre_vote || logs_roles);
+        if self.campaign_of(request.kind, term).is_none_or(is_next_round)
+            && self.campaign.as_ref().is_none_or(is_earlier)
+        {
+            self.start_campaign(event, term, is_pre_vote);
+        }
+        if let Some(campaign) = self.campaign_of(request.kind, term) {
+            campaign.term = campaign.term.or(term);
+            campaign.note(request.to, if is_cut { Reply::Unreachable } else { Reply::None });
+        }
+    }
+
+    fn answer_vote(&mut self, response: &Message, event: usize) {
+        if response.ok == Some(false) {
+            let earlier = self.rejections.get(&response.to).copied();
+            self.rejections.insert(response.to, Repeats::extended(earlier, event));
+            if earlier.is_some() && self.leaderless.is_some() {
+                self.lack_leader(event, None);
+            }
+        } else if response.kind == Kind::Vote {
+            self.rejections.remove(&response.to);
+            self.timer_reset = Some(event);
+        }
+    }
+}
+
+fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (stage, message): (Stage, &Message)) {
+    let Message { kind, from, to, ok, .. } = *message;
+    let is_system = trace.format.is_known_system();
+    let term = calls.request(&trace.events, event).map_or(message.term, |(_, request)| request.term);
+    let mut reply = ok.map_or(Reply::None, |ok| if ok { Reply::Granted } else { Reply::Rejected });
+    match stage {
+        Stage::Request => return all[from.index()].request_vote(message, event, calls.is_cut(event), is_system),
+        Stage::HandlerStart => return,
+        Stage::HandlerEnd => {
+            let voter = &mut all[from.index()];
+            voter.answer_vote(message, event);
+            let is_new_term = term == voter.term && term > voter.contact.and_then(|it| it.term);
+            if matches!(trace.format, Format::Etcd | Format::Kafka) && kind == Kind::Vote && is_new_term {
+                voter.lack_leader(event, term);
+            }
+            let candidate = &mut all[to.index()];
+            let is_next = |it: &Campaign| it.term < term || it.term == term && it.replies.contains_key(&from);
+            if !candidate.has_lines && candidate.campaign.as_ref().is_none_or(is_next) {
+                candidate.start_campaign(event, term, kind == Kind::PreVote);
+            }
+            if calls.numbering().counts_lines && !calls.is_continued(event) {
+                reply = Reply::Undelivered;
+            }
+        }
+        Stage::Response => all[to.index()].unreachable.remove(from),
+    }
+    let (others_needed, candidate) = (all.len() / 2, &mut all[to.index()]);
+    let Some(campaign) = candidate.campaign_of(kind, term) else { return };
+    campaign.note(from, reply);
+    let has_won = kind == Kind::Vote && campaign.voters(Reply::Granted).len() as usize >= others_needed;
+    candidate.is_leading |= has_won && candidate.term == term;
+}
+
+/// The activity of each node.
+pub(super) fn activities(trace: &Trace, calls: &Calls) -> Vec<Activity> {
+    let mut all = vec![Activity::default(); trace.names.len()];
+    for (position, event) in trace.events.iter().enumerate() {
+        let own = &mut all[event.node.index()];
+        own.read_state(trace.format, position, event);
+        let Some((stage, message)) = stage(event).filter(|(_, it)| it.from != it.to) else { continue };
+        if message.kind != Kind::PreVote {
+            own.reach_term(message.term, position);
+        }
+        match message.kind {
+            Kind::Vote | Kind::PreVote => read_vote(&mut all, trace, calls, position, (stage, message)),
+            Kind::Append | Kind::Heartbeat | Kind::Snapshot => own.read_replication(stage, message, position),
+        }
+    }
+    all
+}

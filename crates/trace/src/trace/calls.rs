@@ -1,0 +1,219 @@
+//! Links the lines of each RPC by their `message.id`.
+//!
+//! A call has up to four lines: the caller sends the request, the handler starts, the handler returns, and the caller
+//! receives the response.
+
+use super::line::{Event, Known, Message, What};
+use super::numbering::{Numbering, Request};
+use serde::{Deserialize, Serialize};
+
+/// What a line says about its call, beyond the message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Tag {
+    id: u32,
+    /// Whether the link was disabled when the request was sent.
+    is_cut: bool,
+}
+
+impl Tag {
+    #[expect(clippy::cast_possible_truncation, reason = "32 bits tell the calls of one import apart")]
+    pub(super) const fn new(id: u64, is_cut: bool) -> Self {
+        Self { id: id as u32, is_cut }
+    }
+}
+
+/// The line of a call, in order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Stage {
+    Request,
+    HandlerStart,
+    HandlerEnd,
+    Response,
+}
+
+/// The message of an event, and its stage.
+pub(super) const fn stage(event: &Event) -> Option<(Stage, &Message)> {
+    match &event.what {
+        What::Send(message) if message.is_answer => Some((Stage::HandlerEnd, message)),
+        What::Send(message) => Some((Stage::Request, message)),
+        What::Receive(message) if message.is_answer => Some((Stage::Response, message)),
+        What::Receive(message) => Some((Stage::HandlerStart, message)),
+        _ => None,
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+struct Link {
+    /// One more than the position of the call's previous line, or 0. A million links must stay small.
+    previous: u32,
+    is_tagged: bool,
+    is_cut: bool,
+    /// Whether its call has a later line.
+    is_continued: bool,
+}
+
+/// For each event of a trace, the previous line of its call. Empty if the trace has no usable ids.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Calls {
+    links: Vec<Link>,
+    has_only_messages: bool,
+    numbering: Numbering,
+    /// How long the recording went on after its last line.
+    pub(super) silence_us: u64,
+}
+
+/// The time in which a tester stops all nodes at the end of a test.
+const TEARDOWN_US: u64 = 250_000;
+
+fn requests<'a>(events: &'a [Event], tags: &'a [(u32, Tag)]) -> impl Iterator<Item = Request> + 'a {
+    let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
+    (0..).zip(events).filter_map(move |(position, event)| {
+        ordinal += u32::from(event.what != What::State);
+        follows_stop |= event.what == What::Stop;
+        let (_, tag) = tags.next_if(|it| it.0 == position)?;
+        (stage(event)?.0 == Stage::Request).then_some(Request { id: tag.id, ordinal, line: event.line, follows_stop })
+    })
+}
+
+fn encode(position: Option<usize>) -> u32 {
+    position.and_then(|position| u32::try_from(position + 1).ok()).unwrap_or(0)
+}
+
+impl Calls {
+    /// `tags` holds positions in `events`.
+    ///
+    /// A program may use `id` for something else, such as the sender or a counter of all messages. The ids are ignored
+    /// unless nine in ten requests have one of their own, and nine in ten responses repeat one, or the recorder
+    /// has printed them. `lost_line` is the first line that is known to be damaged or missing.
+    pub(super) fn new(events: &[Event], mut tags: Vec<(u32, Tag)>, is_recorded: bool, lost_line: Option<u32>) -> Self {
+        let key = |&(position, tag): &(u32, Tag)| {
+            let (stage, message) = stage(&events[position as usize]).expect("only messages have tags");
+            let ends = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
+            ((tag.id, ends, message.kind), stage, position)
+        };
+        if tags.is_empty() && !is_recorded {
+            return Self::default();
+        }
+        let mut numbering = Numbering::new(requests(events, &tags), is_recorded);
+        numbering.missing_from = numbering.missing_from.into_iter().chain(lost_line).min();
+        let last_request = numbering.counts_lines.then(|| requests(events, &tags).last()).flatten();
+        tags.sort_by_key(|(_, tag)| tag.id);
+        tags.chunk_by_mut(|one, next| one.1.id == next.1.id).for_each(|lines| lines.sort_by_key(key));
+        let mut links = vec![Link::default(); events.len()];
+        let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
+        for call in tags.chunk_by(|one, next| key(one).0 == key(next).0) {
+            let (last, stages) = (&call[call.len() - 1], call.len());
+            if is_recorded
+                && numbering.first_call.is_some_and(|first| last.1.id >= first)
+                && key(last).1 as usize >= stages
+            {
+                numbering.missing_from = Some(0);
+            }
+            // No later request shows that this call's own is missing.
+            if let Some(request) = last_request.filter(|request| last.1.id > request.id) {
+                numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
+            }
+            let mut earlier: &[(u32, Tag)] = &[];
+            for lines in call.chunk_by(|one, next| key(one).1 == key(next).1) {
+                let stage = key(&lines[0]).1;
+                if earlier.is_empty() && stage <= Stage::HandlerStart {
+                    requests += lines.len();
+                    if lines.len() > 1 {
+                        ambiguous += lines.len();
+                        break;
+                    }
+                }
+                if stage >= Stage::HandlerEnd {
+                    responses += lines.len();
+                    linked += if key(&call[0]).1 <= Stage::HandlerStart { lines.len() } else { 0 };
+                }
+                // The network may duplicate a message, so a later stage can have several lines.
+                for (copy, &(position, tag)) in lines.iter().enumerate() {
+                    let previous = earlier.get(copy).or(earlier.last()).map(|&(position, _)| position as usize);
+                    links[position as usize] =
+                        Link { previous: encode(previous), is_tagged: true, is_cut: tag.is_cut, is_continued: false };
+                    if let Some(previous) = previous {
+                        links[previous].is_continued = true;
+                    }
+                }
+                earlier = lines;
+            }
+        }
+        if !is_recorded && (ambiguous * 10 > requests || linked * 10 < responses * 9) {
+            return Self::default();
+        }
+        let has_state = |event: &Event| stage(event).is_some() && event.now != Known::default();
+        Self { links, has_only_messages: !events.iter().any(has_state), numbering, silence_us: 0 }
+    }
+
+    /// Follows a reordering of the events. `targets` has the new position of each, unless it was dropped.
+    pub(super) fn reorder(&mut self, targets: &[Option<usize>], length: usize) {
+        if self.is_empty() {
+            return;
+        }
+        let mut links = vec![Link::default(); length];
+        for (position, target) in targets.iter().enumerate() {
+            let Some(target) = target else { continue };
+            let previous = self.previous(position).and_then(|it| targets[it]).filter(|previous| previous < target);
+            links[*target] = Link { previous: encode(previous), ..self.links[position] };
+        }
+        self.links = links;
+    }
+
+    /// The same, unless a program has added or removed events since the import.
+    pub fn matching(&self, events: &[Event]) -> &Self {
+        static NONE: Calls =
+            Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
+        if self.links.len() == events.len() { self } else { &NONE }
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.links.is_empty()
+    }
+
+    /// Whether the messages were recorded outside the nodes, so that their lines do not show the nodes' state.
+    pub const fn is_recording(&self) -> bool {
+        self.has_only_messages
+    }
+
+    pub(super) const fn numbering(&self) -> Numbering {
+        self.numbering
+    }
+
+    /// The line from which on others may be missing. It is 0 if they may be missing anywhere.
+    pub const fn missing_from(&self) -> Option<u32> {
+        self.numbering.missing_from
+    }
+
+    /// The time from an event to the end of the log, or of the failed test that it records.
+    pub fn until_end_us(&self, events: &[Event], position: usize) -> u64 {
+        events[events.len() - 1].at_us.saturating_sub(events[position].at_us) + self.silence_us
+    }
+
+    /// Whether an event is so late that it may be part of the tester's cleanup.
+    pub(super) fn is_teardown(&self, events: &[Event], position: usize) -> bool {
+        self.until_end_us(events, position) < TEARDOWN_US
+    }
+
+    pub(super) fn is_continued(&self, position: usize) -> bool {
+        self.links.get(position).is_some_and(|link| link.is_continued)
+    }
+
+    pub(super) fn has_id(&self, position: usize) -> bool {
+        self.links.get(position).is_some_and(|link| link.is_tagged)
+    }
+
+    pub fn is_cut(&self, position: usize) -> bool {
+        self.links.get(position).is_some_and(|link| link.is_cut)
+    }
+
+    pub(super) fn previous(&self, position: usize) -> Option<usize> {
+        (self.links.get(position)?.previous as usize).checked_sub(1)
+    }
+
+    /// The latest earlier line of a call that shows its request.
+    pub fn request<'a>(&self, events: &'a [Event], position: usize) -> Option<(usize, &'a Message)> {
+        let mut earlier = std::iter::successors(self.previous(position), |&position| self.previous(position));
+        earlier.find_map(|position| Some((position, stage(&events[position]).filter(|it| !it.1.is_answer)?.1)))
+    }
+}

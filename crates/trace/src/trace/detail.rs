@@ -1,0 +1,77 @@
+//! The values that a check compares.
+
+use super::line::{Kind, Message};
+use crate::raft::ReplicaId;
+use serde::{Deserialize, Serialize};
+
+/// A log entry. The greater of two last entries belongs to the more up-to-date log (§5.4.1).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Entry {
+    pub term: u32,
+    pub index: u64,
+}
+
+impl Entry {
+    /// A candidate's or a snapshot's last entry, or the entry before the new ones.
+    pub(crate) fn named_by(request: &Message) -> Option<Self> {
+        // The placeholder at index 0 has any term, often -1.
+        let index = request.index?;
+        Some(Self { term: if index == 0 { 0 } else { request.log_term? }, index })
+    }
+}
+
+/// What a log has in place of an entry that it lacks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Instead {
+    /// It has no entry after this index.
+    Ends(u64),
+    Term(u32),
+    /// None of its entries has a higher term.
+    TermsUpTo(u32),
+}
+
+/// The values behind a violation that `Wrong` has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Detail {
+    #[default]
+    None,
+    /// The request that the node sent or accepted. An append request without entries is a heartbeat.
+    Request(Kind),
+    LastEntries {
+        candidate: Entry,
+        voter: Entry,
+    },
+    Mismatch {
+        is_heartbeat: bool,
+        previous_term: Option<u32>,
+        instead: Instead,
+    },
+    /// It rejected an append request although it had stored this previous entry.
+    Rejected(Entry),
+    /// Its vote request states a last entry that is older than one that it had stored.
+    Advertised {
+        sent: Entry,
+        known: Entry,
+    },
+    /// Each follower's highest acknowledgement in the leader's term (`u64::MAX` if unknown), and the entry's term.
+    Acknowledged {
+        indexes: Vec<(ReplicaId, u64)>,
+        entry_term: Option<u32>,
+    },
+    /// The terms of the committed entry and of its replacement.
+    Replaced {
+        committed: u32,
+        sent: u32,
+    },
+}
+
+impl Detail {
+    pub(super) fn request(request: &Message) -> Self {
+        let is_heartbeat = request.kind == Kind::Append && request.entries == Some(0);
+        Self::Request(if is_heartbeat { Kind::Heartbeat } else { request.kind })
+    }
+
+    pub(super) fn mismatch(request: &Message, instead: Instead) -> Self {
+        Self::Mismatch { is_heartbeat: request.entries == Some(0), previous_term: request.log_term, instead }
+    }
+}

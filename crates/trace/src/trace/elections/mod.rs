@@ -1,0 +1,114 @@
+//! The election table: which node became leader when, why, and how long the cluster had no leader.
+//!
+//! An outage begins when the leader stops, gives up its role or loses its majority, and ends at the next election.
+//! A crash leaves no line, and files may be cut or missing, so two questions are answered separately:
+//!
+//! | question | modules |
+//! | --- | --- |
+//! | What most likely happened? | `signs` collects what the nodes logged, and `cause` chooses among it |
+//! | How long was it for certain? | `bounds`, which uses only what the lines prove |
+//!
+//! Both look at the events between two `victories`, and ask `history` which nodes' logs cover them. A trace without
+//! roles is read by `messages` and `support` instead. `waiting` adds a last row where nobody campaigns.
+
+mod bounds;
+mod cause;
+mod election;
+mod history;
+mod messages;
+mod signs;
+mod support;
+mod victories;
+mod waiting;
+
+use super::calls::Calls;
+use super::import::Trace;
+use super::line::{Note, What};
+use bounds::Outage;
+use cause::Explanation;
+pub use election::{Cause, Election, Interval};
+use history::History;
+use signs::{Observer, Signs};
+use victories::{Victory, victories};
+
+fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory: Option<Victory>) -> Election {
+    let outage = Outage::new(history, signs, explanation, victory);
+    let shortest = outage.shortest();
+    // The proven part of an outage is a sign of it, too.
+    let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|it| it.from)).min();
+    let row = Election {
+        leader: victory.map(|it| it.leader),
+        term: victory.and_then(|it| it.term),
+        event: explanation.event,
+        previous: signs.leader,
+        cause: explanation.cause,
+        cause_event,
+        detection_event: explanation.detection,
+        missing_quorum: explanation.missing_quorum,
+        shortest,
+        longest: outage.longest(),
+        on_one_node: outage.on_one_node(),
+        since_step_down: outage.since_step_down(),
+        may_follow_unlisted: outage.may_follow_unlisted(),
+        unknown_from: None,
+        is_sign_stale: cause_event.is_some_and(|sign| outage.is_stale(sign)),
+    };
+    if !row.is_sign_stale || !row.may_follow_unlisted || row.cause.is_of_cluster() {
+        return row;
+    }
+    // The signs explain the end of the previous row's leadership, but not this election. Only its own campaign does.
+    let campaign = row.on_one_node.map(|it| it.from);
+    let is_timeout = |&event: &usize| matches!(history.events[event].what, What::Note(Note::Timeout { .. }));
+    Election {
+        previous: None,
+        cause: campaign.filter(is_timeout).map_or(Cause::Unknown, |_| Cause::Timeout),
+        cause_event: campaign,
+        detection_event: campaign,
+        missing_quorum: None,
+        since_step_down: None,
+        is_sign_stale: campaign.is_some_and(|sign| outage.is_stale(sign)),
+        ..row
+    }
+}
+
+/// The elections, without a last row that claims an outage where lines are missing.
+pub fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
+    let mut rows = rows(trace, calls);
+    rows.pop_if(|row| row.leader.is_none() && calls.missing_from().is_some());
+    rows
+}
+
+/// The elections of a trace, in order.
+#[must_use]
+pub fn elections(trace: &Trace) -> Vec<Election> {
+    rows(trace, &Calls::default())
+}
+
+fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
+    if messages::applies(trace) {
+        return messages::elections(trace, calls);
+    }
+    let history = History::new(trace);
+    let mut observer = Observer::new(&history);
+    let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);
+    for victory in victories(trace, &history).into_iter().map(Some).chain([None]) {
+        let signs = observer.collect(previous, victory);
+        let explanation = cause::explain(&history, &signs, victory);
+        let row = explanation.map(|explanation| row(&history, &signs, &explanation, victory)).or_else(|| {
+            let (explanation, wait) = waiting::explain(trace, &signs)?;
+            Some(Election { on_one_node: Some(wait), ..row(&history, &signs, &explanation, None) })
+        });
+        if let Some(last) = rows.last_mut() {
+            last.unknown_from = match row {
+                _ if signs.is_after_unlisted => signs.listed_end,
+                Some(Election { cause: Cause::ClusterRestart(_), .. }) => signs.pause,
+                Some(row) if row.may_follow_unlisted => explanation.and_then(|it| it.first_sign),
+                Some(_) => None,
+                None => signs.abdication.map(|(event, _)| event),
+            };
+        }
+        rows.extend(row);
+        previous = victory;
+    }
+    rows
+}

@@ -1,0 +1,221 @@
+//! The result of an import.
+//!
+//! Lines are numbered consecutively across all files, from 1. [`Import::locate`] gives a line's file and its number
+//! in that file.
+
+use super::calls::Calls;
+use super::clock::Clock;
+use super::line::Event;
+use super::printing::Misprint;
+use super::problem::Trouble;
+use super::tester::{EmptyRun, Outcome};
+use crate::raft::ReplicaSet;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::fmt;
+
+/// What wrote a trace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Format {
+    /// One JSON object per line.
+    Lines,
+    /// etcd's own log, or the state trace of its library.
+    Etcd,
+    /// Kafka's own log.
+    Kafka,
+    /// Text that a pattern explains.
+    Pattern,
+    /// hashicorp/raft: Consul, Vault and Nomad.
+    Hashicorp,
+    /// raft-rs: TiKV.
+    RaftRs,
+}
+
+impl Format {
+    /// Whether the exact meaning of each statement is known from the system's source.
+    #[must_use]
+    pub const fn is_known_system(self) -> bool {
+        !matches!(self, Self::Lines | Self::Pattern)
+    }
+}
+
+/// A line that was not read. `why` is empty unless it looks like a trace line.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Unread {
+    pub line: u32,
+    pub why: String,
+}
+
+/// The events of one Raft group, in causal order.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Trace {
+    pub format: Format,
+    /// The names of the nodes, in the order of their numbers or names.
+    pub names: Vec<String>,
+    pub events: Vec<Event>,
+    /// How many lines were not read, and the first of them. Only [`read`](super::read()) fills this in; an [`Import`]
+    /// counts lines for all its sections together.
+    pub unread: (usize, Vec<Unread>),
+    /// How many events were moved behind their cause because the clocks disagree.
+    pub moved: usize,
+}
+
+/// Why a cluster started a new history, in which terms may repeat. The most specific reason comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Restart {
+    /// etcd members were restored from a snapshot.
+    Snapshot,
+    /// Kafka nodes have new directory IDs.
+    Reformatted,
+    /// The nodes started without data.
+    Empty,
+    /// The nodes started in earlier terms, as they do from a backup of their disks.
+    OlderData,
+}
+
+impl Restart {
+    /// A stable name for programs.
+    #[must_use]
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Snapshot => "snapshot",
+            Self::Reformatted => "reformatted",
+            Self::Empty => "empty",
+            Self::OlderData => "older",
+        }
+    }
+}
+
+/// One history of one Raft group in one test run. Sections are checked independently.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Section {
+    /// The test header and the group; empty if the log has neither.
+    pub title: String,
+    pub trace: Trace,
+    /// `None` if the log has no times; `Event::at_us` then only gives the order.
+    pub clock: Option<Clock>,
+    /// Observers that were left out to stay within the node limit.
+    pub omitted_observers: usize,
+    /// Why this history does not continue that of the previous section.
+    pub restart: Option<Restart>,
+    /// Nodes that got a new data directory while the cluster kept running.
+    #[serde(serialize_with = "super::line::members")]
+    pub reformatted: ReplicaSet,
+    #[doc(hidden)]
+    pub test: Outcome,
+    #[doc(hidden)]
+    pub troubles: Vec<Trouble>,
+    #[doc(hidden)]
+    pub calls: Calls,
+    /// The mistakes in print statements that were corrected.
+    #[doc(hidden)]
+    pub misprints: Vec<Misprint>,
+}
+
+/// A line in a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Location<'a> {
+    /// Empty for text that did not come from a file.
+    pub file: &'a str,
+    pub line: u32,
+}
+
+impl fmt::Display for Location<'_> {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.file {
+            "" => write!(to, "line {}", self.line),
+            file => write!(to, "{file}:{}", self.line),
+        }
+    }
+}
+
+/// Everything that was read from a set of files.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Import {
+    /// Each file's name, and the number of lines before it.
+    pub(super) files: Vec<(String, u32)>,
+    pub sections: Vec<Section>,
+    /// Lines that are not blank.
+    pub lines: usize,
+    pub understood: usize,
+    /// Lines that look like trace lines but are invalid.
+    pub rejected: usize,
+    /// Trace lines after the end of one test and before the next header. They may belong to either, and are not checked.
+    pub between_tests: usize,
+    /// Lines about Raft that were left out because their node is unknown: their number, and the first one.
+    pub unattributed: Option<(usize, u32)>,
+    /// Whether the lines of several servers were taken for one server's, because no known prefix tells them apart.
+    pub has_mixed_servers: bool,
+    /// The first rejected lines and the first unrelated ones, in order.
+    pub unread: Vec<Unread>,
+    /// What the recorder says that it has left out, each once.
+    #[doc(hidden)]
+    pub recorder_notes: Vec<String>,
+    /// The first tests that failed without a line about Raft.
+    #[doc(hidden)]
+    pub empty_failures: Vec<EmptyRun>,
+}
+
+impl Import {
+    #[must_use]
+    pub fn locate(&self, line: u32) -> Location<'_> {
+        let files = &self.files[..self.files.partition_point(|&(_, before)| before < line)];
+        files.last().map_or(Location { file: "", line }, |(file, before)| Location { file, line: line - before })
+    }
+
+    /// The names of the nodes of all sections, each once.
+    #[must_use]
+    pub fn nodes(&self) -> Vec<String> {
+        let mut seen = BTreeSet::new();
+        self.sections.iter().flat_map(|it| &it.trace.names).filter(|name| seen.insert(*name)).cloned().collect()
+    }
+
+    /// The first rejected lines, with reasons.
+    pub fn rejections(&self) -> impl Iterator<Item = &Unread> {
+        self.unread.iter().filter(|unread| !unread.why.is_empty())
+    }
+}
+
+/// The text of imported lines, for display and search.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Excerpts {
+    text: String,
+    /// The number of each retained line, and its end in `text`.
+    ends: Vec<(u32, usize)>,
+    /// The first line that was not retained.
+    pub first_omitted: Option<u32>,
+}
+
+impl Excerpts {
+    /// Retained bytes per line.
+    const LINE_MAX: usize = 1_000;
+    /// Beyond this many retained bytes, only lines that were understood are added.
+    const UNRELATED_MAX: usize = 20_000_000;
+    const TOTAL_MAX: usize = 200_000_000;
+
+    pub(super) fn add(&mut self, line: u32, text: &str, is_understood: bool) {
+        if self.text.len() < if is_understood { Self::TOTAL_MAX } else { Self::UNRELATED_MAX } {
+            self.text.push_str(&text[..text.floor_char_boundary(Self::LINE_MAX)]);
+            self.ends.push((line, self.text.len()));
+        } else {
+            self.first_omitted.get_or_insert(line);
+        }
+    }
+
+    fn at(&self, place: usize) -> (u32, &str) {
+        let (line, end) = self.ends[place];
+        (line, &self.text[place.checked_sub(1).map_or(0, |before| self.ends[before].1)..end])
+    }
+
+    #[must_use]
+    pub fn get(&self, line: u32) -> Option<&str> {
+        self.ends.binary_search_by_key(&line, |&(line, _)| line).ok().map(|place| self.at(place).1)
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (u32, &str)> {
+        (0..self.ends.len()).map(|place| self.at(place))
+    }
+}

@@ -1,0 +1,97 @@
+//! Imports the logs of real Raft clusters and checks them.
+//!
+//! An [`Importer`] streams files through the stages below and produces an [`Import`], with one [`Trace`] per test run
+//! and Raft group. A value that the log does not state stays unknown, and an unknown value never leads to a finding.
+//!
+//! | stage | modules |
+//! | --- | --- |
+//! | bytes to lines | `decode` |
+//! | remove the log collector's envelope | `unwrap` |
+//! | read the time | `timestamp`, `clock` |
+//! | read the statement | `readers`, which produce a `draft` |
+//! | use the times of unrelated lines | `process` |
+//! | separate test runs and Raft groups | `split`, with `tester` for the outcome of a test |
+//! | count problems that cause no election | `troubles`, which collects each `problem` |
+//! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
+//! | merge files | `merge`, with `rotation`, `infer` and `order` |
+//! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
+//! | link the lines of each RPC; correct misprints | `calls`, with `numbering`; `printing` |
+//! | check | `verdict`, with `judge` and `mind` for printed state and `rpc` for messages; `evidence`, `coverage` |
+//! | explain | `activity` and `leaderless` for the end of the log; `elections`, `replay` |
+
+mod activity;
+mod authors;
+mod calls;
+mod clock;
+mod clusters;
+mod coverage;
+mod decode;
+mod detail;
+mod draft;
+mod elections;
+mod error;
+mod evidence;
+mod expression;
+mod histories;
+mod import;
+mod infer;
+mod judge;
+mod leaderless;
+mod line;
+mod merge;
+mod mind;
+mod nodes;
+mod numbering;
+mod order;
+mod partition;
+mod printing;
+mod problem;
+mod process;
+mod read;
+mod readers;
+mod replay;
+mod rotation;
+mod rpc;
+#[cfg(test)]
+mod schema;
+mod servers;
+mod sources;
+mod split;
+mod tester;
+mod timestamp;
+mod tracker;
+mod troubles;
+mod unwrap;
+mod verdict;
+mod violation;
+
+pub use clock::Clock;
+pub use coverage::{Check, Coverage};
+pub use elections::{Cause, Election, Interval, elections};
+pub use error::{FileProblem, Limit, ReadError};
+pub use evidence::evidence;
+pub use import::{Excerpts, Format, Import, Location, Restart, Section, Trace, Unread};
+pub use judge::{Fault, Wrong, judge};
+pub use line::{Event, Kind, Known, Message, Note, What, wire};
+pub use mind::Mind;
+pub use read::{Importer, read};
+pub use replay::{Flying, Replay, Turn};
+
+#[doc(hidden)]
+pub use activity::{Activity, Campaign, Contact, Reply};
+#[doc(hidden)]
+pub use calls::Calls;
+#[doc(hidden)]
+pub use detail::{Detail, Entry, Instead};
+#[doc(hidden)]
+pub use elections::listed_elections;
+#[doc(hidden)]
+pub use printing::Misprint;
+#[doc(hidden)]
+pub use problem::{Problem, Trouble};
+#[doc(hidden)]
+pub use tester::Ending;
+#[doc(hidden)]
+pub use verdict::{Verdict, main_section};
+#[doc(hidden)]
+pub use violation::{Hint, Stall, Suspect, Violation};

@@ -1,0 +1,99 @@
+//! Corrects common mistakes in print statements, which would otherwise make a correct program look faulty.
+
+use super::line::{Event, Kind, Known, What};
+use crate::raft::{REPLICAS_MAX, RoleKind};
+use serde::{Deserialize, Serialize};
+
+/// A mistake in a program's print statements.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Misprint {
+    /// `log` or `last` counts the placeholder at index 0. This was corrected.
+    Placeholder,
+    /// Candidates print their role before they increment the term. Those roles were ignored.
+    RoleBeforeTerm,
+    /// The same may explain a violation.
+    MaybeRoleBeforeTerm,
+    /// A violation may come from an instance that still prints after its successor has started.
+    KilledInstance,
+}
+
+pub(super) fn correct(events: &mut [Event]) -> Vec<Misprint> {
+    let corrected =
+        [(remove_placeholder(events), Misprint::Placeholder), (ignore_early_roles(events), Misprint::RoleBeforeTerm)];
+    for Event { now, .. } in events {
+        // After compaction, a program may print only the entries that it still has.
+        if let Some(log) = now.log.take_if(|log| now.last.is_some_and(|last| last > log.len() as u64)) {
+            now.last_term = now.last_term.or(log.last().copied());
+        }
+    }
+    corrected.into_iter().filter_map(|(applies, misprint)| applies.then_some(misprint)).collect()
+}
+
+/// Whether a printed length exceeds the last index in its node's vote requests by one. `None` without such requests.
+fn counts_one_more(events: &[Event], length: fn(&Known) -> Option<u64>) -> Option<bool> {
+    let mut lengths = [None; REPLICAS_MAX as usize];
+    let (mut equal, mut one_more) = (0_usize, 0_usize);
+    for event in events {
+        let printed = &mut lengths[event.node.index()];
+        *printed = length(&event.now).or(*printed);
+        if let (What::Send(request), Some(length)) = (&event.what, *printed)
+            && let (Kind::Vote, false, Some(index)) = (request.kind, request.is_answer, request.index)
+        {
+            equal += usize::from(length == index);
+            one_more += usize::from(length == index + 1);
+        }
+    }
+    (equal + one_more > 0).then_some(one_more > equal)
+}
+
+fn remove_placeholder(events: &mut [Event]) -> bool {
+    let logs = || events.iter().filter_map(|event| event.now.log.as_ref());
+    // No real entry has term 0, and a log with a placeholder is never empty.
+    let is_in_log = logs().next().is_some()
+        && logs().all(|log| !log.is_empty())
+        && counts_one_more(events, |now| Some(now.log.as_ref()?.len() as u64))
+            .unwrap_or_else(|| logs().next().is_some_and(|log| log[0] == 0) && !is_numbered_from_placeholder(events));
+    let is_in_last = events.iter().all(|event| event.now.last != Some(0))
+        && counts_one_more(events, |now| now.last).unwrap_or(false);
+    for Event { now, .. } in events {
+        if let Some(log) = now.log.as_mut().filter(|_| is_in_log) {
+            log.remove(0);
+        }
+        now.last = now.last.map(|last| last - u64::from(is_in_last));
+    }
+    is_in_log || is_in_last
+}
+
+/// Whether the program gives the placeholder index 1, as `last` or an append request shows.
+fn is_numbered_from_placeholder(events: &[Event]) -> bool {
+    events.iter().any(|event| match &event.what {
+        What::Send(it) | What::Receive(it) if (it.index, it.log_term) == (Some(1), Some(0)) => true,
+        _ => event.now.log.as_deref() == Some(&[0]) && event.now.last == Some(1),
+    })
+}
+
+/// A node that prints "candidate" before it increments its term never wins the term that it has printed.
+fn ignore_early_roles(events: &mut [Event]) -> bool {
+    let mut campaigns = [None; REPLICAS_MAX as usize];
+    let (mut is_early, mut is_timely) = (false, false);
+    for Event { node, now, .. } in events.iter().filter(|event| event.what == What::State) {
+        let campaign = &mut campaigns[node.index()];
+        match (now.role, now.term) {
+            (Some(RoleKind::Candidate), term) => (*campaign, is_early) = (term, is_early || term == Some(0)),
+            (Some(RoleKind::Leader), Some(term)) => match campaign.take() {
+                Some(printed) if printed == term => is_timely = true,
+                printed => is_early |= printed.is_some() && printed == term.checked_sub(1),
+            },
+            (Some(_), _) => *campaign = None,
+            (None, _) => {}
+        }
+    }
+    if is_early && !is_timely {
+        for Event { now, .. } in events.iter_mut().filter(|event| event.what == What::State) {
+            if now.role.take_if(|role| *role == RoleKind::Candidate).is_some() {
+                now.vote = None;
+            }
+        }
+    }
+    is_early && !is_timely
+}

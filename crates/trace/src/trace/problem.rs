@@ -1,0 +1,36 @@
+//! A problem that a server logs without a change of leader.
+
+use super::timestamp::Stamp;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Problem {
+    /// Requests to the subject fail. The detail is the last error.
+    UnreachablePeer,
+    /// The node rejects the subject as a candidate. The detail is the reason.
+    RejectedCandidate,
+    /// The node gets requests for the subject, which is another voter key. The detail is its own key.
+    WrongVoterKey,
+}
+
+/// The lines of one node about one problem.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Trouble {
+    pub problem: Problem,
+    pub system: String,
+    /// Kafka's node id, or else the line's prefix or file.
+    pub node: String,
+    pub subject: String,
+    pub detail: String,
+    pub count: u32,
+    /// The first and the last line.
+    pub lines: [u32; 2],
+    pub(super) time: Option<Stamp>,
+}
+
+impl Trouble {
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        (self.problem, &self.node, &self.subject) == (other.problem, &other.node, &other.subject)
+            && (self.problem == Problem::UnreachablePeer || self.detail == other.detail)
+    }
+}

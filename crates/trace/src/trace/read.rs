@@ -1,0 +1,340 @@
+//! Runs files through the import pipeline.
+
+use super::decode::{Line, Lines};
+use super::error::{FileProblem, Limit, ReadError};
+use super::import::{Excerpts, Format, Import, Trace, Unread};
+use super::merge::merge;
+use super::process::{Entry, Processes};
+use super::readers::{Readers, Reading, recorded};
+use super::split::{Record, Splitter};
+use super::tester::{EmptyRun, Ending, shortened};
+use super::troubles::Troubles;
+use super::unwrap::{Unwrapped, Unwrapper, origin};
+use super::verdict::{Verdict, main_section};
+use std::io::Read;
+
+/// The most rejected lines that are listed, and the most unrelated ones.
+const UNREAD_MAX: usize = 100;
+/// The most notes of the recorder that are kept.
+const NOTES_MAX: usize = 20;
+/// Enough for the starts of all nodes.
+const PREAMBLE_MAX: usize = 1_000;
+
+/// The counts of an import when a test run began.
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    understood: usize,
+    rejected: usize,
+    unread: usize,
+}
+
+/// Reads the log files of one cluster, in any order. Only lines about Raft are kept in memory.
+#[derive(Debug)]
+pub struct Importer {
+    readers: Readers,
+    processes: Processes,
+    /// The entries that `processes` has released to the splitter.
+    ready: Vec<Entry>,
+    splitter: Splitter,
+    troubles: Troubles,
+    before_run: Counts,
+    /// The lines of the current run that may be the recorder's and precede its first call.
+    preamble: Vec<(u32, String)>,
+    has_patterns: bool,
+    import: Import,
+    line: u32,
+    bytes: usize,
+    events: usize,
+    unrelated: usize,
+    /// If set, receives the text of the lines.
+    pub excerpts: Option<Excerpts>,
+}
+
+impl Importer {
+    /// `patterns` describe lines of free text, one per line; see `docs/traces.md`.
+    ///
+    /// # Errors
+    /// [`ReadError::Pattern`] if a pattern is invalid.
+    pub fn new(patterns: &str) -> Result<Self, ReadError> {
+        Ok(Self {
+            readers: Readers::new(patterns)?,
+            processes: Processes::default(),
+            ready: Vec::new(),
+            splitter: Splitter::new(patterns.trim().is_empty()),
+            troubles: Troubles::default(),
+            before_run: Counts::default(),
+            preamble: Vec::new(),
+            has_patterns: !patterns.trim().is_empty(),
+            import: Import::default(),
+            line: 0,
+            bytes: 0,
+            events: 0,
+            unrelated: 0,
+            excerpts: None,
+        })
+    }
+
+    /// Reads one file to its end.
+    ///
+    /// # Errors
+    /// [`ReadError::File`] if it is not text, cannot be read, or exceeds a [`Limit`].
+    pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
+        self.import.files.push((name.to_owned(), self.line));
+        self.splitter.start_file(name);
+        self.start_run();
+        self.add_lines(source).map_err(|problem| ReadError::File { name: name.to_owned(), problem })?;
+        if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
+    }
+
+    fn add_lines(&mut self, source: &mut dyn Read) -> Result<(), FileProblem> {
+        let (mut lines, first) = (Lines::new(source)?, self.line + 1);
+        let (mut unwrapper, mut record_start) = (Unwrapper::new(!self.has_patterns), None);
+        while !self.splitter.has_too_many_nodes
+            && let Some(line) = lines.next()?
+        {
+            self.line += 1;
+            let start = record_start.take().unwrap_or(self.line);
+            match unwrapper.unwrap(&line.text) {
+                Unwrapped::Line(text) => self.add_line(start, &Line { text, ..line }, start == first)?,
+                Unwrapped::Batch(entries) => self.add_batch(start, entries)?,
+                Unwrapped::Incomplete => record_start = Some(start),
+                Unwrapped::Invalid(error) => {
+                    let line = self.line + 1 - first;
+                    return Err(FileProblem::Unreadable(format!("the export in line {line} is invalid JSON {error}")));
+                }
+            }
+            Limit::Lines.check(self.line as usize)?;
+            Limit::Bytes.check(self.bytes + lines.bytes)?;
+        }
+        self.bytes += lines.bytes;
+        if let (Some(start), Unwrapped::Batch(entries)) = (record_start, unwrapper.finish()) {
+            self.add_batch(start, entries)?;
+        }
+        self.processes.finish(&mut self.ready);
+        self.split_ready()?;
+        self.splitter.end_file();
+        Ok(())
+    }
+
+    /// Each entry counts as a line, so that it can be cited.
+    fn add_batch(&mut self, start: u32, entries: Vec<String>) -> Result<(), FileProblem> {
+        for (entry, number) in entries.into_iter().zip(start..) {
+            self.line = self.line.max(number);
+            self.add_line(number, &Line { text: entry.into(), is_terminated: true }, false)?;
+        }
+        Ok(())
+    }
+
+    fn split_ready(&mut self) -> Result<(), FileProblem> {
+        self.events += self.ready.len();
+        Limit::Events.check(self.events)?;
+        for Entry { line, origin, may_lack_start, may_lack_end, reading } in self.ready.drain(..) {
+            let record = Record { line, origin: &origin, may_lack_start, may_lack_end, draft: reading.draft };
+            self.splitter.add(reading.format, reading.group, &record)?;
+        }
+        Ok(())
+    }
+
+    fn start_run(&mut self) {
+        let Import { understood, rejected, ref unread, .. } = self.import;
+        self.before_run = Counts { understood, rejected, unread: unread.len() };
+        self.preamble.clear();
+    }
+
+    /// The events in a line. In a run with the recorder, the tested program's own output has none.
+    fn read(&mut self, number: u32, text: &str) -> Result<Vec<Reading>, String> {
+        let readings = self.readers.read(text);
+        let first = readings.iter().flatten().next();
+        let is_call = first.is_some_and(|it| it.draft.call.is_some());
+        if !self.splitter.is_recording() {
+            let has_layout =
+                first.is_some_and(|it| it.format == Format::Lines) && !self.has_patterns && recorded::has_layout(text);
+            let is_fragment = || first.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
+            if has_layout && is_call && recorded::has_message_layout(text) && self.preamble.len() < PREAMBLE_MAX {
+                self.start_recording();
+            } else if (has_layout || is_fragment()) && self.preamble.len() < PREAMBLE_MAX {
+                self.preamble.push((number, text.to_owned()));
+            }
+            if readings.is_err() {
+                self.splitter.lose(number);
+            }
+            return readings;
+        }
+        if is_call || first.is_some() && recorded::has_layout(text) {
+            return readings;
+        }
+        // A program's own messages have no ids, and may have any fields.
+        if first.is_none() && recorded::is_fragment(text) {
+            self.splitter.lose(number);
+            return readings;
+        }
+        Ok(Vec::new())
+    }
+
+    /// Reads the current run again, without the program's own lines.
+    fn start_recording(&mut self) {
+        let Counts { understood, rejected, unread } = self.before_run;
+        (self.import.understood, self.import.rejected) = (understood, rejected);
+        self.import.unread[unread..].iter_mut().for_each(|line| line.why.clear());
+        self.processes = Processes::default();
+        self.splitter.start_recording();
+        for (line, text) in std::mem::take(&mut self.preamble) {
+            let entry =
+                |reading| Entry { line, origin: String::new(), may_lack_start: false, may_lack_end: false, reading };
+            match self.readers.read(&text) {
+                Ok(readings) if !readings.is_empty() => {
+                    self.ready.extend(readings.into_iter().map(entry));
+                    self.import.understood += 1;
+                }
+                _ => self.splitter.lose(line),
+            }
+        }
+    }
+
+    fn add_unread(&mut self, number: u32, text: &str, why: Option<String>) {
+        let count = if why.is_none() { &mut self.unrelated } else { &mut self.import.rejected };
+        *count += 1;
+        if *count <= UNREAD_MAX {
+            self.import.unread.push(Unread { line: number, why: why.unwrap_or_default() });
+        }
+        if self.splitter.read_other(text) {
+            self.start_run();
+        }
+        let Some(note) = text.trim_start().strip_prefix("raftwerk recorder: ") else { return };
+        if let Some(reason) = note.strip_prefix("the rest of this run is not recorded: ") {
+            return self.splitter.halt(number, reason);
+        }
+        if note.starts_with("recording ends") {
+            self.splitter.halt(number, note);
+        }
+        let (notes, note) = (&mut self.import.recorder_notes, shortened(note));
+        if notes.len() < NOTES_MAX && !notes.contains(&note) {
+            notes.push(note);
+        }
+    }
+
+    fn add_line(&mut self, number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
+        if line.text.trim_start().is_empty() {
+            return Ok(());
+        }
+        self.import.lines += 1;
+        let text = &*line.text;
+        let readings = self.read(number, text);
+        let is_trace_line = readings.iter().flatten().any(|reading| reading.format == Format::Lines);
+        let file = self.import.files.last().map_or("", |(name, _)| name);
+        let is_trouble = !is_trace_line && !self.splitter.is_recording() && self.troubles.read(file, number, text);
+        if let Some(excerpts) = &mut self.excerpts {
+            excerpts.add(number, text, is_trouble || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
+        }
+        let readings = match readings {
+            Ok(readings) if !readings.is_empty() => readings,
+            unread => {
+                if is_trouble {
+                    self.import.understood += 1;
+                } else {
+                    self.add_unread(number, text, unread.err());
+                }
+                if self.processes.is_following() {
+                    self.processes.add_unrelated(number, text, origin(text), &mut self.ready);
+                }
+                return self.split_ready();
+            }
+        };
+        if self.splitter.is_between_tests() {
+            self.import.between_tests += 1;
+            return Ok(());
+        }
+        self.import.understood += usize::from(readings.iter().any(|reading| reading.draft.is_counted()));
+        for reading in readings {
+            let is_known_system = reading.format.is_known_system();
+            let entry = Entry {
+                line: number,
+                origin: if is_known_system { origin(text).to_owned() } else { String::new() },
+                may_lack_start: is_first && is_known_system && text.starts_with(&reading.draft.node),
+                may_lack_end: !line.is_terminated && text.ends_with(|letter: char| letter.is_ascii_digit()),
+                reading,
+            };
+            self.processes.add(entry, text, &mut self.ready);
+        }
+        self.split_ready()
+    }
+
+    /// Whether the files are the output of tests, and no patterns describe its lines.
+    #[doc(hidden)]
+    pub const fn is_test_output(&self) -> bool {
+        self.splitter.has_tests && !self.has_patterns
+    }
+
+    /// Merges the files. The result has at least one section.
+    ///
+    /// # Errors
+    /// [`ReadError`] if no line was understood, or a group has too many nodes.
+    pub fn finish(mut self) -> Result<Import, ReadError> {
+        let is_test_output = self.is_test_output();
+        let mut import = self.import;
+        import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
+        import.understood = import.understood.saturating_sub(self.splitter.late_lines);
+        import.between_tests += self.splitter.late_lines;
+        for parts in self.splitter.finish() {
+            merge(parts, &mut import)?;
+        }
+        self.troubles.finish(&mut import)?;
+        if !import.sections.is_empty() {
+            return Ok(import);
+        }
+        Err(match (import.rejections().next(), import.files.first()) {
+            (Some(first), _) => {
+                ReadError::Rejected { location: import.locate(first.line).to_string(), why: first.why.clone() }
+            }
+            (None, Some((name, _))) if import.lines == 0 && !name.is_empty() => {
+                ReadError::File { name: name.clone(), problem: FileProblem::Empty }
+            }
+            (None, Some((name, _))) if is_test_output => {
+                let location = if name.is_empty() { "the text".to_owned() } else { name.clone() };
+                ReadError::Rejected { location, why: without_calls(&import) }
+            }
+            _ => ReadError::Nothing,
+        })
+    }
+}
+
+/// Why the output of tests has nothing to check.
+fn without_calls(import: &Import) -> String {
+    let advice = match import.recorder_notes.first() {
+        Some(note) => format!("the recorder reports: {note}"),
+        None => "either no node sent an RPC, or the recorder is not set up; your own lines need patterns".to_owned(),
+    };
+    let Some(EmptyRun { title, test }) = import.empty_failures.first() else {
+        return format!("this is the output of a test, but no call was recorded; {advice}");
+    };
+    let name = if title.is_empty() { "a test" } else { title };
+    let advice = test.halt.as_ref().map_or(advice, |reason| format!("the recorder stopped: {reason}"));
+    match &test.failure {
+        Some(it) if it.ending == Ending::Build => format!("the build failed ({}), so no call was recorded", it.message),
+        Some(it) => format!("{name} failed ({}), and no call was recorded; {advice}", it.message),
+        None => format!("{name} failed, and no call was recorded; {advice}"),
+    }
+}
+
+impl Import {
+    /// The section to show first: the first with a finding or a failed test, or else the longest.
+    #[must_use]
+    pub fn main_section(&self) -> usize {
+        if self.sections.len() == 1 {
+            return 0;
+        }
+        main_section(&self.sections, &self.sections.iter().map(Verdict::of).collect::<Vec<_>>())
+    }
+}
+
+/// Reads one text and returns its [main section](Import::main_section). Use an [`Importer`] to get all sections.
+///
+/// # Errors
+/// [`ReadError`] if nothing in it can be read, or a pattern is invalid.
+pub fn read(text: &str, patterns: &str) -> Result<Trace, ReadError> {
+    let mut importer = Importer::new(patterns)?;
+    importer.add("", &mut text.as_bytes())?;
+    let mut import = importer.finish()?;
+    let section = import.sections.swap_remove(import.main_section());
+    Ok(Trace { unread: (import.lines - import.understood, import.unread), ..section.trace })
+}

@@ -1,0 +1,20 @@
+//! The JSON schema of a line of the format that anybody can print: `docs/trace.schema.json`.
+
+use super::line::wire::Line;
+use schemars::generate::SchemaSettings;
+use serde_json::json;
+
+#[test]
+fn the_schema_in_docs_is_that_of_the_types() {
+    let mut schema = SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Line>().to_value();
+    // The released types cannot gain these fields.
+    schema["properties"]["cut"] =
+        json!({ "description": "Whether the request is sent on a disabled link.", "type": ["boolean", "null"] });
+    schema["$defs"]["Message"]["properties"]["id"] = json!({
+        "description": "A number that a request and its response share.",
+        "type": ["integer", "null"],
+        "minimum": 0,
+    });
+    let wanted = serde_json::to_string_pretty(&schema).expect("a schema is JSON") + "\n";
+    crate::generated_files::check("docs/trace.schema.json", &wanted);
+}

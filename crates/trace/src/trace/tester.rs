@@ -1,0 +1,189 @@
+//! Reads the outcome of one test from the output of `go test`, the MIT labs' tester or GoogleTest.
+
+use super::expression::Expression;
+use serde::{Deserialize, Serialize};
+
+/// The most characters of a message that are kept.
+const MESSAGE_MAX: usize = 500;
+
+/// What ended a test. A later variant says more about the cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Ending {
+    /// A remark of Go's testing package, such as that of the race detector.
+    Framework,
+    Assertion,
+    Fatal,
+    ApplyError,
+    Timeout,
+    Panic,
+    Build,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Failure {
+    pub ending: Ending,
+    pub message: String,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Outcome {
+    /// `None` if the log does not say.
+    pub has_passed: Option<bool>,
+    pub failure: Option<Failure>,
+    /// Why the recorder stopped before the end of the test.
+    pub halt: Option<String>,
+    /// How long a failed test ran on after the last line of its recording.
+    pub silence_us: u64,
+}
+
+/// A test run without a line about Raft.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct EmptyRun {
+    pub title: String,
+    pub test: Outcome,
+}
+
+/// The progress through a panic's stack trace, in which each frame has a line for its function and one for its place.
+#[derive(Debug, Default)]
+enum Stack {
+    #[default]
+    None,
+    Searching,
+    Function(String),
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Tester {
+    outcome: Outcome,
+    /// Whether the framework has reported the result. The lab's own `Passed` comes before that.
+    has_ended: bool,
+    stack: Stack,
+    /// The last line, if Go's `log` package has printed it. `log.Fatal` prints nothing else.
+    logged: Option<String>,
+    compiler_error: Option<String>,
+    /// The duration of a failed Go test.
+    pub duration_us: Option<u64>,
+}
+
+pub(super) fn shortened(text: &str) -> String {
+    text.trim().chars().take(MESSAGE_MAX).collect()
+}
+
+fn duration_us(line: &str) -> Option<u64> {
+    static DURATION: Expression = Expression::new(r"--- FAIL: \S+ \((\d{1,6}\.\d\d)s\)");
+    Some(DURATION.group(line)?.replace('.', "").parse::<u64>().ok()? * 10_000)
+}
+
+impl Tester {
+    pub(super) const fn has_result(&self) -> bool {
+        self.outcome.has_passed.is_some()
+    }
+
+    pub(super) fn halt(&mut self, reason: &str) {
+        self.outcome.halt.get_or_insert_with(|| shortened(reason));
+    }
+
+    /// Reads a line that is not about Raft. A server's log has panics too, so they count only within a test.
+    pub(super) fn read(&mut self, line: &str, is_in_test: bool) {
+        static RESULT: Expression = Expression::new(
+            r"^(?:[\d:./TZ -]+ )?\s*(--- (?:PASS|FAIL):|\.\.\. Passed|\[ +(?:OK|FAILED) +\]|FAIL\s.*\[(?:build|setup) failed\]|[\w./\\-]+\.go:\d+:\d+: .)",
+        );
+        let Some(result) = RESULT.is_match(line).then(|| RESULT.group(line)).flatten() else {
+            if is_in_test || self.has_ended {
+                self.read_failure(line);
+            }
+            return;
+        };
+        let known = self.outcome.has_passed.filter(|_| self.has_ended);
+        if result.contains(".go:") {
+            self.compiler_error.get_or_insert_with(|| shortened(line));
+        } else if result.ends_with("failed]") {
+            let message = self.compiler_error.take().unwrap_or_else(|| shortened(line));
+            self.fail(Ending::Build, &message);
+        } else {
+            // Go's race detector can fail a test that has passed. GoogleTest repeats earlier failures at the end.
+            let has_passed = !result.contains("FAIL");
+            self.outcome.has_passed = known.filter(|_| result != "--- FAIL:").or(Some(has_passed));
+            self.duration_us = self.duration_us.or_else(|| duration_us(line));
+            self.has_ended |= !result.ends_with("Passed");
+        }
+    }
+
+    fn read_failure(&mut self, line: &str) {
+        static FAILURE: Expression = Expression::new(concat!(
+            r"(?<apply>apply error: .*)|^(?:[\d:./TZ-]+ )?(?:(?<panic>(?:panic|fatal error): .*)|Fatal: (?<fatal>.*)",
+            r"|\s+(?<assertion>\w+\.go:\d+: .*)|(?<exit>exit status \d+$|signal: \w.*|FAIL\s+\S+\s+[\d.]+s$))",
+        ));
+        static LOGGED: Expression = Expression::new(r"^\d{4}/\d\d/\d\d [\d:.]+ ");
+        let logged = self.logged.take();
+        let Some(found) = FAILURE.is_match(line).then(|| FAILURE.captures(line)).flatten() else {
+            self.logged = LOGGED.find(line).map(|time| line[time.end()..].to_owned());
+            return self.read_frame(line);
+        };
+        let text = |name| found.name(name).map(|it| it.as_str());
+        if let Some(message) = text("apply") {
+            self.fail(Ending::ApplyError, message);
+        } else if let Some(message) = text("panic") {
+            let ending = if message.contains("test timed out") { Ending::Timeout } else { Ending::Panic };
+            if self.fail(ending, message) && ending == Ending::Panic {
+                self.stack = Stack::Searching;
+            }
+        } else if let Some(message) = text("fatal") {
+            self.remark(Ending::Fatal, message);
+        } else if let Some(message) = text("assertion") {
+            self.remark(if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion }, message);
+        } else if !self.has_result() {
+            self.fail(
+                if logged.is_some() { Ending::Fatal } else { Ending::Framework },
+                logged.as_deref().unwrap_or(line),
+            );
+        }
+    }
+
+    /// Adds the first frame outside Go's own packages to the message of a panic.
+    fn read_frame(&mut self, line: &str) {
+        static FUNCTION: Expression = Expression::new(r"^(\S+\.\S+)\([^()]*\)$");
+        static OF_GO: Expression = Expression::new(r"^(?:runtime|testing|sync|log|reflect|internal|encoding|fmt)[./]");
+        static PLACE: Expression = Expression::new(r"^\s.*?(\w+\.go:\d+)");
+        match (&self.stack, &mut self.outcome.failure) {
+            (Stack::Searching, _) => {
+                let function = FUNCTION.group(line).filter(|name| !OF_GO.is_match(name));
+                let name = function.and_then(|path| path.rsplit('/').next());
+                self.stack = name.map_or(Stack::Searching, |name| Stack::Function(shortened(name)));
+            }
+            (Stack::Function(function), Some(failure)) => {
+                let place = PLACE.group(line);
+                if let Some(place) = place {
+                    failure.message = format!("{} ({function}, {})", failure.message, shortened(place));
+                }
+                self.stack = if place.is_some() { Stack::None } else { Stack::Searching };
+            }
+            _ => {}
+        }
+    }
+
+    /// Notes a line that ends the process. Returns whether it is now the test's message.
+    fn fail(&mut self, ending: Ending, message: &str) -> bool {
+        if self.has_ended && self.outcome.has_passed == Some(true) {
+            return false;
+        }
+        self.outcome.has_passed = Some(false);
+        self.remark(ending, message)
+    }
+
+    /// Of several assertions the last one counts, since `t.Log` prints alike. Of several panics the first one does.
+    fn remark(&mut self, ending: Ending, message: &str) -> bool {
+        let replaces =
+            |known: &Failure| known.ending < ending || known.ending == ending && ending <= Ending::ApplyError;
+        let is_new = self.outcome.failure.as_ref().is_none_or(replaces);
+        if is_new {
+            self.outcome.failure = Some(Failure { ending, message: shortened(message) });
+        }
+        is_new
+    }
+
+    pub(super) fn finish(self) -> Outcome {
+        let has_failed = self.outcome.has_passed == Some(false);
+        Outcome { failure: self.outcome.failure.filter(|_| has_failed), ..self.outcome }
+    }
+}

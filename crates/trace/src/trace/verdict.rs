@@ -1,0 +1,124 @@
+//! Runs all checks that a section allows, and merges their results.
+
+use super::activity::{Activity, activities};
+use super::calls::{Calls, stage};
+use super::coverage::Coverage;
+use super::evidence::evidence;
+use super::import::{Format, Section, Trace};
+use super::judge::{FAULTS_MAX, Fault, Judge, Wrong};
+use super::leaderless;
+use super::line::{Event, What};
+use super::printing::Misprint;
+use super::rpc;
+use super::violation::{Hint, Stall, Violation};
+use crate::raft::RoleKind;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Verdict {
+    /// The first violations, in order, and the number of all.
+    pub violations: Vec<Violation>,
+    pub total: usize,
+    pub hints: Vec<Hint>,
+    /// Mistakes in the print statements that may have caused a listed violation.
+    pub suspicions: BTreeSet<Misprint>,
+    pub coverage: Coverage,
+    /// How the log ends for each node. Empty if the test passed, or if lines of the recording are missing.
+    pub activities: Vec<Activity>,
+}
+
+fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
+    let event = &events[fault.event];
+    let mut own = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
+    match fault.wrong {
+        // A killed instance receives no messages, so it cannot cause these.
+        Wrong::TookWithoutMatch { .. } | Wrong::VotedForOlderLog { .. } | Wrong::CommittedOther { .. } => None,
+        _ if own.any(|it| it.what == What::Start) => Some(Misprint::KilledInstance),
+        Wrong::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
+            Some(Misprint::MaybeRoleBeforeTerm)
+        }
+        _ => None,
+    }
+}
+
+/// Adds the hints that need a complete recording, without those that a more specific one explains.
+fn add_stalls(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
+    let (nodes, events) = (trace.names.len(), &trace.events);
+    let strict = rpc::strict_voters(nodes, events, calls);
+    // A voter that rejects even an equal log more likely keeps an old vote.
+    let is_comparison = |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
+    let is_explained = !hints.is_empty() || strict.iter().any(is_comparison);
+    hints.extend(rpc::stalls(nodes, events, calls, is_explained));
+    hints.extend(strict);
+    for idle in leaderless::idle_nodes(trace, calls, activities) {
+        let mut own = hints.iter().filter(|hint| hint.node == idle.node);
+        if !own.any(|hint| matches!(hint.stall, Stall::NeverCampaigns { .. } | Stall::BlockedHandler(_))) {
+            hints.push(idle);
+        }
+    }
+}
+
+impl Verdict {
+    pub fn of(section: &Section) -> Self {
+        let (trace, nodes) = (&section.trace, section.trace.names.len());
+        let (events, calls) = (trace.events.as_slice(), section.calls.matching(&trace.events));
+        let (mut violations, mut total, mut proven) = (Vec::new(), 0, BTreeSet::new());
+
+        // The checks of printed state assume that a node prints each message at the moment at which it acts on it.
+        let mut judge = Judge::new(nodes);
+        let printed = events.iter().enumerate().filter(|(_, it)| !calls.is_recording() || stage(it).is_none());
+        for (position, event) in printed {
+            for wrong in judge.go_on(event).to_vec() {
+                let fault = Fault { line: event.line, event: position, node: event.node, wrong };
+                let term = stage(event).and_then(|(_, message)| message.term).or(judge.minds[event.node.index()].term);
+                let violation =
+                    Violation { fault, term, detail: judge.detail(wrong), evidence: Vec::new(), suspect: None };
+                proven.insert((violation.code(), event.node, term));
+                total += 1;
+                if total <= FAULTS_MAX {
+                    violations.push(Violation { evidence: evidence(events, &fault), ..violation });
+                }
+            }
+        }
+        let is_own = trace.format == Format::Lines;
+        let suspects = violations.iter().filter(|_| !trace.format.is_known_system());
+        let suspicions = suspects.filter_map(|it| suspicion(events, &it.fault)).collect();
+
+        let mut coverage = Coverage::after(trace, &judge);
+        let (mut is_complete, mut departures) = (false, Vec::new());
+        // Lines that state voters may come from separate clusters, whose leaders must not be compared.
+        if is_own && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
+            let checked = rpc::check(nodes, events, calls, &mut |violation| {
+                if !proven.contains(&(violation.code(), violation.fault.node, violation.term)) {
+                    total += 1;
+                    violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
+                }
+            });
+            coverage.add_messages(events, calls, &checked);
+            (is_complete, departures) = (checked.is_complete && calls.missing_from().is_none(), checked.hints);
+        }
+        violations.sort_by_key(|violation| violation.fault.event);
+        violations.truncate(FAULTS_MAX);
+        let has_times = is_own && section.clock.is_some();
+        let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
+        let needs_ending = section.test.has_passed != Some(true) && calls.missing_from().is_none();
+        let activities = if needs_ending { activities(trace, calls) } else { Vec::new() };
+        if has_times && is_complete && needs_ending {
+            add_stalls(&mut hints, trace, calls, &activities);
+        }
+        hints.extend(leaderless::rejected_candidates(trace.format, &activities));
+        hints.extend(departures);
+        Self { violations, total, hints, suspicions, coverage, activities }
+    }
+}
+
+/// The section to show first: the first with a violation, with a failed test or with a hint, or else the longest.
+pub fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
+    let longest = || sections.iter().enumerate().rev().max_by_key(|(_, it)| it.trace.events.len()).map(|it| it.0);
+    (verdicts.iter().position(|verdict| verdict.total > 0))
+        .or_else(|| sections.iter().position(|section| section.test.has_passed == Some(false)))
+        .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))
+        .or_else(longest)
+        .unwrap_or(0)
+}

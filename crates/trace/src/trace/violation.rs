@@ -1,0 +1,121 @@
+//! What the checks find: violations with the values that prove them, and hints.
+
+use super::detail::{Detail, Entry};
+use super::judge::{Fault, Wrong};
+use super::line::Kind;
+use crate::raft::ReplicaId;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Violation {
+    pub fault: Fault,
+    /// The term of the request, or else of the node.
+    pub term: Option<u32>,
+    pub detail: Detail,
+    /// The events that prove it, in order. The last one is the fault's own.
+    pub evidence: Vec<usize>,
+    pub suspect: Option<Suspect>,
+}
+
+/// A cause that the evidence points to, outside the code that enforces the violated rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Suspect {
+    /// The node has accepted a shorter append, and may have truncated its log.
+    Truncation,
+    /// The candidate has received grants of earlier terms.
+    EarlierGrants,
+    /// This node sent a leader's request in a term that it adopted from a message, and never campaigned in.
+    DeposedLeader(ReplicaId),
+    /// The leader had the commit index before any follower acknowledged anything.
+    FollowerCommit,
+    /// No message can have shortened the log, so the vote request may misstate it.
+    RequestFields,
+}
+
+impl Violation {
+    /// A stable name for programs.
+    pub const fn code(&self) -> &'static str {
+        match self.fault.wrong {
+            Wrong::VotedTwice { .. } => "two_votes",
+            Wrong::VotedForOlderLog { .. } => "vote_for_older_log",
+            Wrong::KeptVote { .. } => "vote_withheld",
+            Wrong::LedWithoutMajority { .. } => "no_majority",
+            Wrong::SecondLeader { .. } => "two_leaders",
+            Wrong::TermFell { .. } => "term_decreased",
+            Wrong::IgnoredTerm { .. } => "higher_term_ignored",
+            Wrong::ObeyedOldLeader { .. } => "stale_term_accepted",
+            Wrong::TookWithoutMatch { .. } => "accepted_without_match",
+            Wrong::CutLog { .. } | Wrong::ForgotLog { .. } => "lost_entries",
+            Wrong::CommittedTooFar { .. } => "commit_beyond_match",
+            Wrong::CommittedOldTerm { .. } => "commit_old_term",
+            Wrong::CommittedWithoutMajority { .. } => "commit_without_majority",
+            Wrong::CommittedOther { .. } => "committed_entry_replaced",
+            Wrong::ForgotTerm { .. } => "lost_term",
+            Wrong::ForgotVote { .. } => "lost_vote",
+            Wrong::AppliedOutOfOrder { .. } => "applied_out_of_order",
+            Wrong::AppliedTooEarly { .. } => "applied_uncommitted",
+        }
+    }
+
+    /// The log index that it concerns.
+    pub const fn index(&self) -> Option<u64> {
+        match (&self.detail, self.fault.wrong) {
+            (Detail::LastEntries { voter: entry, .. } | Detail::Rejected(entry), _) => Some(entry.index),
+            (
+                _,
+                Wrong::TookWithoutMatch { index }
+                | Wrong::CutLog { from: index, .. }
+                | Wrong::ForgotLog { from: index, .. }
+                | Wrong::CommittedTooFar { index, .. }
+                | Wrong::CommittedOldTerm { index }
+                | Wrong::CommittedWithoutMajority { index, .. }
+                | Wrong::CommittedOther { index }
+                | Wrong::AppliedOutOfOrder { index, .. }
+                | Wrong::AppliedTooEarly { index, .. },
+            ) => Some(index),
+            _ => None,
+        }
+    }
+}
+
+/// A pattern that may explain why a test makes no progress.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub enum Stall {
+    /// The node rejects append requests until the end of the run. `previous_index` is that of the last one.
+    Refusals { term: u32, leader: ReplicaId, count: u32, previous_index: Option<u64> },
+    /// The node rejects vote requests in this many terms, and its election timer never expires.
+    NeverCampaigns { terms: u32 },
+    /// The leader sends a reachable follower nothing until it campaigns. `count` leaders did so.
+    SilentLeader { term: u32, follower: ReplicaId, count: u32, is_waiting: bool },
+    /// A majority has acknowledged an entry of the leader's term, but its commit index stays lower.
+    CommitStalls { term: u32, index: u64, commit: u64 },
+    /// A majority answers vote requests in this many terms, or even grants them, but no node sends an append.
+    NoLeader { terms: u32, has_won: bool },
+    /// A handler never returns.
+    BlockedHandler(Kind),
+    /// No heartbeat of the run is accepted, even where the logs match.
+    RejectedHeartbeats,
+    /// The node rejects a request that passes the consistency check, and whose entry at this index conflicts.
+    RejectedConflict { index: u64 },
+    /// Until the end of the run, the node hears no leader, grants no vote and starts no election.
+    NoElection { idle_us: u64 },
+    /// In `terms` terms, the node votes for nobody and rejects an up-to-date candidate. The rest is about the last one.
+    StrictVoter { term: u32, terms: u32, candidate: ReplicaId, offered: Entry, own: Entry },
+    /// A server without a leader keeps rejecting a candidate.
+    RejectedCandidate { candidate: ReplicaId, count: u32 },
+}
+
+impl Stall {
+    /// Whether it is a departure from Figure 2 that cannot explain a failure.
+    pub const fn is_harmless(self) -> bool {
+        matches!(self, Self::RejectedHeartbeats | Self::RejectedConflict { .. })
+    }
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Hint {
+    pub node: ReplicaId,
+    /// The first and the last event of the pattern.
+    pub events: [usize; 2],
+    pub stall: Stall,
+}

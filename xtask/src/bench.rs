@@ -7,6 +7,8 @@ use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 
+const CARGO_BENCH: [&str; 3] = ["bench", "--package", "raftwerk-benches"];
+
 #[derive(Args)]
 pub(crate) struct Options {
     /// Run one part only
@@ -51,7 +53,7 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     }
     if wants(Part::Events) {
         let benches = ["events", "history", "executors"].into_iter().flat_map(|name| ["--bench", name]);
-        step("native benchmarks", || run(cargo().arg("bench").args(benches)))?;
+        step("native benchmarks", || run(cargo().args(CARGO_BENCH).args(benches)))?;
         step("events in Chromium", || run(node()?.arg("tests/e2e/bench-events.mjs")))?;
     }
     if wants(Part::Speed) {
@@ -70,7 +72,7 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs").args(&against)))?;
     }
     if wants(Part::Logs) {
-        step("native log import", || run(cargo().args(["bench", "--bench", "logs"])))?;
+        step("native log import", || run(cargo().args(CARGO_BENCH).args(["--bench", "logs"])))?;
         step("log import in Chromium", || run(node()?.arg("tests/e2e/bench-logs.mjs")))?;
     }
     if options.part == Some(Part::Hunt) {

@@ -1,7 +1,6 @@
 //! Static checks. All of them run, fastest first, and all failures are reported.
 
 use crate::process::{all, cargo, run, step, target_dir};
-use crate::test::cargo_test;
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
 use crate::{api, go};
@@ -17,7 +16,7 @@ pub(crate) enum Part {
     Js,
     /// gofmt
     Go,
-    /// rustfmt, Clippy, rustdoc and the architecture test
+    /// rustfmt, Clippy and rustdoc
     Rust,
     /// Compatibility of the Rust libraries with the last release
     Api,
@@ -52,10 +51,15 @@ fn rust() -> Result<()> {
             let mut cargo = Toolchain::new(&[])?.command("cargo", true);
             run(cargo.args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
         }),
-        step("docs", || run(cargo().args(["doc", "--quiet", "--no-deps", "--lib"]).env("RUSTDOCFLAGS", "-D warnings"))),
+        step("docs", || {
+            let libraries = ["raftwerk", "raftwerk-core", "raftwerk-engine", "raftwerk-trace"];
+            run(cargo()
+                .args(["doc", "--quiet", "--no-deps", "--lib"])
+                .args(libraries.iter().flat_map(|name| ["--package", name]))
+                .env("RUSTDOCFLAGS", "-D warnings"))
+        }),
         separate_workspace("fuzz"),
         separate_workspace("tests/openraft"),
-        step("architecture", || run(cargo_test().args(["--test", "architecture"]))),
     ])
 }
 

@@ -42,7 +42,7 @@ enum Task {
     },
     /// Run the quick tests, the remaining ones (`full`), or one part
     Test(test::Options),
-    /// Check formatting, lints, types, docs, architecture and the Rust API; changes nothing
+    /// Check formatting, lints, types, docs and the Rust API; changes nothing
     Check {
         /// Run one group of checks only
         part: Option<check::Part>,

@@ -11,6 +11,7 @@ use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use raftwerk_site::TARGET;
 use std::collections::BTreeMap;
+use std::ffi::OsString;
 use std::process::Command;
 use std::{env, thread};
 
@@ -43,10 +44,12 @@ pub(crate) struct Options {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Part {
-    /// The second tier: all seeds, the other browser tests and engines, `recorder` and `web`
+    /// The second tier: all seeds, the other browser tests and engines, `crates`, `recorder` and `web`
     Full,
-    /// The Rust tests; RAFTWERK_SEEDS=full selects all seeds
+    /// The Rust tests in src/, tests/ and cli/; RAFTWERK_SEEDS=full selects all seeds
     Native,
+    /// The unit tests in crates/ and xtask/, and the comparisons with raft-rs
+    Crates,
     /// The lab recorder, with Go
     Recorder,
     /// The Rust tests that run in a browser
@@ -70,6 +73,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
         None => quick_tier(options),
         Some(Part::Full) => full_tier(options),
         Some(Part::Native) => native(),
+        Some(Part::Crates) => crates(),
         Some(Part::Recorder) => go::test_recorder(),
         Some(Part::Web) => web(),
         Some(Part::E2e) => {
@@ -93,11 +97,12 @@ pub(crate) fn test(options: &Options) -> Result<()> {
     }
 }
 
-/// Every native test with a tenth of its seeds, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
+/// The native tests with a sample of their cases, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
 fn quick_tier(options: &Options) -> Result<()> {
     // Anything that may ask a question comes before the long steps.
     let mut node = browser_tests(Some(QUICK_TESTS), !options.release)?;
-    node.args(options.paths()?);
+    // Most files start a browser, even if none of their tests is selected.
+    node.args(options.paths()?.iter().filter(|path| file_contains(path, &QUICK_TESTS.replace('\\', ""))));
     Toolchain::new(&[])?;
     in_parallel(|| build(options).and_then(|()| step("quick browser and package tests", || run(&mut node))), native)
 }
@@ -113,12 +118,12 @@ fn full_tier(options: &Options) -> Result<()> {
     GO.require()?;
     Toolchain::new(&[])?;
     let mut sweeps = cargo_test();
-    sweeps.env(SEEDS, env::var_os(SEEDS).unwrap_or_else(|| "full".into()));
+    sweeps.env(SEEDS, all_seeds());
     // `web` shares the page's build directory, so the page is built first.
     let built = build(options);
     in_parallel(
         || built.and_then(|()| step("other browser and package tests", || run(&mut node))),
-        || all([step("native tests, all seeds", || run(&mut sweeps)), go::test_recorder(), web()]),
+        || all([step("native tests, all seeds", || run(&mut sweeps)), crates(), go::test_recorder(), web()]),
     )
 }
 
@@ -146,23 +151,40 @@ fn release_checks(options: &Options) -> Result<()> {
 fn cargo_for_product(subcommand: &str) -> Command {
     let mut cargo = cargo();
     cargo.args([subcommand, "--quiet", "--no-default-features"]);
-    cargo.args(["--workspace", "--exclude", "xtask", "--exclude", "raftwerk-site"]);
+    cargo.args(["--package", "raftwerk", "--package", "raftwerk-cli", "--package", "raftwerk-course"]);
     cargo
 }
 
-pub(crate) fn cargo_test() -> Command {
+fn cargo_test() -> Command {
     let mut cargo = cargo_for_product("test");
     cargo.arg("--no-fail-fast");
     cargo
 }
 
 fn native() -> Result<()> {
-    let built = step("building the native tests", || run(cargo_test().arg("--no-run")));
+    step("building the native tests", || run(cargo_test().arg("--no-run")))?;
+    step("native tests", || run(&mut cargo_test()))
+}
+
+fn all_seeds() -> OsString {
+    env::var_os(SEEDS).unwrap_or_else(|| "full".into())
+}
+
+/// The tests that compile the lower crates again, as unit tests or with other dependencies.
+fn cargo_test_crates() -> Command {
+    let packages = ["raftwerk-core", "raftwerk-engine", "raftwerk-raft-rs", "raftwerk-trace"];
+    let mut cargo = cargo();
+    cargo.args(["test", "--quiet", "--no-fail-fast", "--tests", "--profile", "unoptimised"]);
+    cargo.args(packages.iter().flat_map(|name| ["--package", name]));
+    cargo
+}
+
+fn crates() -> Result<()> {
     all([
-        built.and_then(|()| step("native tests", || run(&mut cargo_test()))),
+        step("unit tests of the crates, and raft-rs", || run(cargo_test_crates().env(SEEDS, all_seeds()))),
         // Selected together, these two reuse the dependencies of the running xtask.
-        step("site builder tests", || {
-            run(cargo().args(["test", "--quiet", "--lib", "-p", "xtask", "-p", "raftwerk-site"]))
+        step("site builder and xtask tests", || {
+            run(cargo().args(["test", "--quiet", "-p", "xtask", "-p", "raftwerk-site"]))
         }),
     ])
 }
@@ -188,6 +210,10 @@ fn test_files(directories: &[&str]) -> Result<BTreeMap<String, String>> {
         }
     }
     Ok(files)
+}
+
+fn file_contains(path: &str, text: &str) -> bool {
+    fs_err::read_to_string(root().join(path)).is_ok_and(|content| content.contains(text))
 }
 
 impl Options {
@@ -216,8 +242,7 @@ fn build(options: &Options) -> Result<()> {
     } else {
         quick_site()?
     };
-    let uses_package = |path: &String| fs_err::read_to_string(root().join(path)).is_ok_and(|text| text.contains("pkg"));
-    if options.paths()?.iter().any(uses_package) {
+    if options.paths()?.iter().any(|path| file_contains(path, "pkg")) {
         package(!options.release)?;
     }
 
@@ -251,6 +276,7 @@ pub(crate) fn regenerate() -> Result<()> {
     go::format()?;
     let generators =
         ["figures::", "partial_connectivity::", "links::", "classic::", "scenarios::", "trace::", "generated::"];
+    run(cargo_test_crates().env("RAFTWERK_WRITE", "1"))?;
     run(cargo_test().arg("--lib").env("RAFTWERK_WRITE", "1"))?;
     run(cargo_test().args(["--tests", "--"]).args(generators).env("RAFTWERK_WRITE", "1"))?;
     // The lesson list includes scenarios, so it comes last.

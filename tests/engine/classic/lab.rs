@@ -3,11 +3,11 @@
 //! Servers have the paper's numbers, from 1. What they send waits in order until the test delivers or drops it; whenever
 //! one was touched it looks at its state until nothing more is to be done. Time stands still unless the test moves it.
 
-use raftwerk::executor::{MICROS_PER_MILLI, NEVER};
-use raftwerk::raft::classic::{
+use raftwerk_engine::executor::{MICROS_PER_MILLI, NEVER};
+use raftwerk_engine::raft::classic::{
     AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings, Disk, Note, Place, Rules, WhenRefused,
 };
-use raftwerk::raft::{
+use raftwerk_engine::raft::{
     Context, Effects, Either, Log, Payload, Purpose, Random, Replica, ReplicaId, RequestError, RoleKind, Timer,
     TimerKind, UserRequest,
 };

@@ -7,7 +7,6 @@
 //! | `scripts` | elections, replication and repair as golden scripts: what was done, and what was said |
 //! | `random` | the five safety properties over random runs with every fault, and liveness after |
 //! | `second_half` | snapshots, members, transfer, reads and sessions, as events under their numbers |
-//! | `second_opinion` | the same schedules through another implementation |
 //! | `switches` | what breaks when a rule of Raft is switched off |
 //! | `lab` | servers as values, with a test in the place of network and clock |
 
@@ -17,5 +16,4 @@ mod paper;
 mod random;
 mod scripts;
 mod second_half;
-mod second_opinion;
 mod switches;

@@ -19,7 +19,6 @@ mod script;
 mod servers;
 mod student;
 mod test_output;
-mod tikv;
 mod troubles;
 
 use crate::seeds::{is_quick, seeds};

@@ -19,9 +19,9 @@ use crate::seeds::seeds;
 use raft::eraftpb::{Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
-use raftwerk::raft::classic::ClassicMessage;
-use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::sim::{Stream, scale};
+use raftwerk_engine::raft::classic::ClassicMessage;
+use raftwerk_engine::raft::{ReplicaId, RoleKind};
+use raftwerk_engine::sim::{Stream, scale};
 
 /// What can be compared of a server: role, term, vote, and the terms of its entries.
 type Seen = (RoleKind, u32, Option<u8>, Vec<u32>);

@@ -4,9 +4,9 @@ use crate::seeds::seeds;
 use raft::eraftpb::{Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
-use raftwerk::raft::ReplicaId;
-use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{judge, read};
+use raftwerk_engine::raft::ReplicaId;
+use raftwerk_engine::sim::{Stream, scale};
+use raftwerk_trace::trace::{judge, read};
 use serde_json::{Value, json};
 
 const NODES: u64 = 3;
@@ -165,8 +165,8 @@ fn the_servers_of_tikv_are_accused_of_nothing() {
 
 #[test]
 fn a_trace_of_theirs_that_was_kept_is_still_read_to_its_end() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/trace/tikv.ndjson");
-    if raftwerk_course::files::is_updating() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../trace/tikv.ndjson");
+    if crate::generated_files::is_updating() {
         let mut cluster = Cluster::new(1);
         (0..400).for_each(|_| cluster.step());
         std::fs::write(path, cluster.lines.join("\n") + "\n").expect("the folder is there");
@@ -181,7 +181,7 @@ fn a_trace_of_theirs_that_was_kept_is_still_read_to_its_end() {
 /// term that it names.
 #[test]
 fn the_servers_of_openraft_are_accused_of_nothing() {
-    let text = include_str!("../../trace/openraft.ndjson");
+    let text = include_str!("../trace/openraft.ndjson");
     let trace = read(text, "").expect("a trace");
     assert_eq!((trace.names.len(), trace.events.len()), (3, text.lines().count()));
     assert_eq!(judge(3, &trace.events), []);

@@ -38,7 +38,7 @@ fn build(_out: &Path) -> Result<Site> {
 
 #[cfg(feature = "build-page")]
 fn build(out: &Path) -> Result<Site> {
-    use raftwerk_site::{Compiler, SOURCES, TARGET, assemble, has_target};
+    use raftwerk_site::{Compiler, Recipe, SOURCES, TARGET, has_target};
 
     anyhow::ensure!(
         has_target(env::var("RUSTC")?),
@@ -62,9 +62,7 @@ fn build(out: &Path) -> Result<Site> {
         cargo: Box::new(cargo),
         target_dir: env::var_os("RAFTWERK_WASM_TARGET_DIR").map_or_else(|| out.join("target"), PathBuf::from),
         profile: if env::var("PROFILE")? == "release" { "web" } else { "quick" },
+        wasm_opt: None,
     };
-    let mut site = assemble(Path::new(".."), |binary| compiler.binary(binary))?;
-    site.enable_offline()?;
-    site.add_reading_pages(Path::new(".."))?;
-    Ok(site)
+    Recipe { root: Path::new(".."), compiler: &compiler, minify: None, is_for_editing: false }.build()
 }

@@ -90,6 +90,7 @@ async function assertCommandWorks(binary) {
     assert.equal((await fetch(`${url}missing`)).status, 404);
     assert.equal((await fetch(url, { method: "POST" })).status, 405);
     for (const path of ["manual/", "read/zh/", "read/en/figures/who-leads-1.svg", "raftwerk.html"]) assert.equal((await fetch(url + path, { method: "HEAD" })).status, 200);
+    assert.equal((await (await fetch(url)).text()).match(/rel="stylesheet"/g).length, 1);
     await assertPageWorks(url);
   } finally {
     await stop(server);
@@ -130,6 +131,8 @@ function assertPackageWorks(cwd) {
 }
 
 test("the page archive", () => assertSiteWorks(unpack(`raftwerk-page-${version}.tar.gz`)));
+
+test("the page from `trunk build`", () => assertSiteWorks(process.env.RAFTWERK_TRUNK_SITE));
 
 test("the single file", () => assertPageWorks(pathToFileURL(released(`raftwerk-${version}.html`)).href));
 

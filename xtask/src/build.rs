@@ -2,9 +2,9 @@
 
 use crate::process::{cargo, command, empty_directory, root, run, step, target_dir};
 use crate::toolchain::{Toolchain, compiler};
-use crate::tools::{node_modules, npm_tool, trunk, wasm_bindgen};
+use crate::tools::{npm_tool, trunk, wasm_bindgen};
 use anyhow::Result;
-use raftwerk_site::{Site, assemble, package_docs};
+use raftwerk_site::{Recipe, Site, package_docs};
 use std::path::PathBuf;
 
 /// The version of everything that is published.
@@ -12,16 +12,6 @@ pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Files that are copied into the npm package unchanged.
 const PACKAGE_TEXTS: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "CHANGELOG.md"];
-
-/// WebAssembly features that all supported browsers implement.
-const WASM_FEATURES: [&str; 6] = [
-    "--enable-bulk-memory",
-    "--enable-nontrapping-float-to-int",
-    "--enable-sign-ext",
-    "--enable-mutable-globals",
-    "--enable-reference-types",
-    "--enable-multivalue",
-];
 
 /// The directory of the quick or the release site.
 pub(crate) fn site_dir(quick: bool) -> PathBuf {
@@ -32,10 +22,7 @@ pub(crate) fn site_dir(quick: bool) -> PathBuf {
 pub(crate) fn quick_site() -> Result<PathBuf> {
     let compiler = compiler("quick")?;
     step("building the page (quick)", || {
-        let mut site = assemble(&root(), |binary| compiler.binary(binary))?;
-        site.join_stylesheets()?;
-        site.enable_offline()?;
-        site.add_reading_pages(&root())?;
+        let mut site = Recipe { root: &root(), compiler: &compiler, minify: None, is_for_editing: false }.build()?;
         site.finish(None)?;
         let directory = empty_directory(site_dir(true))?;
         site.write(&directory)?;
@@ -43,32 +30,13 @@ pub(crate) fn quick_site() -> Result<PathBuf> {
     })
 }
 
-/// Builds the optimised site with Trunk and returns its directory.
+/// Builds the optimised site and returns its directory.
 pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
-    let toolchain = Toolchain::new(&[trunk()?, wasm_bindgen()?, node_modules()?.join(".bin")])?;
+    let compiler = compiler("web")?;
     let dist = site_dir(false);
     step("building the page (release)", || {
-        // `--offline` stops Trunk from downloading its own tools, but it applies to Cargo too.
-        run(cargo().args(["fetch", "--locked", "--quiet"]))?;
-        run(toolchain.command("trunk", false).args([
-            "build",
-            "--release",
-            "--cargo-profile",
-            "web",
-            "--offline",
-            "--log",
-            "warn",
-        ]))
-    })?;
-    step("minifying and compressing the page", || {
-        let names = Site::read(&dist)?.files.into_keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
-        let options = ["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."];
-        run(npm_tool("esbuild")?.current_dir(&dist).args(names).args(options))?;
-        let mut site = Site::read(&dist)?;
-        site.hash_on_demand_files()?;
-        site.join_stylesheets()?;
-        site.enable_offline()?;
-        site.add_reading_pages(&root())?;
+        let recipe = Recipe { root: &root(), compiler: &compiler, minify: Some(minify), is_for_editing: false };
+        let mut site = recipe.build()?;
         site.finish(base_url)?;
         site.compress()?;
         site.write(&empty_directory(dist.clone())?)?;
@@ -76,6 +44,28 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
         run(command("node").arg("tools/brotli.mjs").arg(&dist))
     })?;
     Ok(dist)
+}
+
+fn minify(site: &mut Site) -> Result<()> {
+    let directory = empty_directory(target_dir().join("minified"))?;
+    site.write(&directory)?;
+    let names = site.files.keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
+    let options = ["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."];
+    run(npm_tool("esbuild")?.current_dir(&directory).args(names).args(options))?;
+    *site = Site::read(&directory)?;
+    Ok(())
+}
+
+/// Builds the page with `trunk build`, for the test that this still works, and returns its directory.
+pub(crate) fn trunk_site() -> Result<PathBuf> {
+    let toolchain = Toolchain::new(&[trunk()?, wasm_bindgen()?])?;
+    let directory = target_dir().join("trunk");
+    step("building the page with Trunk", || {
+        // `--offline` stops Trunk from downloading its own tools, but it applies to Cargo too.
+        run(cargo().args(["fetch", "--locked", "--quiet"]))?;
+        run(toolchain.command("trunk", true).args(["build", "--offline", "--log", "warn", "--dist"]).arg(&directory))
+    })?;
+    Ok(directory)
 }
 
 /// Builds the npm package into `pkg/`.
@@ -92,11 +82,6 @@ pub(crate) fn package(quick: bool) -> Result<()> {
         for (name, content) in package_docs(&root())?.files {
             package.files.insert(format!("docs/{name}"), content);
         }
-        package.write(&empty_directory(root().join("pkg"))?)?;
-        if !quick {
-            let wasm = "pkg/raftwerk_bg.wasm";
-            run(npm_tool("wasm-opt")?.args(WASM_FEATURES).args(["-Oz", wasm, "-o", wasm]))?;
-        }
-        Ok(())
+        package.write(&empty_directory(root().join("pkg"))?)
     })
 }

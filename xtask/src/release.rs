@@ -1,7 +1,7 @@
 //! Builds everything that is published, and tests that it installs.
 
 use crate::browsers::node_test;
-use crate::build::{VERSION, package, release_site};
+use crate::build::{VERSION, package, release_site, trunk_site};
 use crate::process::{cargo, command, empty_directory, output, root, run, step, target_dir};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{SINGLE_FILE, Site};
@@ -40,7 +40,7 @@ fn install_target_dir() -> PathBuf {
 /// Installs the contents of `release/` and the current commit outside the checkout, and uses each installation.
 pub(crate) fn test_install(name: Option<&str>) -> Result<()> {
     let mut node = node_test(name)?;
-    node.arg("tests/install/install.test.mjs");
+    node.arg("tests/install/install.test.mjs").env("RAFTWERK_TRUNK_SITE", trunk_site()?);
     step("install tests", || run(node.env("RAFTWERK_VERSION", VERSION).env("CARGO_TARGET_DIR", install_target_dir())))
 }
 

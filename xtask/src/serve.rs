@@ -3,7 +3,7 @@
 use crate::process::{root, step};
 use crate::toolchain::compiler;
 use anyhow::{Result, anyhow};
-use raftwerk_site::{Compiler, Files, SINGLE_FILE, SOURCES, Server, Site, assemble};
+use raftwerk_site::{Compiler, Files, Recipe, SINGLE_FILE, SOURCES, Server, Site};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::thread;
@@ -51,8 +51,8 @@ impl Build {
             .collect();
         if sources != self.sources {
             self.sources = sources;
-            self.site =
-                step("building the page", || assemble(&root(), |binary| self.compiler.binary(binary))).map(Served::new);
+            let recipe = Recipe { root: &root(), compiler: &self.compiler, minify: None, is_for_editing: true };
+            self.site = step("building the page", || recipe.build()).map(Served::new);
             if let Err(error) = &self.site {
                 eprintln!("{error:#}");
             }

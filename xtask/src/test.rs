@@ -155,7 +155,7 @@ fn cargo_for_product(subcommand: &str) -> Command {
     cargo
 }
 
-fn cargo_test() -> Command {
+pub(crate) fn cargo_test() -> Command {
     let mut cargo = cargo_for_product("test");
     cargo.arg("--no-fail-fast");
     cargo

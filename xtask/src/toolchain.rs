@@ -4,7 +4,7 @@
 //! source.
 
 use crate::process::{command, output, target_dir};
-use crate::tools::apt_install;
+use crate::tools::{apt_install, npm_tool};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{Compiler, TARGET, has_target};
 use std::env;
@@ -62,6 +62,7 @@ pub(crate) fn compiler(profile: &'static str) -> Result<Compiler> {
         cargo: Box::new(move || toolchain.command("cargo", profile == "quick")),
         target_dir: target_dir(),
         profile,
+        wasm_opt: if profile == "web" { Some(npm_tool("wasm-opt")?.get_program().into()) } else { None },
     })
 }
 

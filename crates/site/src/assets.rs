@@ -24,14 +24,8 @@ pub const SOURCES: &[&str] = &[
     "www",
 ];
 
-/// Builds the site of the repository at `root`. `compile` supplies the files of each wasm binary.
-pub fn assemble(root: &Path, compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {
-    let mut site = expand(&fs_err::read_to_string(root.join("index.html"))?, root, compile)?;
-    site.hash_on_demand_files()?;
-    Ok(site)
-}
-
-fn expand(source: &str, root: &Path, mut compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {
+/// Builds the files that the HTML in `source` links. `compile` supplies those of each wasm binary.
+pub(crate) fn expand(source: &str, root: &Path, mut compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {
     let (mut site, mut html, mut copied) = (Site::default(), String::new(), 0);
     for Ok(token) in Tokenizer::new_with_emitter(source, DefaultEmitter::<usize>::new_with_span()) {
         let Token::StartTag(tag) = token else { continue };
@@ -82,13 +76,16 @@ fn add_asset(site: &mut Site, tag: &StartTag<usize>, root: &Path) -> Result<Stri
             Ok(link)
         }
         Some("inline") if attribute(tag, "type") == Some("html") => Ok(fs_err::read_to_string(path)?),
-        _ => bail!("the quick builder does not support this link type"),
+        _ => bail!("the site builder does not support this link type"),
     }
 }
 
 fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Binary) -> Result<Site>) -> Result<String> {
     let name = attribute(tag, "data-bin").context("data-bin is missing")?;
-    let mut output = compile(&Binary { name, features: attribute(tag, "data-cargo-features").unwrap_or_default() })?;
+    let features = attribute(tag, "data-cargo-features").unwrap_or_default();
+    let level = attribute(tag, "data-wasm-opt").unwrap_or_default();
+    let parameters = attribute(tag, "data-wasm-opt-params").unwrap_or_default();
+    let mut output = compile(&Binary { name, features, wasm_opt_options: &format!("-O{level} {parameters}") })?;
     let mut html = String::new();
     if attribute(tag, "data-type") == Some("worker") {
         ensure!(attribute(tag, "data-bindgen-target") == Some("web"), r#"a worker needs data-bindgen-target="web""#);

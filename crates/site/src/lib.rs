@@ -11,6 +11,8 @@ mod lessons;
 mod manual;
 mod on_demand;
 mod pages;
+#[cfg(feature = "build")]
+mod recipe;
 #[cfg(feature = "serve")]
 mod server;
 mod single_file;
@@ -18,13 +20,15 @@ mod single_file;
 mod wasm;
 
 #[cfg(feature = "build")]
-pub use assets::{SOURCES, assemble};
+pub use assets::SOURCES;
 pub use files::{Site, base_url};
 #[cfg(feature = "build")]
 pub use manual::package_docs;
 pub use pages::{Page, escape};
+#[cfg(feature = "build")]
+pub use recipe::Recipe;
 #[cfg(feature = "serve")]
 pub use server::{Files, Server};
 pub use single_file::SINGLE_FILE;
 #[cfg(feature = "build")]
-pub use wasm::{Binary, Compiler, TARGET, has_target};
+pub use wasm::{Compiler, TARGET, has_target};

@@ -11,7 +11,7 @@ impl Site {
         self.add_hashed_copies()
     }
 
-    /// Trunk does not hash the program of a worker.
+    /// The program of a worker has no hash yet, because a script names it, not the HTML.
     fn hash_reader(&mut self) -> Result<()> {
         let mut files = Vec::new();
         for suffix in [".js", "_bg.wasm"] {

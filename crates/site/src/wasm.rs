@@ -10,6 +10,10 @@ use wasm_bindgen_cli_support::Bindgen;
 /// The compilation target of the page and the npm package.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
+/// The package is optimised for size, with the WebAssembly features that all supported browsers implement.
+const PACKAGE_OPTIONS: &str = "-Oz --enable-bulk-memory --enable-nontrapping-float-to-int --enable-sign-ext \
+                               --enable-mutable-globals --enable-reference-types --enable-multivalue";
+
 /// Whether a compiler has the standard library for [`TARGET`].
 pub fn has_target(rustc: impl AsRef<OsStr>) -> bool {
     let output = Command::new(rustc).args(["--print", "target-libdir", "--target", TARGET]).output();
@@ -17,11 +21,13 @@ pub fn has_target(rustc: impl AsRef<OsStr>) -> bool {
 }
 
 /// A binary target of the workspace.
-pub struct Binary<'a> {
+pub(crate) struct Binary<'a> {
     /// The target's name.
     pub name: &'a str,
     /// Cargo features, separated by commas.
     pub features: &'a str,
+    /// The options for `wasm-opt`, separated by spaces.
+    pub wasm_opt_options: &'a str,
 }
 
 /// The settings of a wasm build.
@@ -32,20 +38,22 @@ pub struct Compiler {
     pub target_dir: PathBuf,
     /// `quick` or `web`.
     pub profile: &'static str,
+    /// The path of `wasm-opt`, if the output is to be optimised further.
+    pub wasm_opt: Option<PathBuf>,
 }
 
 impl Compiler {
     /// Builds a binary; returns `NAME.js` and `NAME_bg.wasm`.
-    pub fn binary(&self, binary: &Binary) -> Result<Site> {
+    pub(crate) fn binary(&self, binary: &Binary) -> Result<Site> {
         self.compile(binary)?;
-        self.bind(binary.name, binary.name, false)
+        self.bind(binary, binary.name, false)
     }
 
     /// Builds the npm package's binary; returns `raftwerk.js`, its wasm and its TypeScript declarations.
     pub fn package(&self) -> Result<Site> {
-        let binary = Binary { name: "raftwerk-package", features: "page" };
+        let binary = Binary { name: "raftwerk-package", features: "page", wasm_opt_options: PACKAGE_OPTIONS };
         self.compile(&binary)?;
-        self.bind(binary.name, "raftwerk", true)
+        self.bind(&binary, "raftwerk", true)
     }
 
     fn compile(&self, binary: &Binary) -> Result<()> {
@@ -56,12 +64,12 @@ impl Compiler {
         Ok(())
     }
 
-    /// Binding takes seconds, so its output is reused until Cargo writes a new wasm file.
-    fn bind(&self, name: &str, module: &str, typescript: bool) -> Result<Site> {
-        let wasm = self.target_dir.join(TARGET).join(self.profile).join(name).with_extension("wasm");
+    /// Binding and optimising are slow, so their output is reused until Cargo writes a new wasm file.
+    fn bind(&self, binary: &Binary, module: &str, typescript: bool) -> Result<Site> {
+        let wasm = self.target_dir.join(TARGET).join(self.profile).join(binary.name).with_extension("wasm");
         let (output, stamp) = (wasm.with_extension("bindings"), wasm.with_extension("stamp"));
-        let modified = format!("{:?}", fs_err::metadata(&wasm)?.modified()?);
-        if !output.is_dir() || !fs_err::read_to_string(&stamp).is_ok_and(|bound| bound == modified) {
+        let inputs = format!("{:?}", (fs_err::metadata(&wasm)?.modified()?, &self.wasm_opt, binary.wasm_opt_options));
+        if !output.is_dir() || !fs_err::read_to_string(&stamp).is_ok_and(|bound| bound == inputs) {
             fs_err::write(&stamp, "")?;
             if output.exists() {
                 fs_err::remove_dir_all(&output)?;
@@ -72,10 +80,17 @@ impl Compiler {
                 .web(true)?
                 .typescript(typescript)
                 .omit_default_module_path(false)
-                .demangle(false)
-                .remove_name_section(self.profile == "web")
+                // `wasm-opt` orders the functions by name, and then removes the names itself.
+                .demangle(self.wasm_opt.is_some())
+                .remove_name_section(self.profile == "web" && self.wasm_opt.is_none())
                 .generate(&output)?;
-            fs_err::write(stamp, modified)?;
+            if let Some(program) = &self.wasm_opt {
+                let file = output.join(format!("{module}_bg.wasm"));
+                let mut wasm_opt = Command::new(program);
+                wasm_opt.args(binary.wasm_opt_options.split_whitespace()).arg(&file).arg("--output").arg(&file);
+                ensure!(wasm_opt.status().context("cannot start wasm-opt")?.success(), "wasm-opt failed");
+            }
+            fs_err::write(stamp, inputs)?;
         }
         Site::read(&output)
     }

@@ -1,0 +1,37 @@
+//! The steps that build the site, for the development server, `cargo xtask dist` and `cargo install` alike.
+
+use crate::assets::expand;
+use crate::files::Site;
+use crate::wasm::Compiler;
+use anyhow::Result;
+use std::path::Path;
+
+/// What differs between the builds of the site.
+pub struct Recipe<'a> {
+    /// The repository.
+    pub root: &'a Path,
+    /// Builds the wasm binaries.
+    pub compiler: &'a Compiler,
+    /// Minifies the scripts and stylesheets.
+    pub minify: Option<fn(&mut Site) -> Result<()>>,
+    /// Omits the offline cache, which would hide an edit, and the reading pages, which the server adds on request.
+    pub is_for_editing: bool,
+}
+
+impl Recipe<'_> {
+    /// Builds all files that do not depend on the site's public address. [`Site::finish`] adds the others.
+    pub fn build(&self) -> Result<Site> {
+        let index = fs_err::read_to_string(self.root.join("index.html"))?;
+        let mut site = expand(&index, self.root, |binary| self.compiler.binary(binary))?;
+        if let Some(minify) = self.minify {
+            minify(&mut site)?;
+        }
+        site.hash_on_demand_files()?;
+        site.join_stylesheets()?;
+        if !self.is_for_editing {
+            site.enable_offline()?;
+            site.add_reading_pages(self.root)?;
+        }
+        Ok(site)
+    }
+}

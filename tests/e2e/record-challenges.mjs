@@ -77,7 +77,7 @@ async function beginAttempt(page) {
   await button(page, "Play").waitFor({ timeout: 60_000 });
   await page.reload();
   await page.getByText("1 action and").waitFor();
-  return { url: page.url(), moment: await moment(page), storage: await storageOf(page) };
+  return { url: page.url(), target, moment: await moment(page), storage: await storageOf(page) };
 }
 
 /** @param {Page} page */

@@ -35,6 +35,8 @@ async function shared() {
 }
 
 async function takeLessons() {
+  await go("?lesson=who-leads");
+  await page.getByText("Select that node.").waitFor();
   await node(page, 2).click();
   await page.getByText("You said node 2.").waitFor();
   await go("?lesson=how-many-may-fail&chapter=3");

@@ -5,6 +5,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 /** Replaces the address of the site in recorded links. */
 export const SITE = "https://example.org/raft/";
 
+/** The element of a saved HTML file that holds its link. */
+export const START_TAG = /<meta id="raftwerk-start"[^>]*>/;
+
 /** @param {string} name */
 export const golden = (name) => new URL(`../golden/${name}`, import.meta.url);
 

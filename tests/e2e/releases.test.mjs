@@ -13,10 +13,10 @@ function rows(page, name) {
   return page.getByRole("region", { name }).locator("tbody tr").evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
 }
 
-for (const version of ["1.2", "1.3"]) {
+for (const [version, wrongTerm, tier] of [["1.2", 99, " [quick]"], ["1.3", 99, " [quick]"], ["1.4", 6, ""]]) {
   const [storage, links] = [recorded(`storage-${version}`), recorded(`page-links-${version}`)];
 
-  test(`the run, the student's answers and the collected results of ${version} open [quick]`, async (t) => {
+  test(`the run, the student's answers and the collected results of ${version} open${tier}`, async (t) => {
     const page = await visit(t, "", { script: restoring(storage), lessons: true });
     assert.equal(await moment(page), storage.localStorage["raftwerk.run.1"]);
 
@@ -26,9 +26,9 @@ for (const version of ["1.2", "1.3"]) {
     await page.getByText("Problem 3 of 10").waitFor();
     await button(page, "Problem 1, correct").waitFor();
     await button(page, "Problem 2, wrong").click();
-    await page.getByText("Your answer: 99").waitFor();
+    await page.getByText(`Your answer: ${wrongTerm}`).waitFor();
     await button(page, "Your result").click();
-    assert.match(await page.getByRole("textbox", { name: "Result text" }).inputValue(), /RWRESULT1-303037X0202020202482913X1A4B0A99B{8}-/);
+    assert.match(await page.getByRole("textbox", { name: "Result text" }).inputValue(), new RegExp(`RWRESULT1-303037X0202020202482913X1A4B0A${wrongTerm}B{8}-`));
 
     await page.goto(`${site}?assignment`);
     await page.getByRole("link", { name: "Week 3 作业" }).click();
@@ -37,7 +37,7 @@ for (const version of ["1.2", "1.3"]) {
     assert.deepEqual((await rows(page, "Results to check")).map(([id, note]) => [id, note.split(/[:.]/)[0]]), [["Zoë Weiß", "Other assignment"]]);
   });
 
-  test(`the experiment link of ${version} gives the same trials [quick]`, async (t) => {
+  test(`the experiment link of ${version} gives the same trials${tier}`, async (t) => {
     const page = await visit(t, relative(links.experiment));
     await button(page, "Download CSV").waitFor({ timeout: 60_000 });
     assert.deepEqual(String((await download(page, "Download CSV")).bytes).trim().split(/\r?\n/), links.experiment_csv);

@@ -8,6 +8,7 @@ import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { act, ask, button, moment, ready, site, stepEvent, whatIf } from "./browser.mjs";
 import * as driver from "./engines.mjs";
+import { START_TAG, recorded } from "./recordings.mjs";
 import { LINKS, download, dropFile, openScenario, openShare, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -48,6 +49,14 @@ test("a saved election opens offline at the same moment, and a reload keeps late
   await ask(page, "pause");
   await page.reload();
   await page.locator(".node.down").waitFor();
+});
+
+test("the links in the files that 1.4 saved open their run, lecture and homework", async (t) => {
+  const { run, lecture, homework } = recorded("visits-1.4").files;
+  const open = ({ markup }) => visit(t, store(source.replace(START_TAG, markup)), OFFLINE);
+  assert.equal(await moment(await open(run)), new URL(run.link).hash.slice(1));
+  await (await open(lecture)).locator(".lesson").getByText("Which node will time out first?").waitFor();
+  await (await open(homework)).getByRole("heading", { name: "Q&A 作业" }).waitFor();
 });
 
 for (const [name, launch] of Object.entries(driver.engines)) {

@@ -108,7 +108,8 @@ async function assertCommandWorks(binary) {
 
   assert.throws(() => raftwerk("site", "--single-file", "index.html"), /--force/);
   const file = join(newDirectory(), "handout.html");
-  raftwerk("site", "--single-file", file);
+  const { output } = readRecording("cli-1.4.jsonl").find(({ args }) => args.includes("--single-file"));
+  assert.deepEqual(differences(output, JSON.parse(raftwerk("site", "--single-file", file, "--json"))), []);
   await assertPageWorks(pathToFileURL(file).href);
 }
 

@@ -1,5 +1,6 @@
 // The package calls whose results are recorded in tests/golden. Add cases under new names; never change an existing one.
 
+import { INCIDENTS, conclusion, sequels } from "./moments.mjs";
 import { links, read } from "./recording.mjs";
 import { VARIANTS, withExtensions } from "./scenarios.mjs";
 
@@ -160,6 +161,25 @@ async function extensions({ Simulation, experiment }) {
   return all;
 }
 
+/** A failed test in which no node starts an election. */
+export const LEADERLESS_LOG = "tests/trace/data/endings/nobody-campaigns.log";
+
+/**
+ * The topics, verdicts, reasons for a failed election and log endings of 1.4, and the default topic.
+ * @param {typeof import("../../pkg/node.js")} raftwerk
+ */
+function diagnoses({ Simulation, judgeTrace }) {
+  const all = { "judgeTrace without a leader": judgeTrace(read(LEADERLESS_LOG)) };
+  for (const [name, [topic, link]] of Object.entries(INCIDENTS)) all[`causes of ${name}`] = conclusion(Simulation.fromLink(link).causes(topic));
+  const runs = sequels(Simulation);
+  for (const [name, run] of Object.entries(runs)) all[`default topic after ${name}`] = run.causes().about;
+  for (const name of ["the leader's crash", "two crashes"]) {
+    const list = runs[name].outcomes(20);
+    all[`outcomes after ${name}`] = { ...list, outcomes: list.outcomes.map((it) => ({ ...it, fragment: typeof it.fragment })) };
+  }
+  return all;
+}
+
 /** Makes all calls with the given module, and returns the results by name. */
 export async function results(raftwerk) {
   const { Simulation, judgeTrace } = raftwerk;
@@ -181,6 +201,7 @@ export async function results(raftwerk) {
     ...await comparisons(raftwerk),
     ...await explanations(raftwerk),
     ...await extensions(raftwerk),
+    ...diagnoses(raftwerk),
     ...samples(Simulation),
   };
   for (const protocol of ["classic", "kraft"]) {

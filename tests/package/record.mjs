@@ -6,13 +6,18 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { DOUBLE_VOTE, results } from "./calls.mjs";
+import { DOUBLE_VOTE, LEADERLESS_LOG, results } from "./calls.mjs";
+import { INCIDENTS } from "./moments.mjs";
 import { links, read, typesOnly, withoutProse } from "./recording.mjs";
 import { scenarios, withExtensions } from "./scenarios.mjs";
 
 const SCENARIO = '{"format":1,"protocol":{"classic":{}},"replicas":3}';
 const TWO_LEADERS = "1.AR2LsQ2AQAwDc7aIqJiAIZgSJKZhB9ahoKMl-StOlmUDLEQYTRk0GYN01VglUVlqWS0Yi_XZjuuc68D37rd_92Cikw";
 const PAGE = JSON.parse(read("tests/golden/page-links-1.2.json"));
+const LECTURE = JSON.parse(read("tests/golden/visits-1.4.json")).files.lecture.link;
+
+/** @param {import("../../pkg/node.js").Causes} chain */
+const verdict = ({ about, blame }) => withoutProse({ about, blame: blame && { ...blame, start: "<string>", end_us: "<string>", replays: blame.replays.map(typesOnly) } });
 
 /** The arguments, the standard input, and the function that removes what may change. */
 const COMMANDS = [
@@ -44,9 +49,15 @@ const COMMANDS = [
   ...["classic", "kraft"].flatMap((protocol) => ["link -", "run - --events 3"].map((line) => [line, JSON.stringify(withExtensions(protocol)), withoutProse])),
   ['experiment --preset cold_start --trials 3 --sweep {"field":"nodes","from":3,"to":5}', "", withoutProse],
   ["experiment - --preset current_moment --trials 3 --keep-messages --keep-timers", links["changed-quorum"], withoutProse],
+  ...Object.values(INCIDENTS).map(([topic, link]) => [`why - --about ${topic}`, link, verdict]),
+  ["outcomes - --runs 20", INCIDENTS["four crashes"][1], (list) => withoutProse({ ...list, outcomes: list.outcomes.map((it) => ({ ...it, fragment: typesOnly(it.fragment) })) })],
+  [`trace ${LEADERLESS_LOG}`, "", withoutProse],
+  ...["link -", "run - --events 3"].map((line) => [line, LECTURE, withoutProse]),
+  ["link -", '{"raftwerk_walkthrough":1,"title":"Logs","steps":[{"lesson":"log-repair","chapters":[2,4]}]}', withoutProse],
   ["recorder cli/recorder", "", withoutProse],
   ["serve --port 0 --no-open", "", typesOnly],
   ["site public", "", typesOnly],
+  ["site --single-file raftwerk.html", "", typesOnly],
 ];
 
 async function recordCommand(program, [line, input, reduce]) {

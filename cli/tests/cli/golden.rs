@@ -2,6 +2,7 @@
 
 use crate::raftwerk;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::fs;
 
 /// These need the embedded page, so `tests/install` compares them.
@@ -11,7 +12,8 @@ fn recordings() -> Vec<Value> {
     let files = fs::read_dir("../tests/golden").unwrap().map(Result::unwrap);
     let files = files.filter(|file| file.file_name().to_string_lossy().starts_with("cli-"));
     let text: String = files.map(|file| fs::read_to_string(file.path()).unwrap()).collect();
-    text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+    // Most lines are the same in several releases.
+    text.lines().collect::<BTreeSet<_>>().into_iter().map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 /// The first difference from a recording. `tests/package/recording.mjs` describes the placeholders.

@@ -4,6 +4,7 @@ mod forms;
 mod inspector;
 mod lectures;
 pub mod lessons;
+mod release_1_4;
 mod routes;
 mod safeguards;
 mod story;

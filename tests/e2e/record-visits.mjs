@@ -1,0 +1,167 @@
+// Records what a released page stores and shares during the story, Play a node, assignments and a lecture, and the markup
+// that holds the link in its saved HTML files. See "Recorded results" in docs/promises.md.
+
+import { readFileSync } from "node:fs";
+import { submit, wrong } from "./answer.mjs";
+import { act, ask, button, forceTimeout, launch, menu, moment, open, serve, stepEvent } from "./browser.mjs";
+import { grade } from "./grading.mjs";
+import { SITE, START_TAG, golden, record, storageOf } from "./recordings.mjs";
+import { download } from "./visitor.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const [directory, version] = process.argv.slice(2);
+const [server, browser] = [await serve(directory), await launch()];
+/** @type {Record<string, { link: string, markup: string }>} */
+const files = {};
+
+/**
+ * Does some work in a new browser profile, and adds the URL and the storage that a reload then finds to its result.
+ * @param {string} url
+ * @param {(page: Page) => Promise<object | void>} work
+ */
+async function visit(url, work) {
+  const { page, done } = await open(browser, new URL(url, server.address).href, { real: true, lessons: true });
+  const result = await work(page);
+  await page.reload();
+  const state = { url: page.url(), storage: await storageOf(page) };
+  await done();
+  return { ...result, ...state };
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ * @param {string} link
+ */
+async function saveFile(page, name, link) {
+  files[name] = { link, markup: String((await download(page, "Download as HTML")).bytes).match(START_TAG)[0] };
+}
+
+/** @param {Page} page */
+const stopped = (page) => page.locator("footer").getByText("Pause").waitFor({ state: "hidden", timeout: 60_000 });
+
+/** @param {Page} page */
+async function shareRun(page) {
+  for (let step = 0; step < 9; step += 1) await stepEvent(page);
+  await act(page, 2, "See as this node");
+  await button(page, "Share").click();
+  await saveFile(page, "run", await page.locator("#link").inputValue());
+}
+
+/**
+ * Chooses the correct repair in one chapter, and takes two of the three actions of the next chapter's attack.
+ * @param {Page} page
+ */
+async function inventRaft(page) {
+  const chapters = JSON.parse(readFileSync(new URL("../../lessons/story.json", import.meta.url), "utf8"));
+  const choice = chapters.find(({ id }) => id === "takeover").activity.repair.findIndex(({ flaw }) => !flaw);
+  for (const selector of [`.choices > :nth-child(${choice + 1})`, ".lesson .primary", ".lesson .primary", "[data-action=partition]", "[data-action=write]", '.node[data-node="2"]']) {
+    await page.locator(selector).first().click();
+    await stopped(page);
+  }
+  return { choice, moment: await moment(page) };
+}
+
+/**
+ * Answers the first of three decisions wrongly.
+ * @param {Page} page
+ */
+async function playNode(page) {
+  const decisions = JSON.parse(readFileSync(golden("play-a-node.txt"), "utf8").match(/^1 \d+ (.*)/m)[1]);
+  for (const [index, parts] of decisions.slice(0, 3).entries()) {
+    await submit(page, "node", index === 0 ? parts.with(1, wrong(parts[1])) : parts);
+    await page.locator(".feedback .primary").click();
+  }
+}
+
+/**
+ * Selects the first option of every field in a run of Play a node, and returns which decisions were correct.
+ * @param {Page} page
+ */
+async function guessDecisions(page) {
+  await page.locator(".answer .primary").waitFor();
+  while (await page.locator(".answer .primary").count() > 0) {
+    for (const field of await page.locator(".answer-field:has(button)").all()) await field.getByRole("button").first().click();
+    await page.locator(".answer .primary").click();
+    await page.locator(".feedback .primary").click();
+  }
+  return (await page.locator(".decisions .event-strip button").allTextContents()).map((text) => text.startsWith("✓"));
+}
+
+/**
+ * Reads a hint, watches the solution, and then solves the challenge of `figure-16`.
+ * @param {Page} page
+ */
+async function solveWithHelp(page) {
+  await button(page, /^Problem 2/).click();
+  await page.getByRole("link", { name: "Start the challenge" }).click();
+  for (const name of ["Hint", "Just show me", "Try again", "150–300 ms"]) await button(page, name).click({ timeout: 60_000 });
+  await page.getByText("You did it.").first().waitFor({ timeout: 60_000 });
+  await page.getByRole("link", { name: "Back to the assignment" }).click();
+}
+
+/**
+ * Sets, answers and grades an assignment with one run of Play a node.
+ * @param {boolean} hasChallenge
+ */
+const setHomework = (hasChallenge) => visit("?assignment", async (page) => {
+  await page.getByLabel("Title").fill("Q&A 作业");
+  for (const field of await page.locator("fieldset input").all()) await field.fill("0");
+  await page.getByLabel(/^Play a node/).fill("1");
+  await page.getByText("Challenges (0)").click();
+  await page.getByLabel("Elect a leader within two seconds.").setChecked(hasChallenge);
+  await button(page, "Create link").click();
+  const link = await page.getByRole("textbox", { name: "Link for students" }).inputValue();
+  if (hasChallenge) await saveFile(page, "homework", link);
+  const student = await visit(link, async (own) => {
+    await own.getByLabel("Student id").fill("Ada 007");
+    await button(own, "Start").click();
+    const verdicts = await guessDecisions(own);
+    if (hasChallenge) await solveWithHelp(own);
+    await button(own, "Your result").click();
+    return { verdicts, result: await own.getByRole("textbox", { name: "Result text" }).inputValue() };
+  });
+  return { student, grades: await grade(page, [student.result]) };
+});
+
+/**
+ * Writes a lecture of one chapter, a goal and a whole lesson.
+ * @param {Page} page
+ */
+async function writeLecture(page) {
+  await menu(page, "Walkthrough");
+  await button(page, "Add lesson").click();
+  await page.getByRole("combobox", { name: /^Lesson/ }).selectOption({ label: "How is a leader elected?" });
+  await page.getByLabel("To chapter").selectOption({ index: 0 });
+  await button(page, "Add step").click();
+  await page.keyboard.insertText("No crashes 选举");
+  await page.getByRole("combobox", { name: "Goal" }).selectOption({ label: "Make node 3 the leader." });
+  await button(page, "Add lesson").click();
+  await button(page, "Get link").click();
+  await saveFile(page, "lecture", await page.locator("#link").inputValue());
+}
+
+/** @param {Page} page */
+async function beginGoal(page) {
+  await page.getByText("Make node 3 the leader.").first().waitFor();
+  await forceTimeout(page, 3);
+  await ask(page, "pause");
+  return { moment: await moment(page) };
+}
+
+try {
+  await visit("?view=simple", shareRun);
+  const visits = {
+    story: await visit("?lesson=invent-raft&chapter=8", inventRaft),
+    node: await visit("?practice=node&seed=1", playNode),
+    assignments: [await setHomework(false), await setHomework(true)],
+    author: await visit("?view=simple", writeLecture),
+    lecture: await visit(files.lecture.link.replace("#", "?step=2#"), beginGoal),
+    files,
+  };
+  record(`visits-${version}`, JSON.parse(JSON.stringify(visits).replaceAll(server.address, SITE)));
+} finally {
+  await browser.close();
+  await server.close();
+}

@@ -29,7 +29,7 @@ pub mod reports {
     pub use crate::app::panels::outcomes::view::{outcomes::cards as outcome_cards, report::outcomes};
     pub use crate::app::panels::share::view as export;
     pub use crate::app::panels::state_editor::view::history::report as history;
-    pub use crate::app::panels::why::view::report::causes;
+    pub use crate::app::panels::why::view::report::{causes, stable_causes};
     pub use crate::app::places::check_logs::view::ending::{LastEvent, NodeEnding};
     pub use crate::app::places::check_logs::view::report::{
         CitedInterval, ElectionRow, SectionReport, report as log_report,

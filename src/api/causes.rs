@@ -34,7 +34,7 @@ impl Simulation {
         let name = about.map(|about| read::<String>("about", &about)).transpose()?;
         let unknown = |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
         let topic = name.map(|name| Topic::named(&name).ok_or_else(|| unknown(&name))).transpose()?;
-        write(&crate::reports::causes(&self.0, topic))
+        write(&crate::reports::stable_causes(&self.0, topic))
     }
 
     /// How the election in progress, or the next one, can end. The counts come from `runs` continuations, 1,000 by default.

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import * as raftwerk from "../../pkg/node.js";
 import { results } from "./calls.mjs";
+import { sequels } from "./moments.mjs";
 import { differences, links, read, readRecording, withoutProse } from "./recording.mjs";
 
 const { Simulation } = raftwerk;
@@ -34,6 +35,13 @@ const KNOWN_DIFFERENCES = {
   "package-1.1.jsonl": HEALTH_CHECKS,
   "package-1.2.jsonl": HEALTH_CHECKS,
   "package-1.3.jsonl": HEALTH_CHECKS,
+  // Only in 1.4 did the default topic follow the page's headline.
+  "package-1.4.jsonl": [
+    'default topic after a read was "leader", is "read"',
+    'default topic after another write was "uncommitted", is "commit"',
+    `default topic after the leader's crash was "election", is "event"`,
+    'default topic after a stalled disk was "leader", is "step_down"',
+  ],
 };
 
 /** Makes the recorded calls, and lists the exports and methods that they do not use. */
@@ -88,6 +96,16 @@ test("the message count of 1.0 is readable under both keys and is counted once [
   assert.equal(sent["entries and answers"], sent["entries and responses"]);
   assert.deepEqual(Object.keys(sent), ["client requests", "entries and responses", "heartbeats", "votes"]);
   assert.ok(!("entries and answers" in actual["kraft costs"][0].sent));
+});
+
+test("every listed topic has a chain, the first is the default, and those of 1.4 come last", () => {
+  for (const [name, run] of Object.entries(sequels(Simulation))) {
+    const chain = run.causes();
+    const chains = chain.topics.map((topic) => run.causes(topic));
+    assert.deepEqual([chains.map((it) => it?.about), chains[0]], [chain.topics, chain], name);
+    const added = chain.topics.filter((topic) => ["uncommitted", "election"].includes(topic));
+    assert.deepEqual(chain.topics.slice(chain.topics.length - added.length), added, name);
+  }
 });
 
 test("a KRaft scenario of 1.0 opens without its behaviour [quick]", () => {

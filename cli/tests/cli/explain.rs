@@ -5,6 +5,13 @@ use crate::raftwerk;
 const FIGURE_8: &str = "scenarios/figure-8d.json";
 
 #[test]
+fn why_explains_the_last_event_of_a_campaign_unless_asked_about_the_election() {
+    let chain = raftwerk(&["why", "-", "--json"], "1.AAEDAQQA3AsBuBcC9AMPAAAFAQEIAwClkGsBl86mnAgQoXMDw").json();
+    assert_eq!(chain["about"], "event");
+    assert_eq!(chain["topics"], serde_json::json!(["event", "election"]));
+}
+
+#[test]
 fn why_prints_numbered_events_and_rejects_a_topic_that_does_not_apply() {
     let text = raftwerk(&["why", FIGURE_8, "--about", "leader"], "").stdout;
     assert!(

@@ -38,6 +38,14 @@ fn notable(entries: &[EntryId]) -> Option<EntryId> {
     entries.iter().find(|entry| entry.is_write()).or(entries.first()).copied()
 }
 
+/// The topics that have an urgency, the highest first. Ties keep the order of [`Topic::ALL`].
+fn ranked(urgency: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
+    let mut all: Vec<(u64, usize)> =
+        Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - urgency(topic)?, topic as usize))).collect();
+    all.sort();
+    all.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
+}
+
 impl Inquiry {
     /// Asks about the present moment of a run.
     #[must_use]
@@ -132,12 +140,11 @@ impl Inquiry {
         })
     }
 
-    /// The topics that have a chain, the most pressing first: that of the headline, then the most recent.
-    #[must_use]
-    pub fn topics(&self) -> Vec<Topic> {
+    /// The step at which a topic last applied, or the maximum for a violation or a stall. `None` if it has no chain.
+    fn recency(&self, topic: Topic) -> Option<u64> {
         let (sim, position) = (self.session.sim(), self.session.position());
         let is_vote = |event: &TraceEvent| matches!(event.what, What::Note(note) if matches!(note.summary().theme, Theme::Vote | Theme::VoteRefused));
-        let recency = |topic| match topic {
+        match topic {
             Topic::Violation => sim.violations().first().filter(|it| it.step > self.journal.start).map(|_| u64::MAX),
             Topic::Stall => self.stall().map(|_| u64::MAX),
             Topic::Loss if self.superseded().is_some() => Some(position.saturating_sub(1)),
@@ -146,9 +153,43 @@ impl Inquiry {
             Topic::Event if self.session.last_step().iter().any(is_vote) => Some(position),
             Topic::Event => (position > 0).then_some(0),
             _ => self.fact(topic).map(|fact| fact.step),
-        };
+        }
+    }
+
+    /// The same moment, regardless of the entry or the node that its headline names.
+    #[must_use]
+    pub fn without_focus(&self) -> Self {
+        Self { focus: Focus { topic: Topic::Event, offset: None, node: None }, ..self.clone() }
+    }
+
+    /// The topics that have a chain, in the order of release 1.3: what is wrong now, then the most recent.
+    /// Programs rely on the first one, so later topics come last.
+    #[must_use]
+    pub fn stable_topics(&self) -> Vec<Topic> {
+        ranked(|topic| {
+            let step = self.recency(topic)?;
+            Some(match topic {
+                Topic::Loss if self.superseded().is_some() => u64::MAX,
+                Topic::Event if self.session.sim().leader().is_none() => self.session.position(),
+                Topic::Violation
+                | Topic::Stall
+                | Topic::Loss
+                | Topic::Read
+                | Topic::Commit
+                | Topic::StepDown
+                | Topic::Leader
+                | Topic::Event => step,
+                Topic::Uncommitted | Topic::Election => 0,
+            })
+        })
+    }
+
+    /// The topics that have a chain, in the page's order: that of the headline, then the most recent.
+    #[must_use]
+    pub fn topics(&self) -> Vec<Topic> {
+        let position = self.session.position();
         let urgency = |topic| {
-            let step = recency(topic)?;
+            let step = self.recency(topic)?;
             // While the headline only names the leader, what has just happened is of more interest.
             let is_news = self.focus.topic == Topic::Leader
                 && step == position
@@ -161,10 +202,7 @@ impl Inquiry {
                 0
             }))
         };
-        let mut all: Vec<(u64, usize)> =
-            Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - urgency(topic)?, topic as usize))).collect();
-        all.sort();
-        all.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
+        ranked(urgency)
     }
 
     /// The node and the entry that a topic is about, without the cost of its chain.

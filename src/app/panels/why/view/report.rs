@@ -4,7 +4,7 @@ use super::focus::inquire;
 use super::remarks::{cause_names, reason, remark};
 use super::text::{sentence, title};
 use crate::app::common::view::{codes, wording};
-use crate::cause::{Blame, Claim, Factor, Hop, Investigation, Link, Remark, Topic};
+use crate::cause::{Blame, Claim, Factor, Hop, Inquiry, Investigation, Link, Remark, Topic};
 use crate::session::Session;
 use serde_json::{Value, json};
 
@@ -34,12 +34,28 @@ fn blame(session: &Session, investigation: &Investigation, blame: &Blame) -> Val
     })
 }
 
-/// The chain of a topic at the present moment, or of the most pressing one. `None` if there is no such chain.
+/// The chain of a topic at the present moment, or of the one that the page opens. `None` if there is no such chain.
 #[must_use]
 pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let inquiry = inquire(session);
-    let (session, topics) = (inquiry.session(), inquiry.topics());
-    let investigation = inquiry.investigate(topic.or(topics.first().copied())?)?.finish();
+    let topics = inquiry.topics();
+    report(&inquiry, topic.or(topics.first().copied())?, &topics)
+}
+
+/// Like [`causes`], but the default topic and the list of topics do not follow the headline, which any release may change.
+#[must_use]
+pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
+    let focused = inquire(session);
+    let unfocused = focused.without_focus();
+    let topics = unfocused.stable_topics();
+    let topic = topic.or(topics.first().copied())?;
+    // The headline may name an entry or a node that has no chain.
+    report(&focused, topic, &topics).or_else(|| report(&unfocused, topic, &topics))
+}
+
+fn report(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value> {
+    let session = inquiry.session();
+    let investigation = inquiry.investigate(topic)?.finish();
     let chain = &investigation.chain;
     let message = |hop: &Hop| {
         let (sent, delivered) = (hop.sent.to_string(), hop.delivered.to_string());
@@ -52,7 +68,7 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
             "node": link.node,
             "code": code,
             "args": args,
-            "text": wording::plain(session, &sentence(&inquiry, link)),
+            "text": wording::plain(session, &sentence(inquiry, link)),
             "remark": remark(session, chain, link).map(|it| wording::plain(session, &it)),
             "is_cause": link.is_cause,
             "is_deviation": matches!(link.remark, Some(Remark::Deviation(_))),
@@ -61,8 +77,8 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     };
     Some(json!({
         "about": chain.topic.name(),
-        "topics": topics.into_iter().map(Topic::name).collect::<Value>(),
-        "question": wording::plain(session, &title(&inquiry, chain)),
+        "topics": topics.iter().copied().map(Topic::name).collect::<Value>(),
+        "question": wording::plain(session, &title(inquiry, chain)),
         "links": chain.links.iter().map(link).collect::<Value>(),
         "blame": chain.blame.as_ref().map(|it| blame(session, &investigation, it)),
         "has_untested_faults": chain.has_untested_faults,

@@ -38,7 +38,7 @@ const SAYS = {
 /** The supported language for a tag such as `zh-CN`, if there is one. */
 const supported = (tag) => Object.keys(SAYS).find((code) => code === tag?.toLowerCase().split(/[-_]/)[0]);
 const isTraditionalChinese = (tag) => /^zh-(hant|tw|hk|mo)\b/i.test(tag);
-const parameters = new URLSearchParams(location.search);
+const parameters = new URLSearchParams(globalThis.singleFile?.search ?? location.search);
 const asked = supported(parameters.get("lang"));
 
 /** Selects the language by the rule in docs/translating.md. */
@@ -241,7 +241,7 @@ async function offerUpdate(previous) {
 function preserveRun() {
   let kept = "";
   try { kept = localStorage.getItem("raftwerk.run.1"); } catch { /* It keeps nothing. */ }
-  if (fragment && kept !== fragment) history.replaceState(null, "", `#${fragment}`);
+  if (fragment && kept !== fragment) history.replaceState(null, "", new URL(`#${fragment}`, location.href));
 }
 
 const isTrap = (error) => error instanceof WebAssembly.RuntimeError;

@@ -78,7 +78,8 @@ pub(crate) fn why(args: &WhyArgs, out: &mut Output) -> Result<Verdict> {
     if args.moment.event.is_none() && session.position() == 0 {
         while session.has_future() && session.step() {}
     }
-    let report = reports::stable_causes(&session, args.about).context("nothing of that kind has happened by this event")?;
+    let report =
+        reports::stable_causes(&session, args.about).context("nothing of that kind has happened by this event")?;
     let link = |(number, link): (u32, &Value)| {
         format!("{number}. Event {}: {} {}", text(&link["step"]), text(&link["text"]), text(&link["remark"]))
             .trim_end()

@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { act, ask, button, moment, ready, site, stepEvent, whatIf } from "./browser.mjs";
 import * as driver from "./engines.mjs";
-import { START_TAG, recorded } from "./recordings.mjs";
+import { SITE, START_TAG, recorded, relative } from "./recordings.mjs";
 import { LINKS, download, dropFile, openScenario, openShare, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -57,6 +57,47 @@ test("the links in the files that 1.4 saved open their run, lecture and homework
   assert.equal(await moment(await open(run)), new URL(run.link).hash.slice(1));
   await (await open(lecture)).locator(".lesson").getByText("Which node will time out first?").waitFor();
   await (await open(homework)).getByRole("heading", { name: "Q&A 作业" }).waitFor();
+});
+
+test("a saved homework works in the frames of course platforms, and names itself where no script runs", async (t) => {
+  const { link } = recorded("visits-1.4").files.homework;
+  const hosted = store(source.replace('name="raftwerk-site" content="', `$&${SITE}`));
+  const { bytes } = await download(await visit(t, `${hosted}${relative(link)}&collect`, OFFLINE), "Download as HTML");
+  const before = async (page) => {
+    await page.route("**/host", (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html>" }));
+    await page.route("**/saved.html*", (route) => route.fulfill({ contentType: "text/html", body: bytes }));
+  };
+  const host = await visit(t, "host", { ...STILL, before });
+  const frame = host.frameLocator("iframe");
+  /** Shows the file with a query, in "srcdoc" or from a "blob". */
+  const show = (how, sandbox = "allow-scripts allow-same-origin") => host.evaluate(async ([how, sandbox]) => {
+    document.body.replaceChildren();
+    for (const area of [localStorage, sessionStorage]) area.clear();
+    const element = Object.assign(document.createElement("iframe"), { sandbox, width: 1200, height: 680 });
+    if (how === "srcdoc") element.srcdoc = await (await fetch("saved.html")).text();
+    else element.src = how === "blob" ? URL.createObjectURL(await (await fetch("saved.html")).blob()) : `saved.html${how}`;
+    document.body.append(element);
+  }, [how, sandbox]);
+
+  for (const how of ["?embed=1", "srcdoc", "blob", "?download=1&inline=1"]) {
+    await show(how);
+    await frame.getByLabel("Student id").fill("007");
+    await (how.startsWith("?") ? button(frame, "Start").click() : host.keyboard.press("Enter"));
+    await button(frame, /^Problem 2/).click();
+    await frame.getByRole("link", { name: "Start the challenge" }).click();
+    await button(frame, "150–300 ms").click();
+    await frame.getByRole("link", { name: "Back to the assignment" }).click();
+    await button(frame, "Problem 2, correct").waitFor();
+  }
+  assert.match(host.frames()[1].url(), /download=1&inline=1/);
+
+  await show("?embed=1&lesson=who-leads");
+  await frame.getByText("Which node will time out first?").first().waitFor();
+  assert.equal(await frame.locator(".places").count(), 0);
+
+  await show("?preview", "");
+  await frame.getByRole("heading", { name: "Q&A 作业" }).waitFor();
+  assert.equal(await frame.getByRole("link", { name: "Open online" }).getAttribute("href"), link);
 });
 
 for (const [name, launch] of Object.entries(driver.engines)) {

@@ -7,8 +7,8 @@ const hashed = ["HASHED_FILES"];
 export const assets = new Map(hashed.map((name) => [name.replace(/-[0-9a-f]{16}(?=\.\w+$)/, ""), name]));
 
 /**
- * Set by crates/site/assets/loader.js. `read` takes a file's name or its URL.
- * @type {{ source: string, urlOf(name: string): string | undefined, read(name: string): Uint8Array | undefined } | undefined}
+ * Set by crates/site/assets/loader.js. `read` takes a file's name or its URL. `search` is the query at startup.
+ * @type {{ source: string, search: string, urlOf(name: string): string | undefined, read(name: string): Uint8Array | undefined } | undefined}
  */
 export const singleFile = Reflect.get(globalThis, "singleFile");
 

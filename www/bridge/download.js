@@ -3,9 +3,6 @@
 import { assetUrl, singleFile } from "./assets.js";
 import { onData } from "./events.js";
 
-/** The place in the single file for the link at which it opens. */
-const START = /(name="raftwerk-start" content=")[^"]*/;
-
 /**
  * @param {string} name
  * @param {Blob} blob
@@ -20,13 +17,20 @@ export function download(name, blob) {
  * Offers a copy of the single HTML file that opens at a link. The Rust code calls this as a global function.
  * @param {string} name
  * @param {string} link
+ * @param {string} title For viewers that run no script.
+ * @param {boolean} isPublic Whether other devices can open the link, so that those viewers can offer it.
  */
-async function saveSingleFile(name, link) {
+async function saveSingleFile(name, link, title, isPublic) {
   const source = singleFile?.source ?? await (await fetch(assetUrl("raftwerk.html"))).text();
-  if (!START.test(source)) throw new Error("raftwerk.html: not found");
-  // This encodes every character that has a meaning in the attribute or in a replacement pattern.
-  const start = encodeURIComponent(link.replace(/^[^?#]*/, ""));
-  download(name, new Blob([source.replace(START, `$1${start}`)], { type: "text/html" }));
+  const file = new DOMParser().parseFromString(source, "text/html");
+  const start = file.getElementById("raftwerk-start");
+  if (!start) throw new Error("raftwerk.html: not found");
+  start.setAttribute("content", encodeURIComponent(link.replace(/^[^?#]*/, "")));
+  for (const element of file.querySelectorAll("title, h1")) element.textContent = title;
+  const online = file.getElementById("raftwerk-online");
+  online?.setAttribute("href", isPublic ? link : "");
+  online?.toggleAttribute("hidden", !isPublic);
+  download(name, new Blob(["<!doctype html>\n", file.documentElement.outerHTML], { type: "text/html" }));
 }
 
 export function connectDownloads() {

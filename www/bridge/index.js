@@ -4,6 +4,7 @@ import { singleFile } from "./assets.js";
 import { connectDownloads } from "./download.js";
 import { connectHost } from "./embed.js";
 import { connectFiles } from "./files.js";
+import { connectForms } from "./forms.js";
 import { guardLessonInput } from "./lesson-input.js";
 import { connectLogs } from "./logs.js";
 import { connectPictures } from "./pictures.js";
@@ -20,11 +21,12 @@ export function connect(program) {
   tolerateTranslation(root);
   guardLessonInput(root);
   connectDownloads();
+  connectForms();
   connectLogs();
   connectPictures();
   connectResults();
   connectWorker(program);
-  if (new URLSearchParams(location.search).has("embed")) {
+  if (new URLSearchParams(singleFile?.search ?? location.search).has("embed")) {
     connectHost();
   } else {
     connectFiles();

@@ -7,12 +7,32 @@ const ROOT = "https://site.invalid/";
 const TYPES = { css: "text/css", gif: "image/gif", js: "text/javascript", json: "application/json", png: "image/png", svg: "image/svg+xml", wasm: "application/wasm" };
 /** @type {Record<string, RegExp>} The text before a reference, and the reference. */
 const REFERENCES = { css: /(url\("?)([^")]+)/g, js: /((?:from|import)\s*\(?")(\.[^"]+)/g };
+/** With one of these parameters, a URL names its own content. */
+const CONTENT_PARAMETERS = ["lesson", "practice", "assignment", "experiment", "screen"];
+const ADDRESS = location.href.replace(/[?#].*/, "");
+/** These URLs can change only their fragment, so the query follows a `#`. `Route` in the page has the same rule. */
+const HAS_QUERY_IN_FRAGMENT = /^(about|blob|data):/.test(ADDRESS);
 
 /** @type {Map<string, Uint8Array<ArrayBuffer>>} */
 const files = new Map();
 /** @type {Map<string, string | undefined>} */
 const urls = new Map();
 const decoder = new TextDecoder();
+
+const currentUrl = () => new URL(HAS_QUERY_IN_FRAGMENT ? location.hash.replace(/^#\?/, "?") : location.href, ROOT);
+
+/**
+ * This file's URL with another query and fragment.
+ * @param {string} search
+ * @param {string} hash
+ */
+const ownUrl = (search, hash) => ADDRESS + (HAS_QUERY_IN_FRAGMENT ? `#${search || "?"}` : search) + hash;
+
+/** The page of the site that the URL names, if any. */
+function requestedPage() {
+  const name = currentUrl().searchParams.get("page") ?? "";
+  return name.endsWith(".html") && files.has(name) ? name : undefined;
+}
 
 /** @param {string} text */
 function decodeBase85(text) {
@@ -91,7 +111,7 @@ function parsePage(path) {
       const { name, search, hash } = resolve(element.getAttribute(attribute) ?? "", path);
       if (!files.has(name)) continue;
       if (name.endsWith(".html")) {
-        element.setAttribute(attribute, location.href.replace(/[?#].*/, "") + (name === "index.html" ? search : `?page=${name}`) + hash);
+        element.setAttribute(attribute, ownUrl(name === "index.html" ? search : `?page=${name}`, hash));
       } else {
         element.setAttribute(attribute, urlOf(name) + hash);
         if (element.matches("a")) element.setAttribute("download", name.replace(/.*\//, ""));
@@ -117,7 +137,7 @@ async function show(page) {
   document.head.append(...page.head.children);
   await Promise.all(styles);
   document.body.replaceWith(page.body);
-  [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === location.hash)?.scrollIntoView();
+  [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === currentUrl().hash)?.scrollIntoView();
   for (const { attributes } of scripts) {
     // A parsed script does not run, but a copy does.
     const script = document.createElement("script");
@@ -126,22 +146,38 @@ async function show(page) {
   }
 }
 
-/** Opens the link with which the file was saved. A reload keeps whatever the user has done since. */
+/** Opens the link with which the file was saved, unless the URL names other content. */
 function goToStart() {
   const start = decodeURIComponent(document.getElementById("raftwerk-start")?.getAttribute("content") ?? "");
+  const { search, searchParams, hash } = currentUrl();
+  const hasContent = hash || requestedPage() || CONTENT_PARAMETERS.some((name) => searchParams.has(name));
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-  const isNew = (visit?.type ?? "navigate") === "navigate" && !location.search && !location.hash;
-  if (isNew && /^[?#]/.test(start)) history.replaceState(null, "", start);
+  // A reloaded tab keeps what the user has done since. A frame gets its first URL again when its host reloads.
+  const isReturning = window === top && (visit?.type ?? "navigate") !== "navigate";
+  if (hasContent || isReturning || !/^[?#]/.test(start)) return;
+  const saved = new URL(start, ROOT);
+  // Moodle adds embed=1 to any file that it frames. The page would take that as a request for a figure without storage.
+  const others = search.slice(1).split("&").filter((parameter) => parameter !== "embed=1");
+  const query = [saved.search.slice(1), ...others].filter(Boolean).join("&");
+  const url = ownUrl(query && `?${query}`, saved.hash);
+  try {
+    history.replaceState(null, "", url);
+  } catch {
+    location.replace(url);
+  }
 }
 
 addEventListener("DOMContentLoaded", async () => {
   try {
     const source = `<!doctype html>\n${document.documentElement.outerHTML}`;
     await unpack(document.getElementById("raftwerk-files")?.textContent ?? "");
-    Object.assign(globalThis, { singleFile: { source, urlOf, read } });
     goToStart();
-    const asked = new URLSearchParams(location.search).get("page") ?? "";
-    await show(parsePage(asked.endsWith(".html") && files.has(asked) ? asked : "index.html"));
+    Object.assign(globalThis, { singleFile: { source, search: currentUrl().search, urlOf, read } });
+    const page = requestedPage();
+    addEventListener("hashchange", () => {
+      if (location.hash.startsWith("#?") && requestedPage() !== page) location.reload();
+    });
+    await show(parsePage(page ?? "index.html"));
   } catch (error) {
     const lines = [
       ["en", "Raftwerk could not start. This file is damaged, or this viewer cannot run it. Download it again and open it in a current browser."],

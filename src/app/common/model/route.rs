@@ -192,10 +192,17 @@ pub struct Route {
     pub other: Parameters,
 }
 
+/// What precedes the query in a URL. A document from `srcdoc`, a blob or a data URL can change only its fragment, so its
+/// query is kept there. The loader of the single file has the same rule.
+pub fn query_mark(url: &str) -> &'static str {
+    if ["about:", "blob:", "data:"].iter().any(|scheme| url.starts_with(scheme)) { "#?" } else { "?" }
+}
+
 impl Route {
     /// Reads the query and the fragment of a URL.
     pub fn parse(url: &str) -> Self {
-        let (rest, fragment) = url.split_once('#').unwrap_or((url, ""));
+        let url = url.replacen(query_mark(url), "?", 1);
+        let (rest, fragment) = url.split_once('#').unwrap_or((&url, ""));
         let query = rest.split_once('?').map_or("", |(_, query)| query);
         let mut query = Parameters(form_urlencoded::parse(query.as_bytes()).into_owned().collect());
         let (screen, experiment) =
@@ -229,8 +236,8 @@ impl Route {
                 query.append_pair(&name, &value)
             };
         }
-        let part = |mark: char, text: &str| if text.is_empty() { String::new() } else { format!("{mark}{text}") };
-        format!("{site}{}{}", part('?', &query.finish()), part('#', &self.fragment))
+        let part = |mark: &str, text: &str| if text.is_empty() { String::new() } else { format!("{mark}{text}") };
+        format!("{site}{}{}", part(query_mark(site), &query.finish()), part("#", &self.fragment))
     }
 
     /// The same visitor's route to another subject.

@@ -1,7 +1,7 @@
 //! The targets of links within the page. They keep the visitor's language and the host's parameters.
 
 use super::browser;
-use crate::app::common::model::route::{Route, Subject};
+use crate::app::common::model::route::{Route, Subject, query_mark};
 use crate::app::common::view::wording::tongue;
 use gloo_utils::window;
 
@@ -20,7 +20,11 @@ pub fn shared(route: &Route) -> String {
 
 /// Another page of the site, such as `manual/guide.html#sharing`.
 pub fn of_page(path: &str) -> String {
-    if browser::single_file_site().is_some() { format!("?page={path}") } else { path.to_owned() }
+    if browser::single_file_site().is_none() {
+        return path.to_owned();
+    }
+    let address = browser::address();
+    format!("{address}{}page={path}", query_mark(&address))
 }
 
 /// The reading page of a lesson, or their `index`. The single file has none.

@@ -3,12 +3,13 @@
 use super::bridge::Bridge;
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::common::model::log_import::{Imported, LogRequest};
+use crate::app::common::model::route::Route;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use std::sync::LazyLock;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Storage, UrlSearchParams, Window};
+use web_sys::{Storage, Window};
 
 /// Storage, the workers and `www/boot.js`.
 #[derive(Clone, Copy, Debug, Default)]
@@ -132,7 +133,7 @@ pub fn shared_address() -> String {
 
 /// The value of a parameter in the address, if it is there.
 pub fn query(word: &str) -> Option<String> {
-    UrlSearchParams::new_with_str(&window().location().search().ok()?).ok()?.get(word)
+    Route::parse(&window().location().href().ok()?).query().get(word)
 }
 
 /// The language in which `boot.js` has begun.

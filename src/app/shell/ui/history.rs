@@ -35,9 +35,12 @@ pub fn intercept(event: &web_sys::MouseEvent) -> Option<String> {
         .ok()?
         .closest("#page a[href]:not([target], [download])")
         .ok()??;
-    let url = web_sys::Url::new_with_base(&link.get_attribute("href")?, &browser::address()).ok()?.href();
+    let (href, address) = (link.get_attribute("href")?, browser::address());
+    // The address of a blob or of `srcdoc` cannot be the base of a query.
+    let href = if href.starts_with('?') { format!("{address}{href}") } else { href };
+    let url = web_sys::Url::new_with_base(&href, &address).ok()?.href();
     let is_modified = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
-    if is_modified || event.default_prevented() || url.split(['?', '#']).next()? != browser::address() {
+    if is_modified || event.default_prevented() || url.split(['?', '#']).next()? != address {
         return None;
     }
     event.prevent_default();

@@ -1,8 +1,10 @@
 //! Offers a link as one HTML file, which contains all of Raftwerk and opens there.
 
 use crate::app::common::model::files::file_name;
+use crate::app::common::model::route::Route;
 use crate::app::common::ui::local_link::limitation;
 use crate::label;
+use crate::lesson::walkthrough::Walkthrough;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -11,7 +13,13 @@ use yew::prelude::*;
 extern "C" {
     /// See `www/bridge/download.js`.
     #[wasm_bindgen(js_name = saveSingleFile)]
-    fn save_single_file(name: &str, link: &str) -> js_sys::Promise;
+    fn save_single_file(name: &str, link: &str, title: &str, is_public: bool) -> js_sys::Promise;
+}
+
+/// The title of a link's content. Beside its editor, a walkthrough does not name the document.
+fn title(link: &str) -> String {
+    let walkthrough = Walkthrough::from_link(&Route::parse(link).fragment).ok().flatten();
+    walkthrough.map(|it| it.title).filter(|it| !it.is_empty()).unwrap_or_else(|| gloo_utils::document().title())
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -36,7 +44,8 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
         }
         state.set(Download::Running);
         let name = format!("{}.html", file_name(&gloo_utils::document().title()));
-        let (saved, state) = (JsFuture::from(save_single_file(&name, &target)), state.clone());
+        let saved = JsFuture::from(save_single_file(&name, &target, &title(&target), limitation(&target).is_none()));
+        let state = state.clone();
         spawn_local(async move { state.set(if saved.await.is_ok() { Download::Idle } else { Download::Failed }) });
     };
     html! {

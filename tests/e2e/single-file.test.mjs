@@ -42,7 +42,8 @@ async function saveElection(t) {
 
 test("a saved election opens offline at the same moment, and a reload keeps later work [quick]", async (t) => {
   const { file, link } = await saveElection(t);
-  const page = await visit(t, file, OFFLINE);
+  // Without `lessons`, a script writes to the storage before the file loads, and Chromium then sometimes loses it on reload.
+  const page = await visit(t, file, { ...OFFLINE, lessons: true });
   await page.locator(".node").first().waitFor();
   assert.equal(await moment(page), link);
   await act(page, 2, "Crash");

@@ -31,7 +31,6 @@ mod locale;
 mod narration;
 mod notices;
 mod page;
-mod released_labels;
 mod settings;
 mod shared;
 mod tables;

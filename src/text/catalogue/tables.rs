@@ -1,7 +1,7 @@
 //! Labels without arguments, collected once per language.
 
 use super::locale::{Locale, Localized};
-use super::{glossary, legend, released_labels, settings};
+use super::{glossary, legend, settings};
 use crate::text::{Marks, PageLabels, Signs, fluent};
 use std::sync::OnceLock;
 
@@ -15,7 +15,7 @@ pub struct Tables {
 pub fn tables(locale: Locale) -> &'static Tables {
     static TABLES: [OnceLock<Tables>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
     TABLES[fluent::index(locale.0)].get_or_init(|| Tables {
-        page: released_labels::page(locale),
+        page: PageLabels::translated(&|id| locale.label(id)),
         choices: settings::choices(locale),
         signs: legend::signs(locale),
         keys: legend::keys(locale),

@@ -9,16 +9,31 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use syn::visit::Visit;
 
+/// The modules of a crate, or else the module with this name.
+fn modules_named(name: &str) -> Vec<&str> {
+    match name {
+        "engine" => vec!["executor", "raft", "sim"],
+        "core" => include_str!("../crates/core/src/lib.rs")
+            .lines()
+            .filter_map(|line| line.strip_prefix("pub mod ")?.strip_suffix(';'))
+            .collect(),
+        module => vec![module],
+    }
+}
+
 /// Each module and the modules that it may import, from the table in ARCHITECTURE.md.
 fn allowed_imports() -> BTreeMap<&'static str, Vec<&'static str>> {
     let lines = include_str!("../ARCHITECTURE.md").lines().skip_while(|line| !line.starts_with("| Module |"));
     let rows = lines.skip(2).take_while(|line| line.starts_with('|'));
     rows.map(|row| {
         let cells: Vec<_> = row.split('|').map(str::trim).collect();
-        (cells[1].trim_matches('`'), cells[3].split(", ").collect())
+        (cells[1].trim_matches('`'), cells[3].split(", ").flat_map(modules_named).collect())
     })
     .collect()
 }
+
+/// The names that precede a module of the table in a path.
+const ROOTS: [&str; 5] = ["crate", "raftwerk", "raftwerk_core", "raftwerk_engine", "raftwerk_trace"];
 
 /// Crates that only components and entry points may use.
 const WEB: [&str; 11] = [
@@ -136,7 +151,7 @@ impl Paths {
 
     fn note(&mut self, segments: &[String], is_public: bool) {
         let mut at: Vec<String> = match segments.first().map(String::as_str) {
-            Some("crate" | "raftwerk") => Vec::new(),
+            Some(root) if ROOTS.contains(&root) => Vec::new(),
             Some("self") => self.here.clone(),
             Some("super") => self.here.clone(),
             Some(child) if self.children.contains(child) => [&self.here[..], &segments[..1]].concat(),
@@ -162,7 +177,8 @@ impl Paths {
     fn path(&mut self, segments: &[String]) {
         let Some(first) = segments.first().map(String::as_str) else { return };
         if segments.len() > 1
-            && (matches!(first, "crate" | "super" | "self" | "raftwerk")
+            && (matches!(first, "super" | "self")
+                || ROOTS.contains(&first)
                 || WEB.contains(&first)
                 || self.children.contains(first))
         {
@@ -447,6 +463,7 @@ fn a_planted_circle_is_seen() {
 #[test]
 fn a_planted_violation_is_seen() {
     let seen = |room: &str, here: &[&str], source: &str| !faults(room, here, source).is_empty();
+    assert!(seen("trace", &["trace", "read"], "use raftwerk_engine::sim::Sim;"));
     assert!(seen("executor", &["executor", "queue"], "use crate::raft::Log;"));
     assert!(seen("raft", &["raft", "log"], "use super::super::sim::Sim;"));
     assert!(seen("raft", &["raft", "log"], "fn f() { crate::sim::Sim::new(); }"));

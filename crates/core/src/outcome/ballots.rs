@@ -1,4 +1,6 @@
 //! Follows the votes of one term through a run, and says how the term ended.
+//!
+//! Scripted and random elections are classified alike.
 
 use crate::explain::{is_running, reach};
 use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Voters};

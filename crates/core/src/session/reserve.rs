@@ -1,4 +1,6 @@
 //! Adds a node to an open run.
+//!
+//! The node comes from the run's reserve. A run without a reserve is first replayed with one.
 
 use super::{ActError, Edit, Opening, Session};
 use crate::raft::ReplicaId;

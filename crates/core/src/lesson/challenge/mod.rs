@@ -3,6 +3,8 @@
 //! A challenge is a run of scheduled actions, so it works with any seed. The actions before `start_ms` set up the
 //! cluster. The later ones are either faults that happen to the student, or the solution. [`Challenge::judge`] looks only
 //! at the run, so any valid solution counts.
+//!
+//! The page, the generator and the grading of assignments therefore agree. A run's seed identifies the challenge's case.
 
 mod attempt;
 mod check;

@@ -1,4 +1,6 @@
 //! The steps of a course that are chapters of the story.
+//!
+//! The story is one lesson, in which a choice can lead to a run of its own.
 
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Guess, Stage};

@@ -1,4 +1,7 @@
 //! The cluster's clients, and how nodes serve their requests.
+//!
+//! These are not `RaftClient`s, which are replicas with their executors, as in Kafka. Their link ids start at 32, which
+//! users see as 101.
 
 mod client;
 mod message;

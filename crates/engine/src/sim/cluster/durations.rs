@@ -3,6 +3,9 @@
 //! A task changes its replica at one instant. What it wrote, applied or put into a snapshot then becomes work, in that
 //! order, and the end of each piece of work is an event. A run has [workloads](Workload) only once it has had a duration
 //! or a stall, so that other runs pay nothing for them.
+//!
+//! A replica learns only how much of its log is synced. `withholding` delays the messages that depend on the work, and
+//! each of those is then a step of its own.
 
 use super::workload::{Image, Workload};
 use super::{Member, Sim};

@@ -10,6 +10,8 @@
 //! tests each plan at its own time and skips it again.
 //!
 //! Holds always: a plan that waits comes after every command on record.
+//!
+//! Timeline marks cover the whole run, but event traces are kept only near the current position.
 
 use super::cluster::Sim;
 mod cached;

@@ -82,7 +82,7 @@ impl Page {
             Pane::Next | Pane::Rules | Pane::Sequence => true,
             _ => pane == self.protocol.pane,
         };
-        let contents = self.contents(&shows, Widths { diagram: diagram_rem, ..Widths::default() });
+        let contents = self.source().contents(&shows, Widths { diagram: diagram_rem, ..Widths::default() });
         let before = Transition::last(session).map(|last| last.before);
         Some(Panels {
             state: Rc::new(state_table(session, before.as_ref())),

@@ -20,6 +20,7 @@ mod lessons;
 mod page;
 mod practice;
 mod protocol_view;
+mod stage_sources;
 mod storage;
 mod text;
 mod views;

@@ -1,13 +1,13 @@
 //! The run of the first screen, which repeats an election and a write.
 
-use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::view::badges::{Badges, badges};
+use crate::app::stage::cluster::view::badges::{Badges, counted_votes, open_vote};
 use crate::app::stage::cluster::view::messages::Manner;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::playback::model::player::Time;
-use crate::app::stage::story::view::picture::simplify_scene;
+use crate::app::stage::story::view::badges::stored_value;
+use crate::app::stage::story::view::scene::Retelling;
 use crate::label;
-use crate::lesson::story::{Vocabulary, values};
+use crate::lesson::story::Vocabulary;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::Session;
@@ -24,8 +24,7 @@ pub struct Demo {
 }
 
 fn plain_scene(session: &Session) -> Scene {
-    let mut scene = Scene { client: None, ..scene(session) };
-    simplify_scene(&mut scene, session, Vocabulary::Roles);
+    let mut scene = Retelling::new(session, Vocabulary::Roles, None).scene(Scene { client: None, ..scene(session) });
     // The label of a confirmation would cover the stored values.
     scene.flights.retain(|it| it.manner != Manner::Answer || session.playhead_us() < WRITE_US);
     scene
@@ -60,9 +59,13 @@ impl Demo {
     }
 
     pub fn badges(&self) -> Vec<Badges> {
-        let sim = self.session.sim();
-        let value = |id| values(sim, id).last().map(|value| language().write(0, value));
-        sim.ids().zip(badges(&self.session, false)).map(|(id, it)| Badges { value: value(id), ..it }).collect()
+        let (session, sim) = (&self.session, self.session.sim());
+        let badges = |id| Badges {
+            vote: open_vote(sim, id),
+            value: stored_value(sim, id),
+            ..Badges::of_votes(session, counted_votes(session, id, false))
+        };
+        sim.ids().map(badges).collect()
     }
 
     pub fn caption(&self) -> String {

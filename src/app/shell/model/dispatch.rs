@@ -57,7 +57,8 @@ impl Page {
                 }
             }
             PageMsg::ReplayWithSafeguard => {
-                if let Some((session, safeguard)) = session.zip(offered_safeguard(self.context())) {
+                let offered = offered_safeguard(self.context(), self.source().controls());
+                if let Some((session, safeguard)) = session.zip(offered) {
                     self.begin_run(with_safeguard(&session.run(), safeguard), outside);
                     self.apply(Effect::Time(TimeMsg::PlayPause), outside);
                 }

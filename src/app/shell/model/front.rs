@@ -13,12 +13,15 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::protocol_view::model::url::{read_view, selection_parameter, view_parameters};
+use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::timeline::view::reigns::Reigns;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::lesson::{Lesson, Words};
 use crate::scenario::{Chapter, Record};
 use crate::session::Edit;
+use std::rc::Rc;
 
 impl Page {
     /// Handles a message. `words` is the length of the current narration.
@@ -103,16 +106,28 @@ impl Page {
         self.context().walkthrough()
     }
 
+    /// The text that describes the current moment.
+    #[must_use]
+    pub fn narration(&self) -> Option<Narration> {
+        self.source().narration()
+    }
+
+    /// The leaders over time. A lesson shows only the past, so that it does not reveal an answer.
+    #[must_use]
+    pub fn timeline(&self) -> Option<Rc<Reigns>> {
+        self.source().timeline().map(|timeline| timeline.reigns)
+    }
+
     /// How many messages in flight the user's filter leaves out of the scene.
     #[must_use]
     pub fn filtered_messages(&self) -> usize {
-        self.context().filtered_messages()
+        self.source().filtered_messages()
     }
 
     /// The messages that were delivered after a position, up to now.
     #[must_use]
     pub fn delivered_since(&self, position: u64) -> Vec<MessageId> {
-        self.context().delivered_since(position)
+        self.source().delivered_since(position)
     }
 
     /// The message that a key sends at this moment, if any.

@@ -15,6 +15,7 @@ pub mod places;
 pub mod projection;
 pub mod released;
 pub mod shortcuts;
+pub mod source;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod worker;

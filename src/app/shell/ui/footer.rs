@@ -6,6 +6,7 @@ use crate::app::shell::model::page::Page;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::ui::speed::Speed;
 use crate::app::stage::playback::ui::transport::{Transport, sign};
+use crate::app::stage::run::model::controls::Playback;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::label;
@@ -30,15 +31,12 @@ fn branches(page: &Page, on: &Callback<Effect>) -> Html {
 
 /// `clock` is the element into which each animation frame writes the time.
 pub fn footer(page: &Page, timeline: Html, clock: NodeRef, on_time: &Callback<TimeMsg>, on: &Callback<Effect>) -> Html {
-    let is_log = page.traced.is_some();
-    let is_playing =
-        page.traced.as_ref().map_or(page.time.is_going() && !page.context().holds_time(), |log| log.is_going());
-    let is_primary = !is_log && !page.context().holds_time() && !is_playing && !page.has_primary_action();
+    let Playback { is_playing, is_primary, is_adaptive } = page.source().playback();
     let is_protocol = page.look.is_close;
     html! {
         <footer class="playback">
             <Transport {is_playing} is_next={is_primary && !is_protocol} is_stepping={is_primary && is_protocol} on={on_time.clone()} />
-            <Speed pace={page.time.pace()} {is_log} on={on_time.clone()} />
+            <Speed pace={page.time.pace()} {is_adaptive} on={on_time.clone()} />
             <div class="track">
                 <span class="clock" role="timer" aria-label={label!("page-simulated-time")} ref={clock}></span>
                 { timeline }

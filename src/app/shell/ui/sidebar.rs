@@ -15,7 +15,7 @@ use crate::app::places::assignments::model::challenges::assigned;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
-use crate::app::stage::chapter::model::card::{card, title};
+use crate::app::stage::chapter::model::card::title;
 use crate::app::stage::chapter::ui::show_card;
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::narration::view::summary::Narration;
@@ -25,7 +25,6 @@ use crate::app::stage::run::ui::{PanelContext, back};
 use crate::app::stage::saved_runs;
 use crate::app::stage::saved_runs::model::current::Run;
 use crate::app::stage::saved_runs::ui::opening::{bad_link, opening};
-use crate::app::stage::story::model::story_card;
 use crate::app::stage::story::ui::folded_rules;
 use crate::label;
 use crate::session::Session;
@@ -50,7 +49,8 @@ pub fn has_drawer(page: &Page) -> bool {
 fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> {
     let context @ PanelContext { run, session, .. } = on.context(page)?;
     let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
-    if let Some(card) = story_card(run).or_else(|| card(run, narration)) {
+    let source = page.source();
+    if let Some(card) = source.card(narration) {
         let assignment = card.ended_challenge.as_ref().and_then(|lesson| assigned(lesson, &Browser));
         let card = if page.choices.is_projector { card.presented(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
@@ -59,7 +59,15 @@ fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> 
     let has_lesson = (browser::is_embedded() || page.choices.is_projector)
         && page.school.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
-    Some(summary::panel(&context, title(run, session), narration, definition, has_lesson, &on.narration))
+    Some(summary::panel(
+        &context,
+        source.controls(),
+        title(run, session),
+        narration,
+        definition,
+        has_lesson,
+        &on.narration,
+    ))
 }
 
 fn panel(page: &Page, on: &Callbacks) -> Option<Html> {

@@ -5,14 +5,17 @@ use crate::app::stage::narration::view::last_event::last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, narration, safeguard};
 use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::controls::Controls;
 use crate::session::Session;
 use crate::sim::{Command, What, client_number};
 use crate::text::Sentence;
 use crate::tr;
 
 /// The option with which the sandbox offers to replay a stalled run.
-pub fn offered_safeguard(run: RunContext<'_>) -> Option<Safeguard> {
-    run.session.filter(|_| run.is_sandbox() && !run.time.is_going() && run.viewer().is_none()).and_then(safeguard)
+pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safeguard> {
+    run.session
+        .filter(|_| run.is_sandbox() && !run.time.is_going() && controls.has_narration_buttons)
+        .and_then(safeguard)
 }
 
 /// Whether the last event was a drop or a client's request. The change before it would seem to be its result.

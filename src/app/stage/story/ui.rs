@@ -20,8 +20,8 @@ pub fn story_classes(run: RunContext<'_>) -> Classes {
     let Some(place) = run.story() else { return Classes::new() };
     classes!(
         "story",
-        run.precedes(Vocabulary::Roles).then_some("with-values"),
-        run.precedes(Vocabulary::Terms).then_some("before-terms"),
+        (place.clip.vocabulary < Vocabulary::Roles).then_some("with-values"),
+        (place.clip.vocabulary < Vocabulary::Terms).then_some("before-terms"),
         (place.chapter.activity == Activity::Summary).then_some("summary"),
     )
 }

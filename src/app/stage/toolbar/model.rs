@@ -5,7 +5,6 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool as Kind;
-use crate::lesson::story::Vocabulary;
 use crate::sim::Sim;
 
 const SANDBOX: [Kind; 5] = [Kind::Timeout, Kind::Write, Kind::Read, Kind::Crash, Kind::Partition];
@@ -18,7 +17,15 @@ pub struct ToolButton {
     pub effect: Effect,
 }
 
-fn button(kind: Kind, sim: &Sim) -> ToolButton {
+/// The actions that the toolbar offers.
+#[derive(Clone, Debug, Default)]
+pub struct Tools {
+    pub buttons: Vec<ToolButton>,
+    /// How to choose a target, or why an action was refused.
+    pub hint: Option<String>,
+}
+
+pub fn button(kind: Kind, sim: &Sim) -> ToolButton {
     let on_node = ToolbarMsg::Use(Tool::OnNode(kind));
     let (name, id, msg) = match kind {
         Kind::Timeout => ("timeout", "action-force-timeout", on_node),
@@ -45,10 +52,7 @@ fn button(kind: Kind, sim: &Sim) -> ToolButton {
 
 pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
     if let Some(attempt) = run.attempt() {
-        // Before terms, the story has no rule for two primaries that meet.
-        let forbids_healing = run.precedes(Vocabulary::Terms) && sim.groups().last() > 0;
-        let tools = attempt.challenge.tools.iter().filter(|&&kind| !(forbids_healing && kind == Kind::Partition));
-        return tools.map(|&kind| button(kind, sim)).collect();
+        return attempt.challenge.tools.iter().map(|&kind| button(kind, sim)).collect();
     }
     let add_node =
         ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };

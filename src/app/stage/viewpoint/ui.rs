@@ -17,11 +17,8 @@ pub fn reveal_switch(node: String, is_revealed: bool, on: &Callback<bool>) -> Ht
 }
 
 /// Takes the place of the toolbar, whose buttons would reveal the state of the cluster.
-pub fn viewpoint_bar(run: RunContext<'_>, on: &Callback<Effect>) -> Option<Html> {
-    let (session, Viewpoint { node, is_revealed }) = run.session.zip(run.look.viewpoint)?;
-    if run.story().is_some() {
-        return None;
-    }
+pub fn viewpoint_bar(run: RunContext<'_>, viewpoint: Viewpoint, on: &Callback<Effect>) -> Option<Html> {
+    let (session, Viewpoint { node, is_revealed }) = (run.session?, viewpoint);
     let name = wording::plain(session, &language().who(node));
     let reveal = on.reform(move |is_revealed| Effect::SeeAs(Some(Viewpoint { node, is_revealed })));
     Some(html! {

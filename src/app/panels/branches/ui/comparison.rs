@@ -4,19 +4,16 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::ui::viewport::Viewport;
-use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
-use crate::app::stage::node_table::view::columns::Room;
-use crate::app::stage::node_table::view::run::{Request, node_table};
+use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::comparison::Which;
 use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::story::view::picture::simplify_badges;
-use crate::app::stage::viewpoint::model::NodeView;
-use crate::app::stage::viewpoint::view::table::known_table;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::session::Session;
@@ -46,13 +43,14 @@ pub fn here(run: RunContext<'_>) -> Html {
     html! { if let Some(name) = name { <p class="heading"><b>{ name }</b></p> } }
 }
 
-/// The compared run's cluster view, and its node table if `table_rem` gives a width for that.
+/// The compared run's cluster view and node table.
 pub fn beside(
     run: RunContext<'_>,
     picture: &Viewport,
-    view: Option<&NodeView>,
+    badges: Vec<Badges>,
+    table: Option<NodeTable>,
+    controls: Controls,
     pointed: ReplicaSet,
-    table_rem: Option<f64>,
     tell: &Callback<Effect>,
 ) -> Html {
     let (Some(beside), Some(session)) = (run.beside, run.session) else { return html! {} };
@@ -60,27 +58,14 @@ pub fn beside(
     let put_away = tell.reform(|_: MouseEvent| Effect::Branches(FuturesMsg::Compare(None)));
     let difference = session
         .first_difference(beside.session())
-        .filter(|_| matches!(beside.which(), Which::Future(_)) && !beside.is_pair() && view.is_none());
-    let (scene, mut badges) = view.map_or_else(
-        || (beside.scene(), badges(beside.session(), false)),
-        |it| (&it.picture.scene, it.picture.badges.clone()),
-    );
-    if let Some(place) = run.story().filter(|_| view.is_none()) {
-        simplify_badges(&mut badges, beside.session(), place.clip.vocabulary);
-    }
+        .filter(|_| matches!(beside.which(), Which::Future(_)) && !beside.is_pair() && controls.has_first_difference);
     let stage = match &picture.floor {
         Some(floor) => html! {
-            <Stage names={Rc::from(session.names())} scene={Rc::new(scene.clone())} badges={Rc::from(badges)} floor={floor.clone()} motion={picture.motion.clone()}
+            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} badges={Rc::from(badges)} floor={floor.clone()} motion={picture.motion.clone()}
                 chosen={None::<Chosen>} pointed={pointed} on_press={Callback::noop()} />
         },
         None => html! { <svg class="stage" ref={picture.motion.stage()} /> },
     };
-    let table = table_rem.map(|width_rem| {
-        Rc::new(match view {
-            Some(view) => known_table(beside.session(), view.seen.node, Room { width_rem, is_large: false }, false),
-            None => node_table(beside.session(), &Request { width_rem, ..Request::default() }),
-        })
-    });
     html! {
         <section class="beside" aria-label={heading.clone()}>
             <p class="heading">
@@ -96,7 +81,7 @@ pub fn beside(
                 }
             </p>
             { stage }
-            if let Some(table) = table {
+            if let Some(table) = table.map(Rc::new) {
                 <div class="panel"><Table table={table.clone()} is_playing={run.is_moving} />{ legend(&table) }</div>
             }
         </section>

@@ -5,7 +5,7 @@ use crate::app::common::view::flights::{find, message_of};
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
-use crate::app::panels::inspector::view::event::{EventView, When, event_view, past_event};
+use crate::app::panels::inspector::view::event::{EventView, When, event_view};
 use crate::app::panels::inspector::view::replay::Transition;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Chosen;
@@ -14,7 +14,6 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel, Viewpoint};
 use crate::app::stage::run::model::subject_actions::Offer;
-use crate::app::stage::viewpoint::model::NodeView;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
@@ -132,7 +131,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
     Inspection { event: Some(event), ..card }
 }
 
-fn see_as(node: ReplicaId) -> Offer {
+pub fn see_as(node: ReplicaId) -> Offer {
     Offer::new(label!("viewpoint-enter"), Effect::SeeAs(Some(Viewpoint::of(node))))
 }
 
@@ -143,6 +142,18 @@ fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Chosen) -> Option<Off
     Some(Offer::new(label!("inspector-times-out", time = language().time(due.at_us)), Effect::Inspect(name)))
 }
 
+/// Whether an offer of the card makes a button with these commands redundant.
+fn covers(offer: &Offer, commands: &[Command]) -> bool {
+    let Effect::Perform(actions) = &offer.effect else { return false };
+    let ([action], &[command]) = (actions.as_slice(), commands) else { return false };
+    match (action.as_command(), command) {
+        // A card has one button for each of these, whichever client it describes.
+        (Some(Command::ClientRequest { .. }), Command::ClientRequest { .. })
+        | (Some(Command::SetRate { every_us: 0, .. }), Command::SetRate { every_us: 0, .. }) => true,
+        (offered, _) => offered == Some(command),
+    }
+}
+
 impl Inspection {
     /// Adds *More*, and the details if they are unfolded. They omit the card's own actions, and forbidden ones.
     fn with_details(mut self, run: RunContext<'_>, subject: Chosen, mut details: Details) -> Self {
@@ -150,8 +161,8 @@ impl Inspection {
         let is_whole = matches!(subject, Chosen::Link(..) | Chosen::Water);
         let toggle = if is_unfolded { LookMsg::Choose(Some(subject)) } else { LookMsg::Show(Panel::Details(subject)) };
         details.acts.retain(|button| {
-            self.primary.iter().chain(&self.actions).all(|offer| offer.text != button.text)
-                && !matches!(&button.does, Deed::Do(commands) if !run.allows(commands))
+            let Deed::Do(commands) = &button.does else { return true };
+            run.allows(commands) && !self.primary.iter().chain(&self.actions).any(|offer| covers(offer, commands))
         });
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
         details.conditions.take_if(|_| run.attempt().is_some());
@@ -189,20 +200,6 @@ impl Inspection {
         let last = last.filter(|last| !last.checks.is_empty())?;
         let title = label!("rules-by", node = wording::node(session, last.node?), event = session.begun());
         Some(Self { title, rules: applied_rules(session, &last.checks), ..Self::default() })
-    }
-
-    /// In the view of one node: what it knows of the selected node, or else the message that it has just handled.
-    pub fn of_node_view(run: RunContext<'_>, view: &NodeView) -> Option<Self> {
-        let session = run.session?;
-        if let Some(Chosen::Node(id)) = run.look.subject() {
-            let text = view.picture.scene.nodes.get(id.index())?.name.clone().into();
-            let view = (id != view.seen.node).then(|| see_as(id));
-            return Some(Self { title: wording::node(session, id), is_selected: true, text, view, ..Self::default() });
-        }
-        let last =
-            view.seen.events().last().filter(|it| it.received.is_some() && run.is_sandbox() && !run.is_moving)?;
-        let event = past_event(session, last.step).filter(|event| !event.rows.is_empty())?;
-        Some(Self { title: event.title.clone(), event: Some(EventView { reaction: None, ..event }), ..Self::default() })
     }
 
     /// The receiver and the keys of its variable in the node table, if that variable decides a pending delivery.

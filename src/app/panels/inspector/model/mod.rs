@@ -2,3 +2,4 @@
 
 pub mod card;
 pub mod details;
+pub mod node_view;

@@ -19,9 +19,6 @@ use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::panes::Pane;
-use crate::app::stage::story::view::picture::only_logs;
-use crate::app::stage::viewpoint::model::NodeView;
-use crate::app::stage::viewpoint::view::table::known_table;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::outcome::outcomes;
@@ -101,6 +98,7 @@ impl Contents {
         // The text of a chapter needs the column for itself, unless it asks for the rules.
         let has_card = run.school.course().is_some() || run.chapter().is_some() || run.question().is_some();
         let lists_rules = run.look.is_close && !is_playing && (!has_card || run.protocol.pane == Pane::Rules);
+        let has_votes = run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout]);
         Self {
             inspection: Inspection::of(run, last.as_ref().filter(|_| lists_rules)).map(Rc::new),
             previews: next
@@ -111,7 +109,7 @@ impl Contents {
                 .into(),
             next,
             table: shows(Pane::State)
-                .then(|| Rc::new(Self::table(run, session, before.filter(|_| !is_playing), widths.table))),
+                .then(|| Rc::new(run_table(run, session, before.filter(|_| !is_playing), widths.table, has_votes))),
             rules: has_rules.then(|| Rc::new(rules(session, last.as_ref()))),
             activity: Rc::new(sequence.as_ref().map(|it| Activity::of(session, it)).unwrap_or_default()),
             sequence,
@@ -120,39 +118,34 @@ impl Contents {
             forecasts: (is_forecast(Pane::Entries) && !is_playing).then(|| entries(session)),
         }
     }
+}
 
-    /// What remains in the view of one node.
-    pub fn of_node(run: RunContext<'_>, view: &NodeView, room: Room) -> Self {
-        let table = |session| Rc::new(known_table(session, view.seen.node, room, run.school.course().is_none()));
-        Self {
-            inspection: Inspection::of_node_view(run, view).map(Rc::new),
-            table: run.session.map(table),
-            ..Self::default()
-        }
-    }
-
-    fn table(run: RunContext<'_>, session: &Session, before: Option<&Sim>, room: Room) -> NodeTable {
-        let references = run.references().unwrap_or_default();
-        let (message, entry) = match run.protocol.selected() {
-            Some(Chosen::Message(name)) => (Some(name), None),
-            Some(Chosen::Entry(offset) | Chosen::EntryOn(_, offset)) => (None, Some(offset)),
-            _ => (None, None),
-        };
-        let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
-        let request = Request {
-            width_rem: room.width_rem,
-            is_large: room.is_large,
-            before,
-            has_all_variables: run.look.is_close,
-            prefers_logs: run.walkthrough().is_some(),
-            has_votes: run.school.course().is_none()
-                || run.attempt().is_some() && run.story().is_none() && run.allows_any(&[Tool::Timeout]),
-            variables: &references.variables,
-            offsets: &offsets,
-            browsed: run.protocol.first_entry,
-            message,
-        };
-        let table = node_table(session, &request);
-        if run.story().is_some() { only_logs(table, session.sim()) } else { table }
-    }
+/// The node table with the selection and the chapter's references. `has_votes` adds each node's term and vote.
+pub fn run_table(
+    run: RunContext<'_>,
+    session: &Session,
+    before: Option<&Sim>,
+    room: Room,
+    has_votes: bool,
+) -> NodeTable {
+    let references = run.references().unwrap_or_default();
+    let (message, entry) = match run.protocol.selected() {
+        Some(Chosen::Message(name)) => (Some(name), None),
+        Some(Chosen::Entry(offset) | Chosen::EntryOn(_, offset)) => (None, Some(offset)),
+        _ => (None, None),
+    };
+    let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
+    let request = Request {
+        width_rem: room.width_rem,
+        is_large: room.is_large,
+        before,
+        has_all_variables: run.look.is_close,
+        prefers_logs: run.walkthrough().is_some(),
+        has_votes,
+        variables: &references.variables,
+        offsets: &offsets,
+        browsed: run.protocol.first_entry,
+        message,
+    };
+    node_table(session, &request)
 }

@@ -19,6 +19,7 @@ use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::{Highlights, Table};
 use crate::app::stage::playback::ui::transport::sign;
 use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
 use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
@@ -55,6 +56,7 @@ pub struct PanelRequests {
 #[derive(Clone, Copy)]
 pub struct Panels<'a> {
     pub run: RunContext<'a>,
+    pub controls: Controls,
     pub arrangement: Arrangement,
     pub contents: &'a Contents,
     /// The message whose arrow is under the pointer.
@@ -142,7 +144,7 @@ impl Panels<'_> {
         let selectable: ReplicaSet = self
             .run
             .session
-            .filter(|_| self.run.viewer().is_none())
+            .filter(|_| self.controls.has_selectable_entries)
             .into_iter()
             .flat_map(|it| it.sim().ids())
             .collect();

@@ -10,14 +10,14 @@ use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::event::EventView;
 use crate::app::stage::cluster::view::badges::badges;
-use crate::app::stage::cluster::view::scene::{Scene, scene};
+use crate::app::stage::cluster::view::scene::{Node, Scene, blank_node, local_node, scene};
 use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::app::stage::viewpoint::view::picture::Picture;
 use crate::label;
 use crate::practice::{Election, Field, Kind, NodeState, Problem, Question};
-use crate::raft::{ReplicaSet, RoleKind};
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::sim::Sim;
 use std::rc::Rc;
@@ -80,19 +80,15 @@ impl Board {
         let (session, winners) =
             (session_at(&attempt.problem, 0, None), attempt.draft.value(Field::Winners, &attempt.problem));
         let selected: ReplicaSet = session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
-        let mut scene = Scene { client: None, ..scene(&session).at_rest() };
-        for node in scene.nodes.iter_mut().map(Rc::make_mut) {
-            let name = match node.role {
-                None => "practice-node-down",
-                _ if selected.contains(node.id) => "practice-node-selected",
-                _ => "practice-node",
-            };
-            (node.name, node.hint, node.term, node.votes) =
-                (label!(name, node = node.id.0 + 1), String::new(), 0, None);
-            if node.role.is_some() {
-                (node.role, node.word) = (Some(RoleKind::Follower), if selected.contains(node.id) { "✓" } else { "" });
+        let node = |id: ReplicaId| {
+            let named = |name| blank_node(&session, id, label!(name, node = id.0 + 1));
+            match session.sim().replica(id) {
+                None => Node { role: None, word: local_node(&session, id, true).word, ..named("practice-node-down") },
+                Some(_) if selected.contains(id) => Node { word: "✓", ..named("practice-node-selected") },
+                Some(_) => named("practice-node"),
             }
-        }
+        };
+        let scene = Scene::of_nodes(session.sim().ids().map(node).map(Rc::new).collect());
         Self {
             picture: Picture { scene, badges: Vec::new() },
             at_us: 0,

@@ -51,7 +51,7 @@ impl Visit {
     }
 
     fn event_names(&self) -> Vec<String> {
-        self.page.timeline_events().unwrap().into_iter().map(|event| event.name).collect()
+        self.page.source().events().unwrap().into_iter().map(|event| event.name).collect()
     }
 
     fn shown_votes(&self) -> Vec<Option<u8>> {
@@ -108,7 +108,7 @@ fn the_deciding_vote_can_be_changed_from_the_timeline() {
     let names =
         ["1 times out", "2 times out", "3 voted for 1", "4 voted for 2", "1 gets 3’s vote", "5 voted for 1", "1 wins"];
     assert_eq!(visit.event_names(), names);
-    let vote = visit.page.timeline_events().unwrap().remove(5);
+    let vote = visit.page.source().events().unwrap().remove(5);
     visit.send(Effect::InspectAt(vote.step, vote.subject.unwrap()));
     for action in ["Rewind", "Drop"] {
         visit.send(visit.inspection().actions.into_iter().find(|it| it.text == action).unwrap().effect);

@@ -23,11 +23,16 @@ fn replayed(stalled: &Session, expected: Safeguard) -> Session {
     while visit.page.session().is_none() {
         visit.send(PageMsg::Tick(50.0));
     }
-    assert_eq!(offered_safeguard(visit.page.context()), Some(expected), "{:?}", headline(stalled.sim(), None));
+    assert_eq!(
+        offered_safeguard(visit.page.context(), visit.page.source().controls()),
+        Some(expected),
+        "{:?}",
+        headline(stalled.sim(), None)
+    );
     visit.send(PageMsg::ReplayWithSafeguard);
     assert!(visit.page.time.is_going());
     visit.send(Effect::Time(TimeMsg::PlayPause));
-    assert_eq!(offered_safeguard(visit.page.context()), None);
+    assert_eq!(offered_safeguard(visit.page.context(), visit.page.source().controls()), None);
     let mut session = visit.page.session().unwrap().clone();
     run_for(&mut session, stalled.playhead_us() / 1_000_000);
     session

@@ -4,6 +4,7 @@ use super::tab::{BrowserTab, STORY};
 use crate::app::common::model::route::Screen;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
+use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::chapter::model::content::{Card, Verdict};
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -125,14 +126,17 @@ fn assert_shows_nothing_early(tab: &BrowserTab) {
     let (page, scene) = (tab.page(), tab.page().scene.as_ref().unwrap());
     let nodes = scene.nodes.iter().map(|it| format!("{} {} {} ", it.name, it.hint, it.word));
     let arrows = scene.flights.iter().map(|it| format!("{} {} ", it.says, it.label));
-    let events = page.timeline_events().unwrap().into_iter().map(|it| it.name);
+    let events = page.source().events().unwrap().into_iter().map(|it| it.name);
     let text = nodes
         .chain(arrows)
         .chain(events)
-        .chain(page.badges().into_iter().map(|it| it.tally))
+        .chain(page.source().badges(Side::Main).into_iter().map(|it| it.tally))
         .collect::<String>()
         .to_lowercase();
-    for (_, words) in FIRST_USES.into_iter().filter(|&(idea, _)| page.context().precedes(idea)) {
+    for (_, words) in FIRST_USES
+        .into_iter()
+        .filter(|&(idea, _)| page.context().story().is_some_and(|place| place.clip.vocabulary < idea))
+    {
         assert!(words.split(' ').all(|word| !text.contains(word)), "{}: {text}", chapter(tab));
     }
 }

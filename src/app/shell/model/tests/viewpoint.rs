@@ -3,6 +3,7 @@
 use super::tab::{BrowserTab, Random, run_link};
 use crate::app::panels::protocol_view::model::panels::Widths;
 use crate::app::shell::model::places::Place;
+use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::columns::Room;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
@@ -19,14 +20,22 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let tab = BrowserTab::open(&format!("?node={node}#{}", session.run().to_link()));
     let page = tab.page();
     assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
-    let contents = page.contents(&|_| true, Widths { table: Room { width_rem: 30.0, is_large: true }, diagram: 0.0 });
-    let events: Vec<_> = page.timeline_events().unwrap().into_iter().map(|it| (it.number, it.at_us, it.name)).collect();
+    let contents =
+        page.source().contents(&|_| true, Widths { table: Room { width_rem: 30.0, is_large: true }, diagram: 0.0 });
+    let events: Vec<_> = page.source().events().unwrap().into_iter().map(|it| (it.number, it.at_us, it.name)).collect();
     let card = contents
         .inspection
         .as_ref()
         .map(|it| (&it.title, &it.text, it.event.as_ref().map(|it| (&it.rows, &it.reaction))));
-    let parts: [&dyn std::fmt::Debug; 7] =
-        [&page.scene, &page.badges(), &page.narration(), &page.timeline(), &events, &contents.table, &card];
+    let parts: [&dyn std::fmt::Debug; 7] = [
+        &page.scene,
+        &page.source().badges(Side::Main),
+        &page.narration(),
+        &page.timeline(),
+        &events,
+        &contents.table,
+        &card,
+    ];
     parts.map(|it| format!("{it:?}")).into()
 }
 
@@ -122,7 +131,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
 #[test]
 fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
     let mut tab = BrowserTab::open(&format!("?node=2#{}", run_link(1)));
-    let count = |tab: &BrowserTab| tab.page().timeline_events().unwrap().last().map_or(0, |it| it.number);
+    let count = |tab: &BrowserTab| tab.page().source().events().unwrap().last().map_or(0, |it| it.number);
     let start = count(&tab);
     let moves = (1..=8)
         .map(|it| (TimeMsg::Step { is_event: false }, it))

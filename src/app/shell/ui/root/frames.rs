@@ -5,10 +5,12 @@ use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
 use crate::app::common::view::wording::{PRODUCT, language};
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
-use crate::app::stage::cluster::view::cargo::cargoes;
+use crate::app::stage::cluster::view::badges::are_captioned;
+use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Draws;
 use crate::app::stage::timeline;
@@ -39,8 +41,9 @@ impl Root {
         if !self.has_stale_panels || self.is_tick && self.app.page().is_moving() && is_recent() {
             return false;
         }
-        self.arrangement = self.app.page().arrangement(self.sizes.screen_rem());
-        self.contents = self.app.page().contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
+        let source = self.app.page().source();
+        self.arrangement = source.arrangement(self.sizes.screen_rem());
+        self.contents = source.contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
         (self.panels_ms, self.has_stale_panels) = (browser::now_ms(), false);
         true
     }
@@ -55,37 +58,32 @@ impl Root {
         self.has_stale_panels = true;
         self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
+        let source = self.app.page().source();
         let is_animated = !self.is_tick && !self.is_still();
-        let delivered = if is_animated { self.app.page().delivered_since(self.position) } else { Vec::new() };
+        let delivered = if is_animated { source.delivered_since(self.position) } else { Vec::new() };
         self.position = self.app.page().session().map_or(0, |session| session.begun());
         let at_us = self.app.page().playhead_us().unwrap_or(0);
-        let run = self
-            .app
-            .page()
-            .session()
-            .filter(|_| self.app.page().time.pace() != Pace::Fast || !self.app.page().is_moving());
-        self.main
-            .motion
-            .load(run.filter(|_| self.app.page().viewpoint.main.is_none()).map(cargoes).unwrap_or_default());
-        self.badges = self.app.page().badges().into();
+        let is_fast = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
+        self.main.motion.load(if is_fast { Cargoes::new() } else { source.cargoes() });
+        self.badges = source.badges(Side::Main).into();
         let badged =
             (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some() || badges.work.is_some());
         self.main.badged = badged.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
         self.main.motion.load_work(self.badges.iter().map(|badges| badges.work_us).collect());
-        self.main.is_captioned = self.app.page().viewpoint.main.is_some();
+        self.main.is_captioned = are_captioned(&self.badges);
         self.beside.is_captioned = self.main.is_captioned;
         self.main.show(scene, at_us, &delivered);
         if let Some(scene) = self.app.page().scene_beside() {
             self.beside.show(scene, at_us, &[]);
         }
-        let narration = self.app.page().narration().unwrap_or_default();
+        let narration = source.narration().unwrap_or_default();
         if *self.narration != narration {
             // The names under the pointer are others now.
             self.pointed = ReplicaSet::default();
             self.narration = Rc::new(narration);
         }
-        self.events = self.app.page().timeline_events().map(Rc::from);
-        self.timeline = self.app.page().timeline().unwrap_or_default();
+        self.events = source.events().map(Rc::from);
+        self.timeline = source.timeline().unwrap_or_default();
         let Some(session) = self.app.page().session() else { return };
         let lesson = self.app.page().school.course().map(|course| course.title().to_owned());
         let title = lesson.unwrap_or_else(|| plain(&session.base().title, 80));
@@ -137,10 +135,11 @@ impl Root {
             self.beside.motion.set_playing(goes_on);
             let shown_us = self.main.motion.glide(at_us, now_ms, !is_still && !goes_on);
             goes_on |= self.main.motion.draw(scene, floor, shown_us, now_ms, is_still) || shown_us != at_us;
-            let now = self.app.page().traced.as_ref().map_or_else(|| language().time(at_us), |traced| traced.now());
-            self.main
-                .motion
-                .draw_time(&now, timeline::ui::bar::at(&self.timeline, self.sizes.timeline, self.sizes.rem, shown_us));
+            let now = self.timeline.clock.clone().unwrap_or_else(|| language().time(at_us));
+            self.main.motion.draw_time(
+                &now,
+                timeline::ui::bar::at(&self.timeline.reigns, self.sizes.timeline, self.sizes.rem, shown_us),
+            );
         }
         if let (Some(beside), Some(scene), Some(floor)) =
             (&self.app.page().beside, self.app.page().scene_beside(), &self.beside.floor)

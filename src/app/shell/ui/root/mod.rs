@@ -32,8 +32,8 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::effect::{Draws, Effect};
 use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::timeline::view::events::TimelineEvent;
-use crate::app::stage::timeline::view::reigns::Reigns;
 use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
 use crate::text::Notice;
@@ -67,7 +67,7 @@ pub struct Root {
     /// The cluster view of the run that is being compared.
     beside: Viewport,
     narration: Rc<Narration>,
-    timeline: Rc<Reigns>,
+    timeline: Timeline,
     events: Option<Rc<[TimelineEvent]>>,
     badges: Rc<[Badges]>,
     arrangement: Arrangement,
@@ -119,7 +119,7 @@ impl Component for Root {
             main: Viewport::default(),
             beside: Viewport::default(),
             narration: Rc::default(),
-            timeline: Rc::default(),
+            timeline: Timeline::default(),
             events: None,
             badges: Rc::default(),
             arrangement: Arrangement::Simple(None),

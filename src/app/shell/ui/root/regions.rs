@@ -10,6 +10,7 @@ use crate::app::panels::protocol_view::ui::panels::Panels;
 use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::footer::footer;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::view::arrows::CROWDED;
@@ -21,7 +22,6 @@ use crate::app::stage::run::model::look::Asks;
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::ui::bar::TimeLine;
 use crate::app::stage::timeline::ui::events::EventStrip;
-use crate::app::stage::timeline::view::reigns::other_branches;
 use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::app::stage::viewpoint::ui::viewpoint_bar;
 use crate::scenario::plain;
@@ -36,15 +36,12 @@ const FEW_ROWS: usize = 3;
 
 impl Root {
     pub(super) fn toolbar(&self) -> Html {
-        if let Some(bar) = viewpoint_bar(self.app.page().context(), &self.on.effect) {
+        let (run, source) = (self.app.page().context(), self.app.page().source());
+        let controls = source.controls();
+        if let Some(bar) = controls.reveal_switch.and_then(|switch| viewpoint_bar(run, switch, &self.on.effect)) {
             return bar;
         }
-        toolbar(
-            self.app.page().context(),
-            self.app.page().scene.is_some(),
-            &self.on.effect,
-            &self.on.page.reform(PageMsg::SwitchProtocol),
-        )
+        toolbar(run, source.tools(), controls, &self.on.effect, &self.on.page.reform(PageMsg::SwitchProtocol))
     }
 
     pub(super) fn stage(&self) -> Html {
@@ -52,28 +49,29 @@ impl Root {
             return html! { <svg class="stage" ref={self.main.motion.stage()} /> };
         };
         let (run, send) = (self.app.page().context(), &self.on.effect);
-
+        let source = self.app.page().source();
         let session = self.app.page().session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
         let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
+        let compared_table = table_rem.and_then(|width_rem| source.compared_table(width_rem));
 
         html! {
             <>
-                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={self.app.page().filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
+                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={source.filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
                     badges={self.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 { comparison::here(run) }
-                { comparison::beside(run, &self.beside, self.app.page().viewpoint.beside.as_ref(), self.pointed, table_rem, send) }
+                { comparison::beside(run, &self.beside, source.badges(Side::Compared), compared_table, source.controls(), self.pointed, send) }
             </>
         }
     }
 
     pub(super) fn footer(&self) -> Html {
-        let (motion, log) = (&self.main.motion, self.app.page().traced.as_ref());
+        let (motion, controls) = (&self.main.motion, self.app.page().source().controls());
         let session = self.app.page().session();
         let now_us = session.map(|it| it.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let timeline = html! {
-            <TimeLine reigns={self.timeline.clone()} axis={log.map(|log| log.axis.clone())} {now_us}
-                branches={session.filter(|_| self.app.page().viewpoint.main.is_none()).map(other_branches).unwrap_or_default()} width={self.sizes.timeline} rem={self.sizes.rem}
+            <TimeLine reigns={self.timeline.reigns.clone()} axis={self.timeline.axis.clone()} {now_us}
+                branches={self.timeline.branches.clone()} width={self.sizes.timeline} rem={self.sizes.rem}
                 now={motion.now()} past={motion.past()} on_go={self.on.time.reform(TimeMsg::GoTo)} />
         };
         let timeline = html! {
@@ -81,8 +79,7 @@ impl Root {
                 if let Some(events) = &self.events {
                     <EventStrip events={events.clone()} position={self.position} on={self.on.effect.clone()} />
                 }
-                // The bar shows terms and leaders, which the story has yet to introduce.
-                if self.app.page().context().story().is_none() { { timeline } }
+                if controls.has_timeline_bar { { timeline } }
             </div>
         };
         footer(self.app.page(), timeline, motion.clock(), &self.on.time, &self.on.effect)
@@ -92,6 +89,7 @@ impl Root {
         let Self { arrangement, contents, sizes, on, .. } = self;
         Panels {
             run: self.app.page().context(),
+            controls: self.app.page().source().controls(),
             arrangement: *arrangement,
             contents,
             pointed: self.pointed_message,

@@ -4,9 +4,10 @@ use super::animation::FuseRefs;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::svg::{Press, hue, look, px};
 use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::Spot;
 use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
-use crate::app::stage::cluster::view::scene::Node as Data;
+use crate::app::stage::cluster::view::scene::{NO_TERM, Node as Data};
 use crate::app::stage::cluster::view::shapes::{bars, long, moved, shape, spark, text_width};
 use crate::label;
 use std::rc::Rc;
@@ -88,19 +89,22 @@ pub fn Node(props: &NodeProps) -> Html {
         badges.last_heard.as_ref().map(|_| "remote"),
     );
     let voted_for = vote.clone().map(|name| label!("node-voted-for", node = name));
+    let caption_text = badges.caption.map(Caption::text);
     let hints = [
         voted_for.as_ref(),
         Some(&node.hint),
         Some(&badges.tally),
-        badges.membership.as_ref(),
+        caption_text.as_ref(),
         badges.clock.as_ref(),
         badges.work.as_ref(),
         badges.value.as_ref(),
     ];
     let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
-    let plates = [Some(name).filter(|name| !name.is_empty() && **name != node.label), badges.clock.as_ref()];
-    let plates: Vec<&String> = plates.into_iter().flatten().collect();
+    let nameplate = Some(name).filter(|name| !name.is_empty() && **name != node.label);
+    let plates =
+        [nameplate.map(|name| ("nameplate", name)), badges.clock.as_ref().map(|rate| ("nameplate clock-rate", rate))];
+    let plates: Vec<_> = plates.into_iter().flatten().collect();
     let level =
         |level: usize| moved((0.0, -radius - 0.25 * rem - 1.1 * rem * f64::from(u8::try_from(level).unwrap_or(0))));
     let has_tally = node.votes.is_some() || !voters.is_empty();
@@ -110,12 +114,11 @@ pub fn Node(props: &NodeProps) -> Html {
     let word_length = (word_width > 1.7 * radius).then(|| px(1.7 * radius));
     // The caption says what has no room inside the node.
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
-    let is_implied = |it: &str| word_fits && (it == node.word || node.is_observer && it == label!("table-non-member"));
-    let membership =
-        badges.membership.as_deref().filter(|&it| has_word && !is_implied(it) || it == label!("viewpoint-you"));
+    let is_shown =
+        |caption: Caption| caption == Caption::You || has_word && !(word_fits && caption.is_implied_by(node));
     // Small nodes stand too close for the longest caption, and the lack of a time says the same.
-    let last_heard = badges.last_heard.as_ref().filter(|&it| has_word || *it != label!("viewpoint-never"));
-    let caption = membership.or(role);
+    let last_heard = badges.last_heard.filter(|&heard| has_word || heard != LastHeard::Never);
+    let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role);
     // A vote is the caption, or else it takes the place that a candidate has for its tally.
     let vote_caption = voted_for.as_deref().filter(|_| *has_margin && caption.is_none());
     let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none() && !has_tally);
@@ -147,16 +150,16 @@ pub fn Node(props: &NodeProps) -> Html {
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
             }
             if let Some(when) = last_heard {
-                <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.clone() }</text>
+                <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.text() }</text>
             }
             if let Some(value) = &badges.value {
                 { value_box(value, spot, rem, *is_apex) }
             }
-            if node.term > 0 {
+            if node.term != NO_TERM {
                 <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
             }
-            { for plates.iter().enumerate().map(|(index, text)| html! {
-                <g class={if badges.clock.as_ref() == Some(*text) { "nameplate clock-rate" } else { "nameplate" }} transform={level(index)}>
+            { for plates.iter().enumerate().map(|(index, &(class, text))| html! {
+                <g {class} transform={level(index)}>
                     { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, false) }
                 </g>
             }) }

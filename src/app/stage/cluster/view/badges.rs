@@ -1,13 +1,13 @@
 //! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, its clock rate,
 //! its membership and its work.
 
+use super::captions::{Caption, LastHeard, membership};
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, What};
-use crate::text::Words;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Badges {
@@ -19,14 +19,14 @@ pub struct Badges {
     pub vote: Option<ReplicaId>,
     /// The rate of its clock, unless that is normal.
     pub clock: Option<String>,
-    /// Its part in the configuration, unless it is an ordinary voter.
-    pub membership: Option<String>,
+    /// `None` for an ordinary voter.
+    pub caption: Option<Caption>,
     /// Its work and its queue, or that its disk is stalled.
     pub work: Option<String>,
     /// When that work began and will end, in global microseconds.
     pub work_us: Option<(u64, u64)>,
     /// In the view of another node: when that node last heard from this one.
-    pub last_heard: Option<String>,
+    pub last_heard: Option<LastHeard>,
     /// In the story: the value that it stores.
     pub value: Option<String>,
 }
@@ -39,18 +39,9 @@ impl Badges {
     }
 }
 
-/// A node's part in the cluster's configuration; `None` for an ordinary voter.
-pub fn membership(sim: &Sim, words: &Words, id: ReplicaId) -> Option<String> {
-    let informed = sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
-    Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
-        Some([true, true]) => label!("table-voter-both"),
-        Some([true, false]) => label!("table-voter-old"),
-        Some([false, true]) => label!("table-voter-new"),
-        _ if sim.is_voter(id) => return None,
-        _ if words.pulls => label!("table-observer"),
-        _ if informed.is_some_and(|it| it.learners().contains(id)) => label!("table-learner"),
-        _ => label!("table-non-member"),
-    })
+/// Whether every node has a caption, so that the layout has to leave room for them.
+pub fn are_captioned(badges: &[Badges]) -> bool {
+    !badges.is_empty() && badges.iter().all(|node| node.caption == Some(Caption::You) || node.last_heard.is_some())
 }
 
 fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
@@ -83,25 +74,29 @@ fn winning_votes(session: &Session, leader: ReplicaId) -> ReplicaSet {
     if is_exact { votes } else { ReplicaSet::default() }
 }
 
-fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
+/// The other node that a node has voted for, while that term has no leader.
+pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let own = sim.replica(id)?.status();
     let knows_leader = |other| sim.status(other).is_some_and(|it| it.epoch >= own.epoch && it.leader.is_some());
     own.voted.filter(|&other| other != id && own.leader.is_none() && !sim.ids().any(knows_leader))
 }
 
-/// The badges of each node, by id. With `keeps_tally`, a leader shows its tally after the election too.
+/// The votes that a node has counted. With `keeps_tally`, a leader shows them after the election too.
+pub fn counted_votes(session: &Session, id: ReplicaId, keeps_tally: bool) -> ReplicaSet {
+    let is_leader = || session.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader);
+    match session.sim().votes(id) {
+        Some(_) if becomes(session.last_step(), id, RoleKind::Leader) || keeps_tally && is_leader() => {
+            winning_votes(session, id)
+        }
+        Some(votes) => votes.granted.intersection(votes.voters.all()),
+        None => ReplicaSet::default(),
+    }
+}
+
+/// All the badges of each node, by id.
 pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
-    let is_leader = |id: ReplicaId| sim.status(id).is_some_and(|status| status.role == RoleKind::Leader);
     let badges = |id: ReplicaId| {
-        let votes = match sim.votes(id) {
-            Some(_) if becomes(session.last_step(), id, RoleKind::Leader) || keeps_tally && is_leader(id) => {
-                winning_votes(session, id)
-            }
-            Some(votes) => votes.granted.intersection(votes.voters.all()),
-            None => ReplicaSet::default(),
-        };
-
         let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
         let state = sim.node_work(id, session.playhead_us());
         Badges {
@@ -110,8 +105,8 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
             work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
 
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
-            membership: membership(sim, wording::words(session), id),
-            ..Badges::of_votes(session, votes)
+            caption: membership(sim, wording::words(session), id),
+            ..Badges::of_votes(session, counted_votes(session, id, keeps_tally))
         }
     };
     sim.ids().map(badges).collect()

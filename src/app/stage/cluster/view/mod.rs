@@ -2,6 +2,7 @@
 
 pub mod arrows;
 pub mod badges;
+pub mod captions;
 pub mod cargo;
 pub mod layout;
 pub mod messages;

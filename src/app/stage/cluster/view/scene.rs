@@ -15,6 +15,9 @@ use std::rc::Rc;
 
 /// The most entries that a log shows under a node.
 pub const LOG_PLACES: usize = 6;
+/// The term of a node or a message that is drawn without one, as before the first election. The released fields
+/// cannot become optional. Only drawing code may test for it.
+pub(crate) const NO_TERM: u32 = 0;
 /// The longest name, in letters, that a node shows instead of its number.
 const SHORT_NAME: usize = 4;
 /// How many of the newest entries of a log are searched for the highest value written.
@@ -92,6 +95,20 @@ pub struct Node {
 }
 
 impl Scene {
+    /// A scene with nothing but these voters.
+    pub(crate) const fn of_nodes(nodes: Vec<Rc<Node>>) -> Self {
+        Self {
+            nodes,
+            observers: 0,
+            flights: Vec::new(),
+            groups: Vec::new(),
+            links: Vec::new(),
+            lists: Vec::new(),
+            client: None,
+            altered: String::new(),
+        }
+    }
+
     /// The scene without the messages of the hidden kinds.
     #[must_use]
     pub fn without(mut self, hidden: Kinds) -> Self {
@@ -203,9 +220,29 @@ fn hint(session: &Session, id: ReplicaId, timer: Option<Fuse>) -> String {
 }
 
 /// The text in a node: its number, or its name if that is short.
-pub(crate) fn node_label(session: &Session, id: ReplicaId) -> String {
+fn node_label(session: &Session, id: ReplicaId) -> String {
     let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME).contains(&name.chars().count()));
     short.cloned().unwrap_or_else(|| id.to_string())
+}
+
+/// A node that shows nothing of its state. `name` is its accessible name.
+pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node {
+    Node {
+        id,
+        label: node_label(session, id),
+        name,
+        hint: String::new(),
+        role: Some(RoleKind::Follower),
+        word: "",
+        is_observer: false,
+        is_paused: false,
+        is_broken: false,
+        term: NO_TERM,
+        term_word: wording::words(session).epoch,
+        fuse: None,
+        votes: None,
+        log: Strip::default(),
+    }
 }
 
 fn node(session: &Session, id: ReplicaId) -> Node {

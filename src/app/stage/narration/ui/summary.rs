@@ -8,6 +8,7 @@ use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::Narration as Data;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
@@ -121,24 +122,24 @@ pub enum NarrationRequest {
 /// `explained` defines the term that the user selected. `has_lesson` offers the way back to a paused lesson.
 pub fn panel(
     &PanelContext { run, session, send, on_sentence }: &PanelContext<'_>,
+    controls: Controls,
     title: String,
     narration: &Rc<Data>,
     explained: Option<String>,
     has_lesson: bool,
     on_request: &Callback<NarrationRequest>,
 ) -> Html {
-    let shows_cluster = run.viewer().is_none();
-    let undo = run.to_undo().filter(|_| shows_cluster).map(|edit| match edit {
+    let has_buttons = controls.has_narration_buttons;
+    let undo = run.to_undo().filter(|_| has_buttons).map(|edit| match edit {
         Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 
-    let invites =
-        shows_cluster && !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
+    let invites = has_buttons && !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
     html! {
         <Narration {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
-            is_going={run.time.is_going()} {explained} is_start={shows_cluster && run.is_at_start()} has_past={shows_cluster && session.position() > 0} {undo} {has_lesson}
-            safeguard={offered_safeguard(run)}
+            is_going={run.time.is_going()} {explained} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
+            safeguard={offered_safeguard(run, controls)}
             on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
     }
 }

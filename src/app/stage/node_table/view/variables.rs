@@ -2,7 +2,7 @@
 
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::cluster::view::badges::membership;
+use crate::app::stage::cluster::view::captions::{Caption, membership};
 use crate::label;
 use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, RoleKind, Value};
 use crate::session::Session;
@@ -99,7 +99,8 @@ impl Reader<'_> {
         if now.voters().both().is_none() && now.ids().all(|id| now.is_voter(id)) {
             return None;
         }
-        let name = |sim: &Sim, id| Some(membership(sim, words, id).unwrap_or_else(|| label!("table-voter")));
+        let name =
+            |sim: &Sim, id| Some(membership(sim, words, id).map_or_else(|| label!("table-voter"), Caption::text));
         Some(self.read(label!("table-membership"), name))
     }
 

@@ -39,10 +39,6 @@ fn open(session: &Session, which: Which) -> Option<Session> {
 }
 
 impl Beside {
-    pub(crate) const fn scene_mut(&mut self) -> &mut Scene {
-        &mut self.scene
-    }
-
     /// Lays something beside a run; `None` if it cannot begin.
     #[must_use]
     pub fn new(session: &Session, which: Which) -> Option<Self> {
@@ -93,6 +89,23 @@ impl Beside {
 
     /// Takes the other run to a time, as far as that is quickly done; the rest follows with the next calls.
     pub fn follow(&mut self, at_us: u64) {
+        self.advance(at_us);
+        self.scene = self.cluster_scene();
+    }
+
+    /// Builds the scene of its whole cluster.
+    pub(crate) fn cluster_scene(&self) -> Scene {
+        let mut scene = scene(&self.session);
+        scene.client.take_if(|_| self.is_pair);
+        scene
+    }
+
+    pub(crate) fn set_scene(&mut self, scene: Scene) {
+        self.scene = scene;
+    }
+
+    /// Like [`follow`](Self::follow), but leaves the scene to the caller.
+    pub(crate) fn advance(&mut self, at_us: u64) {
         let other = &mut self.session;
         if at_us < other.playhead_us() || other.has_future() {
             other.seek_time(at_us);
@@ -105,8 +118,6 @@ impl Beside {
         }
         self.is_behind = is_due(other) && !other.is_full();
         other.set_playhead(at_us);
-        self.scene = scene(other);
-        self.scene.client.take_if(|_| self.is_pair);
     }
 
     /// After something was done in the run on the page, the other protocol's run has the same done to it.

@@ -5,18 +5,16 @@ use super::course::School;
 use super::look::Look;
 use super::panes::ProtocolView;
 use super::tools::Toolbar;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::Time;
 use crate::label;
 use crate::lesson::StoryPlace;
 use crate::lesson::challenge::{Attempt, Tool};
-use crate::lesson::story::Vocabulary;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::{Edit, Session};
-use crate::sim::{Action, What};
+use crate::sim::Action;
 
 #[derive(Clone, Copy)]
 pub struct RunContext<'a> {
@@ -44,11 +42,6 @@ impl<'a> RunContext<'a> {
     /// The place in the story, if that is on the stage.
     pub(crate) fn story(&self) -> Option<StoryPlace<'a>> {
         self.session.and(self.school.course())?.story()
-    }
-
-    /// Whether the story is on the stage, and has yet to introduce this idea.
-    pub(crate) fn precedes(&self, idea: Vocabulary) -> bool {
-        self.story().is_some_and(|place| place.clip.vocabulary < idea)
     }
 
     /// The edit that *Undo* would revert.
@@ -106,23 +99,8 @@ impl<'a> RunContext<'a> {
         references.entries.iter().filter_map(|number| number.checked_sub(wording::words(session).first)).collect()
     }
 
-    /// How many messages in flight the user's filter leaves out of the scene.
-    #[must_use]
-    pub fn filtered_messages(&self) -> usize {
-        let flights =
-            self.session.filter(|_| self.viewer().is_none()).into_iter().flat_map(|session| session.sim().flights());
-        flights.filter(|(_, flight)| self.look.hidden.has(flight.message.summary().traffic() as usize)).count()
-    }
-
-    /// The messages that were delivered after a position, up to now.
-    #[must_use]
-    pub fn delivered_since(&self, position: u64) -> Vec<MessageId> {
-        let Some(session) = self.session.filter(|_| self.viewer().is_none()) else { return Vec::new() };
-        let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
-        let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
-            What::Delivered { from, number, .. } => Some((from, event.replica, number)),
-            _ => None,
-        });
-        delivered.collect()
+    /// Whether the current chapter is about the votes that elected a leader.
+    pub(crate) fn refers_to_votes(&self) -> bool {
+        self.references().is_some_and(|references| references.has_votes)
     }
 }

@@ -204,6 +204,11 @@ impl Look {
         RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel).map_or(self.unnamed, |&(_, overlay)| overlay)
     }
 
+    /// Whether the open panel sets up a new run.
+    pub(crate) const fn is_setting_up(&self) -> bool {
+        self.panel.is_new()
+    }
+
     /// The subject of the inspector, whether or not *More* is unfolded.
     pub(crate) const fn subject(&self) -> Option<Chosen> {
         match (self.chosen, self.panel) {

@@ -5,6 +5,7 @@ pub mod branch_message;
 pub mod comparison;
 pub mod context;
 pub mod control;
+pub mod controls;
 pub mod course;
 pub mod effect;
 pub mod goal;

@@ -6,7 +6,6 @@ use super::tools::Tool;
 use crate::app::common::view::wording;
 use crate::label;
 use crate::lesson::challenge::Tool as Kind;
-use crate::lesson::story::Vocabulary;
 
 impl<'a> RunContext<'a> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
@@ -34,7 +33,6 @@ impl<'a> RunContext<'a> {
     pub(crate) fn toolbar_hint(&self) -> Option<String> {
         let (toolbar, session) = (&self.toolbar, self.session.filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
-            _ if self.precedes(Vocabulary::Roles) => label!("story-select-server"),
             Tool::OnNode(Kind::Timeout) => label!("toolbar-hint-timeout"),
             Tool::OnNode(_) => label!("toolbar-hint-node"),
             Tool::Write => label!("toolbar-hint-write"),

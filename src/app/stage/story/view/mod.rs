@@ -1,5 +1,7 @@
 //! Projections of a run in the words of the story.
 
+pub mod badges;
 pub mod events;
-pub mod picture;
 pub mod protocol;
+pub mod scene;
+pub mod table;

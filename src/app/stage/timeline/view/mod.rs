@@ -1,4 +1,5 @@
 //! Projections of the run.
 
+pub mod content;
 pub mod events;
 pub mod reigns;

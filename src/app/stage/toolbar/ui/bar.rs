@@ -6,16 +6,16 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::app::stage::run::model::tools::ToolbarMsg;
-use crate::app::stage::toolbar::model::{ToolButton, buttons};
+use crate::app::stage::toolbar::model::{ToolButton, Tools};
 use crate::label;
 use crate::raft::Family;
-use crate::session::Session;
 use yew::prelude::*;
 
-fn actions(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> Html {
+fn actions(run: RunContext<'_>, buttons: Vec<ToolButton>, on: &Callback<Effect>) -> Html {
     let button = |ToolButton { name, text, effect }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         // As on the stage, a click leaves no focus behind, so that Space still plays.
@@ -32,7 +32,7 @@ fn actions(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> Htm
     };
     html! {
         <div class={classes!("tools", run.attempt().is_none().then_some("foldable"))} role="group" aria-label={label!("details-actions")}>
-            { for buttons(run, session.sim()).into_iter().map(button) }
+            { for buttons.into_iter().map(button) }
         </div>
     }
 }
@@ -53,17 +53,23 @@ fn views(run: RunContext<'_>, on: &Callback<Effect>) -> Vec<SwitchOption> {
     vec![option(label!("view-simple"), false), option(label!("view-protocol"), true)]
 }
 
-pub fn toolbar(run: RunContext<'_>, has_scene: bool, on: &Callback<Effect>, on_protocol: &Callback<Family>) -> Html {
+pub fn toolbar(
+    run: RunContext<'_>,
+    Tools { buttons, hint }: Tools,
+    controls: Controls,
+    on: &Callback<Effect>,
+    on_protocol: &Callback<Family>,
+) -> Html {
     let session = run.session.filter(|_| run.offers_actions());
-    let has_switches = !browser::is_embedded() && has_scene && !run.look.panel.is_new() && run.story().is_none();
+    let has_switches = !browser::is_embedded() && controls.has_view_switches;
     let switches = [(label!("switch-protocol"), protocols(run, on_protocol)), (label!("switch-view"), views(run, on))];
     let switches: Vec<_> = switches.into_iter().filter(|(_, options)| has_switches && !options.is_empty()).collect();
     let select = Callback::from(|option: Callback<()>| option.emit(()));
-    let (hint, tool) = (run.toolbar_hint(), run.toolbar.tool());
+    let tool = run.toolbar.tool();
     html! {
         <div class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"))}>
             if let Some(session) = session {
-                { actions(run, session, on) }
+                { actions(run, buttons, on) }
                 if run.attempt().is_none() {
                     { setup(run, session, &switches, on) }
                 }

@@ -5,8 +5,9 @@ use crate::app::common::view::rpc::{Namer, describe};
 use crate::app::common::view::wording;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::messages::{Flight, flight};
-use crate::app::stage::cluster::view::scene::{Client, Node, Scene, Strip, local_node, node_label};
+use crate::app::stage::cluster::view::scene::{Client, Node, Scene, blank_node, local_node};
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::executor::NEVER;
 use crate::label;
@@ -32,18 +33,12 @@ fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     })
 }
 
-fn ago(elapsed_us: u64) -> String {
-    match elapsed_us / 100_000 {
-        0 => label!("viewpoint-just-now"),
-        tenths => label!("viewpoint-ago", seconds = format!("{}.{}", tenths / 10, tenths % 10)),
-    }
-}
-
 /// Another node, drawn from the last message that it sent and the time at which that arrived.
 fn other_node(session: &Session, id: ReplicaId, heard: Option<(MessageSummary<AnyKind>, u64)>) -> (Node, Badges) {
     let (words, name) = (wording::words(session), wording::node(session, id));
-    let when =
-        heard.map_or_else(|| label!("viewpoint-never"), |(_, at_us)| ago(session.playhead_us().saturating_sub(at_us)));
+    let last_heard =
+        heard.map_or(LastHeard::Never, |(_, at_us)| LastHeard::after(session.playhead_us().saturating_sub(at_us)));
+    let when = last_heard.text();
     let word = heard
         .and_then(|(message, _)| claimed_role(&message))
         .map_or("", |role| language().condition(words, Some(role), None));
@@ -55,23 +50,7 @@ fn other_node(session: &Session, id: ReplicaId, heard: Option<(MessageSummary<An
             message = Namer::without_history(session).summary((id, id, 0), &message).line()
         );
     }
-    let node = Node {
-        id,
-        label: node_label(session, id),
-        name,
-        hint: String::new(),
-        role: Some(RoleKind::Follower),
-        word,
-        is_observer: false,
-        is_paused: false,
-        is_broken: false,
-        term: 0,
-        term_word: words.epoch,
-        fuse: None,
-        votes: None,
-        log: Strip::default(),
-    };
-    (node, Badges { last_heard: Some(when), ..Badges::default() })
+    (Node { word, ..blank_node(session, id, name) }, Badges { last_heard: Some(last_heard), ..Badges::default() })
 }
 
 fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
@@ -79,7 +58,7 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     let mut node = local_node(session, id, tally.is_none_or(|it| it.voters.contains(id)));
     node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
     let votes = tally.filter(|_| node.votes.is_some()).map(|it| it.granted.intersection(it.voters.all()));
-    (node, Badges { membership: Some(label!("viewpoint-you")), ..Badges::of_votes(session, votes.unwrap_or_default()) })
+    (node, Badges { caption: Some(Caption::You), ..Badges::of_votes(session, votes.unwrap_or_default()) })
 }
 
 /// A received message is drawn up to the node. A sent one stops halfway, because the node cannot know whether it arrives.
@@ -139,16 +118,7 @@ impl Picture {
             waits: false,
             is_unsure: false,
         });
-        let scene = Scene {
-            nodes,
-            observers: 0,
-            flights,
-            groups: Vec::new(),
-            links: Vec::new(),
-            lists: Vec::new(),
-            client,
-            altered: wording::altered(session).0,
-        };
+        let scene = Scene { flights, client, altered: wording::altered(session).0, ..Scene::of_nodes(nodes) };
         Self { scene, badges }
     }
 }

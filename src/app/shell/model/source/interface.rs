@@ -1,0 +1,94 @@
+//! What a source provides to the regions of the stage.
+
+use crate::app::common::view::rpc::MessageId;
+use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::stage::chapter::model::content::Card;
+use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::narration::view::summary::Narration;
+use crate::app::stage::node_table::view::table::NodeTable;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::controls::{Controls, Playback};
+use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::timeline::view::content::Timeline;
+use crate::app::stage::timeline::view::events::TimelineEvent;
+use crate::app::stage::toolbar::model::Tools;
+use crate::session::Session;
+
+/// One of the two runs that the stage can show side by side.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    Main,
+    Compared,
+}
+
+impl Side {
+    pub fn session(self, run: RunContext<'_>) -> Option<&Session> {
+        match self {
+            Self::Main => run.session,
+            Self::Compared => Some(run.beside?.session()),
+        }
+    }
+}
+
+/// The content of the stage at the current moment. Every default is empty.
+pub trait Source {
+    /// Builds the content of a cluster view. The page keeps it until the next change.
+    fn scene(&self, side: Side) -> Option<Scene>;
+
+    /// The marks on the nodes, by node id.
+    fn badges(&self, _side: Side) -> Vec<Badges> {
+        Vec::new()
+    }
+
+    /// The entries that travel with the messages in flight.
+    fn cargoes(&self) -> Cargoes {
+        Cargoes::new()
+    }
+
+    /// The messages that were delivered after a position, whose arrival is to be animated.
+    fn delivered_since(&self, _position: u64) -> Vec<MessageId> {
+        Vec::new()
+    }
+
+    /// How many messages in flight the user's filter leaves out of the scene.
+    fn filtered_messages(&self) -> usize {
+        0
+    }
+
+    /// The arrangement of the panels on a screen of this size, in rem.
+    fn arrangement(&self, screen: (f64, f64)) -> Arrangement;
+
+    /// The node table, the inspector and the other visible panels.
+    fn contents(&self, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents;
+
+    /// The node table of the compared run.
+    fn compared_table(&self, _width_rem: f64) -> Option<NodeTable> {
+        None
+    }
+
+    fn narration(&self) -> Option<Narration>;
+
+    /// The chapter that replaces the narration, and may quote it.
+    fn card(&self, _narration: &Narration) -> Option<Card> {
+        None
+    }
+
+    fn timeline(&self) -> Option<Timeline>;
+
+    /// The events above the timeline; `None` if it has no row for them.
+    fn events(&self) -> Option<Vec<TimelineEvent>> {
+        None
+    }
+
+    /// The actions of the toolbar.
+    fn tools(&self) -> Tools {
+        Tools::default()
+    }
+
+    fn controls(&self) -> Controls;
+
+    fn playback(&self) -> Playback;
+}

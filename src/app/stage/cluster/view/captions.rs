@@ -1,0 +1,78 @@
+//! The captions of a node. They become text only when they are drawn.
+
+use super::scene::Node;
+use crate::label;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::sim::Sim;
+use crate::text::Words;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Caption {
+    OldAndNewVoter,
+    OldVoter,
+    NewVoter,
+    Observer,
+    Learner,
+    NonMember,
+    /// The node through which the run is seen.
+    You,
+}
+
+impl Caption {
+    pub fn text(self) -> String {
+        match self {
+            Self::OldAndNewVoter => label!("table-voter-both"),
+            Self::OldVoter => label!("table-voter-old"),
+            Self::NewVoter => label!("table-voter-new"),
+            Self::Observer => label!("table-observer"),
+            Self::Learner => label!("table-learner"),
+            Self::NonMember => label!("table-non-member"),
+            Self::You => label!("viewpoint-you"),
+        }
+    }
+
+    /// Whether the word inside a node already says the same.
+    pub const fn is_implied_by(self, node: &Node) -> bool {
+        match self {
+            Self::Observer => node.is_observer && matches!(node.role, Some(RoleKind::Follower | RoleKind::Unattached)),
+            Self::NonMember => node.is_observer,
+            _ => false,
+        }
+    }
+}
+
+/// A node's part in the cluster's configuration; `None` for an ordinary voter.
+pub fn membership(sim: &Sim, words: &Words, id: ReplicaId) -> Option<Caption> {
+    let informed = sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
+    Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
+        Some([true, true]) => Caption::OldAndNewVoter,
+        Some([true, false]) => Caption::OldVoter,
+        Some([false, true]) => Caption::NewVoter,
+        _ if sim.is_voter(id) => return None,
+        _ if words.pulls => Caption::Observer,
+        _ if informed.is_some_and(|it| it.learners().contains(id)) => Caption::Learner,
+        _ => Caption::NonMember,
+    })
+}
+
+/// When the viewing node last received a message from another node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LastHeard {
+    Never,
+    /// The elapsed time, in tenths of a second.
+    Ago(u64),
+}
+
+impl LastHeard {
+    pub const fn after(elapsed_us: u64) -> Self {
+        Self::Ago(elapsed_us / 100_000)
+    }
+
+    pub fn text(self) -> String {
+        match self {
+            Self::Never => label!("viewpoint-never"),
+            Self::Ago(0) => label!("viewpoint-just-now"),
+            Self::Ago(tenths) => label!("viewpoint-ago", seconds = format!("{}.{}", tenths / 10, tenths % 10)),
+        }
+    }
+}

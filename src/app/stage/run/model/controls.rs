@@ -1,0 +1,28 @@
+//! The controls that the source of the stage offers, apart from the toolbar's actions.
+
+use super::look::Viewpoint;
+
+/// The default offers nothing.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Controls {
+    /// Whether the toolbar has the switches for the view and the protocol.
+    pub has_view_switches: bool,
+    /// The switch between a node's view and the whole cluster, which replaces the toolbar.
+    pub reveal_switch: Option<Viewpoint>,
+    /// Whether the narration offers to start, explain, undo and replay the run, and to deliver a message.
+    pub has_narration_buttons: bool,
+    pub has_selectable_entries: bool,
+    /// Whether a compared branch offers to go to its first difference.
+    pub has_first_difference: bool,
+    pub has_timeline_bar: bool,
+}
+
+/// The state of the playback controls.
+#[derive(Clone, Copy, Debug)]
+pub struct Playback {
+    pub is_playing: bool,
+    /// Whether playing or stepping is the primary action on the page.
+    pub is_primary: bool,
+    /// Whether playback adapts its speed to the events, and can run until a condition holds.
+    pub is_adaptive: bool,
+}

@@ -1,0 +1,102 @@
+//! Translates the nodes and messages of a scene into those of the story's current design.
+
+use super::events::who;
+use crate::app::common::view::wording::language;
+use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::scene::{NO_TERM, Node, Scene};
+use crate::label;
+use crate::lesson::story::{Flaw, Vocabulary};
+use crate::raft::{ReplicaId, RoleKind, Traffic};
+use crate::session::Session;
+use crate::text::fluent::constant;
+use std::rc::Rc;
+
+/// A longer timeout means that the design has no takeover.
+const TAKEOVER_MAX_US: u64 = 60_000_000;
+
+/// `None` for a message that the design does not have.
+fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
+    let is_vote = flight.kind == Traffic::Votes as usize;
+    let (needs, name) = match flight.manner {
+        _ if flight.is_no => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
+        Manner::Heard => return None,
+        Manner::Beat => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
+        Manner::Ask if is_vote => (Vocabulary::Votes, label!("story-arrow-ask")),
+        Manner::Answer if is_vote => {
+            (Vocabulary::Votes, format!("\n✓ {}", label!("arrow-vote-for", node = flight.to.to_string())))
+        }
+        Manner::Ask => (Vocabulary::Backups, label!("story-arrow-copy")),
+        Manner::Answer => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
+    };
+    (vocabulary >= needs).then_some(name)
+}
+
+/// The message cannot be selected, because the story has no inspector.
+fn message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
+    let flight = Flight { name: flight.name.filter(|&(.., is_copy)| is_copy), ..flight.clone() };
+    if vocabulary == Vocabulary::Rpcs {
+        return Some(flight);
+    }
+    let says = message_name(&flight, vocabulary)?;
+    let label = label!(
+        "story-message",
+        name = says.trim(),
+        from = who(flight.from, vocabulary),
+        to = who(flight.to, vocabulary)
+    );
+    Some(Flight { says, label, term: if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM }, ..flight })
+}
+
+pub struct Retelling {
+    vocabulary: Vocabulary,
+    /// Whether the design has broken a promise.
+    is_unsafe: bool,
+    /// The node whose view the scene shows.
+    viewer: Option<ReplicaId>,
+}
+
+impl Retelling {
+    pub fn new(session: &Session, vocabulary: Vocabulary, viewer: Option<ReplicaId>) -> Self {
+        Self { vocabulary, is_unsafe: Flaw::UNSAFE.iter().any(|flaw| flaw.holds(session)), viewer }
+    }
+
+    pub fn scene(&self, scene: Scene) -> Scene {
+        let Scene { nodes, observers, flights, groups, links, client, .. } = scene;
+        // A heartbeat gives way to a message that matters on the same link.
+        let gives_way = |flight: &Flight| {
+            flight.manner == Manner::Beat
+                && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))
+        };
+        let shown = flights.iter().filter(|flight| !gives_way(flight));
+        let flights = shown.filter_map(|flight| message(flight, self.vocabulary)).map(Rc::new).collect();
+        let nodes = nodes.iter().map(|node| Rc::new(self.node(node))).collect();
+        Scene { observers, flights, groups, links, client, ..Scene::of_nodes(nodes) }
+    }
+
+    fn node(&self, node: &Node) -> Node {
+        let vocabulary = self.vocabulary;
+        let is_broken =
+            self.is_unsafe && (node.is_broken || vocabulary < Vocabulary::Logs && node.role == Some(RoleKind::Leader));
+        if vocabulary >= Vocabulary::Terms {
+            return Node { is_broken, ..node.clone() };
+        }
+        let word = self.role_word(node);
+        let name = format!("{}, {word}", who(node.id, vocabulary));
+        let fuse = node.fuse.filter(|fuse| vocabulary >= Vocabulary::Roles || fuse.whole_us <= TAKEOVER_MAX_US);
+        Node { name, hint: String::new(), word, is_broken, term: NO_TERM, fuse, ..node.clone() }
+    }
+
+    fn role_word(&self, node: &Node) -> &'static str {
+        let is_remote = self.viewer.is_some_and(|viewer| viewer != node.id);
+        let id = match node.role {
+            _ if self.vocabulary >= Vocabulary::Roles => return node.word,
+            None | Some(RoleKind::Candidate) => return node.word,
+            _ if self.vocabulary == Vocabulary::Server => "story-role-server",
+            Some(RoleKind::Leader) => "story-role-primary",
+            // A remote node has a word only if it was last heard as the primary.
+            Some(_) if is_remote && !node.word.is_empty() => "story-role-primary",
+            Some(_) => "story-role-backup",
+        };
+        constant(language().code(), id)
+    }
+}

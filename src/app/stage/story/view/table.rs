@@ -1,0 +1,26 @@
+//! The node table in the story. It keeps the column widths of the full table.
+
+use crate::app::stage::node_table::view::columns::State;
+use crate::app::stage::node_table::view::table::{Mark, NodeTable};
+use crate::lesson::story::committed_values;
+use crate::sim::Sim;
+use std::rc::Rc;
+
+/// The table with nothing but the logs, whose entries are either committed or not.
+pub fn only_logs(mut table: NodeTable, sim: &Sim) -> NodeTable {
+    for row in table.rows.iter_mut().map(Rc::make_mut) {
+        row.trailing.clear();
+        let known = committed_values(sim, row.id).count() as u64;
+        for cell in &mut row.cells {
+            cell.marks.retain(|&mark| mark == Mark::Changed);
+            cell.slot.state = match cell.slot.state {
+                State::Unannounced => State::Committed,
+                State::Conflicting | State::Superseded | State::Extra if cell.column.last < known => State::Committed,
+                State::Conflicting | State::Superseded | State::Extra => State::Uncommitted,
+                State::Missing => State::Empty,
+                state => state,
+            };
+        }
+    }
+    NodeTable { trailing: Vec::new(), notes: Vec::new(), ..table }
+}

@@ -1,0 +1,15 @@
+//! The content of the timeline's bar and its clock.
+
+use super::reigns::{Axis, Reigns};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, Default)]
+pub struct Timeline {
+    pub reigns: Rc<Reigns>,
+    /// The labels of the axis, if they are not virtual time.
+    pub axis: Option<Rc<Axis>>,
+    /// The start and the end of each other branch, in microseconds.
+    pub branches: Vec<(u64, u64)>,
+    /// The text of the clock until the next event; `None` if the clock follows the playhead.
+    pub clock: Option<String>,
+}

@@ -1,9 +1,9 @@
 //! Keeps one node's observations up to date, for the run on screen and for the one beside it.
 
+use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::run::model::comparison::Beside;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::view::observations::Observations;
-use crate::app::stage::viewpoint::view::picture::Picture;
 use crate::session::Session;
 
 #[derive(Clone, Debug)]
@@ -27,7 +27,7 @@ impl NodeViews {
                 session.zip(run.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
             let mut seen = view.map_or_else(|| Observations::new(session, node), |it| it.seen);
             seen.follow(session, node);
-            Some(NodeView { picture: Picture::new(session, &seen), seen })
+            Some(NodeView { picture: Picture::observed(session, &seen), seen })
         };
         Self { main: follow(self.main, run.session), beside: follow(self.beside, run.beside.map(Beside::session)) }
     }

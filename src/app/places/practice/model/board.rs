@@ -10,11 +10,11 @@ use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::event::EventView;
 use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::cluster::view::scene::{Node, Scene, blank_node, local_node, scene};
 use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::viewpoint::view::observations::Observations;
-use crate::app::stage::viewpoint::view::picture::Picture;
 use crate::label;
 use crate::practice::{Election, Field, Kind, NodeState, Problem, Question};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -122,7 +122,7 @@ impl Board {
         let picture = if is_open {
             Picture::receiving(&session, &seen, message_of(name)?)?
         } else {
-            Picture::new(&session, &seen)
+            Picture::observed(&session, &seen)
         };
         let logs = logs(attempt, index, session.sim())?;
         Some(Self {

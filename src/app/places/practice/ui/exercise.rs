@@ -2,10 +2,10 @@
 
 use super::controls::controls;
 use super::feedback::feedback;
-use super::ring::{Ring, is_still};
+use super::motion::is_still;
 use super::steps::steps;
 use crate::app::common::ui::address;
-use crate::app::common::view::wording::{language, tongue};
+use crate::app::common::view::wording::{self, language, tongue};
 use crate::app::panels::inspector::ui::event::comparison;
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::Edit;
@@ -13,6 +13,8 @@ use crate::app::places::practice::model::logs::LogTable;
 use crate::app::places::practice::model::prompt::{headline, picture_help, situation};
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::ui::ring::Ring;
+use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::run::model::effect::Effect;
@@ -22,6 +24,13 @@ use crate::label;
 use crate::practice::{Field, Kind, Question};
 use crate::raft::{ReplicaId, ReplicaSet};
 use yew::prelude::*;
+
+/// The accessible name of a picture whose nodes cannot be selected.
+fn describe(picture: &Picture) -> String {
+    let names = picture.scene.nodes.iter().map(|node| node.name.clone());
+    let tallies = picture.badges.iter().map(|badges| badges.tally.clone()).filter(|tally| !tally.is_empty());
+    wording::list(names.chain(tallies))
+}
 
 fn logs(LogTable { table, actions }: LogTable, help: Option<String>, on: &Callback<AnswerMsg>) -> Html {
     let selectable: ReplicaSet =
@@ -102,11 +111,15 @@ pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, 
     } else {
         picture_help(attempt.decision()).filter(|_| is_open)
     };
+    let is_still = is_still();
+    let description = on_select.is_none().then(|| describe(&board.picture));
     let viewer = board.event.as_ref().filter(|_| !is_open).map(|it| language().who(it.name.place()).plain(&[]));
     html! {
-        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still().then_some("still"))}>
+        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"))}>
             { statement(attempt, &board, caption) }
-            <Ring picture={board.picture} at_us={board.at_us} selected={board.selected} {on_select} />
+            <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
+                <Ring picture={board.picture} at_us={board.at_us} {is_still} selected={board.selected} on_select={on_select.clone()} />
+            </div>
             { logs(board.logs, help, on) }
             <div class="response">
                 <>{ if is_open { controls(attempt, on) } else { feedback(attempt, next, on) } }</>

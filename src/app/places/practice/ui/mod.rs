@@ -6,7 +6,7 @@ pub mod exercise;
 pub mod exhibit;
 pub mod feedback;
 pub mod links;
-mod ring;
+mod motion;
 pub mod screen;
 mod steps;
 pub mod worksheet;

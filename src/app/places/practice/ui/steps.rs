@@ -1,6 +1,6 @@
 //! The row below a problem's stage: the controls of a replay, and the decisions or the candidates.
 
-use super::ring::is_still;
+use super::motion::is_still;
 use crate::app::common::ui::controls::send;
 use crate::app::places::practice::model::prompt::short_name;
 use crate::app::places::practice::model::replay::{Replay, ReplayMsg};

@@ -10,5 +10,6 @@ pub mod frames;
 pub mod lasso;
 pub mod message;
 pub mod node;
+pub mod ring;
 pub mod svg;
 pub mod viewport;

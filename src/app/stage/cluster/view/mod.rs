@@ -7,6 +7,7 @@ pub mod cargo;
 pub mod layout;
 pub mod messages;
 pub mod partitions;
+pub mod picture;
 pub mod placement;
 pub mod ring;
 pub mod scene;

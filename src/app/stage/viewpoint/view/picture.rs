@@ -7,6 +7,7 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::messages::{Flight, flight};
+use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::cluster::view::scene::{Client, Node, Scene, blank_node, local_node};
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::executor::NEVER;
@@ -15,13 +16,6 @@ use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
 use crate::sim::{FlightName, TraceEvent, What, client_number};
 use std::rc::Rc;
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Picture {
-    pub scene: Scene,
-    /// By node id.
-    pub badges: Vec<Badges>,
-}
 
 /// The role that a request shows its sender to have had.
 fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
@@ -82,7 +76,7 @@ fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight
 
 impl Picture {
     /// With the messages of the node's last event.
-    pub fn new(session: &Session, seen: &Observations) -> Self {
+    pub fn observed(session: &Session, seen: &Observations) -> Self {
         Self::with_messages(session, seen, &seen.last_trace(session))
     }
 

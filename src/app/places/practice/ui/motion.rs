@@ -1,0 +1,8 @@
+//! Whether the user prefers reduced motion.
+
+use crate::app::common::model::preferences::Choices;
+use crate::app::common::ui::browser::{self, Browser};
+
+pub fn is_still() -> bool {
+    Choices::kept(&Browser).is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
+}

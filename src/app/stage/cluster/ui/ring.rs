@@ -1,0 +1,144 @@
+//! A cluster view outside the stage, as on the first screen and in *Practice*. It measures, lays out and animates the
+//! picture that it is given.
+
+use super::drawing::Stage;
+use super::svg::Press;
+use super::viewport::Viewport;
+use crate::app::common::ui::browser;
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::view::badges::are_captioned;
+use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::picture::Picture;
+use crate::raft::{ReplicaId, ReplicaSet};
+use gloo_events::EventListener;
+use gloo_render::{AnimationFrame, request_animation_frame};
+use gloo_utils::window;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct RingProps {
+    pub picture: Picture,
+    #[prop_or_default]
+    pub cargoes: Cargoes,
+    pub at_us: u64,
+    /// Whether changes appear without animation.
+    pub is_still: bool,
+    /// Present while the run plays. It receives the elapsed milliseconds on each frame, and returns the virtual time,
+    /// or `None` if the owner is about to render another picture.
+    #[prop_or_default]
+    pub on_frame: Option<Callback<f64, Option<u64>>>,
+    #[prop_or_default]
+    pub selected: ReplicaSet,
+    /// Present if nodes can be selected.
+    #[prop_or_default]
+    pub on_select: Option<Callback<ReplicaId>>,
+}
+
+pub enum RingMsg {
+    /// An animation frame, with its timestamp in milliseconds.
+    Frame(f64),
+    Resized,
+}
+
+pub struct Ring {
+    viewport: Viewport,
+    /// The virtual time on screen, which advances between renders.
+    at_us: u64,
+    frame: Option<AnimationFrame>,
+    /// The timestamp of the previous frame of playback.
+    frame_ms: Option<f64>,
+    _resize: EventListener,
+}
+
+impl Ring {
+    fn lay_out(&mut self, props: &RingProps) {
+        self.viewport.is_captioned = are_captioned(&props.picture.badges);
+        self.viewport.motion.load(props.cargoes.clone());
+        self.viewport.show(&props.picture.scene, self.at_us, &[]);
+    }
+
+    fn request_frame(ctx: &Context<Self>) -> AnimationFrame {
+        let scope = ctx.link().clone();
+        request_animation_frame(move |now_ms| scope.send_message(RingMsg::Frame(now_ms)))
+    }
+
+    fn animate(&mut self, ctx: &Context<Self>) {
+        let (Some(floor), props) = (&self.viewport.floor, ctx.props()) else { return };
+        let is_moving =
+            self.viewport.motion.draw(&props.picture.scene, floor, self.at_us, browser::now_ms(), props.is_still);
+        self.frame = (is_moving || props.on_frame.is_some()).then(|| Self::request_frame(ctx));
+    }
+
+    fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) {
+        if let Some(on_frame) = &ctx.props().on_frame {
+            let elapsed_ms = self.frame_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
+            let Some(at_us) = on_frame.emit(elapsed_ms) else {
+                // Yew skips the render if the properties are equal, so playback cannot depend on it.
+                self.frame = Some(Self::request_frame(ctx));
+                return;
+            };
+            self.at_us = at_us;
+        }
+        self.animate(ctx);
+    }
+}
+
+impl Component for Ring {
+    type Message = RingMsg;
+    type Properties = RingProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let scope = ctx.link().clone();
+        Self {
+            viewport: Viewport::default(),
+            at_us: ctx.props().at_us,
+            frame: None,
+            frame_ms: None,
+            _resize: EventListener::new(&window(), "resize", move |_| scope.send_message(RingMsg::Resized)),
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &RingProps) -> bool {
+        self.at_us = ctx.props().at_us;
+        self.frame_ms.take_if(|_| ctx.props().on_frame.is_none());
+        self.lay_out(ctx.props());
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: RingMsg) -> bool {
+        match msg {
+            RingMsg::Frame(now_ms) => self.next_frame(ctx, now_ms),
+            RingMsg::Resized => self.lay_out(ctx.props()),
+        }
+        matches!(msg, RingMsg::Resized)
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (RingProps { picture, selected, on_select, .. }, motion) = (ctx.props(), self.viewport.motion.clone());
+        let select = on_select.clone().unwrap_or_default();
+        let on_press = Callback::from(move |press| {
+            if let Press::Choose(Chosen::Node(id)) = press {
+                select.emit(id);
+            }
+        });
+        html! {
+            <div inert={on_select.is_none()}>
+                if let Some(floor) = &self.viewport.floor {
+                    <Stage scene={Rc::new(picture.scene.clone())} floor={floor.clone()} {motion} chosen={None} pointed={*selected}
+                        badges={Rc::from(picture.badges.clone())} size={(floor.ground().width, floor.ground().height)}
+                        is_asking={on_select.is_some()} {on_press} />
+                } else {
+                    <svg class="stage" ref={motion.stage()} />
+                }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.animate(ctx);
+        if self.viewport.measure() {
+            ctx.link().send_message(RingMsg::Resized);
+        }
+    }
+}

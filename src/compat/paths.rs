@@ -3,12 +3,13 @@
 /// The state and update logic of the page, without a browser.
 pub mod page {
     pub use crate::app::shell::model::page::Page;
-    pub use crate::app::shell::model::released::Msg;
     pub use crate::app::stage::run::model::branch_message::FuturesMsg;
     pub use crate::app::stage::run::model::effect::Draws;
+    pub use crate::compat::message::Msg;
 
     pub mod acts {
-        pub use crate::app::stage::cluster::model::actions::{Act, Chosen, Menu, Row, commands, menu};
+        pub use crate::app::stage::cluster::model::actions::{Act, Chosen, commands};
+        pub use crate::compat::menu::{Menu, Row, menu};
     }
 
     #[doc(hidden)]
@@ -64,7 +65,7 @@ pub mod page {
     pub mod hunting {
         pub use crate::app::common::model::worker::{Catch, Task};
         pub use crate::app::places::what_if::model::find_violation::{AIMS, HuntMsg, Hunting, Progress, Wish};
-        pub use crate::app::shell::model::worker::released::{News, work};
+        pub use crate::compat::worker::{News, work};
     }
 
     #[doc(hidden)]

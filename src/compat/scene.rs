@@ -70,3 +70,17 @@ pub fn imported_scene(replay: &Replay) -> Scene {
     }
     scene
 }
+
+impl Scene {
+    /// The scene without the strikes through entries that will be cut. While a lesson's question is open, they would
+    /// give the answer away.
+    #[must_use]
+    pub fn without_strikes(mut self) -> Self {
+        for node in &mut self.nodes {
+            if node.log.places.iter().flatten().any(|entry| entry.is_cut) {
+                Rc::make_mut(node).log.places.iter_mut().flatten().for_each(|entry| entry.is_cut = false);
+            }
+        }
+        self
+    }
+}

@@ -91,6 +91,7 @@ impl Page {
                 }
             }
             Effect::Show(overlay) => self.look.show(overlay),
+            Effect::Toggle(overlay) => self.look.toggle(overlay),
             Effect::ShowDisk(node) => {
                 self.look.show(Overlay::Disks);
                 (self.look.disk, self.panels.fields) = (node, Fields::default());

@@ -13,7 +13,6 @@ pub mod opening;
 pub mod page;
 pub mod places;
 pub mod projection;
-pub mod released;
 pub mod shortcuts;
 pub mod source;
 #[cfg(test)]

@@ -43,7 +43,7 @@ impl Page {
     fn follow_run(&mut self) {
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
         if let Some(text) = self.protocol.requested.take() {
-            self.look.update(read_selection(session, &text));
+            read_selection(&mut self.look, session, &text);
         }
         if self.panels.why.open_requested(session) {
             self.time.stop();

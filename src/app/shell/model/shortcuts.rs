@@ -3,7 +3,6 @@
 use super::message::PageMsg;
 use super::page::Page;
 use super::places::{NavigationMsg, Place};
-use super::released::Msg;
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::common::model::route::{Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
@@ -11,7 +10,7 @@ use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::lesson::{Guess, LessonStart, Stage};
 
@@ -47,7 +46,7 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     let has_hint = !is_covered(page) && !page.look.has_selection() && page.context().toolbar_hint().is_some();
     Some(match key {
         _ if page.place() == Place::Practice => return None,
-        Key::Help => Effect::Look(LookMsg::Show(Panel::Marks)).into(),
+        Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
         Key::Time(msg) if !is_covered(page) => Effect::Time(msg).into(),
         Key::History(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
             PageMsg::HistoryKey(direction, is_in_editor)
@@ -62,17 +61,19 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         Key::Shortcut(Shortcut::Escape) if screen == Some(Screen::LogReport) && page.import_percent.is_none() => {
             PageMsg::Navigate(NavigationMsg::Show(None))
         }
-        Key::Shortcut(key) => shortcut(page, key)?.into(),
+        Key::Shortcut(key) => shortcut(page, key)?,
         Key::Time(_) | Key::History(..) | Key::Enter | Key::Prose => return None,
     })
 }
 
-/// The part of [`key_message`] that the released message type can express.
+/// The message of a shortcut that neither the toolbar nor the report of a log takes.
 #[must_use]
-pub fn shortcut(page: &Page, key: Shortcut) -> Option<Msg> {
+pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
     Some(match key {
         Shortcut::Page(_) | Shortcut::Digit(_) if is_covered(page) => return None,
-        Shortcut::Page(is_next) if page.chapter().is_some() => Msg::Time(page.turn_chapter(is_next)?),
+        Shortcut::Page(is_next) if page.context().chapter().is_some() => {
+            Effect::Time(page.context().turn_chapter(is_next)?).into()
+        }
         Shortcut::Page(true)
             if !page.time.is_going()
                 && page.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_at_end()) =>
@@ -80,27 +81,29 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<Msg> {
             return None;
         }
         Shortcut::Page(is_next) if page.school.course().is_some() => {
-            Msg::School(if is_next { SchoolMsg::Next } else { SchoolMsg::Back })
+            Effect::Lesson(if is_next { SchoolMsg::Next } else { SchoolMsg::Back }).into()
         }
         // A lecturer who has acted on the run returns to the lecture with the clicker.
         Shortcut::Page(_)
             if page.choices.is_projector
                 && page.school.latest().is_some_and(|it| it.walkthrough().is_some() && !it.is_at_end()) =>
         {
-            Msg::School(SchoolMsg::Resume)
+            Effect::Lesson(SchoolMsg::Resume).into()
         }
-        Shortcut::Page(true) => Msg::Time(TimeMsg::Step { is_event: false }),
-        Shortcut::Page(false) => Msg::Time(TimeMsg::Back { is_event: false }),
-        Shortcut::Digit(index) => Msg::School(numbered_answer(page, index)?),
-        Shortcut::Escape if page.import_percent.is_some() => Msg::Trace(TraceMsg::Cancel),
-        Shortcut::Escape if page.traced.as_ref().is_some_and(|it| !it.shows_report) => Msg::Trace(TraceMsg::Report),
-        Shortcut::Escape if page.traced.is_some() => Msg::Trace(TraceMsg::Close),
-        Shortcut::Escape if page.look.has_selection() => Msg::Look(LookMsg::Choose(None)),
-        Shortcut::Escape if page.look.panel == Panel::Narration && page.choices.is_projector => {
-            Msg::Choices(ChoicesMsg::Projector(false))
+        Shortcut::Page(true) => Effect::Time(TimeMsg::Step { is_event: false }).into(),
+        Shortcut::Page(false) => Effect::Time(TimeMsg::Back { is_event: false }).into(),
+        Shortcut::Digit(index) => Effect::Lesson(numbered_answer(page, index)?).into(),
+        Shortcut::Escape if page.import_percent.is_some() => PageMsg::CheckLogs(TraceMsg::Cancel),
+        Shortcut::Escape if page.traced.as_ref().is_some_and(|it| !it.shows_report) => {
+            PageMsg::CheckLogs(TraceMsg::Report)
+        }
+        Shortcut::Escape if page.traced.is_some() => PageMsg::CheckLogs(TraceMsg::Close),
+        Shortcut::Escape if page.look.has_selection() => Effect::Look(LookMsg::Choose(None)).into(),
+        Shortcut::Escape if page.look.overlay() == Overlay::None && page.choices.is_projector => {
+            PageMsg::Choices(ChoicesMsg::Projector(false))
         }
 
-        Shortcut::Escape => Msg::Look(LookMsg::Show(page.look.panel)),
+        Shortcut::Escape => Effect::Toggle(page.look.overlay()).into(),
     })
 }
 
@@ -126,6 +129,6 @@ fn numbered_answer(page: &Page, index: usize) -> Option<SchoolMsg> {
             Some(SchoolMsg::Guess(Guess::Node(page.scene.as_ref()?.nodes.get(index)?.id)))
         }
         Some(course) => (index < course.words().choices.len()).then_some(SchoolMsg::Guess(Guess::Choice(index))),
-        None => (index < page.question()?.choices.len()).then_some(SchoolMsg::Answer(Some(index))),
+        None => (index < page.context().question()?.choices.len()).then_some(SchoolMsg::Answer(Some(index))),
     }
 }

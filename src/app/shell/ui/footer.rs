@@ -8,7 +8,7 @@ use crate::app::stage::playback::ui::speed::Speed;
 use crate::app::stage::playback::ui::transport::{Transport, sign};
 use crate::app::stage::run::model::controls::Playback;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use crate::label;
 use yew::prelude::*;
 
@@ -20,8 +20,8 @@ fn branches(page: &Page, on: &Callback<Effect>) -> Html {
     };
     let count = session.branches().len();
     html! {
-        <button class="button quiet branches" type="button" aria-expanded={(page.look.panel == Panel::Futures).to_string()}
-            onclick={send(Effect::Look(LookMsg::Show(Panel::Futures)), on)}>
+        <button class="button quiet branches" type="button" aria-expanded={(page.look.overlay() == Overlay::Branches).to_string()}
+            onclick={send(Effect::Toggle(Overlay::Branches), on)}>
             { sign(FORK) }
             <span class="caption">{ label!("panel-branches") }</span>
             if count > 1 { <span>{ count }</span> }

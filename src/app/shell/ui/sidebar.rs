@@ -20,7 +20,7 @@ use crate::app::stage::chapter::ui::show_card;
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::app::stage::saved_runs;
 use crate::app::stage::saved_runs::model::current::Run;
@@ -139,7 +139,7 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspe
         (Some(progress), _) => opening(progress, &on_runs),
         (None, Run::Opening) => html! {},
         (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs),
-        (None, Run::Shown(_)) if page.look.panel == Panel::NewCluster => {
+        (None, Run::Shown(_)) if page.look.overlay() == Overlay::NewCluster => {
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
         (None, Run::Shown(_)) => form.or_else(|| text(page, narration, on)).unwrap_or_default(),
@@ -150,10 +150,10 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspe
             <>{ drawer }</>
             <>
                 <section class="words narration" {key}>
-                    if let Some(session) = page.session().filter(|_| !page.look.panel.is_new() && page.school.course().is_none()) {
+                    if let Some(session) = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none()) {
                         { disabled_rules(session) }
                     }
-                    if is_authoring && page.look.panel == Panel::Narration {
+                    if is_authoring && page.look.overlay() == Overlay::None {
                         { author_bar(&page.author, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }

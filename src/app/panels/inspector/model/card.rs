@@ -12,8 +12,8 @@ use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::node_table::view::variables::{TERM_KEYS, VOTE_KEYS};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel, Viewpoint};
-use crate::app::stage::run::model::subject_actions::Offer;
+use crate::app::stage::run::model::look::{LookMsg, Overlay, Viewpoint};
+use crate::app::stage::run::model::offer::Offer;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
@@ -125,7 +125,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
             (card.primary, card.actions) = (offers.next(), offers.collect());
         }
     }
-    if run.look.is_close || matches!(run.look.panel, Panel::Details(_)) {
+    if run.look.is_close || matches!(run.look.overlay(), Overlay::Details(_)) {
         card.rules = event.reaction.iter().flat_map(|it| it.rules.clone()).collect();
     }
     Inspection { event: Some(event), ..card }
@@ -157,16 +157,20 @@ fn covers(offer: &Offer, commands: &[Command]) -> bool {
 impl Inspection {
     /// Adds *More*, and the details if they are unfolded. They omit the card's own actions, and forbidden ones.
     fn with_details(mut self, run: RunContext<'_>, subject: Chosen, mut details: Details) -> Self {
-        let is_unfolded = run.look.panel == Panel::Details(subject);
+        let is_unfolded = run.look.overlay() == Overlay::Details(subject);
         let is_whole = matches!(subject, Chosen::Link(..) | Chosen::Water);
-        let toggle = if is_unfolded { LookMsg::Choose(Some(subject)) } else { LookMsg::Show(Panel::Details(subject)) };
+        let toggle = if is_unfolded {
+            Effect::Look(LookMsg::Choose(Some(subject)))
+        } else {
+            Effect::Toggle(Overlay::Details(subject))
+        };
         details.acts.retain(|button| {
             let Deed::Do(commands) = &button.does else { return true };
             run.allows(commands) && !self.primary.iter().chain(&self.actions).any(|offer| covers(offer, commands))
         });
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
         details.conditions.take_if(|_| run.attempt().is_some());
-        self.more = (!is_whole).then_some(Effect::Look(toggle));
+        self.more = (!is_whole).then_some(toggle);
         self.details = (is_unfolded || is_whole).then_some(details);
         self
     }
@@ -193,7 +197,7 @@ impl Inspection {
 
     /// `last` is the last event, if its rules are to be shown while nothing is selected.
     pub fn of(run: RunContext<'_>, last: Option<&Transition>) -> Option<Self> {
-        let session = run.session.filter(|_| !run.look.panel.is_new())?;
+        let session = run.session.filter(|_| !run.look.is_setting_up())?;
         if let Some(card) = Self::of_selection(run, session) {
             return Some(Self { is_selected: true, ..card });
         }

@@ -7,7 +7,8 @@ use crate::app::panels::events::view::pending::tasks;
 use crate::app::panels::events::view::rows::message_actions;
 use crate::app::panels::inspector::view::causes::Thread;
 use crate::app::panels::inspector::view::fields::{self, Row};
-use crate::app::stage::cluster::model::actions::{Chosen, menu, shutdown};
+use crate::app::stage::cluster::model::actions::{Chosen, shutdown};
+use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::explain::{Question, entry_at, entry_on, holders};
@@ -141,15 +142,15 @@ pub fn details(session: &Session, chosen: Chosen) -> Option<Details> {
         Chosen::Entry(offset) => Some(entry(session, None, offset)),
         Chosen::EntryOn(id, offset) => Some(entry(session, Some(id), offset)),
         Chosen::Water => {
-            let menu = menu(session, Chosen::Water)?;
-            Some(Details { title: menu.name, reason: menu.reason, ..Details::default() })
+            let description = describe(session, Chosen::Water)?;
+            Some(Details { title: description.name, reason: description.reason, ..Details::default() })
         }
     }
 }
 
 fn node(session: &Session, id: ReplicaId) -> Option<Details> {
     let sim = session.sim();
-    let menu = menu(session, Chosen::Node(id))?;
+    let description = describe(session, Chosen::Node(id))?;
     let now = fields::replica(session, sim, id);
     let rows = match session.before() {
         Some(before) => fields::marked(now, &fields::replica(session, before, id)),
@@ -159,8 +160,8 @@ fn node(session: &Session, id: ReplicaId) -> Option<Details> {
     let links = others
         .map(|to| Button { text: wording::plain(session, &language().to(to)), does: Deed::Look(Chosen::Link(id, to)) });
     Some(Details {
-        title: menu.name,
-        reason: menu.reason,
+        title: description.name,
+        reason: description.reason,
         rows,
         tables: peers(session, id).into_iter().collect(),
         acts: node_acts(session, id),
@@ -273,7 +274,7 @@ fn message(session: &Session, name: FlightName) -> Option<Details> {
         Some(Button { text, does })
     };
     let causes = thread.cause_steps.iter().take(6).filter_map(cause).collect();
-    let flies = menu(session, Chosen::Message(name));
+    let flies = describe(session, Chosen::Message(name));
     let (mut acts, mut numbers) = (Vec::new(), Vec::new());
     if flies.is_some() {
         numbers = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
@@ -289,7 +290,7 @@ fn message(session: &Session, name: FlightName) -> Option<Details> {
     }
     Some(Details {
         title: view.line,
-        reason: flies.map(|menu| menu.reason).unwrap_or_default(),
+        reason: flies.map(|description| description.reason).unwrap_or_default(),
         rows: view.rows,
         acts,
         numbers,
@@ -339,7 +340,7 @@ const REQUESTS: usize = 12;
 
 fn client(session: &Session, client: u8) -> Option<Details> {
     let (sim, words) = (session.sim(), wording::words(session));
-    let menu = menu(session, Chosen::Client(client))?;
+    let description = describe(session, Chosen::Client(client))?;
     let state = sim.clients().get(usize::from(client));
     let request = |request: &crate::sim::ClientRequest| {
         let truth = request
@@ -369,7 +370,7 @@ fn client(session: &Session, client: u8) -> Option<Details> {
     });
     Some(Details {
         title: capital(&wording::plain(session, &language().who(client_id(client)))),
-        reason: menu.reason,
+        reason: description.reason,
         rows: state.map(|state| language().client_fields(state)).unwrap_or_default().into_iter().map(field).collect(),
         tables: (!table.rows.is_empty()).then_some(table).into_iter().collect(),
         acts: write.into_iter().chain(stop).collect(),

@@ -11,7 +11,7 @@ use crate::app::panels::rules::ui::statement;
 use crate::app::panels::rules::view::AppliedRule;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
-use crate::app::stage::run::model::subject_actions::Offer;
+use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use crate::sim::FlightName;

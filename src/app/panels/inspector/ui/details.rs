@@ -4,7 +4,7 @@ use super::link_conditions::conditions;
 use crate::app::common::ui::number_field::Number;
 use crate::app::panels::inspector::model::details::{Button, Deed, Details, Purpose, Table};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use crate::label;
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ fn button(button: &Button, send: &Callback<Effect>) -> Html {
     let msg = match button.does.clone() {
         Deed::Do(commands) => Effect::perform(commands),
         Deed::Time(msg) => Effect::Time(msg),
-        Deed::Look(subject) => Effect::Look(LookMsg::Show(Panel::Details(subject))),
+        Deed::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
     };
     let press = send.reform(move |_| msg.clone());
     html! { <button type="button" onclick={press}>{ button.text.clone() }</button> }

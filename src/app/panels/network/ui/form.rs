@@ -8,7 +8,7 @@ use crate::app::panels::inspector::ui::details::number;
 use crate::app::panels::inspector::ui::link_conditions::conditions;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::explain::Question;
 use crate::label;
@@ -27,7 +27,7 @@ pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Htm
     let answer = run.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
     let do_it = |command: Command| send.reform(move |_: MouseEvent| Effect::perform([command]));
     let client = |number: u8| {
-        let onclick = send.reform(move |_| Effect::Look(LookMsg::Show(Panel::Details(Chosen::Client(number)))));
+        let onclick = send.reform(move |_| Effect::Toggle(Overlay::Details(Chosen::Client(number))));
         html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
     };
     let usual = ClientOptions::default();

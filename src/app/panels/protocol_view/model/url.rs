@@ -6,7 +6,7 @@ use crate::app::panels::inspector::model::details::details;
 use crate::app::panels::why::model::parse_question;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::look::{Look, LookMsg, Panel, Tab};
+use crate::app::stage::run::model::look::{Look, LookMsg, Overlay, Tab};
 use crate::app::stage::run::model::panes::{PANE_NAMES, ProtocolView};
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -95,11 +95,11 @@ pub fn selection_parameter(run: RunContext<'_>) -> Option<String> {
     Some(format!("{}{}", write(run.session?, chosen), if has_details { DETAILS } else { "" }))
 }
 
-/// The message that makes the selection in a value of `select`.
-pub fn read_selection(session: &Session, text: &str) -> LookMsg {
+/// Selects the subject that a value of `select` names.
+pub fn read_selection(look: &mut Look, session: &Session, text: &str) {
     match read(session, text.trim_end_matches(DETAILS)) {
-        Some(chosen) if text.ends_with(DETAILS) => LookMsg::Show(Panel::Details(chosen)),
-        chosen => LookMsg::Choose(chosen),
+        Some(chosen) if text.ends_with(DETAILS) => look.toggle(Overlay::Details(chosen)),
+        chosen => look.update(LookMsg::Choose(chosen)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Decides how the panels are arranged on a screen.
 
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::look::{Overlay, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 
 /// The smallest screen that shows the table and another panel together.
@@ -30,7 +30,7 @@ impl Arrangement {
 
 /// The arrangement of a run's panels on a screen of this size, in rem.
 pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
-    if run.look.panel.is_new() || run.look.overlay() == Overlay::Why {
+    if run.look.is_setting_up() || run.look.overlay() == Overlay::Why {
         return Arrangement::Simple(None);
     }
     if !run.look.is_close {
@@ -41,7 +41,7 @@ pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
     if fits_workspace(screen) && run.beside.is_none() && pane != Pane::State {
         Arrangement::Workspace(pane)
     } else {
-        Arrangement::Tabs(if run.look.panel == Panel::Share { Pane::State } else { pane })
+        Arrangement::Tabs(if run.look.overlay() == Overlay::Share { Pane::State } else { pane })
     }
 }
 

@@ -21,7 +21,7 @@ use crate::app::stage::playback::ui::transport::sign;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel, Tab};
+use crate::app::stage::run::model::look::{Overlay, Tab};
 use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::app::stage::run::ui::tab;
 use crate::label;
@@ -171,7 +171,7 @@ impl Panels<'_> {
     fn edit_button(self) -> Html {
         html! {
             if self.run.look.is_close && self.run.is_sandbox() && !browser::is_embedded() {
-                <button class="text-button" type="button" onclick={send(Effect::Look(LookMsg::Show(Panel::Situation)), self.send)}>
+                <button class="text-button" type="button" onclick={send(Effect::Toggle(Overlay::STATE_EDITOR), self.send)}>
                     { label!("editor-open") }
                 </button>
             }

@@ -11,7 +11,7 @@ use crate::app::panels::share::ui::downloads;
 use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::app::panels::walkthrough::model::lessons::{minutes, range, suggestion, unit_of};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::ui::back;
 use crate::label;
 use crate::lesson::unit::Unit;
@@ -142,7 +142,7 @@ pub fn panel(
                 { action(label!("author-add"), Some(AuthorMsg::Add), on) }
                 { action(label!("author-include"), suggestion(draft, units).map(AuthorMsg::Include), on) }
                 { action(label!("author-preview"), is_valid.then_some(AuthorMsg::Preview), on) }
-                <button type="button" disabled={!is_valid} onclick={send.reform(|_| Effect::Look(LookMsg::Show(Panel::Share)))}>
+                <button type="button" disabled={!is_valid} onclick={send.reform(|_| Effect::Toggle(Overlay::Share))}>
                     { label!("author-link") }
                 </button>
             </p>

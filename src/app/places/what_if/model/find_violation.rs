@@ -72,12 +72,6 @@ impl Hunting {
         matches!(self.progress, Progress::Looks { .. } | Progress::Shrinks)
     }
 
-    /// Handles a message. Returns the worker's new task, if it has one; an empty text cancels its work.
-    #[expect(clippy::disallowed_types, reason = "a released signature")]
-    pub fn update(&mut self, msg: HuntMsg, run: &crate::scenario::Record) -> Option<String> {
-        self.handle(msg, &run.clone().into())
-    }
-
     pub(crate) fn handle(&mut self, msg: HuntMsg, run: &Run) -> Option<String> {
         let job = match msg {
             HuntMsg::Wish(wish) => {

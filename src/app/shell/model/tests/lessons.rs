@@ -8,7 +8,8 @@ use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::{Card, Verdict};
-use crate::app::stage::cluster::model::actions::{Act, Chosen, menu};
+use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
 use crate::app::stage::run::model::effect::Effect;
@@ -252,7 +253,7 @@ fn an_attempt_keeps_its_premise_and_says_what_the_goal_lacks() {
 fn an_increment_is_not_described_as_an_assignment() {
     let visit = Visit::at_challenge("no-answer");
     let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
-    let reason = |chosen| menu(visit.page.session().unwrap(), chosen).unwrap().reason.plain(&[]);
+    let reason = |chosen| describe(visit.page.session().unwrap(), chosen).unwrap().reason.plain(&[]);
     assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
     assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
     let request = Command::ClientRequest { client: 0, key: 0, value: 1 };

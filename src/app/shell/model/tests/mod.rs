@@ -21,7 +21,7 @@ use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
 use crate::app::places::what_if::model::form::Form;
 use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
 use crate::app::stage::run::model::effect::{Draws, Effect};
-use crate::app::stage::run::model::look::{Overlay, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::raft::ReplicaId;
 use crate::sim::Command;
@@ -103,7 +103,7 @@ fn no_message_changes_the_run_behind_an_imported_log() {
         assert_eq!(visit.send(msg.clone()), Draws::Nothing, "{msg:?}");
     }
     visit.send(PageMsg::CheckLogs(TraceMsg::Close));
-    assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.panel), (before, Panel::Narration));
+    assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.overlay()), (before, Overlay::None));
 }
 
 #[test]

@@ -1,5 +1,4 @@
 //! The worker that runs searches and experiments.
 
 pub mod jobs;
-pub mod released;
 pub mod work;

@@ -1,6 +1,7 @@
 //! Leads the keyboard focus to what a message has opened, or back from what it has closed.
 
 use super::Root;
+use crate::app::common::model::route::Screen;
 use crate::app::common::ui::browser;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::assignments::ui::screen::focus_after;
@@ -13,7 +14,7 @@ use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::effect::{Draws, Effect};
-use crate::app::stage::run::model::look::{Overlay, Panel};
+use crate::app::stage::run::model::look::Overlay;
 use gloo_utils::window;
 
 const SEARCH_TARGET: &str = ".search-target";
@@ -22,8 +23,7 @@ impl Root {
     /// Gives the model a message of the user's, and moves the focus accordingly.
     pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Draws {
         let (msg, page) = (msg.into(), self.app.page());
-        let (panel, overlay, screen, practice) =
-            (page.look.panel, page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
+        let (overlay, screen, practice) = (page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
         let (target, is_closing, is_link) =
             (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::Follow(_)));
         let selection = (page.look.subject(), page.look.event());
@@ -55,7 +55,7 @@ impl Root {
         // A search result is marked only if it is part of a larger page.
         let has_mark = page.look.found_term.is_some() || page.protocol.found_rule.is_some() && page.screen().is_none();
         self.wants_focus = target.filter(|&it| it != SEARCH_TARGET || has_mark).or(self.wants_focus);
-        self.closed = Some(panel).filter(|&it| is_closing && it != page.look.panel).or(self.closed);
+        self.closed = Some(overlay).filter(|&before| is_closing && before != page.look.overlay()).or(self.closed);
         self.left = selection.0.filter(|_| is_keyboard && !page.look.has_selection()).or(self.left);
         draws
     }
@@ -98,12 +98,12 @@ impl Root {
     }
 
     /// Moves the focus to the header after a panel was closed, unless it went elsewhere.
-    pub(super) fn focus_opener(panel: Panel) {
+    pub(super) fn focus_opener(panel: Overlay) {
         if !browser::has_focus() {
             browser::focus_first(match panel {
-                Panel::Share => ".header .share",
-                Panel::Lessons => ".places > :first-child, .places-toggle",
-                Panel::Marks => ".places > .help, .places-toggle",
+                Overlay::Share => ".header .share",
+                Overlay::Screen(Screen::Lessons) => ".places > :first-child, .places-toggle",
+                Overlay::Screen(Screen::Help) => ".places > .help, .places-toggle",
                 _ => ".header [aria-current], .header .places-toggle",
             });
         }

@@ -1,6 +1,7 @@
 //! Translates keys and clicks into messages for the model.
 
 use super::Root;
+use crate::app::common::model::route::Screen;
 use crate::app::common::ui::browser;
 use crate::app::panels::share::ui::downloads;
 use crate::app::shell::model::app::AppMsg;
@@ -14,7 +15,7 @@ use crate::app::stage::cluster::ui::svg::Press;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::effect::{Draws, Effect};
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
@@ -73,7 +74,7 @@ impl Root {
             HeaderMsg::Open(popup) => self.wants_focus = focus_target(std::mem::replace(&mut self.popup, popup), popup),
             HeaderMsg::ShareRun => {
                 self.popup = None;
-                self.send(Effect::Look(LookMsg::Show(Panel::Share)));
+                self.send(Effect::Toggle(Overlay::Share));
             }
             HeaderMsg::Prefer(preference) => {
                 self.send(PageMsg::Prefer(preference));
@@ -99,7 +100,7 @@ impl Root {
                 return Draws::Nothing;
             }
             Some(Notice::NotYet(_)) => Effect::Time(TimeMsg::WaitOn),
-            Some(Notice::NoLesson | Notice::LessonOver) => Effect::Look(LookMsg::Show(Panel::Lessons)),
+            Some(Notice::NoLesson | Notice::LessonOver) => Effect::Toggle(Overlay::Screen(Screen::Lessons)),
             Some(Notice::LeftLesson) => return self.send(PageMsg::Navigate(NavigationMsg::ResumeLesson)),
             _ => Effect::Runs(RunsMsg::Back),
         };

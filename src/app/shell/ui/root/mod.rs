@@ -31,7 +31,7 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::effect::{Draws, Effect};
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::raft::ReplicaSet;
@@ -95,7 +95,7 @@ pub struct Root {
     /// The subject of the inspector that has just closed.
     left: Option<Chosen>,
     /// The panel that the user has just closed.
-    closed: Option<Panel>,
+    closed: Option<Overlay>,
     popup: Option<Popup>,
     is_loading_lessons: bool,
     grading: Option<Timeout>,

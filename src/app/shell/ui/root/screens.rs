@@ -19,7 +19,7 @@ use crate::app::shell::ui::header::{Header, Shared};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
-use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::story::ui::{story_classes, story_regions};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -42,7 +42,7 @@ impl Root {
             return screen;
         }
         let inspection = self.contents.inspection.as_deref();
-        let is_asked = self.app.page().question().is_some()
+        let is_asked = self.app.page().context().question().is_some()
             || self.app.page().school.course().is_some() && !self.app.page().school.has_task();
         let class = classes!(
             "page",
@@ -50,7 +50,7 @@ impl Root {
             self.layout_classes(),
             story_classes(self.app.page().context()),
             has_drawer(self.app.page()).then_some("reading"),
-            (self.app.page().look.panel == Panel::Situation).then_some("setting-up"),
+            (self.app.page().look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
             self.app.page().school.has_task().then_some("doing"),
             is_asked.then_some("learning"),
             self.app.page().beside.as_ref().filter(|it| it.is_pair()).map(|_| "pair"),
@@ -67,7 +67,7 @@ impl Root {
                 if let Some((open, context)) = self.app.page().explanation().zip(self.on.context(self.app.page())) {
                     { why::ui::picture(open, &context, self.sizes.diagram, self.sizes.rem, &self.on.page.reform(PageMsg::Why)) }
                 }
-                if self.app.page().session().is_some() && !self.app.page().look.panel.is_new() {
+                if self.app.page().session().is_some() && !self.app.page().look.is_setting_up() {
                     { self.footer() }
                     { self.panels() }
                     { story_regions(self.app.page().context()) }
@@ -139,7 +139,7 @@ impl Root {
         }
         let shared = match self.app.shared_route() {
             Some(route) => Shared::Link(address::shared(&route)),
-            None => Shared::Run { is_open: self.app.page().look.panel == Panel::Share },
+            None => Shared::Run { is_open: self.app.page().look.overlay() == Overlay::Share },
         };
         let place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().place() };
         Header { place, popup: self.popup, choices: self.app.page().choices, shared }

@@ -1,3 +1,4 @@
 //! State and update logic.
 
 pub mod actions;
+pub mod description;

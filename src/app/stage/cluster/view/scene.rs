@@ -116,18 +116,6 @@ impl Scene {
         self
     }
 
-    /// The scene without the strikes through entries that will be cut. While a lesson's question is open, they would
-    /// give the answer away.
-    #[must_use]
-    pub fn without_strikes(mut self) -> Self {
-        for node in &mut self.nodes {
-            if node.log.places.iter().flatten().any(|entry| entry.is_cut) {
-                Rc::make_mut(node).log.places.iter_mut().flatten().for_each(|entry| entry.is_cut = false);
-            }
-        }
-        self
-    }
-
     /// The scene before time begins: the nodes without fuses and messages.
     #[must_use]
     pub fn at_rest(mut self) -> Self {
@@ -339,7 +327,7 @@ pub fn next_value(sim: &Sim) -> u64 {
     in_logs.chain(asked.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
 }
 
-fn client(session: &Session) -> Option<Client> {
+pub(crate) fn client(session: &Session) -> Option<Client> {
     let sim = session.sim();
     let has_led = session.last_before(Jump::Election).is_some()
         || sim.leader().is_some()

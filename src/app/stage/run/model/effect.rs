@@ -68,6 +68,8 @@ pub enum Effect {
     /// Changes the selection, a filter or the view.
     Look(LookMsg),
     Show(Overlay),
+    /// Opens an overlay, or closes it if it is open.
+    Toggle(Overlay),
     /// Opens *Disks* for a node, or for all nodes.
     ShowDisk(Option<ReplicaId>),
     /// Shows the protocol view with this pane, or else the simple view.

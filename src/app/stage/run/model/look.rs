@@ -1,4 +1,9 @@
 //! The open panel, the selection, and whether the simple or the protocol view is shown.
+//!
+//! The product uses [`Overlay`]. Only this file names [`Panel`]: programs can assign the released field `Look::panel`,
+//! so the open overlay has to be stored there.
+
+#![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`Look::panel` is a released field")]
 
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::flights::message_of;
@@ -89,12 +94,6 @@ impl Panel {
     /// Whether it is a place of the header, below which the run's panel stays open.
     const fn is_place(self) -> bool {
         matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
-    }
-
-    /// Whether the panel sets up a new run.
-    #[must_use]
-    pub const fn is_new(self) -> bool {
-        matches!(self, Self::NewCluster | Self::Situation)
     }
 }
 
@@ -206,7 +205,7 @@ impl Look {
 
     /// Whether the open panel sets up a new run.
     pub(crate) const fn is_setting_up(&self) -> bool {
-        self.panel.is_new()
+        matches!(self.panel, Panel::NewCluster | Panel::Situation)
     }
 
     /// The subject of the inspector, whether or not *More* is unfolded.
@@ -263,6 +262,16 @@ impl Look {
         self.unnamed = overlay;
     }
 
+    /// Opens an overlay, or closes it if it is open.
+    pub(crate) fn toggle(&mut self, overlay: Overlay) {
+        if overlay == self.overlay() { self.dismiss() } else { self.show(overlay) }
+    }
+
+    /// Closes the open overlay. Closing a place uncovers the run's panel.
+    fn dismiss(&mut self) {
+        if self.panel.is_place() { self.uncover() } else { self.set_panel(Panel::Narration) }
+    }
+
     /// Hides the run's panel until [`uncover`](Self::uncover), for a place that is not an overlay.
     pub(crate) fn cover(&mut self) {
         let covered = self.run_panel();
@@ -286,8 +295,7 @@ impl Look {
             LookMsg::Choose(chosen) => self.select(chosen.filter(|_| self.chosen != chosen)),
             LookMsg::AskWhy => self.asks_why = true,
             LookMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
-            LookMsg::Show(panel) if panel.is_place() => self.uncover(),
-            LookMsg::Show(_) => self.set_panel(Panel::Narration),
+            LookMsg::Show(_) => self.dismiss(),
             LookMsg::Closer => {
                 self.deselect();
                 self.is_close = !self.is_close;

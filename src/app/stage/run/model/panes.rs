@@ -1,6 +1,6 @@
 //! What the user has chosen to see in the protocol view.
 
-use super::look::{Look, Panel};
+use super::look::{Look, Overlay};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::raft::Family;
@@ -97,10 +97,10 @@ impl ProtocolView {
 
     /// Keeps the selection up to date.
     pub(crate) fn follow(&mut self, look: &Look) {
-        self.selection = match (look.chosen, look.panel) {
+        self.selection = match (look.chosen, look.overlay()) {
             (Some(chosen), _) => Some((chosen, false)),
-            (None, Panel::Details(chosen)) => Some((chosen, true)),
-            (None, Panel::Share) => self.selection,
+            (None, Overlay::Details(chosen)) => Some((chosen, true)),
+            (None, Overlay::Share) => self.selection,
             (None, _) => None,
         };
     }

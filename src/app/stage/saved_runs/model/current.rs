@@ -155,13 +155,6 @@ impl Runs {
         self.pending.as_ref().is_some_and(|(replay, ..)| replay.is_going())
     }
 
-    /// The earlier runs, by their places, newest first; the one that is worked on is not among them.
-    #[must_use]
-    #[expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "a released signature")]
-    pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, scenario::Record)> {
-        self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
-    }
-
     /// The saved runs other than the one on the page, including unreadable ones.
     #[must_use]
     pub fn saved(&self, outside: &dyn Outside) -> Vec<SavedRun> {

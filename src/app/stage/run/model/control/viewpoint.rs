@@ -36,7 +36,7 @@ impl RunControl<'_> {
                 }
             }
         }
-        let shows_cluster = self.look.is_close || self.look.panel.is_new() || self.look.overlay() == Overlay::Why;
+        let shows_cluster = self.look.is_close || self.look.is_setting_up() || self.look.overlay() == Overlay::Why;
         self.look.viewpoint.take_if(|it| shows_cluster || it.node.0 >= nodes);
         self.time.viewer = self.context().viewer();
         if self.time.viewer.is_some() && !matches!(self.look.chosen, Some(Chosen::Node(_))) {

@@ -1,13 +1,5 @@
 //! The released message type, which cannot gain variants.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
-
-use super::message::PageMsg;
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::panels::events::model::Bulk;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
@@ -17,12 +9,13 @@ use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Act;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::FuturesMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::{LookMsg, Panel};
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::scenario::Record;
@@ -117,5 +110,20 @@ impl From<Msg> for PageMsg {
             Msg::Leave => Self::Leave,
             Msg::Tell(it) => Effect::Notify(it).into(),
         }
+    }
+}
+
+impl Msg {
+    /// Converts the message of a shortcut. Escape toggles only the panel that is `open`.
+    pub(super) fn of_shortcut(msg: PageMsg, open: Panel) -> Option<Self> {
+        Some(match msg {
+            PageMsg::Effect(Effect::Time(msg)) => Self::Time(msg),
+            PageMsg::Effect(Effect::Lesson(msg)) => Self::School(msg),
+            PageMsg::Effect(Effect::Look(msg)) => Self::Look(msg),
+            PageMsg::Effect(Effect::Toggle(_)) => Self::Look(LookMsg::Show(open)),
+            PageMsg::CheckLogs(msg) => Self::Trace(msg),
+            PageMsg::Choices(msg) => Self::Choices(msg),
+            _ => return None,
+        })
     }
 }

@@ -15,12 +15,12 @@ impl<'a> RunContext<'a> {
 
     /// Whether the toolbar offers actions. A lesson allows them only during a task.
     pub(crate) fn offers_actions(&self) -> bool {
-        self.is_sandbox() || self.session.is_some() && !self.look.panel.is_new() && self.school.has_task()
+        self.is_sandbox() || self.session.is_some() && !self.look.is_setting_up() && self.school.has_task()
     }
 
     /// Whether a run is shown outside a lesson.
     pub(crate) fn is_sandbox(&self) -> bool {
-        self.session.is_some() && self.school.course().is_none() && !self.look.panel.is_new()
+        self.session.is_some() && self.school.course().is_none() && !self.look.is_setting_up()
     }
 
     /// The addition of a node that is under way at the current position.

@@ -2,6 +2,7 @@
 
 use crate::app::common::model::worker::{Catch, Report, Task};
 use crate::app::places::what_if::view::needs::needs;
+use crate::app::shell::model::worker;
 use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use crate::session::Session;
@@ -25,7 +26,7 @@ pub enum News {
 /// # Errors
 /// [`LinkError`] if the run of the task cannot be opened.
 pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
-    super::work::work(task, &mut |report| match report {
+    worker::work::work(task, &mut |report| match report {
         Report::Searching { events, runs } => tell(News::Looks { events, runs }),
         Report::Shrinking(catch) => tell(News::Has(catch)),
         Report::Shrunk(catch) => {

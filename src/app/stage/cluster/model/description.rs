@@ -1,0 +1,63 @@
+//! Names a selected subject, and explains its state.
+
+use super::actions::Chosen;
+use crate::app::common::view::flights::find;
+use crate::app::common::view::wording::{self, language};
+use crate::app::stage::cluster::view::scene::client;
+use crate::explain::Question;
+use crate::label;
+use crate::raft::ReplicaSet;
+use crate::session::Session;
+use crate::sim::{FlightName, Sim, TraceEvent, What};
+use crate::text::{Sentence, capital};
+
+pub struct Description {
+    pub name: String,
+    pub reason: Sentence,
+}
+
+/// The nodes on each side of a partition. A connected cluster has one side.
+pub fn sides(sim: &Sim) -> Vec<ReplicaSet> {
+    let groups = sim.groups();
+    let side = |group| sim.ids().filter(|&id| groups.of(id) == group).collect::<ReplicaSet>();
+    (0..=groups.last()).map(side).filter(|side| !side.is_empty()).collect()
+}
+
+/// Describes the step that sent a message, if its trace is still kept.
+fn origin(session: &Session, (from, to, number, _): FlightName) -> Option<Sentence> {
+    let sends = |event: &TraceEvent| match event.what {
+        What::Sent { to: receiver, number: sent, .. } => (event.replica, receiver, sent) == (from, to, number),
+        _ => false,
+    };
+    let (_, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sends))?;
+    Some(wording::describe(session, trace, false))
+}
+
+/// `None` if the subject no longer exists.
+pub fn describe(session: &Session, subject: Chosen) -> Option<Description> {
+    let (sim, words) = (session.sim(), wording::words(session));
+    let entry = |offset| format!("{} {}", capital(words.entry), words.number(offset));
+    let (name, reason) = match subject {
+        Chosen::Node(id) => (wording::node(session, id), wording::node_reason(session, id)),
+        Chosen::Message(message @ (from, to, ..)) => {
+            let summary = find(sim, message)?.message.summary();
+            let name = wording::plain(session, &language().pending(&message.into(), Some(&summary)));
+            (name, origin(session, message).unwrap_or_else(|| language().sender_and_receiver(from, to)))
+        }
+        Chosen::Entry(offset) => (entry(offset), wording::answer(session, Question::WhyNotCommitted { offset })),
+        Chosen::EntryOn(id, offset) => (entry(offset), wording::entry(session, id, offset)?),
+        Chosen::Link(from, to) => {
+            let state = language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to));
+            (wording::plain(session, &language().link(from, to)), state.into())
+        }
+        Chosen::Client(_) => {
+            let name = client(session)?.name;
+            (name.clone(), name.into())
+        }
+        Chosen::Water => {
+            let sides = Some(sides(sim)).filter(|sides| sides.len() > 1)?;
+            (label!("page-heal-partition"), language().water(&sides))
+        }
+    };
+    Some(Description { name, reason })
+}

@@ -1,0 +1,34 @@
+//! A button that offers an action.
+
+use super::effect::Effect;
+use crate::lesson::challenge::Tool;
+
+#[derive(Clone, Debug)]
+pub struct Offer<E = Effect> {
+    pub text: String,
+    /// The letter that selects it while the inspector has the focus.
+    pub key: Option<char>,
+    pub effect: E,
+}
+
+impl<E> Offer<E> {
+    pub const fn with_key(text: String, key: char, effect: E) -> Self {
+        Self { text, key: Some(key), effect }
+    }
+
+    pub fn map<F>(self, convert: impl FnOnce(E) -> F) -> Offer<F> {
+        Offer { text: self.text, key: self.key, effect: convert(self.effect) }
+    }
+}
+
+impl Offer {
+    pub const fn new(text: String, effect: Effect) -> Self {
+        Self { text, key: None, effect }
+    }
+
+    /// The kind by which a challenge allows it.
+    pub fn kind(&self) -> Option<Tool> {
+        let Effect::Perform(actions) = &self.effect else { return None };
+        actions.iter().find_map(|&action| Tool::of(action))
+    }
+}

@@ -1,0 +1,41 @@
+//! The released menu of a subject, derived from its description and its offers.
+
+use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::description::{Description, describe};
+use crate::app::stage::run::model::offer::Offer;
+use crate::app::stage::run::model::possible_actions::possible_actions;
+use crate::label;
+use crate::session::Session;
+use crate::text::Sentence;
+
+/// A row of a menu.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// What it says.
+    pub text: String,
+    /// The letter that presses it.
+    pub letter: char,
+    /// What it does; nothing for the row that opens everything known of the thing.
+    pub act: Option<Act>,
+}
+
+/// The menu of a thing: first the reason, then what can be done.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Menu {
+    /// The accessible name of the thing.
+    pub name: String,
+    /// Why it is as it is.
+    pub reason: Sentence,
+    /// What can be done to it.
+    pub rows: Vec<Row>,
+}
+
+/// The menu of a subject; `None` if the subject no longer exists.
+#[must_use]
+pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
+    let Description { name, reason } = describe(session, chosen)?;
+    let row = |Offer { text, key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
+    let details = (chosen != Chosen::Water).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
+    let rows = possible_actions(session, chosen).into_iter().filter_map(row).chain(details).collect();
+    Some(Menu { name, reason, rows })
+}

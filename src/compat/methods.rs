@@ -1,0 +1,30 @@
+//! Released methods of the features' types that the product does not call.
+
+use crate::app::common::model::environment::Outside;
+use crate::app::places::what_if::model::find_violation::{HuntMsg, Hunting};
+use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::saved_runs::model::current::Runs;
+use crate::scenario::Record;
+
+impl Hunting {
+    /// Handles a message. Returns the worker's new task, if it has one; an empty text cancels its work.
+    pub fn update(&mut self, msg: HuntMsg, run: &Record) -> Option<String> {
+        self.handle(msg, &run.clone().into())
+    }
+}
+
+impl Runs {
+    /// The earlier runs, by their places, newest first; the one that is worked on is not among them.
+    #[must_use]
+    pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, Record)> {
+        self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
+    }
+}
+
+impl Panel {
+    /// Whether the panel sets up a new run.
+    #[must_use]
+    pub const fn is_new(self) -> bool {
+        matches!(self, Self::NewCluster | Self::Situation)
+    }
+}

@@ -1,4 +1,6 @@
 //! The first screen: a cluster at work, and three ways to begin.
+//!
+//! The component plays a session of its own, outside `App::update`, so it never changes the user's runs.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -1,6 +1,7 @@
 //! Moves between the places of the header. Whatever a place showed is set aside, and returns with it.
 //!
-//! The sandbox and a lesson take turns on the stage. The other places only cover it.
+//! The sandbox and a lesson take turns on the stage, and each sets its run and its open panel aside. The other places
+//! only cover the stage.
 
 use super::page::Page;
 use super::places::{NavigationMsg, PanelState, Place, SetAside};

@@ -1,4 +1,11 @@
 //! Components.
+//!
+//! `www/first.html` is a generated picture of the first screen, which is shown until the wasm file has loaded;
+//! `www/early.js` hides it on other visits. `www/boot.js` replays a click on it, and splits startup into three tasks.
+//! It also holds the run's latest link, so that a panic loses nothing.
+//!
+//! `www/bridge/` handles files, images and embed messages, which are typed in `protocol.d.ts`. `assets.js` has the
+//! hashed names of the files that load on demand.
 
 pub mod callbacks;
 pub mod embed;

@@ -1,4 +1,4 @@
-//! The cluster view: nodes, message arrows, partitions and their pop-up menus.
+//! The cluster view: nodes, message arrows, partitions and the actions on them.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -1,4 +1,6 @@
 //! Decides how the panels are arranged on a screen.
+//!
+//! Only the visible panels are computed.
 
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::look::Overlay;

@@ -1,4 +1,6 @@
 //! Stores the run in which the user works on a task. It belongs to that task, and is never among the saved runs.
+//!
+//! An attempt is stored under its chapter, its goal, or its assignment and student.
 
 use crate::app::common::model::environment::Outside;
 use crate::app::panels::documents::model::storage::set_tab_item;

@@ -1,4 +1,12 @@
 //! The whole page without a browser: the simulator, *Practice*, and the route that says which of them shows what.
+//!
+//! The model changes only through [`App::update`]; the run of the first screen is not part of it. The model has no
+//! clock, storage or URL: time arrives as a message, storage is behind [`Outside`], and changes of the history are
+//! returned as data. Native tests therefore drive whole visits, with Back and reloads (`tests/tab.rs`).
+//!
+//! A [`Route`] names the subject, the screen that covers it, and the view. `location.rs` derives it and the link of
+//! *Share* from the state, `arrival.rs` shows one, and `history.rs` decides between push, replace and back.
+//! `www/bridge/links.js` recognises a pasted link of any kind.
 
 mod arrival;
 mod entrance;

@@ -1,4 +1,6 @@
 //! Places 1 to 25 nodes in an area of any size. The result depends on nothing else, so nodes hold still during a run.
+//!
+//! Partitions and membership are drawn on top of the ring.
 
 use super::placement::{
     CLEAR_LINKS_MAX, Crowd, Ground, Places, Point, SMALL, WORDS_FROM_REM, clearance, distance, distance_to_segment,

@@ -2,6 +2,9 @@
 //!
 //! The steps are simulated ahead on a copy of the run, and become its known future only if they succeed. Playback then
 //! shows them like any other events.
+//!
+//! The node comes from the run's reserve, which `Sim::ids` omits until it starts. A run without a reserve is first
+//! replayed with one.
 
 use super::membership::Membership;
 use crate::app::common::view::wording;

@@ -1,4 +1,6 @@
 //! The chapters of a scenario, and the question that a link can carry.
+//!
+//! These chapters are only captions that follow the position.
 
 use super::context::RunContext;
 use crate::app::stage::playback::model::player::TimeMsg;

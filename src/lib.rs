@@ -17,6 +17,9 @@ pub mod api;
 mod app;
 #[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the product no longer uses it")]
 mod compat;
+#[cfg(test)]
+#[path = "../tests/common/seeds.rs"]
+mod seeds;
 pub mod text;
 
 /// The views of the page that the command and the package use. They are not a stable interface.

@@ -22,6 +22,11 @@ pub fn cases(full: u64) -> u32 {
     seeds(full).count().try_into().expect("fewer than 2^32 cases")
 }
 
+/// Every fifth of some slow cases in the quick tier, and otherwise all of them.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.into_iter().step_by(if is_quick() { 5 } else { 1 })
+}
+
 /// Whether only a tenth of the seeds run. An assertion about what a whole sweep reaches does not apply then.
 pub fn is_quick() -> bool {
     std::env::var_os(VARIABLE).is_none()

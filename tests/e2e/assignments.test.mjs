@@ -55,7 +55,7 @@ async function choose(page, files) {
   await (await chooser).setFiles(Object.entries(files).map(([name, data]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(data) })));
 }
 
-test("a lecturer creates an assignment, three students solve it, and the table is right [quick]", async () => {
+test("a lecturer creates an assignment, three students solve it, and the table is right", async () => {
   // The serial number of the golden file.
   const { page, done } = await start("?practice=vote&seed=1", { script: () => { Math.random = () => 0.4829135; } });
   await page.getByRole("link", { name: "Create an assignment" }).click();

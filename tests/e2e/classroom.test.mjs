@@ -35,7 +35,7 @@ test("an impossible log is flagged at its cell, and the finding is shared", asyn
   assert.match(await reader.locator(".node-grid .wrong").textContent(), /^Terms never decrease/);
 });
 
-test("an entry on a majority is overwritten in a new branch [quick]", async (t) => {
+test("an entry on a majority is overwritten in a new branch", async (t) => {
   const page = await visit(t);
   await paste(page, QUIZ);
   await click(page, "Start from here");
@@ -100,7 +100,7 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   await shows(page, "Node 1 · learner");
 });
 
-test("a walkthrough is written, reloaded, and played from a link, a file, an embed and presentation mode [quick]", async (t) => {
+test("a walkthrough is written, reloaded, and played from a link, a file, an embed and presentation mode", async (t) => {
   const page = await visit(t);
   const notes = ["First <img src=x> { $note }", "Second note", "Third note", "Who won?"];
   await menu(page, "Walkthrough");

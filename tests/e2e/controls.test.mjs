@@ -78,7 +78,7 @@ test("an executor is run task by task, and the moment between two tasks is a lin
   await it.done();
 });
 
-test("exactly one message is lost, delayed, doubled, swapped and delivered at once, and all of it is in the link [quick]", async () => {
+test("exactly one message is lost, delayed, doubled, swapped and delivered at once, and all of it is in the link", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await button(page, "Protocol").click();
@@ -130,7 +130,7 @@ test("D17 a link is cut one way, looks so, and is mended; all links are made slo
   await it.done();
 });
 
-test("clients are added with their options, write once and steadily, and say what they know [quick]", async () => {
+test("clients are added with their options, write once and steadily, and say what they know", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -449,7 +449,7 @@ test("numbers say what a run has cost, from here on too, and beside the other pr
   await it.done();
 });
 
-test("a search finds a violation, shrinks the run, opens it, and can be stopped [quick]", async () => {
+test("a search finds a violation, shrinks the run, opens it, and can be stopped", async () => {
   // The seed decides how long the search takes, and which violation it finds.
   const it = await open(browser, server.address, { script: () => { Math.random = () => 0.6; } });
   const { page } = it;

@@ -51,7 +51,7 @@ test("F02 the correct choice stays correct while it is reworded and moved", asyn
   assert.ok(await field(page, "Choice 1 is correct").isChecked());
 });
 
-test("F03 keys and buttons undo deletions in a walkthrough, also after a reload [quick]", async (t) => {
+test("F03 keys and buttons undo deletions in a walkthrough, also after a reload", async (t) => {
   const page = await visit(t);
   await write(page, "one", "two");
   await button(page, "Delete step").click();

@@ -35,7 +35,7 @@ test("W05 W17 W18 images from a phone are complete, named and independent of inj
   for (const name of names) assert.equal(await viewer.locator("g g text", { hasText: name }).count(), 1, name);
 });
 
-test("an image contains the node table, in the page's font [quick]", async (t) => {
+test("an image contains the node table, in the page's font", async (t) => {
   const page = await visit(t, LINKS.repair, { real: true });
   // The table is drawn again once its width is measured, so the entry is found and read in one call.
   await page.locator(".node-table [data-term]").first().waitFor();

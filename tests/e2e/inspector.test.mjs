@@ -27,7 +27,7 @@ async function drag(page, from, to, target = to) {
   await pass(page, 600);
 }
 
-test("node 4 is elected by dragging, and its deciding vote is dropped from the timeline [quick]", async (t) => {
+test("node 4 is elected by dragging, and its deciding vote is dropped from the timeline", async (t) => {
   const page = await withCandidates(t, [4], LAPTOP);
   const firstColumn = () => page.locator(".position").first().boundingBox();
   const place = await firstColumn();

@@ -13,7 +13,7 @@ async function switchToChinese(page) {
   assert.deepEqual(await page.evaluate(() => [window.isSameDocument, document.documentElement.lang]), [true, "zh"]);
 }
 
-test("a change of language keeps the run, translates every panel and is remembered [quick]", async (t) => {
+test("a change of language keeps the run, translates every panel and is remembered", async (t) => {
   const page = await visit(t, "?view=protocol");
   await elect(page);
   const before = await ask(page, "state");

@@ -17,7 +17,7 @@ async function assertAccessible(page) {
   assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)), []);
 }
 
-test("a lecture of lesson chapters and an own moment runs from one link and a clicker [quick]", async (t) => {
+test("a lecture of lesson chapters and an own moment runs from one link and a clicker", async (t) => {
   const still = { reducedMotion: "reduce" };
   const author = await visit(t, "", still);
   await menu(author, "Walkthrough");

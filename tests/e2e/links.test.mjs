@@ -108,7 +108,7 @@ test("B05 what a mail or a chat adds behind a link does no harm; anything else d
   await it.done();
 });
 
-test("B06 D02 every link opens without a warning, to the same run; with a slash, a file's name or neither before the # [quick]", async () => {
+test("B06 D02 every link opens without a warning, to the same run; with a slash, a file's name or neither before the #", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const scenarios = ["newcomer", "kraft", "figure-7", "figure-8d"].map((name) => ({ name, link: readFileSync(new URL(`../../scenarios/${name}.link`, import.meta.url), "utf8") }));
@@ -427,7 +427,7 @@ test("a replay that differs from what was shared says between which commands, an
   await it.done();
 });
 
-test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong and changes nothing [quick]", async () => {
+test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong and changes nothing", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -465,7 +465,7 @@ test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong
   await it.done();
 });
 
-test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG [quick]", async () => {
+test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG", async () => {
   const it = await open(browser, server.address, { real: true });
   const { page } = it;
   for (let i = 0; i < 60; i += 1) await stepEvent(page);
@@ -551,7 +551,7 @@ test("D13 chapters lead through a run, by button and by key; without chapters th
   await plain.done();
 });
 
-test("embedded it takes no storage, no focus and no time, and opens in full [quick]", async () => {
+test("embedded it takes no storage, no focus and no time, and opens in full", async () => {
   const link = fragment(classic({ title: "Figure", seed: "12" }), 20);
   for (const [width, height] of [[320, 360], [480, 360], [640, 460], [1280, 720]]) {
     const it = await open(browser, `${server.address}?embed#${link}`, { viewport: { width, height }, reducedMotion: "no-preference" });

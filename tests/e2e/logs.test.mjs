@@ -24,7 +24,7 @@ function drop(page, files, repeat = 1) {
   }, [contents, repeat]);
 }
 
-test("L17 logs open on the election table, and a row leads to the protocol view and a simulation [quick]", async () => {
+test("L17 logs open on the election table, and a row leads to the protocol view and a simulation", async () => {
   const { page, done } = await visit();
   const log = (node) => data(`etcd-json/n${node}.log`);
   await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });

@@ -22,7 +22,7 @@ async function violations(page) {
   return result.violations.map((it) => `${it.id}: ${it.nodes[0].html}`);
 }
 
-test("every screen has the same header in the same position [quick]", async (t) => {
+test("every screen has the same header in the same position", async (t) => {
   const page = await visit(t, "?lesson=two-leaders", { real: true });
   const header = () => page.locator(".header button:visible").evaluateAll((all) => all.map((it) => {
     const { x, y, height } = it.getBoundingClientRect();

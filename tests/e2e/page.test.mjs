@@ -43,7 +43,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   await it.done();
 });
 
-test("the leader crashes, and the next one is elected; undo brings it back [quick]", async () => {
+test("the leader crashes, and the next one is elected; undo brings it back", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
@@ -116,7 +116,7 @@ test("why a write is not done, at the write itself", async () => {
   await it.done();
 });
 
-test("go back and try another way: both futures stay, and lie side by side [quick]", async () => {
+test("go back and try another way: both futures stay, and lie side by side", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
@@ -141,7 +141,7 @@ test("go back and try another way: both futures stay, and lie side by side [quic
   await it.done();
 });
 
-test("stepping back and forward gives the same moment [quick]", async () => {
+test("stepping back and forward gives the same moment", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);

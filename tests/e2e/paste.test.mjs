@@ -28,7 +28,7 @@ async function paste(page, text) {
  */
 const shows = (page, text) => until(page, text, () => page.getByText(text).first().isVisible());
 
-test("F01 Ctrl+V right after opening fills the table, and unused text is marked as text [quick]", async (t) => {
+test("F01 Ctrl+V right after opening fills the table, and unused text is marked as text", async (t) => {
   const page = await visit(t, "", CLIPBOARD);
   await paste(page, "Consider the <i>following</i> logs:\nS1: (1,1) (1,2) (2,3)\nS2: (1,1) (1,2)\nS3: (1,1)");
   await shows(page, "Read 3 nodes.");

@@ -106,7 +106,7 @@ test("invalid links are explained, and trailing punctuation is ignored", async (
   await done();
 });
 
-test("a worksheet prints without answers, and its key has the native answers [quick]", async () => {
+test("a worksheet prints without answers, and its key has the native answers", async () => {
   const { page, done } = await start("?practice=append");
   await link(page, "Create a worksheet").click();
   await page.getByLabel("First problem number").fill("0");
@@ -149,7 +149,7 @@ async function byKeyboard(control) {
 /** Two quick taps on successive primary buttons would count as a double click, which the page ignores. */
 const byTouch = async (control) => await control.evaluate((it) => it.matches(".primary")) ? control.click() : control.tap();
 
-for (const [seed, how, lang, options, select] of [[1, "by keyboard [quick]", "en", {}, byKeyboard], [2, "on a phone", "zh", PHONE, byTouch]]) {
+for (const [seed, how, lang, options, select] of [[1, "by keyboard", "en", {}, byKeyboard], [2, "on a phone", "zh", PHONE, byTouch]]) {
   test(`a node is played to the end of its run across a reload, in ${lang}, ${how}`, async () => {
     const { page, done } = await start(`?practice=node&seed=${seed}&lang=${lang}`, options);
     const decisions = JSON.parse(runs[seed].match(/\[.*/)[0]);

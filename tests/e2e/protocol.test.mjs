@@ -143,7 +143,7 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   await done();
 });
 
-test("a KRaft election is stepped task by task, in both executor modes [quick]", async () => {
+test("a KRaft election is stepped task by task, in both executor modes", async () => {
   const { page, done } = await start();
   await button(page, "KRaft").click();
   await button(page, "Drop all").click();

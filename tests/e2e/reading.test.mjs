@@ -21,7 +21,7 @@ const lessons = (language, words = text(language)) => [
 ];
 
 for (const language of LANGUAGES) {
-  test(`each lesson is listed and has its whole text, with the answers folded: ${language} [quick]`, () => {
+  test(`each lesson is listed and has its whole text, with the answers folded: ${language}`, () => {
     for (const [name, chapters] of lessons(language)) {
       const html = read(`read/${language}/${name}.html`);
       const [whole, unfolded] = [html, html.replace(/<details>.*?<\/details>/gs, "")].map(letters);
@@ -34,7 +34,7 @@ for (const language of LANGUAGES) {
     }
   });
 
-  test(`the figures were drawn from the current runs, and each is on its page: ${language} [quick]`, () => {
+  test(`the figures were drawn from the current runs, and each is on its page: ${language}`, () => {
     const drawn = Object.entries(recorded(language)).map(([name, { source }]) => [name, source]);
     assert.deepEqual(drawn, figures(language).map(({ name, source }) => [name, source]), "run `cargo xtask fix figures`");
     for (const { name, lesson } of figures(language)) assert.ok(read(`read/${language}/${lesson}.html`).includes(`figures/${name}.svg`), name);
@@ -63,7 +63,7 @@ test("without scripts, the first screen leads to the story, whose answers unfold
   assert.deepEqual(await shown(), [true, true, true]);
 });
 
-test("a selected figure runs its chapter in place, and nothing loads the simulator earlier [quick]", async (t) => {
+test("a selected figure runs its chapter in place, and nothing loads the simulator earlier", async (t) => {
   const requests = [];
   const page = await visit(t, "read/zh/log-repair.html", { real: true, before: (it) => it.on("request", (request) => requests.push(request.url())) });
   assert.deepEqual(requests.filter((url) => !/(\.html|\.svg|\.woff2|reading\.(css|js))$/.test(url)), []);

@@ -1,9 +1,9 @@
-// The grades, attempts and goal links that record-challenges.mjs recorded.
+// The attempts and goal links that record-challenges.mjs recorded. A test of the model compares its grades.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, button, moment } from "./browser.mjs";
-import { grade, grades } from "./grading.mjs";
+import { grades } from "./grading.mjs";
 import { recorded, relative, restoring } from "./recordings.mjs";
 import { setUp } from "./visitor.mjs";
 
@@ -43,12 +43,6 @@ async function assertBothChallengesCount(page) {
   await button(page, "Your result").click();
   await sees(page, "Answered: 2 of 12. Correct: 2.");
 }
-
-test("the results of 1.3 keep their grades, for every challenge and seed [quick]", async (t) => {
-  for (const assignment of recorded("grades-1.3")) {
-    assert.deepEqual(await grade(await visit(t, `${assignment.link}&collect`), assignment.results), assignment.grades);
-  }
-});
 
 test("the results with challenges that 1.3 collected are graded again", async (t) => {
   assert.deepEqual(await grades(await visit(t, lecturer.url, lecturer.storage), 1), { "Ada 007": 1 });

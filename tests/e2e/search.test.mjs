@@ -61,7 +61,7 @@ for (const viewport of SCREENS) {
   });
 }
 
-test("the Chinese page finds Chinese and English words, also during a lesson [quick]", async (t) => {
+test("the Chinese page finds Chinese and English words, also during a lesson", async (t) => {
   const page = await visit(t, "?lang=zh&lesson=two-leaders", { real: true });
   await page.locator(".lesson").waitFor();
   await follow(page, "选票瓜分", "术语表");

@@ -38,7 +38,7 @@ async function get(name, options = {}) {
   return { status: response.statusCode, headers: response.headers, socket, body: await buffer(response) };
 }
 
-test("F06 files are compressed for the clients that accept it [quick]", async () => {
+test("F06 files are compressed for the clients that accept it", async () => {
   const [plain, small] = [await get(wasm), await get(wasm, { headers: { "accept-encoding": "gzip, br" } })];
   assert.ok(plain.body.equals(readFileSync(join(site, wasm))) && gunzipSync(small.body).equals(plain.body));
   assert.ok(small.body.length < plain.body.length / 2);

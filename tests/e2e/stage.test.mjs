@@ -48,7 +48,7 @@ async function film(page, isOver) {
   return [...paths.values()];
 }
 
-test("[quick] an entry leaves the leader's log, travels with its arrow and lands in each follower's", async (t) => {
+test("an entry leaves the leader's log, travels with its arrow and lands in each follower's", async (t) => {
   const page = await visit(t, "", { viewport: LAPTOP });
   const atStart = await page.evaluate(nodePlaces);
   const leader = String(await elect(page));
@@ -131,7 +131,7 @@ test("among 25 nodes, arrows share their paths and can still be selected", async
 });
 
 // Chromium shares the dependants of all :has() rules. One that ends in `*` restyles the whole page for each new arrow.
-test("no :has() rule has a universal subject [quick]", () => {
+test("no :has() rule has a universal subject", () => {
   const folder = new URL("../../www/styles/", import.meta.url);
   const selectors = readdirSync(folder).flatMap((name) => readFileSync(new URL(name, folder), "utf8").match(/^.*:has\(.*[{,]$/gm) ?? []);
   assert.ok(selectors.length > 10);

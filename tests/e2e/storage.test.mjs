@@ -8,7 +8,7 @@ import { download, dropFile, openScenario, scenario, setUp } from "./visitor.mjs
 const visit = setUp();
 const reload = async (page) => { await page.reload(); await ready(page); };
 
-test("W01 W18 each tab reloads its own run; saved runs are listed by title and can be deleted and restored [quick]", async (t) => {
+test("W01 W18 each tab reloads its own run; saved runs are listed by title and can be deleted and restored", async (t) => {
   const page = await visit(t);
   await openScenario(page, { title: "Left" });
   const other = await page.context().newPage();

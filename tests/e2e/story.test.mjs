@@ -51,7 +51,7 @@ const outOfView = (page) => page.locator(".lesson :is(.says, .headline, .button)
   return own.height > 0 && frames.some((frame) => own.bottom > frame.bottom + 1 || own.right > frame.right + 1 || own.left < frame.left - 1);
 }).map((it) => it.textContent));
 
-test("the first screen has at most 14 controls, and moves unless it is paused or motion is reduced [quick]", async (t) => {
+test("the first screen has at most 14 controls, and moves unless it is paused or motion is reduced", async (t) => {
   const moves = async (page) => {
     const before = await page.locator(".demo").innerHTML();
     await pass(page, 1_000);

@@ -10,7 +10,7 @@ const still = { reducedMotion: "reduce" };
 const hint = (page) => page.locator(".toolbar-hint [role=status]").textContent();
 const focused = (page) => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent);
 
-test("an action is done by keyboard, and the focus returns to its button [quick]", async (t) => {
+test("an action is done by keyboard, and the focus returns to its button", async (t) => {
   const page = await visit(t, "", still);
   await elect(page);
   await button(page, "Crash").press("Enter");

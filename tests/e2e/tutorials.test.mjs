@@ -34,7 +34,7 @@ async function present(page) {
   }
 }
 
-test("the tutorials and guides have at most 10,000 words [quick]", () => {
+test("the tutorials and guides have at most 10,000 words", () => {
   const pages = manualPage("README.md").text.match(/## Tutorials.*## Reference/s)[0].match(/(?<=\()\S+\.md/g);
   const words = pages.flatMap((name) => manualPage(name).text.match(/\S*\w\S*/g)).length;
   assert.ok(words <= 10_000, `${words} words`);

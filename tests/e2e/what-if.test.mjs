@@ -49,7 +49,7 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   assert.doesNotMatch(await page.getByText(/^Unless a setting differs: Raft; 4 nodes/).textContent({ timeout: 60_000 }), /to elect/);
 });
 
-test("a variant is chosen at its rule, and the changed run lists the changed rule [quick]", async (t) => {
+test("a variant is chosen at its rule, and the changed run lists the changed rule", async (t) => {
   const page = await visit(t, "?view=protocol&tab=all-rules");
   await page.locator(".rule-list summary", { hasText: "To grant a vote" }).click();
   await button(page, "What if? Every RequestVote resets the election timer").click();
@@ -63,7 +63,7 @@ test("a variant is chosen at its rule, and the changed run lists the changed rul
   await elect(page);
 });
 
-test("an experiment opens its trials, exports its results and reopens from its link [quick]", async (t) => {
+test("an experiment opens its trials, exports its results and reopens from its link", async (t) => {
   const page = await visit(t, "", { permissions: ["clipboard-read", "clipboard-write"] });
   await whatIf(page, "Experiment");
   await select(page, "Preset", "Figure 16 of the paper");

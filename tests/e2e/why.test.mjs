@@ -22,7 +22,7 @@ async function assertAccessible(page, selector) {
   assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)), []);
 }
 
-test("a lost write names the wiped disk, leads to its events, and replays safely without it [quick]", async (t) => {
+test("a lost write names the wiped disk, leads to its events, and replays safely without it", async (t) => {
   const page = await visit(t, LOST_WRITE, { ...real, permissions: ["clipboard-read", "clipboard-write"] });
   await button(page, "Why?").click();
   assert.equal(await headline(page), "Why was x = 1 lost?");
@@ -43,7 +43,7 @@ test("a lost write names the wiped disk, leads to its events, and replays safely
   assert.equal(await other.locator(".chain").count(), 0);
 });
 
-test("two candidates have previews and outcomes with shares, and an outcome can be played [quick]", async (t) => {
+test("two candidates have previews and outcomes with shares, and an outcome can be played", async (t) => {
   const page = await visit(t, "?view=protocol&tab=election", real);
   await openScenario(page, { title: "Example", replicas: 4 });
   await button(page, "Protocol").click();

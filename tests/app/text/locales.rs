@@ -89,11 +89,11 @@ impl Code {
                 TokenTree::Ident(_) | TokenTree::Punct(_) => callee = token.to_string(),
                 TokenTree::Literal(_) => self.strings.extend(string(&[token])),
                 TokenTree::Group(group) => {
-                    if ["tr!", "label!", "say!", "text!", ".label"].contains(&callee.as_str()) {
+                    if ["tr!", "label!", "say!", "text!", ".label", "label"].contains(&callee.as_str()) {
                         self.calls.extend(call(group.stream()));
                     }
                     let has_rules = group.stream().into_iter().next().is_some_and(|it| it.to_string() == "for");
-                    if ["tr!", "label!", ".label"].contains(&callee.as_str()) && !has_rules {
+                    if ["tr!", "label!", ".label", "label"].contains(&callee.as_str()) && !has_rules {
                         self.without_rules.extend(call(group.stream()).map(|(id, _)| id));
                     }
                     callee.clear();

@@ -1,5 +1,6 @@
 //! The keys and values that the package returns are those of release 1.0, which wrote `tests/golden/fields.txt`.
 
+use raftwerk::raft::ReplicaId;
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use raftwerk::sim::{EventName, Property};
@@ -20,7 +21,8 @@ fn wording(text: &str) -> String {
     text.split_inclusive([',', ';']).filter(|item| seen.insert(*item)).collect()
 }
 
-fn collect(session: &Session, lines: &mut BTreeSet<String>) {
+/// `visited` has the messages whose fields are collected already.
+fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet<String>) {
     let sim = session.sim();
     let words = STABLE.words_of(sim);
     let mut add =
@@ -30,12 +32,18 @@ fn collect(session: &Session, lines: &mut BTreeSet<String>) {
             add("property", &format!("{property:?}"), STABLE.property(words, property).0);
         }
     }
-    for row in sim.ids().take(5).flat_map(|id| inspect::replica_in(STABLE, session, sim, id)) {
+    let is_affected =
+        |id: &ReplicaId| visited.is_empty() || session.last_step().iter().any(|event| event.replica == *id);
+    for row in sim.ids().take(5).filter(is_affected).flat_map(|id| inspect::replica_in(STABLE, session, sim, id)) {
         add("node", row.name, &row.value);
     }
     for (key, flight) in sim.flights().take(5) {
-        add("message", "text", &STABLE.message(&flight.message.summary()));
         let name = EventName::Delivery { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy };
+        if visited.contains(&name) {
+            continue;
+        }
+        visited.push(name);
+        add("message", "text", &STABLE.message(&flight.message.summary()));
         for row in inspect::in_flight_in(STABLE, session, sim, &name).unwrap().rows {
             add("message", row.name, &row.value);
         }
@@ -48,10 +56,11 @@ fn observed() -> BTreeSet<String> {
         let record = link::decode(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
         let mut session = Session::open(record).unwrap();
         let end = session.position();
-        collect(&session, &mut lines);
+        collect(&session, &mut Vec::new(), &mut lines);
         session.seek(0);
+        let mut visited = Vec::new();
         for _ in 0..end.min(EVENTS) {
-            collect(&session, &mut lines);
+            collect(&session, &mut visited, &mut lines);
             session.step();
         }
     }

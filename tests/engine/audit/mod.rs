@@ -32,7 +32,7 @@ mod violations;
 mod wording;
 
 use crate::properties::random::Random;
-use crate::seeds::seeds;
+use crate::seeds::{sample, seeds};
 use raftwerk::raft::Variant;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -87,7 +87,7 @@ fn audit_events(record: impl Into<Run>, report: &mut Report) {
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
     let random = seeds(150).map(runs::random).chain(seeds(78).map(runs::changed));
-    for record in random.chain(runs::demonstrations()).chain(cases::records()) {
+    for record in sample(random.chain(runs::demonstrations()).chain(cases::records())) {
         audit_events(record, &mut report);
     }
     let sentences = headlines::expected().chain(briefs::expected()).chain(decisions::expected());
@@ -125,7 +125,7 @@ fn forecasts_can_be_played_and_are_not_refuted() {
 fn every_link_of_a_chain_is_true() {
     let mut report = Report::default();
     let random = seeds(75).map(runs::random).chain(seeds(39).map(runs::changed)).chain(runs::demonstrations());
-    for run in random.map(Run::from).chain(seeds(40).map(|seed| disks::random(seed, seed % 8 >= 4))) {
+    for run in sample(random.map(Run::from).chain(seeds(40).map(|seed| disks::random(seed, seed % 8 >= 4)))) {
         let mut session = Session::from_run(run).expect("the run opens");
         while session.has_future() && session.step() {}
         chains::audit(&session, &mut report);
@@ -161,10 +161,10 @@ fn every_stall_has_a_cause_whose_remedy_ends_it() {
 #[test]
 fn sentences_are_true_with_slow_and_lossy_disks() {
     let mut report = Report::default();
-    for seed in seeds(200) {
+    for seed in sample(seeds(200)) {
         audit_events(disks::random(seed, seed % 8 >= 4), &mut report);
     }
-    for seed in seeds(200) {
+    for seed in sample(seeds(200)) {
         stalls::audit(disks::troubled(seed), &mut report);
     }
     report.finish(disks::expected());

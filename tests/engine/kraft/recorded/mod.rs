@@ -5,6 +5,7 @@ mod notation;
 mod recording;
 mod replay;
 
+use crate::seeds::sample;
 use raftwerk::raft::kraft::Behaviour;
 use raftwerk::raft::{Family, Form, checks};
 use recording::Recording;
@@ -77,7 +78,7 @@ fn every_step_agrees_with_kafka_except_where_documented() {
 
 #[test]
 fn the_one_poll_mode_agrees_too() {
-    for recording in RANDOM.iter().chain(&*SCRIPTED) {
+    for recording in sample(&*RANDOM).chain(&*SCRIPTED) {
         assert_as_documented(recording, Form::OnePoll);
     }
 }

@@ -79,8 +79,9 @@ fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
 }
 
 #[test]
-fn results_keep_their_grades_for_every_case_of_every_challenge() {
-    for set in recorded("grades").as_array().unwrap() {
+fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
+    let grades_1_3 = serde_json::from_str(&std::fs::read_to_string("tests/golden/grades-1.3.json").unwrap()).unwrap();
+    for set in [grades_1_3, recorded("grades")].iter().flat_map(|sets| sets.as_array().unwrap()) {
         let mut storage = Storage::default();
         let mut collection = Collection::open(assignment(&set["link"]), &storage);
         let results: Vec<_> = set["results"].as_array().unwrap().iter().map(text).collect();

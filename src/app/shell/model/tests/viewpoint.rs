@@ -12,6 +12,7 @@ use crate::app::stage::run::model::look::Viewpoint;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
+use crate::seeds::seeds;
 use crate::session::Session;
 use crate::sim::{Command, Groups, What};
 
@@ -87,7 +88,7 @@ fn random_run(seed: u64, random: &mut Random) -> Session {
 
 #[test]
 fn changing_what_a_node_cannot_observe_leaves_its_view_the_same() {
-    for seed in 0..80 {
+    for seed in seeds(80) {
         let random = &mut Random::new(seed);
         let mut quiet = random_run(seed, random);
         let node = ReplicaId(random.pick(&[0, 1, 2]));

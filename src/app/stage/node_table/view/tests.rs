@@ -5,6 +5,7 @@ use super::run::{Request, node_table};
 use super::table::{Mark, NodeTable};
 use crate::raft::{Entry, Family, Log, Payload, Replica, ReplicaId, RoleKind};
 use crate::scenario::Run;
+use crate::seeds::{is_quick, sample};
 use crate::session::Session;
 use crate::sim::{Command, Groups, Sim, Stream, scale};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +21,7 @@ fn known_commit(sim: &Sim, id: ReplicaId) -> u64 {
 /// Calls `check` along runs with writes, crashes, partitions and snapshots. It also gets the entries that any node has
 /// ever reported as committed.
 fn random_runs(mut check: impl FnMut(&Session, &BTreeMap<u64, Entry>, &str)) {
-    for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..10_u8).map(move |seed| (family, seed))) {
+    for (family, seed) in Family::ALL.into_iter().flat_map(|family| sample(0..10_u8).map(move |seed| (family, seed))) {
         let mut session = Session::from_run(Run::of(family).resized(3 + seed % 3).at_start(seed.into())).unwrap();
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         let mut below = |bound: u8| u8::try_from(scale(stream.draw(), bound.into())).unwrap();
@@ -141,7 +142,7 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
         State::Missing,
         State::Compacted,
     ];
-    assert!(folds > 0 && expected.iter().all(|state| seen.contains(state)), "{seen:?}");
+    assert!(is_quick() || (folds > 0 && expected.iter().all(|state| seen.contains(state))), "{seen:?}");
 }
 
 /// A deposed leader has the longest log, which conflicts with the new leader's from index 5.
@@ -229,7 +230,7 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
         assert!(is_true, "{context}: {note}, {terms:?}");
         seen.insert(result);
     });
-    assert_eq!(seen, BTreeSet::from(['?', '✓', '✗']));
+    assert!(is_quick() || seen == BTreeSet::from(['?', '✓', '✗']), "{seen:?}");
 }
 
 #[test]

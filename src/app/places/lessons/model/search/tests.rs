@@ -1,6 +1,7 @@
 use super::super::terms::{sentences, terms};
 use super::*;
 use crate::lesson::unit;
+use crate::seeds::sample;
 
 fn search(code: &str) -> (Search, Vec<Unit>) {
     let read = |path: &str| std::fs::read_to_string(path).unwrap();
@@ -96,7 +97,7 @@ fn each_question_finds_its_answer_first_and_opens_its_chapter() {
     let mut lost = Vec::new();
     for code in ["en", "zh"] {
         let (search, units) = search(code);
-        for (index, unit) in units.iter().enumerate() {
+        for (index, unit) in sample(units.iter().enumerate()) {
             for Answer { chapter, questions, answer } in &unit.answers {
                 let first = search.find(&questions[0]).remove(0);
                 if first.sentence.as_ref() == Some(answer) {
@@ -172,7 +173,7 @@ fn everything_is_found_by_its_title() {
     let shows =
         |it: &Hit, hit: &Hit| (&it.title, &it.detail) == (&hit.title, &hit.detail) || it.detail.ends_with(&hit.title);
     let is_found = |hit: &&Hit| hit.sentence.is_some() || search.find(&hit.title).iter().any(|it| shows(it, hit));
-    let lost: Vec<_> = search.hits.iter().filter(|hit| !is_found(hit)).map(|hit| &hit.title).collect();
+    let lost: Vec<_> = sample(&search.hits).filter(|hit| !is_found(hit)).map(|hit| &hit.title).collect();
     assert!(lost.is_empty(), "{lost:#?}");
 }
 

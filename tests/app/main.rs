@@ -17,6 +17,7 @@ mod unsynced;
 
 mod extensions;
 mod lessons;
+mod outside;
 mod page;
 mod practice;
 mod protocol_view;

@@ -1,5 +1,6 @@
 //! The page without a browser: which run is on it, what is kept between visits, and what an act does.
 
+use crate::outside::Storage;
 use raftwerk::lesson::{self, Guess, Lesson, LessonStart, Stage, Words};
 use raftwerk::page::acts::{Act, Chosen, menu};
 use raftwerk::page::hunting::{HuntMsg, Task, Wish, work};
@@ -16,37 +17,6 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Property, client_id};
 use raftwerk::text::Notice;
 use raftwerk::view::narration::narration;
-use std::collections::BTreeMap;
-
-/// A browser's storage. One that is full keeps nothing more.
-#[derive(Default)]
-struct Storage {
-    kept: BTreeMap<u8, String>,
-    is_full: bool,
-    /// What the worker has to do.
-    task: String,
-}
-
-impl Outside for Storage {
-    fn read(&self, slot: Slot) -> Option<String> {
-        self.kept.get(&(slot as u8)).cloned()
-    }
-
-    fn write(&mut self, slot: Slot, text: &str) -> bool {
-        if !self.is_full {
-            self.kept.insert(slot as u8, text.to_owned());
-        }
-        !self.is_full
-    }
-
-    fn clear_address(&mut self) {}
-
-    fn hunt(&mut self, task: &str) {
-        self.task = task.to_owned();
-    }
-
-    fn hand_over(&mut self, _: &str) {}
-}
 
 /// Lets real time pass until something is so.
 fn until(page: &mut Page, outside: &mut Storage, what: &str, is_so: impl Fn(&Page) -> bool) {

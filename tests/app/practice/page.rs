@@ -1,31 +1,9 @@
 //! URLs, grading and stored progress.
 
-use raftwerk::page::outside::{Outside, Slot};
+use crate::outside::Storage;
+use raftwerk::page::outside::Outside;
 use raftwerk::page::practice::{Progress, Request};
 use raftwerk::practice::{Case, Kind, Problem};
-
-#[derive(Default)]
-pub struct Storage {
-    text: String,
-    is_full: bool,
-}
-
-impl Outside for Storage {
-    fn read(&self, _: Slot) -> Option<String> {
-        Some(self.text.clone())
-    }
-
-    fn write(&mut self, _: Slot, text: &str) -> bool {
-        if !self.is_full {
-            text.clone_into(&mut self.text);
-        }
-        !self.is_full
-    }
-
-    fn clear_address(&mut self) {}
-    fn hunt(&mut self, _: &str) {}
-    fn hand_over(&mut self, _: &str) {}
-}
 
 const KEY: &str = "practice.1.vote.raft-current-term";
 

@@ -1,6 +1,6 @@
 //! A wrong answer is reviewed under the rule behind the wrong field.
 
-use super::page::Storage;
+use crate::outside::Storage;
 use raftwerk::page::outside::Outside;
 use raftwerk::page::practice::Progress;
 use raftwerk::practice::{Case, Kind, Problem, Question};

@@ -1,36 +1,22 @@
+use crate::outside::Storage;
 use crate::protocol_view::runs::{bulk, cluster, time_out};
 use raftwerk::page::acts::{Act, Chosen};
 use raftwerk::page::keys::Shortcut;
 use raftwerk::page::look::{LookMsg, Panel};
-use raftwerk::page::outside::{Outside, Slot};
 use raftwerk::page::protocol::{Bulk, Pane, ProtocolMsg};
 use raftwerk::page::{Msg, Page};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::link;
 
-struct NoStorage;
-
-impl Outside for NoStorage {
-    fn read(&self, _: Slot) -> Option<String> {
-        None
-    }
-    fn write(&mut self, _: Slot, _: &str) -> bool {
-        true
-    }
-    fn clear_address(&mut self) {}
-    fn hunt(&mut self, _: &str) {}
-    fn hand_over(&mut self, _: &str) {}
-}
-
 fn open(query: &str, fragment: &str) -> Page {
-    let mut page = Page::new(fragment, &mut NoStorage);
+    let mut page = Page::new(fragment, &mut Storage::default());
     let pairs = || query.split(['?', '&']).filter_map(|pair| pair.split_once('='));
     page.restore_view(!fragment.is_empty(), |name| pairs().find(|pair| pair.0 == name).map(|pair| pair.1.to_owned()));
     page
 }
 
 fn send(page: &mut Page, msg: Msg) {
-    page.update(msg, 0, &mut NoStorage);
+    page.update(msg, 0, &mut Storage::default());
 }
 
 #[test]

@@ -7,4 +7,6 @@ pub mod log_import;
 pub mod loopback;
 pub mod preferences;
 pub mod route;
+#[cfg(test)]
+pub mod test_storage;
 pub mod worker;

@@ -15,7 +15,7 @@ mod why;
 use super::message::PageMsg;
 use super::page::Page;
 use super::worker::work::work;
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::test_storage::Storage;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
 use crate::app::places::what_if::model::form::Form;
@@ -26,44 +26,14 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::raft::ReplicaId;
 use crate::sim::Command;
 
-#[derive(Default)]
-pub(crate) struct Browser {
-    slots: [Option<String>; 4],
-    task: String,
-    answers: Vec<String>,
-}
-
-impl Outside for Browser {
-    fn read(&self, slot: Slot) -> Option<String> {
-        self.slots[slot as usize].clone()
-    }
-
-    fn write(&mut self, slot: Slot, text: &str) -> bool {
-        self.slots[slot as usize] = Some(text.to_owned());
-        true
-    }
-
-    fn clear_address(&mut self) {}
-
-    fn hunt(&mut self, task: &str) {
-        task.clone_into(&mut self.task);
-    }
-
-    fn hand_over(&mut self, _: &str) {}
-
-    fn answer_host(&mut self, answer: &str) {
-        self.answers.push(answer.to_owned());
-    }
-}
-
 pub(crate) struct Visit {
     pub page: Page,
-    pub browser: Browser,
+    pub browser: Storage,
 }
 
 impl Visit {
     pub fn new(fragment: &str) -> Self {
-        let mut browser = Browser::default();
+        let mut browser = Storage::default();
         Self { page: Page::new(fragment, &mut browser), browser }
     }
 
@@ -73,7 +43,7 @@ impl Visit {
 
     /// Does the worker's task, and delivers its reports.
     fn run_worker(&mut self) {
-        let task = serde_json::from_str(&self.browser.task).unwrap();
+        let task = serde_json::from_str(&self.browser.task.borrow()).unwrap();
         work(&task, &mut |report| {
             self.send(PageMsg::Worker(serde_json::to_string(&report).unwrap(), 0.0));
         })

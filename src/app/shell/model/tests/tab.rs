@@ -1,8 +1,8 @@
 //! A browser tab with its history and storage.
 
 use super::lessons::UNITS;
-use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::common::model::route::Route;
+pub use crate::app::common::model::test_storage::Storage;
 use crate::app::shell::model::app::history::HistoryChange;
 use crate::app::shell::model::app::{App, AppMsg, Download};
 use crate::app::shell::model::message::PageMsg;
@@ -13,60 +13,12 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::story::Story;
 use crate::lesson::unit::Unit;
 use crate::raft::ReplicaId;
-use std::cell::RefCell;
-use std::collections::BTreeMap;
-use std::rc::Rc;
 use std::sync::LazyLock;
 
 pub static STORY: LazyLock<Unit> = LazyLock::new(|| {
     let read = |path| std::fs::read_to_string(path).unwrap();
     Story::read(&read("lessons/story.json"), &read("lessons/en-story.json")).unwrap().into()
 });
-
-type Items = Rc<RefCell<BTreeMap<String, String>>>;
-
-#[derive(Clone, Default)]
-pub struct Storage {
-    pub local: Items,
-    pub session: Items,
-    pub task: Rc<RefCell<String>>,
-}
-
-impl Outside for Storage {
-    fn read(&self, slot: Slot) -> Option<String> {
-        self.item(&format!("{slot:?}.1").to_lowercase())
-    }
-
-    fn write(&mut self, slot: Slot, text: &str) -> bool {
-        self.set_item(&format!("{slot:?}.1").to_lowercase(), Some(text))
-    }
-
-    fn items(&self) -> Vec<(String, String)> {
-        self.local.borrow().clone().into_iter().collect()
-    }
-
-    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
-        self.local.borrow_mut().remove(key);
-        self.local.borrow_mut().extend(value.map(|value| (key.into(), value.into())));
-        true
-    }
-
-    fn tab_item(&self, key: &str) -> Option<String> {
-        self.session.borrow().get(key).cloned()
-    }
-
-    fn set_tab_item(&mut self, key: &str, value: &str) {
-        self.session.borrow_mut().insert(key.into(), value.into());
-    }
-
-    fn hunt(&mut self, task: &str) {
-        self.task.replace(task.into());
-    }
-
-    fn clear_address(&mut self) {}
-
-    fn hand_over(&mut self, _: &str) {}
-}
 
 pub struct BrowserTab {
     pub app: App,

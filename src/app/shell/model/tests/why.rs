@@ -1,6 +1,6 @@
 //! *Why?* on a page without a browser.
 
-use super::Browser;
+use super::Storage;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS};
 use crate::app::panels::why::model::WhyMsg;
@@ -21,14 +21,14 @@ const LOST_WRITE: &str =
     "1.AAEDAQAAAwECBQYeARQBAQEGwI23AQDAhD0AAAAGAAIADAMAAQEAAwAAAQABAQEBAgAAAAAGwmVhC3YjCEcA5PKNAwGA2on-AgzI2q0A";
 
 fn open(why: Option<&str>) -> Page {
-    let mut page = Page::new(LOST_WRITE, &mut Browser::default());
+    let mut page = Page::new(LOST_WRITE, &mut Storage::default());
     page.restore_view(true, |name| why.filter(|_| name == "why").map(str::to_owned));
     send(&mut page, Effect::Time(TimeMsg::GoToStep(71)));
     page
 }
 
 fn send(page: &mut Page, msg: impl Into<PageMsg>) {
-    page.handle(msg.into(), 0, &mut Browser::default());
+    page.handle(msg.into(), 0, &mut Storage::default());
 }
 
 fn session(page: &Page) -> &Session {

@@ -53,7 +53,7 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
         let work = Work::open(assignment, id("ada"), storage);
         (work.answered(), work.is_saved, is_warned)
     };
-    assert_eq!(outcome(|_, storage| storage.tab.clear()), (1, true, false));
+    assert_eq!(outcome(|_, storage| storage.session.borrow_mut().clear()), (1, true, false));
     assert_eq!(outcome(|_, storage| storage.is_full = true), (1, false, true));
     assert_eq!(outcome(|work, storage| work.close(storage)), (0, true, false));
 }

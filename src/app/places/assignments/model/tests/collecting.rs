@@ -106,7 +106,7 @@ fn everything_that_is_not_counted_is_named() {
     collection.remove(Some(noticed[3]), storage);
     assert_eq!(lines(&report(&mut collection).students), ["Ann|2|2|1|1||", "bo|2|2|1|1||"]);
     collection.remove(None, storage);
-    assert!(storage.items.is_empty());
+    assert!(storage.local.borrow().is_empty());
     collection.undo(storage);
     collection.undo(storage);
     let reloaded = report(&mut Collection::open(small(), storage));
@@ -133,13 +133,16 @@ fn two_tabs_and_a_failed_write_lose_no_result() {
 #[test]
 fn stored_results_open_and_an_unreadable_list_is_kept() {
     let (storage, key) = (&mut Storage::default(), "assignment-results.1.0100000100482913");
-    storage.items.insert(key.into(), r#"[["a.txt",0,"no-result"],["",3,"137X01"],["b",0,"unreadable"]]"#.into());
+    storage
+        .local
+        .borrow_mut()
+        .insert(key.into(), r#"[["a.txt",0,"no-result"],["",3,"137X01"],["b",0,"unreadable"]]"#.into());
     let statuses: Vec<_> = Collection::open(small(), storage).entries.iter().map(|entry| entry.status).collect();
     assert_eq!(statuses, [Status::NoResult, Status::Damaged, Status::UnreadableFile]);
-    storage.items.insert(key.into(), "{".into());
+    storage.local.borrow_mut().insert(key.into(), "{".into());
     let mut collection = Collection::open(small(), storage);
     paste(&mut collection, &solved(small(), "a").encode(), storage).unwrap();
-    assert_eq!((collection.is_saved, ids(&collection), storage.items[key].as_str()), (false, vec!["a"], "{"));
+    assert_eq!((collection.is_saved, ids(&collection), storage.local.borrow()[key].as_str()), (false, vec!["a"], "{"));
 }
 
 #[test]

@@ -72,11 +72,11 @@ fn an_answer_that_cannot_be_saved_is_reported_and_saved_later() {
 fn stored_answers_open_and_an_unreadable_one_is_kept() {
     let storage = &mut Storage::default();
     let key = |number| format!("assignment-answer.1.0000000300482913.303037.{number}");
-    storage.items.extend([(key(1), "4".into()), (key(2), "{later}".into())]);
+    storage.local.borrow_mut().extend([(key(1), "4".into()), (key(2), "{later}".into())]);
     let mut work = Work::open(assignment(COMMITS), id("007"), storage);
     answer(&mut work, 1, 5, storage);
     assert_eq!((answers(&work), work.is_saved), (vec![Some(4), Some(5), None], false));
-    assert_eq!(storage.items[&key(2)], "{later}");
+    assert_eq!(storage.local.borrow()[&key(2)], "{later}");
 }
 
 #[test]

@@ -1,0 +1,60 @@
+//! The environment of the page in tests. Clones share their content, as the tabs of a browser do.
+
+use super::environment::{Outside, Slot};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+type Items = Rc<RefCell<BTreeMap<String, String>>>;
+
+#[derive(Clone, Default)]
+pub struct Storage {
+    pub local: Items,
+    pub session: Items,
+    pub task: Rc<RefCell<String>>,
+    pub answers: Vec<String>,
+    pub is_full: bool,
+}
+
+impl Outside for Storage {
+    fn read(&self, slot: Slot) -> Option<String> {
+        self.item(&format!("{slot:?}.1").to_lowercase())
+    }
+
+    fn write(&mut self, slot: Slot, text: &str) -> bool {
+        self.set_item(&format!("{slot:?}.1").to_lowercase(), Some(text))
+    }
+
+    fn items(&self) -> Vec<(String, String)> {
+        self.local.borrow().clone().into_iter().collect()
+    }
+
+    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        if self.is_full && value.is_some() {
+            return false;
+        }
+        self.local.borrow_mut().remove(key);
+        self.local.borrow_mut().extend(value.map(|value| (key.into(), value.into())));
+        true
+    }
+
+    fn tab_item(&self, key: &str) -> Option<String> {
+        self.session.borrow().get(key).cloned()
+    }
+
+    fn set_tab_item(&mut self, key: &str, value: &str) {
+        self.session.borrow_mut().insert(key.into(), value.into());
+    }
+
+    fn hunt(&mut self, task: &str) {
+        self.task.replace(task.into());
+    }
+
+    fn answer_host(&mut self, answer: &str) {
+        self.answers.push(answer.into());
+    }
+
+    fn clear_address(&mut self) {}
+
+    fn hand_over(&mut self, _: &str) {}
+}

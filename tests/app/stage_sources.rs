@@ -18,7 +18,7 @@ const UNRESTRICTED: [&str; 2] = ["shell/model/source/", "places/lessons/"];
 
 /// The other files that ask, with their questions in the order above.
 /// They change, store or name the state from which the source is chosen.
-const EXCEPTIONS: [(&str, &[&str]); 16] = [
+const EXCEPTIONS: [(&str, &[&str]); 15] = [
     // These hold the state, and set it aside.
     ("shell/model/page.rs", &["traced"]),
     ("shell/model/navigation.rs", &["viewpoint", "traced"]),
@@ -34,10 +34,9 @@ const EXCEPTIONS: [(&str, &[&str]); 16] = [
     ("shell/model/app/arrival.rs", &["story"]),
     ("shell/model/app/location.rs", &["viewer"]),
     ("shell/model/front.rs", &["viewer"]),
-    ("shell/ui/root/screens.rs", &["story", "traced"]),
+    ("shell/ui/root/screens.rs", &["traced"]),
     // These move through chapters and events.
     ("stage/playback/model/player.rs", &["viewer"]),
-    ("stage/run/model/control/chapters.rs", &["story"]),
     ("stage/run/model/references.rs", &["story", "viewer"]),
 ];
 

@@ -54,6 +54,27 @@ pub(super) fn steps(story: &Arc<Story>) -> Vec<Step> {
 }
 
 impl Course {
+    /// Whether the step invites experiments, and has no solution to show.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_open_ended(&self) -> bool {
+        self.story().is_some_and(|place| matches!(place.chapter.activity, Activity::Explore(_)))
+    }
+
+    /// Whether the step shows the result of a wrong choice, which leads back to that choice.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn needs_another_choice(&self) -> bool {
+        self.story().is_some_and(|place| !place.is_complete)
+    }
+
+    /// The current section and the number of sections: parts if the lesson has them, and otherwise chapters.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn section(&self) -> (usize, usize) {
+        self.story().map_or(self.place(), |place| (place.chapter.part, place.story.text.parts.len()))
+    }
+
     #[doc(hidden)]
     pub fn story(&self) -> Option<StoryPlace<'_>> {
         let (story, (_, index)) = self.current().story.as_deref().zip(self.chapter())?;

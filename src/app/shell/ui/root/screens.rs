@@ -112,12 +112,7 @@ impl Root {
             }
             Screen::Lessons => {
                 let unfinished = page.school.open_course().filter(|course| !course.is_over());
-                let open = unfinished.map(|course| {
-                    (
-                        course.title().to_owned(),
-                        course.story().map_or(course.place(), |it| (it.chapter.part, it.story.text.parts.len())),
-                    )
-                });
+                let open = unfinished.map(|course| (course.title().to_owned(), course.section()));
                 let list = html! {
                     <Lessons all={places.units.clone()} search={places.search.clone()} is_protocol_view={page.look.is_close}
                         record={Record::load(&Browser)} earlier={Rc::from(page.runs.saved(&Browser))} {open} on={on.app.reform(AppMsg::Lessons)} />

@@ -7,7 +7,6 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::Beside;
 use crate::app::stage::run::model::course::{School, SchoolMsg};
 use crate::explain::entry_on;
-use crate::lesson::story::Activity;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart, Stage};
 use crate::text::Notice;
@@ -40,9 +39,7 @@ impl RunControl<'_> {
                 }
             }
             SchoolMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
-            SchoolMsg::Next
-                if self.context().story().is_some_and(|it| matches!(it.chapter.activity, Activity::Explore(_))) =>
-            {
+            SchoolMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => {
                 self.skip_chapters(1);
             }
             // The chapter has not been read yet: skip the animation, not the chapter.
@@ -56,8 +53,7 @@ impl RunControl<'_> {
                     // The first request plays towards the answer, and a second one skips to it.
                     let is_under_way = self.time.is_going();
                     self.show_chapter(!is_under_way);
-                } else if course.story().is_some_and(|place| !place.is_complete) {
-                    // A wrong repair leads back to the choice.
+                } else if course.needs_another_choice() {
                     self.learn(SchoolMsg::Back);
                 } else if course.go_on() {
                     self.show_chapter(true);

@@ -603,7 +603,7 @@ fn a_cycle_between_features_and_an_import_of_the_shell_are_found() {
 
 /// The files outside the shell's model that have methods of `Page`, each with the released item that forces this.
 const PAGE_EXCEPTIONS: [(&str, &str); 1] =
-    [("compat/panels", "`Page::panels` returns types that the product no longer uses")];
+    [("compat/panels", "`Page::panels` and the other released methods that the product no longer calls")];
 
 #[test]
 fn the_page_has_methods_in_at_most_ten_files() {

@@ -132,7 +132,7 @@ label_tables! {
         /// Says what comes of it.
         pub about: &'static str = label("trace-about"),
         /// Which logs are understood.
-        pub kinds: [&'static str; 3] = ["trace-kind-systems", "trace-kind-own", "trace-kind-files"].map(|id| label(id)),
+        pub kinds: [&'static str; 3] = ["trace-kind-systems", "trace-kind-own", "trace-kind-files"].map(label),
         /// The button that chooses files.
         pub choose: &'static str = label("trace-choose"),
         /// The button that opens an example.

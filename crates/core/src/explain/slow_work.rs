@@ -64,7 +64,7 @@ pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, commits: bool) -> 
     [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(of).max_by_key(|it| it.0)
 }
 
-/// The reason for a node's [longest delay](delay_us).
+/// The reason for a node's longest delay, `delay_us`.
 pub fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
     delay_us(sim, now_us, id, true).map(|it| it.1)
 }

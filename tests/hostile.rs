@@ -125,7 +125,7 @@ impl Lot {
 fn what_is_read_is_written_and_read_again_as_the_same() {
     let _alone = alone();
     let mut lot = Lot::new(8);
-    for turn in 0..6_000_u32 {
+    for turn in 0..seeds::cases(6_000) {
         let place = lot.draw(lot.plain.len());
         let mut bytes = lot.plain[place].clone();
         bytes.insert(0, 0);
@@ -215,7 +215,7 @@ fn open_payloads(mut lot: Lot, count: u64) -> Reached {
 #[test]
 fn a_million_payloads_do_no_harm() {
     let _alone = alone();
-    let payloads = u64::from(seeds::cases(PAYLOADS));
+    let payloads = seeds::sample(seeds::seeds(PAYLOADS)).count() as u64;
     let lots = [8, 9].map(Lot::new);
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();

@@ -2,7 +2,7 @@
 //!
 //! Ten million events; `RAFTWERK_EVENTS` sets another number. A failure prints a link that shows it.
 
-use crate::seeds::cases;
+use crate::seeds::{cases, sample};
 use raftwerk::hunt::{All, Bounds, Found, Run, Shown, any_record, any_record_without, shrink, small};
 use raftwerk::raft::classic::{self, ChangeEnd};
 use raftwerk::raft::kraft::{Cause, Note};
@@ -41,7 +41,7 @@ fn ten_million_events_with_every_fault_break_no_promise() {
 
 #[test]
 fn a_run_that_breaks_a_promise_becomes_small() {
-    for (seed, rule) in [(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")] {
+    for (seed, rule) in sample([(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")]) {
         let mut record = any_record(seed);
         record.protocol.switch(rule, false);
         let found = Run::new(record).go(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));

@@ -2,7 +2,7 @@
 //!
 //! A random search misses the rare schedules, such as Figure 8 with a joining node. These tests replay the known ones.
 
-use crate::seeds::is_quick;
+use crate::seeds::{is_quick, sample};
 use raftwerk::page::settings::keeps;
 use raftwerk::raft::classic::{ClassicSettings, Reads};
 use raftwerk::raft::{Family, Form, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
@@ -91,7 +91,7 @@ impl Schedule {
 
 #[test]
 fn e19_no_safe_change_fails_on_a_script_with_restarts_snapshots_or_a_joining_node() {
-    for schedule in Schedule::all().iter().flat_map(Schedule::variations) {
+    for schedule in sample(Schedule::all().iter().flat_map(Schedule::variations)) {
         if let Some(link) = schedule.violation(schedule.standard()) {
             // A forced timeout breaks the lease's assumption about clocks.
             assert_eq!(schedule.settings.reads, Reads::Lease, "Raft fails: {}\n#{link}", schedule.events);

@@ -46,6 +46,8 @@ fn cargo_tool(name: &str, program: &str, version: &str) -> Result<PathBuf> {
                     .args(["install", name, "--version", version, "--debug", "--no-default-features", "--root"])
                     .arg(&directory)
                     .args(options)
+                    // cargo-semver-checks would spend minutes on optimising its dependencies, to save seconds.
+                    .args(["--config", r#"profile.dev.package."*".opt-level=0"#])
                     .env("CARGO_PROFILE_DEV_DEBUG", "0")
                     .env("CARGO_TARGET_DIR", &build))
             };

@@ -1,4 +1,5 @@
 use crate::protocol_view::runs::{bulk, cluster, random_schedules, time_out};
+use crate::seeds::is_quick;
 use raftwerk::page::protocol::{Bulk, Scope};
 use raftwerk::raft::{Family, RoleKind};
 use raftwerk::session::Session;
@@ -74,9 +75,9 @@ fn a_label_stands_at_the_drawn_part_of_its_arrow_and_stays_there() {
         }
         previous = layout;
     });
-    assert!(labels > 1_000, "{labels}");
+    assert!(is_quick() || labels > 1_000, "{labels}");
     // Otherwise a label is displaced only if the client appears on it, or its arrow becomes shorter.
-    assert!(flickers * 100 < labels, "{flickers} of {labels}");
+    assert!(is_quick() || flickers * 100 < labels, "{flickers} of {labels}");
 }
 
 fn assert_apart(layout: &Arrows, floor: &Floor, context: &str) {
@@ -125,7 +126,7 @@ fn arrows_equal_the_messages_in_flight() {
         assert!(layout.arrows.iter().all(|arrow| arrow.progress(session.playhead_us()) > 0.3), "{context}");
         assert_apart(&layout, floor, context);
     });
-    assert!(counted > 0, "some link was full");
+    assert!(is_quick() || counted > 0, "some link was full");
 }
 
 #[test]

@@ -1,4 +1,5 @@
 use crate::protocol_view::runs::{cluster, deliver, random_schedules, time_out};
+use crate::seeds::is_quick;
 use raftwerk::page::time::{Time, TimeMsg};
 use raftwerk::raft::checks::ProtocolRule;
 use raftwerk::raft::{Family, ProtocolSettings, Traffic, Verdict};
@@ -58,7 +59,7 @@ fn a_vote_is_rejected_exactly_if_a_check_fails() {
             }
         }
     });
-    assert!(verdicts.iter().all(|&count| count > 20), "{verdicts:?}");
+    assert!(is_quick() || verdicts.iter().all(|&count| count > 20), "{verdicts:?}");
 }
 
 #[test]

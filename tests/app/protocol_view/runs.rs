@@ -1,5 +1,6 @@
 //! Runs that are scheduled by hand.
 
+use crate::seeds::sample;
 use raftwerk::page::protocol::{Bulk, Scope};
 use raftwerk::raft::{Family, Form, ReplicaId};
 use raftwerk::scenario::Record;
@@ -28,7 +29,7 @@ pub fn bulk(session: &mut Session, action: Bulk) {
 /// Calls `check` after each action of seeded random schedules, in both protocols and both executor modes. Every action
 /// that the list of next events offers must succeed.
 pub fn random_schedules(mut check: impl FnMut(&Session, &str)) {
-    for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..12_u8).map(move |seed| (family, seed))) {
+    for (family, seed) in Family::ALL.into_iter().flat_map(|family| sample(0..12_u8).map(move |seed| (family, seed))) {
         let mut record = Record { replicas: 3 + seed % 3, seed: seed.into(), ..Record::of(family) };
         record.client.form = if seed % 2 == 0 { Form::SeparateEvents } else { Form::OnePoll };
         let mut session = Session::open(record).unwrap();

@@ -1,5 +1,6 @@
 //! Real logs as log collectors and search tools export them.
 
+use crate::seeds::sample;
 use crate::trace::files::{case, cluster, fault_lines, import, text, try_import};
 use crate::trace::hashicorp;
 use raftwerk::trace::Import;
@@ -118,7 +119,7 @@ fn outcome(import: &Import) -> Vec<String> {
 
 #[test]
 fn every_export_gives_the_elections_and_causes_of_the_original_files() {
-    for name in hashicorp::CLUSTERS.into_iter().chain(["etcd-json", "etcd-3.3", "consul"]) {
+    for name in sample(hashicorp::CLUSTERS.into_iter().chain(["etcd-json", "etcd-3.3", "consul"])) {
         let expected = outcome(&import(&cluster(name)));
         for (layout, export) in exports(&entries(name)) {
             let import = text(export);

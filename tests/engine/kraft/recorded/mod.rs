@@ -5,7 +5,7 @@ mod notation;
 mod recording;
 mod replay;
 
-use crate::seeds::sample;
+use crate::seeds::{is_quick, sample};
 use raftwerk::raft::kraft::Behaviour;
 use raftwerk::raft::{Family, Form, checks};
 use recording::Recording;
@@ -58,9 +58,12 @@ fn assert_as_documented(recording: &Recording, form: Form) {
 fn every_step_agrees_with_kafka_except_where_documented() {
     assert_eq!((RANDOM.len(), SCRIPTED.len()), (312, 12));
     let mut outcomes = BTreeSet::new();
-    for recording in RANDOM.iter().chain(&*SCRIPTED) {
+    for recording in sample(&*RANDOM).chain(&*SCRIPTED) {
         let ((), checks) = checks::record(|| assert_as_documented(recording, Form::SeparateEvents));
         outcomes.extend(checks.iter().map(|check| (check.rule.id, check.passed)));
+    }
+    if is_quick() {
+        return;
     }
 
     let rules: Vec<_> = Family::KRaft.rulebook().iter().flat_map(|(_, rules)| *rules).map(|rule| rule.id).collect();

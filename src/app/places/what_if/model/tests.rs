@@ -8,6 +8,7 @@ use crate::app::shell::model::worker::work::work;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
 use crate::raft::{Family, Impact, ProtocolSettings, QUORUM, Quorum, Variant};
 use crate::scenario::Run;
+use crate::seeds::sample;
 use crate::session::Session;
 
 #[test]
@@ -33,7 +34,7 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
 
 #[test]
 fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
-    for nodes in 3..=5 {
+    for nodes in sample(3..=5) {
         for (election, commit) in (1..=nodes).flat_map(|election| (1..=nodes).map(move |commit| (election, commit))) {
             let is_safe = 2 * election > nodes && election + commit > nodes;
             let choice = Choice { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };

@@ -51,6 +51,22 @@ test("F02 the correct choice stays correct while it is reworded and moved", asyn
   assert.ok(await field(page, "Choice 1 is correct").isChecked());
 });
 
+test("no typed text is lost while renders are slow", async (t) => {
+  const page = await visit(t);
+  await write(page, "Who wins?");
+  await page.getByText("Choices and answer").click();
+  await field(page, "Choice 1").focus();
+  // Every render seems to exceed its frame, and timers fire after the keys.
+  await page.evaluate(() => {
+    const schedule = window.setTimeout;
+    let now = Date.now();
+    Date.now = () => (now += 20);
+    window.setTimeout = (callback, delay = 0) => schedule(callback, delay + 2000);
+  });
+  await page.keyboard.type("One\nTwo\nNone");
+  assert.deepEqual(await values(page.locator(".choice-row [type=text]")), ["One", "Two", "None", ""]);
+});
+
 test("F03 keys and buttons undo deletions in a walkthrough, also after a reload", async (t) => {
   const page = await visit(t);
   await write(page, "one", "two");

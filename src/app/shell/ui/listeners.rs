@@ -1,5 +1,8 @@
 //! Listens to the keyboard, the window, the URL, system preferences and the bridge scripts.
 
+use std::pin::pin;
+use std::task::{Context, Waker};
+use wasm_bindgen_futures::spawn_local;
 use super::message::RootMsg;
 use super::{history, keyboard};
 use crate::app::common::model::log_import::Imported;
@@ -24,6 +27,17 @@ fn send(msg: impl Into<AppMsg>) -> Option<RootMsg> {
 
 fn imported(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
     send(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg)))
+}
+
+/// Renders the effect of each input event before the next one.
+///
+/// After a slow render, Yew pauses until a timer fires, and browsers deliver input before timers. The next event would
+/// then reach a callback of the previous render, whose copy of a form lacks the latest edit.
+fn render_after_input() -> [EventListener; 6] {
+    // The first poll does all the work. Two flushes that were awaited would wake each other forever.
+    let render = || async { _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop())) };
+    ["keydown", "input", "change", "paste", "focusout", "click"]
+        .map(|name| EventListener::new(&window(), name, move |_| spawn_local(render())))
 }
 
 /// Listens. Dropping the listeners ends that.
@@ -75,5 +89,6 @@ pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
         let list = window().match_media(query).ok().flatten();
         all.extend(list.map(|list| on(&list, "change", |_| Some(RootMsg::Resized))));
     }
+    all.extend(render_after_input());
     all
 }

@@ -3,13 +3,13 @@
 use super::log_table::{LogTable, log_table};
 use super::message::Msg;
 use crate::app::common::model::environment::Outside;
+use crate::app::common::view::replay::Transition;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::panels::executor::view::queues::Executors;
-use crate::app::panels::inspector::view::replay::Transition;
 use crate::app::panels::outcomes::view::{Forecast, elections};
 use crate::app::panels::protocol_view::model::panels::Widths;
 use crate::app::panels::rules::view::Rules;

@@ -231,7 +231,7 @@ pub mod view {
 
     #[doc(hidden)]
     pub mod protocol {
-        pub use crate::app::panels::inspector::view::replay::Transition;
+        pub use crate::app::common::view::replay::Transition;
 
         pub mod diagram {
             pub use crate::app::common::view::message_filter::Spacing;

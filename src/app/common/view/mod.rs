@@ -10,6 +10,7 @@ pub mod disk_work;
 pub mod flights;
 pub mod message_filter;
 pub mod observation;
+pub mod replay;
 pub mod rpc;
 pub mod values;
 pub mod wording;

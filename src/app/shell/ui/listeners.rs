@@ -1,8 +1,5 @@
 //! Listens to the keyboard, the window, the URL, system preferences and the bridge scripts.
 
-use std::pin::pin;
-use std::task::{Context, Waker};
-use wasm_bindgen_futures::spawn_local;
 use super::message::RootMsg;
 use super::{history, keyboard};
 use crate::app::common::model::log_import::Imported;
@@ -18,7 +15,10 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::Notice;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
+use std::pin::pin;
+use std::task::{Context, Waker};
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 fn send(msg: impl Into<AppMsg>) -> Option<RootMsg> {

@@ -2,8 +2,8 @@
 
 use super::comparison::{Comparison, Topic, comparisons};
 use super::decision::{deciding, rule_name, verdict};
-use super::replay::Replay;
 use crate::app::common::view::flights::{find, message_of, subject_of};
+use crate::app::common::view::replay::Replay;
 use crate::app::common::view::rpc::Namer;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::event_text;

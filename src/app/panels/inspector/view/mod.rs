@@ -5,4 +5,3 @@ pub mod comparison;
 pub mod decision;
 pub mod event;
 pub mod fields;
-pub mod replay;

@@ -1,12 +1,12 @@
 //! The content of the visible panels at the current moment.
 
+use crate::app::common::view::replay::Transition;
 use crate::app::common::view::wording;
 use crate::app::panels::events::view::preview::previews;
 use crate::app::panels::events::view::rows::{NextEvent, next_events};
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::executor::view::queues::Mode;
 use crate::app::panels::inspector::model::card::Inspection;
-use crate::app::panels::inspector::view::replay::Transition;
 use crate::app::panels::outcomes::model::Sampling;
 use crate::app::panels::outcomes::view::outcomes::{Cards, cards};
 use crate::app::panels::outcomes::view::{Forecast, entries};

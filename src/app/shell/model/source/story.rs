@@ -1,8 +1,8 @@
 //! A run in the story, limited to the ideas and the words that have been introduced.
 
 use super::interface::{Side, Source};
+use crate::app::common::view::replay::Transition;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::panels::inspector::view::replay::Transition;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths, run_table};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::chapter::model::content::Card;
